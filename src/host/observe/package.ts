@@ -54,8 +54,8 @@ ${missing.join('\n')}
 set -- "$@" ${asked(queries)}
 [ $# = 0 ] || apt-cache policy -- "$@"
 echo ". $?"
-[ ! -r ${marks} ] || grep -A2 -E ${quote(`^Package: (${provided})$`)} ${marks}
-echo ". $?"`;
+set --; [ ! -r ${marks} ] || set -- ${marks}
+echo '. 0' | grep -h -A2 -E ${quote(`^Package: (${provided})$|^\\. `)} "$@" - || echo ". $?"`;
 }
 
 /**
@@ -129,8 +129,8 @@ const aptFact: FactReader = (query, sections, complaints) => {
   const listed = filledLines(installed.text).every((line) => /^\|.*\|$/.test(line));
   const offered = filledLines(policy.text).every((line) => /^(\S+:$| )/.test(line));
   if (installed.code > 1 || !listed || provided.code !== 0 || policy.code !== 0 || !offered) return undefined;
-  // grep exits with 1 if it finds no such package.
-  if (marked.code > 1) return undefined;
+  // The end of the marks passes through grep, so that a broken grep does not look like one that found nothing.
+  if (sections.at(-1)?.code !== 0) return undefined;
   const [name = '', architecture = 'any'] = query.name.split(':');
   const states = rows(installed.text).filter(
     (row) => row[0] === name && (['any', 'native', row[3]].includes(architecture) || row[3] === 'all'),
