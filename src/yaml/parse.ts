@@ -23,6 +23,17 @@ const maxRounds = 25;
  * many separate mistakes as possible: each mistake is fixed without changing offsets, and the text is parsed again.
  */
 export function parseYaml(source: Source): ParsedYaml {
+  try {
+    return parseAndFix(source);
+  } catch (error) {
+    // The parser calls itself for each level of nesting that a line ends.
+    if (!(error instanceof RangeError)) throw error;
+    const tooDeep = problem('yaml/too-deep', 'Values are nested too deeply to be read', { source, start: 0, end: 0 });
+    return { root: undefined, documents: [], diagnostics: [tooDeep] };
+  }
+}
+
+function parseAndFix(source: Source): ParsedYaml {
   const fixed: Finding[] = [];
   let text = source.text;
   for (let round = 1; ; ) {

@@ -161,3 +161,10 @@ describe('reading YAML', () => {
     );
   });
 });
+
+describe('a text that is nested deeper than the stack allows', () => {
+  it('is refused with a diagnostic', () => {
+    const { diagnostics } = parseYaml({ path: 'deep', text: `${'- '.repeat(50_000)}a\n- b\n` });
+    expect(diagnostics.map(({ code }) => code)).toEqual(['yaml/too-deep']);
+  });
+});
