@@ -1,4 +1,4 @@
-import type { Clock } from '../core/clock.ts';
+import { type Clock, startTimer } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import type { Result } from '../core/result.ts';
 import type { Step } from '../host/session.ts';
@@ -79,18 +79,18 @@ export async function runBatch(
       resolve = done;
     });
     const limitMs = step.timeoutMs ?? step.hangMs;
-    const over = limitMs === undefined ? undefined : new AbortController();
+    let cancel: (() => void) | undefined;
     const frame = frameOf(shell, step, options.begun, {
       onBegin: (group) => {
         running = { index, group };
-        if (group !== undefined || limitMs === undefined || over === undefined) return;
-        clock.sleep(Math.min(limitMs, longestSleepMs), over.signal).then(
-          () => endStep(index, frame.id),
-          () => undefined,
+        if (group !== undefined || limitMs === undefined) return;
+        cancel = startTimer(
+          (over) => clock.sleep(Math.min(limitMs, longestSleepMs), over),
+          () => void endStep(index, frame.id),
         );
       },
       onEnd: (how) => {
-        over?.abort();
+        cancel?.();
         resolve(how);
       },
     });

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { Clock } from '../core/clock.ts';
+import { type Clock, waitAtMost } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import { ok, type Result } from '../core/result.ts';
 import type { Become, Connection } from '../host/session.ts';
@@ -183,10 +183,7 @@ export function createConnection(options: ConnectionOptions): Connection {
     close: async () => {
       closed = true;
       // Close the shells first: if the connection ended before, sshd might drop the text that removes their files.
-      const late = new AbortController();
-      const ended = Promise.all([...sessions.values()].map((session) => session.close()));
-      await Promise.race([ended, clock.sleep(goodbyeMs, late.signal).catch(() => undefined)]);
-      late.abort();
+      await waitAtMost(clock, goodbyeMs, Promise.all([...sessions.values()].map((session) => session.close())));
       const open = await link;
       if (open.ok) await open.value.close();
     },

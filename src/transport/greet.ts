@@ -1,10 +1,11 @@
-import type { Clock } from '../core/clock.ts';
+import { type Clock, startTimer } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import { ok, type Result } from '../core/result.ts';
 import { lastLines } from '../core/last-lines.ts';
 import type { Become } from '../host/session.ts';
 import { aborted, fail, isAborted } from './failures.ts';
 import type { Launch } from './launch.ts';
+import { createPatience } from './patience.ts';
 import type { Pipe } from './pipe.ts';
 
 /** The maximum output before the hello that is kept, in bytes. Must be larger than a chunk. */
@@ -25,7 +26,6 @@ export interface GreetOptions {
  */
 export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): Promise<Result<void, Failure>> {
   const { host, become, clock, timeoutMs, signal } = options;
-  const late = new AbortController();
   const outcome = await new Promise<Result<void, Failure>>((resolve) => {
     let stdout = '';
     let stderr = '';
@@ -35,7 +35,8 @@ export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): 
     const done = (result: Result<void, Failure>): void => {
       pipe.stdout.off('data', onOut).pause();
       pipe.stderr.off('data', onErr).pause();
-      late.abort();
+      cancel();
+      signal?.removeEventListener('abort', onAbort);
       resolve(result);
     };
     const refused = (message: string, help?: string): void => {
@@ -71,9 +72,16 @@ export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): 
       reported = stderr.length;
       pipe.stdin.write(`${prompt.password}\n`);
     };
+    const onAbort = (): void => done(aborted(host));
+    const cancel = startTimer(createPatience(clock, timeoutMs).over, () => {
+      const seconds = Math.round(timeoutMs / 1000);
+      if (become === undefined)
+        done(fail('timeout', `The shell on "${host}" did not answer within ${seconds} s`, { retry: 'transient' }));
+      else refused(`${nameOf(become)} on "${host}" did not become "${become.user}" within ${seconds} s`);
+    });
 
     if (isAborted(signal)) {
-      done(aborted(host));
+      onAbort();
       return;
     }
     pipe.stdout.on('data', onOut);
@@ -94,18 +102,7 @@ export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): 
       }
       refused(becomeMessage(become, host, stderr, code), becomeHelp(become, stderr, reported > 0));
     });
-    signal?.addEventListener('abort', () => done(aborted(host)), {
-      signal: late.signal,
-    });
-    clock.sleep(timeoutMs, late.signal).then(
-      () => {
-        const seconds = Math.round(timeoutMs / 1000);
-        if (become === undefined)
-          done(fail('timeout', `The shell on "${host}" did not answer within ${seconds} s`, { retry: 'transient' }));
-        else refused(`${nameOf(become)} on "${host}" did not become "${become.user}" within ${seconds} s`);
-      },
-      () => undefined,
-    );
+    signal?.addEventListener('abort', onAbort);
   });
   if (!outcome.ok) pipe.destroy();
   return outcome;

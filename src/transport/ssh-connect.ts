@@ -2,7 +2,7 @@ import { connect as dial, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Algorithms, ServerHostKeyAlgorithm } from 'ssh2';
 import { endpointText } from '../core/address.ts';
-import type { Clock } from '../core/clock.ts';
+import { type Clock, startTimer } from '../core/clock.ts';
 import { messageOf, ok, type Result } from '../core/result.ts';
 import type { Target } from '../host/session.ts';
 import { codeOf, fail, type SshConnectFailure } from './failures.ts';
@@ -53,15 +53,11 @@ async function logIn(stream: Duplex, options: SshConnectOptions): Promise<Result
     stream.destroy();
   };
   signal.addEventListener('abort', onAbort, { once: true });
-  const connected = new AbortController();
   let late = false;
-  options.patience.over(connected.signal).then(
-    () => {
-      late = true;
-      stream.destroy();
-    },
-    () => undefined,
-  );
+  const cancel = startTimer(options.patience.over, () => {
+    late = true;
+    stream.destroy();
+  });
   try {
     await ssh.connect({
       sock: stream,
@@ -78,14 +74,14 @@ async function logIn(stream: Duplex, options: SshConnectOptions): Promise<Result
         verify(verdict.ok);
       },
     });
-    return ok(createSshLink(name, settings.user, ssh, clock, () => options.through?.destroy()));
+    return ok(createSshLink(name, settings.user, ssh, clock, stream));
   } catch (error) {
     if (signal.aborted) return stopped();
     stream.destroy();
     if (refused !== undefined) return { ok: false, error: refused };
     return late ? tooLate(options) : explain(error, options);
   } finally {
-    connected.abort();
+    cancel();
     signal.removeEventListener('abort', onAbort);
   }
 }
@@ -114,13 +110,12 @@ async function dialHost({
     noDelay: true,
     ...(settings.family === undefined ? {} : { family: settings.family }),
   });
-  const answered = new AbortController();
   return new Promise((resolve) => {
     const place = endpointText(host, port);
     const where = host === target.name ? place : `"${target.name}" at ${place}`;
     const done = (result: Result<Socket, SshConnectFailure>): void => {
       socket.off('error', onError);
-      answered.abort();
+      cancel();
       signal.removeEventListener('abort', onAbort);
       if (!result.ok) socket.destroy();
       resolve(result);
@@ -130,18 +125,15 @@ async function dialHost({
       const code = codeOf(error);
       done(fail('unreachable', `Cannot reach ${where}: ${dialMeanings.get(code) ?? messageOf(error)}`, dialHelp(code)));
     };
+    const cancel = startTimer(patience.over, () => {
+      const seconds = Math.round(target.connectTimeoutMs / 1000);
+      done(fail('unreachable', `Cannot reach ${where}: no answer within ${seconds} s`, dialHelp('ETIMEDOUT')));
+    });
     if (signal.aborted) {
       onAbort();
       return;
     }
     signal.addEventListener('abort', onAbort, { once: true });
-    patience.over(answered.signal).then(
-      () => {
-        const seconds = Math.round(target.connectTimeoutMs / 1000);
-        done(fail('unreachable', `Cannot reach ${where}: no answer within ${seconds} s`, dialHelp('ETIMEDOUT')));
-      },
-      () => undefined,
-    );
     socket.once('error', onError);
     socket.once('connect', () => done(ok(socket)));
   });

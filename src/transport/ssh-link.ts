@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import type { NodeSSH } from 'node-ssh';
 import type { ClientChannel } from 'ssh2';
 import { endpointText } from '../core/address.ts';
-import type { Clock } from '../core/clock.ts';
+import { type Clock, waitAtMost } from '../core/clock.ts';
 import { messageOf, ok } from '../core/result.ts';
 import { fail } from './failures.ts';
 import type { Link, Pipe, PipeEnd } from './pipe.ts';
@@ -10,8 +10,8 @@ import type { Link, Pipe, PipeEnd } from './pipe.ts';
 /** The number of attempts to open a channel that the host refuses, because sshd frees closed channels late. */
 const channelAttempts = 5;
 
-/** Creates a link over a connection opened by node-ssh. */
-export function createSshLink(host: string, user: string, ssh: NodeSSH, clock: Clock, onClosed: () => void): Link {
+/** Creates a link over a connection that node-ssh has opened on `stream`. */
+export function createSshLink(host: string, user: string, ssh: NodeSSH, clock: Clock, stream: Duplex): Link {
   const client = ssh.connection;
   if (client === null) throw new Error('node-ssh has no connection after connect');
   let lost: string | undefined;
@@ -22,7 +22,7 @@ export function createSshLink(host: string, user: string, ssh: NodeSSH, clock: C
     client.once('close', () => {
       lost ??= 'the host closed it';
       resolve();
-      onClosed();
+      stream.destroy();
     });
   });
 
@@ -92,10 +92,9 @@ export function createSshLink(host: string, user: string, ssh: NodeSSH, clock: C
       if (lost !== undefined) return;
       lost = 'it was closed';
       client.end();
-      const late = new AbortController();
-      await Promise.race([closed, clock.sleep(1000, late.signal).catch(() => undefined)]);
-      late.abort();
-      client.destroy();
+      // Like ssh, do not spend a round trip on waiting until the host has closed its side.
+      if (stream.writableLength > 0) await waitAtMost(clock, 1000, closed);
+      stream.destroy();
     },
   };
 }
