@@ -57,7 +57,8 @@ export function createRedactor(): Redactor {
   return {
     register,
     text,
-    json,
+    // Until a secret is registered, only URLs can contain one, and one search of the whole value finds them.
+    json: (value) => (secrets.size === 0 && !urlStart.test(JSON.stringify(value)) ? value : json(value)),
     cover: (whole) => replace(whole, spansIn(whole), ({ start, end }) => '*'.repeat(end - start)),
     version: () => secrets.size,
   };
@@ -73,8 +74,10 @@ const urlSecrets = [
   /%3A%2F%2F(?:(?!%3A|%2F|%40)[^\s&])*%3A((?:(?!%2F)[^\s&])+)%40/gi,
 ];
 
+const urlStart = /:\/\/|%2F%2F/i;
+
 function urlPasswords(text: string): readonly Span[] {
-  if (!text.includes('://') && !text.includes('%2F%2F') && !text.includes('%2f%2f')) return [];
+  if (!urlStart.test(text)) return [];
   return urlSecrets.flatMap((pattern) =>
     Array.from(text.matchAll(pattern), (match) => {
       const [whole, secret = ''] = match;

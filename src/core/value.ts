@@ -105,7 +105,19 @@ export function toJson(value: Value): Json {
 
 /** Converts the fields of a result to JSON, for events and the journal. */
 export function jsonFields(fields: DataObject): JsonObject {
+  if (hasOnlyJson(fields)) return fields;
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, toJson(fromData(value))]));
+}
+
+function hasOnlyJson(fields: DataObject): fields is JsonObject {
+  return Object.values(fields).every(isJson);
+}
+
+/** Returns whether data is its own JSON, as nearly all results are. */
+function isJson(data: Data): boolean {
+  if (typeof data === 'number') return Math.abs(data) <= Number.MAX_SAFE_INTEGER;
+  if (data === null || typeof data !== 'object') return true;
+  return isDataList(data) ? data.every(isJson) : !(data instanceof Exact) && hasOnlyJson(data);
 }
 
 export function isJsonObject(json: Json): json is JsonObject {

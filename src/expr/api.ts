@@ -73,6 +73,10 @@ export interface Deferred {
   readonly keys: () => readonly Value[] | undefined;
 }
 
+export function isDeferred(value: Value | Deferred | undefined): value is Deferred {
+  return typeof value === 'object' && value !== null && 'kind' in value;
+}
+
 /** A question that only the controller can answer. The engine answers it and repeats the evaluation. */
 export type Request =
   | { readonly kind: 'env'; readonly name: string }

@@ -1,31 +1,24 @@
+import { createMemo } from '../core/memo.ts';
 import { unreachable } from '../core/result.ts';
-import type { Observation } from './observation.ts';
+import type { FileQuery, Observation } from './observation.ts';
 import { normalPath } from './path.ts';
 
 /** Returns the identity of a question, including its options: equal keys mean equal questions. */
 export function keyOf(observation: Observation): string {
-  const before = keys.get(observation);
-  if (before !== undefined) return before;
-  const text = JSON.stringify(observation);
-  const key = keysByText.get(text) ?? findKey(observation);
-  if (keysByText.size >= mostTexts) keysByText.clear();
-  keysByText.set(text, key);
-  keys.set(observation, key);
-  return key;
+  if (observation.kind === 'file') return fileKey(observation);
+  if (observation.kind === 'attempt') return `attempt ${keyOf(observation.of)}`;
+  return keys(observation, [], () => {
+    const { kind, ...rest } = observation;
+    return `${kind} ${canonical(normalised(observation, rest))}`;
+  });
 }
 
-const keys = new WeakMap<Observation, string>();
-/**
- * The keys of observations, by their unsorted JSON. Modules create the same observation each time they read a fact, for
- * every host, and formatting it is much faster than sorting its properties.
- */
-const keysByText = new Map<string, string>();
-const mostTexts = 10_000;
+const keys = createMemo<string>();
 
-function findKey(observation: Observation): string {
-  if (observation.kind === 'attempt') return `attempt ${keyOf(observation.of)}`;
-  const { kind, ...rest } = observation;
-  return `${kind} ${canonical(normalised(observation, rest))}`;
+/** Modules ask about files several times for each task and host, so this key avoids sorting and JSON. */
+function fileKey({ kind, path, follow, hashes, contentLimit, exact }: FileQuery): string {
+  const sums = hashes.length < 2 ? (hashes[0] ?? '') : hashes.toSorted().join();
+  return `${kind} ${follow ? 'follow' : ''},${exact ? 'exact' : ''},${contentLimit},${sums} ${normalPath(path)}`;
 }
 
 /**
@@ -79,7 +72,7 @@ export function globRoot(pattern: string): string {
 }
 
 function normalised(observation: Observation, rest: object): object {
-  if (observation.kind !== 'file' && observation.kind !== 'directory') return rest;
+  if (observation.kind !== 'directory') return rest;
   return { ...rest, path: normalPath(observation.path), hashes: [...observation.hashes].sort() };
 }
 

@@ -6,10 +6,14 @@ import { bytesOf, plainUtf8 } from '../core/bytes.ts';
  * converted back to those bytes.
  */
 export function quote(text: string): string {
-  if (text === '') return "''";
+  if (!/[\uDC80-\uDCFF]/.test(text)) return inQuotes(text);
   return text.replace(/([^\uDC80-\uDCFF]+)|([\uDC80-\uDCFF]+)/gu, (_, plain: string | undefined, raw: string) =>
-    plain === undefined ? `"$(printf '${octal(bytesOf(raw))}')"` : `'${plain.replaceAll("'", String.raw`'\''`)}'`,
+    plain === undefined ? `"$(printf '${octal(bytesOf(raw))}')"` : inQuotes(plain),
   );
+}
+
+function inQuotes(text: string): string {
+  return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 /** Quotes the words of a command line. */

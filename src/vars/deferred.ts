@@ -1,6 +1,6 @@
 import { unreachable } from '../core/result.ts';
 import { isList, isMapping, type Value } from '../core/value.ts';
-import { type Deferred, type Expression, OMIT, type Outcome, type Template } from '../expr/api.ts';
+import { type Deferred, type Expression, isDeferred, OMIT, type Outcome, type Template } from '../expr/api.ts';
 import { valueOf } from '../expr/evaluate.ts';
 import { type Alias, aliasOf } from './alias.ts';
 import { constantOf } from './constant.ts';
@@ -119,10 +119,6 @@ function keysOf(value: Value | Deferred): readonly Value[] | undefined {
   if (value === OMIT) return undefined;
   if (isDeferred(value)) return value.keys();
   return isMapping(value) ? [...value.keys()] : undefined;
-}
-
-function isDeferred(value: Value | Deferred): value is Deferred {
-  return typeof value === 'object' && value !== null && 'kind' in value;
 }
 
 /** Converts an index as Python does: negative numbers count from the end. */

@@ -2,6 +2,7 @@ import type { Value } from '../core/value.ts';
 import type { Environment, Expression, Outcome, Request, Template } from '../expr/api.ts';
 import { evaluateExpression, evaluateTemplate } from '../expr/evaluate.ts';
 import { constantOf } from './constant.ts';
+import { shared } from './shared.ts';
 import type { Term } from './term.ts';
 
 /** Evaluates a template or expression inside a term. */
@@ -16,11 +17,9 @@ export function evaluateTerm(term: Term, env: Environment): Outcome {
 }
 
 /** Evaluates a template or expression. A template that is a single `{{ }}` keeps the type of its value. */
-export function evaluateFormula(formula: Template | Expression, env: Environment): Outcome {
-  return formula.kind === 'template'
-    ? evaluateTemplate(formula, env, { native: true })
-    : evaluateExpression(formula, env);
-}
+export const evaluateFormula = shared((formula: Template | Expression, env) =>
+  formula.kind === 'template' ? evaluateTemplate(formula, env, { native: true }) : evaluateExpression(formula, env),
+);
 
 /** Evaluates a term like `evaluateTerm`, but with the given function for its templates and expressions. */
 export function evaluateParts(term: Term, evaluate: Evaluate): Outcome {

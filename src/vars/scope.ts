@@ -7,8 +7,8 @@ import type { Level, Term, Variable, Variables } from './term.ts';
 import { alongTrail, createTrail, raise, type Trail } from './trail.ts';
 
 export interface ScopeOptions {
-  /** Layers of variables, weakest first. Scopes share them without copying. The getter runs at the first lookup. */
-  readonly layers: readonly Variables[];
+  /** Layers of variables, weakest first. Scopes share them without copying. A function is called at each lookup. */
+  readonly layers: readonly Variables[] | (() => readonly Variables[]);
   /** Variables that hlb sets itself. They override every layer. */
   readonly magic?: (name: string) => Value | Deferred | undefined;
   readonly magicNames?: () => Iterable<string>;
@@ -38,12 +38,13 @@ export interface Candidate {
  * read, part by part, and at most once per scope. Create one scope per task; creation is cheap.
  */
 export function createScope(options: ScopeOptions): Scope {
-  const { magic, magicNames } = options;
+  const { magic, magicNames, layers: given } = options;
+  const layersNow = typeof given === 'function' ? given : () => given;
   const trail = options.trail ?? createTrail();
   const done = new Map<Template | Expression, Outcome>();
 
   const find = (name: string): Variable | undefined => {
-    const { layers } = options;
+    const layers = layersNow();
     for (let index = layers.length - 1; index >= 0; index--) {
       const found = layers[index]?.get(name);
       if (found !== undefined) return found;
@@ -80,13 +81,15 @@ export function createScope(options: ScopeOptions): Scope {
 
   const scope: Scope = {
     resolve,
-    names: () => new Set([...options.layers.flatMap((layer) => [...layer.keys()]), ...(magicNames?.() ?? [])]),
+    names: () => new Set([...layersNow().flatMap((layer) => [...layer.keys()]), ...(magicNames?.() ?? [])]),
     answer: options.answer,
     now: options.now,
     random: options.random,
     explain: (name) => [
       ...(magic?.(name) === undefined ? [] : [{ level: 'magic', origin: 'hlb' } as const]),
-      ...options.layers.flatMap((layer) => candidateOf(layer.get(name))).reverse(),
+      ...layersNow()
+        .flatMap((layer) => candidateOf(layer.get(name)))
+        .reverse(),
     ],
   };
   return scope;

@@ -34,13 +34,13 @@ describe('the arguments of a task', () => {
       fc.asyncProperty(action, async (entry) => {
         const shared = taskOf(entry);
         for (const host of ['h1', 'h2', 'h1'])
-          expect(await argumentsOn(host, shared)).toEqual(await argumentsOn(host, { ...shared }));
+          expect(await argumentsOn(host, shared)).toEqual(await argumentsOn(host, taskOf(entry)));
       }),
     );
   });
 
   it('are parsed once for all hosts if they do not depend on a host', async () => {
-    const shared = taskOf({ copy: { content: 'plain', dest: '/etc/x' } });
+    const shared = taskOf({ copy: { content: '{{ [1, 2] | sum }} in all', dest: '/etc/x' } });
     const [one, other] = [await argumentsOn('h1', shared), await argumentsOn('h2', shared)];
     expect(one.found.ok && other.found.ok && one.found.value === other.found.value).toBe(true);
   });

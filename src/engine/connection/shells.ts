@@ -1,4 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
+import { createMemo } from '../../core/memo.ts';
 import type { Result } from '../../core/result.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
@@ -28,6 +29,7 @@ export function createShells(
   { changesNothing = false } = {},
 ): Shells {
   const made = new Map<string, Shell>();
+  const keys = createMemo<string>();
   let last: { readonly call: Call; readonly reach: Promise<Result<Reach, Failure>> } | undefined;
   const reachOf = (call: Call): Promise<Result<Reach, Failure>> => {
     if (last === undefined || (last.call !== call && !sameSetting(last.call, call)))
@@ -38,9 +40,7 @@ export function createShells(
     of: async (call) => {
       const reach = reachOf(call);
       const reached = await reach;
-      const key = JSON.stringify([reached, call.context.check], (name, value: unknown) =>
-        name === 'at' ? undefined : value,
-      );
+      const key = `${call.context.check} ${keys(reached, [], () => keyOf(reached))}`;
       const before = made.get(key);
       if (before !== undefined) return before;
       const worksOn = reached.ok ? batch.play.run.host(reached.value.target.name) : host;
@@ -72,6 +72,10 @@ export function createShells(
       return reach.ok && reach.value.target.connection === 'local';
     },
   };
+}
+
+function keyOf(reached: Result<Reach, Failure>): string {
+  return JSON.stringify(reached, (name, value: unknown) => (name === 'at' ? undefined : value));
 }
 
 /**

@@ -1,8 +1,9 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readFileSync, type Stats, statSync } from 'node:fs';
 import { lstat, open, readdir, readFile, readlink, stat } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { bytesOf } from '../../core/bytes.ts';
+import { createMemo } from '../../core/memo.ts';
 import { err, ok, type Result, unreachable } from '../../core/result.ts';
 import type { Source } from '../../core/source.ts';
 import type { Environment, ExprError, FreeNames, Template } from '../../expr/api.ts';
@@ -22,6 +23,7 @@ import type {
   VarsInput,
 } from '../../module/need.ts';
 import { leftOutBy } from '../../module/tree-filter.ts';
+import { shared } from '../../vars/shared.ts';
 import { isVaultText } from '../../vars/vault.ts';
 import { type Answers, settle } from './ask.ts';
 import type { Opener } from './opener.ts';
@@ -41,6 +43,8 @@ export type InputError =
 export interface InputCache {
   /** The files and folders found since the last call of `forget`, by path. */
   readonly found: Map<string, FoundFile>;
+  /** The path that each search has found since then, by the paths that it tried. */
+  readonly chosen: Map<string, string>;
   /** Must be called before tasks whose files may have changed since the tasks before them. */
   readonly forget: () => void;
   readonly files: Map<string, Promise<FileInput>>;
@@ -63,7 +67,12 @@ interface CompiledFile {
 
 export function createInputCache(open: Opener): InputCache {
   const found = new Map<string, FoundFile>();
-  return { found, forget: () => found.clear(), files: new Map(), templates: new Map(), open, originOf: originReader() };
+  const chosen = new Map<string, string>();
+  const forget = (): void => {
+    found.clear();
+    chosen.clear();
+  };
+  return { found, chosen, forget, files: new Map(), templates: new Map(), open, originOf: originReader() };
 }
 
 /** Finds a file once for all hosts of a group. Returns undefined if it does not exist; the next call then tries again. */
@@ -102,8 +111,7 @@ export async function resolveNeed(
 ): Promise<Result<NeedTable[Need['kind']], InputError>> {
   const kind = need.kind === 'template' ? 'templates' : need.kind === 'vars' ? 'vars' : 'files';
   const tried = setting.search(kind, need.src);
-  // Synchronous, since an asynchronous call costs more than the check.
-  const path = tried.find((one) => exists(setting.cache, one));
+  const path = firstExisting(setting.cache, tried);
   if (path === undefined) {
     return err({
       kind: 'missing',
@@ -124,6 +132,14 @@ export async function resolveNeed(
   }
 }
 
+/** Searches once for all hosts of a group. Synchronous, since an asynchronous call costs more than the check. */
+function firstExisting(cache: InputCache, paths: readonly string[]): string | undefined {
+  const key = paths.join('\0');
+  const path = cache.chosen.get(key) ?? paths.find((one) => exists(cache, one));
+  if (path !== undefined) cache.chosen.set(key, path);
+  return path;
+}
+
 /** Like `existsSync`, returns false if a part of the path is not a folder or cannot be read. */
 function exists(cache: InputCache, path: string): boolean {
   try {
@@ -134,8 +150,7 @@ function exists(cache: InputCache, path: string): boolean {
 }
 
 function hashes(bytes: Uint8Array): { readonly sha256: string; readonly sha1: string; readonly md5: string } {
-  const hash = (name: string): string => createHash(name).update(bytes).digest('hex');
-  return { sha256: hash('sha256'), sha1: hash('sha1'), md5: hash('md5') };
+  return { sha256: hash('sha256', bytes), sha1: hash('sha1', bytes), md5: hash('md5', bytes) };
 }
 
 function contentOf(bytes: Uint8Array, sha256: string, localPath: string): Content {
@@ -291,6 +306,10 @@ export function templateFileNames(cache: InputCache, paths: readonly string[]): 
   return undefined;
 }
 
+const render = shared((template: Template, env) => evaluateTemplate(template, env, { native: false }));
+
+const lastRendered = createMemo<TemplateInput>();
+
 async function renderTemplate(
   src: string,
   path: string,
@@ -300,12 +319,16 @@ async function renderTemplate(
   const compiled = compiledTemplate(setting.cache, path, options);
   if (!compiled.ok) return err({ kind: 'template', error: compiled.error });
   const env = withTemplateNames(setting.env, src, path);
-  const outcome = await settle(() => evaluateTemplate(compiled.value, env, { native: false }), setting.answers);
+  const outcome = await settle(() => render(compiled.value, env), setting.answers);
   if (outcome.kind === 'failed') return err({ kind: 'template', error: outcome.error });
-  const bytes = bytesOf(toText(outcome.value));
-  const { sha256, sha1, md5 } = hashes(bytes);
-  const { mode } = infoOf(setting.cache, path);
-  return ok({ path, mode: mode & 0o7777, content: { kind: 'bytes', bytes, sha256 }, sha1, md5 });
+  const mode = infoOf(setting.cache, path).mode & 0o7777;
+  return ok(
+    lastRendered(compiled.value, [outcome, mode], () => {
+      const bytes = bytesOf(toText(outcome.value));
+      const { sha256, sha1, md5 } = hashes(bytes);
+      return { path, mode, content: { kind: 'bytes', bytes, sha256 }, sha1, md5 };
+    }),
+  );
 }
 
 async function readVarsInput(

@@ -1,4 +1,5 @@
 import { dirname, isAbsolute, join } from 'node:path';
+import { createMemo } from '../../core/memo.ts';
 import type { Play, Role, Task } from '../../playbook/tree.ts';
 
 /**
@@ -13,10 +14,14 @@ export function candidates(
   name: string,
 ): readonly string[] {
   if (isAbsolute(name)) return [name];
-  const folders = [...rolesAround(task.role), dirname(task.file), play.baseDir];
-  const inside = (folder: string): readonly string[] => (kind === undefined ? [] : [join(folder, kind, name)]);
-  return [...new Set(folders.flatMap((folder) => [...inside(folder), join(folder, name)]))];
+  return lastPaths(task, [play, kind, name], () => {
+    const folders = [...rolesAround(task.role), dirname(task.file), play.baseDir];
+    const inside = (folder: string): readonly string[] => (kind === undefined ? [] : [join(folder, kind, name)]);
+    return [...new Set(folders.flatMap((folder) => [...inside(folder), join(folder, name)]))];
+  });
 }
+
+const lastPaths = createMemo<readonly string[]>();
 
 /** Returns the folders of a role and of the roles that included it, nearest first. */
 export function rolesAround(role: Role | undefined): readonly string[] {

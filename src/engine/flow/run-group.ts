@@ -144,7 +144,7 @@ async function settleTask(
   reporter: TaskReporter,
 ): Promise<void> {
   if (task.register !== undefined) {
-    const variable: Variable = { term: result.term, level: 'set-fact', origin: 'register' };
+    const variable: Variable = { term: result.term(), level: 'set-fact', origin: 'register' };
     for (const one of registerOn) one.setFacts.set(task.register, variable);
   }
   const { role } = task;

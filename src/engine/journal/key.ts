@@ -1,4 +1,5 @@
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync } from 'node:crypto';
+import { createCache } from '../../core/memo.ts';
 import type { Json } from '../../core/value.ts';
 import type { JournalKey } from './journal.ts';
 
@@ -18,16 +19,9 @@ export function createJournalKey(secret: Uint8Array, runId: string): JournalKey 
   const sealKey = derive(`seal ${runId}`);
   let count = 0;
   /** Each call has several records with the same digest, and hosts often have the same arguments. */
-  const digests = new Map<string, string>();
+  const digests = createCache<string>(mostDigests);
   return {
-    digest: (text) => {
-      const before = digests.get(text);
-      if (before !== undefined) return before;
-      const digest = createHmac('sha256', digestKey).update(text).digest('hex').slice(0, 24);
-      if (digests.size >= mostDigests) digests.clear();
-      digests.set(text, digest);
-      return digest;
-    },
+    digest: (text) => digests(text, () => createHmac('sha256', digestKey).update(text).digest('hex').slice(0, 24)),
     seal: (value) => {
       count += 1;
       const nonce = Buffer.alloc(counterBytes);

@@ -230,7 +230,8 @@ async function visitTask(written: Task, visit: Visit): Promise<void> {
       results.push(await visitCall(task, one, visit));
     }
   const { term, outcome, result } = taskResult(task, prepared, results);
-  if (task.register !== undefined) host.setFacts.set(task.register, { term, level: 'set-fact', origin: 'register' });
+  if (task.register !== undefined)
+    host.setFacts.set(task.register, { term: term(), level: 'set-fact', origin: 'register' });
   if (outcome === 'ok' || outcome === 'skipped') return;
   for (const { handler } of await notifiedBy(task, result, host, batch, () => undefined)) {
     if (outcome === 'changed') host.notified.add(handler.id);

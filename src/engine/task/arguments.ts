@@ -1,13 +1,12 @@
 import { createHash } from 'node:crypto';
+import { createMemo } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { type DataObject, fromData, isList, isMapping, toData, type Value } from '../../core/value.ts';
+import { type DataObject, fromData, isList, isMapping, type Mapping, toData, type Value } from '../../core/value.ts';
 import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
-import { evaluateExpression } from '../../expr/evaluate.ts';
 import { toText } from '../../expr/runtime/text.ts';
-import { canonicalArguments, secretArguments, secretFields } from '../../module/arguments.ts';
+import { canonicalArguments, secretArguments } from '../../module/arguments.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { str } from '../../python/repr.ts';
-import { constantOf } from '../../vars/constant.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
 import type { Term } from '../../vars/term.ts';
 import { type Answers, settle } from '../controller/ask.ts';
@@ -24,8 +23,7 @@ export type ArgumentsError =
 
 /**
  * Evaluates the arguments of a task together with its module defaults, removes those that are `omit`, and parses the
- * rest with the module's schema. Arguments without templates are the same for all hosts and loop items, so that they are
- * parsed once.
+ * rest with the module's schema. Hosts with the same values get the same object.
  */
 export async function evaluateArguments(
   task: Task,
@@ -33,52 +31,38 @@ export async function evaluateArguments(
   answers: Answers,
   onSecret: (secret: string) => void,
 ): Promise<Result<Arguments, ArgumentsError>> {
-  const before = constant.get(task);
-  if (before !== undefined) return ok(before);
-  const found = await parseArguments(task, env, answers, onSecret);
-  if (found.ok && isConstant(task)) constant.set(task, found.value);
-  return found;
-}
-
-/** The arguments of tasks that have no template in them. */
-const constant = new WeakMap<Task, Arguments>();
-
-/** Returns whether the arguments can be cached. Those with secrets cannot, since each run must register the secrets. */
-function isConstant(task: Task): boolean {
-  const defaults = defaultsOf(task);
-  return (
-    task.args.kind === 'mapping' &&
-    secretFields(task.module.params).length === 0 &&
-    (defaults === undefined || constantOf(defaults) !== undefined) &&
-    [...task.args.entries.values()].every((term) => constantOf(term) !== undefined)
-  );
-}
-
-async function parseArguments(
-  task: Task,
-  env: Environment,
-  answers: Answers,
-  onSecret: (secret: string) => void,
-): Promise<Result<Arguments, ArgumentsError>> {
-  const args: Record<string, DataObject[string]> = {};
-  const defaults = defaultsOf(task);
-  for (const term of [
-    ...(defaults === undefined ? [] : [defaults]),
-    ...(task.args.kind === 'dynamic' ? [task.args.term] : []),
-  ]) {
+  const mappings: Mapping[] = [];
+  for (const term of [defaultsOf(task), task.args.kind === 'dynamic' ? task.args.term : undefined]) {
+    if (term === undefined) continue;
     const whole = await evaluateArgument(term, env, answers);
     if (!whole.ok) return err({ kind: 'expression', error: whole.error });
     if (!isMapping(whole.value))
       return err({ kind: 'invalid', message: `Expected the arguments of "${task.action}" to be a mapping` });
-    for (const [key, value] of whole.value) if (value !== OMIT) args[toText(key)] = toData(value);
+    mappings.push(whole.value);
   }
-  if (task.args.kind === 'mapping') {
-    for (const [name, term] of task.args.entries) {
-      const value = await evaluateArgument(term, env, answers);
-      if (!value.ok) return err({ kind: 'expression', error: value.error });
-      if (value.value === OMIT) delete args[name];
-      else args[name] = toData(withoutOmitted(value.value));
-    }
+  const named = new Map<string, Value>();
+  for (const [name, term] of task.args.kind === 'mapping' ? task.args.entries : []) {
+    const value = term.kind === 'constant' ? ok(term.value) : await evaluateArgument(term, env, answers);
+    if (!value.ok) return err({ kind: 'expression', error: value.error });
+    named.set(name, value.value);
+  }
+  const parsed = lastParsed(task, [...mappings, ...named.values()], () => parseArguments(task, mappings, named));
+  if (parsed.ok) for (const secret of parsed.value.secrets) onSecret(secret);
+  return parsed;
+}
+
+type Parsed = Result<Arguments & { readonly secrets: readonly string[] }, ArgumentsError>;
+
+const lastParsed = createMemo<Parsed>();
+
+/** `mappings` are the module defaults and arguments that one template returns; `named` override them. */
+function parseArguments(task: Task, mappings: readonly Mapping[], named: ReadonlyMap<string, Value>): Parsed {
+  const args: Record<string, DataObject[string]> = {};
+  for (const mapping of mappings)
+    for (const [key, value] of mapping) if (value !== OMIT) args[toText(key)] = toData(value);
+  for (const [name, value] of named) {
+    if (value === OMIT) delete args[name];
+    else args[name] = toData(withoutOmitted(value));
   }
   const canonical = canonicalArguments(task.module, args);
   const parsed = task.module.params.safeParse(canonical);
@@ -88,12 +72,13 @@ async function parseArguments(
     );
     return err({ kind: 'invalid', message: `Invalid arguments of "${task.action}": ${messages.join('; ')}` });
   }
-  for (const name of secretArguments(task.module, canonical)) {
+  const secrets = secretArguments(task.module, canonical).flatMap((name) => {
     const secret = canonical[name];
     // YAML reads a password of digits as a number.
-    if (secret !== undefined && secret !== null && typeof secret !== 'boolean') onSecret(str(fromData(secret)));
-  }
+    return secret === undefined || secret === null || typeof secret === 'boolean' ? [] : [str(fromData(secret))];
+  });
   return ok({
+    secrets,
     params: parsed.data,
     hash: createHash('sha256').update(JSON.stringify(canonical)).digest('hex').slice(0, 16),
   });
@@ -111,7 +96,7 @@ export async function evaluateArgument(
   answers: Answers,
 ): Promise<Result<Value, ExprError>> {
   if (term.kind === 'expression') {
-    const outcome = await settle(() => evaluateExpression(term.expression, env), answers);
+    const outcome = await settle(() => evaluateTerm(term, env), answers);
     if (outcome.kind === 'failed' && outcome.error.reason !== 'undefined') return err(outcome.error);
     return ok(
       new Map<Value, Value>([

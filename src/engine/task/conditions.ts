@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Environment, ExprError, Expression } from '../../expr/api.ts';
-import { evaluateExpression } from '../../expr/evaluate.ts';
 import { notBoolean } from '../../module/condition.ts';
+import { evaluateFormula } from '../../vars/evaluate.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 
 export type Verdict =
@@ -33,7 +33,7 @@ export async function decide(
   env: Environment,
   answers: Answers,
 ): Promise<Result<boolean, ExprError>> {
-  const outcome = await settle(() => evaluateExpression(condition, env), answers);
+  const outcome = await settle(() => evaluateFormula(condition, env), answers);
   if (outcome.kind === 'failed') return err(outcome.error);
   const { value } = outcome;
   if (typeof value === 'boolean') return ok(value);

@@ -172,9 +172,10 @@ function resultEnvironment(task: Task, call: Call, around: Surroundings): WithRe
   const { keywords, role, register } = task;
   const extra = call.item?.variables ?? new Map<string, Value>();
   return (result) => {
-    const term = callTerm(task, result, true);
     const own: Variables = new Map(
-      register === undefined ? [] : [[register, { term, level: 'set-fact', origin: 'register' }]],
+      register === undefined
+        ? []
+        : [[register, { term: callTerm(task, result, true), level: 'set-fact', origin: 'register' }]],
     );
     return environmentOf(around.batch, around.host, { keywords, role, extra, own }, call.answers);
   };

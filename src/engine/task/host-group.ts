@@ -11,6 +11,9 @@ import { type Prepared, prepareTask } from './prepare.ts';
 import { itemOf } from './prepare-call.ts';
 import { continued } from './resume.ts';
 
+/** A round of the event loop costs as much as a simple task, so a host handles several tasks before the next one's turn. */
+const tasksPerTurn = 16;
+
 /** Runs a group on one host: prepares all tasks first, then sends them in as few round trips as possible. */
 export async function runGroupOnHost(
   tasks: readonly Task[],
@@ -36,7 +39,7 @@ export async function runGroupOnHost(
         // Connect early only for the first call: whether the later ones run is not certain yet.
         if (first !== undefined && isSureToAsk(first)) shells.ahead(first);
       }
-      await takeTurn();
+      if (offset % tasksPerTurn === 0) await takeTurn();
     }
     const stream = streamCalls(prepared.flatMap(callsOf), shells);
     for (const one of prepared) {
@@ -46,7 +49,7 @@ export async function runGroupOnHost(
       from += 1;
       const result = await finishTask(task, index, one, { host, batch, listener, shells, stream, registerOn });
       if (!(await listener.task(index, result))) return;
-      await takeTurn();
+      if (index % tasksPerTurn === 0) await takeTurn();
       // The stream of a lost connection returns nothing more. With "ignore_unreachable", the remaining tasks are sent
       // again.
       if (result.lost !== undefined) break;

@@ -1,9 +1,10 @@
 import type { Failure } from '../../core/failure.ts';
+import { createMemo } from '../../core/memo.ts';
 import { ok, type Result } from '../../core/result.ts';
 import { type Facts, type Problem, problemOf } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
 import type { Observation } from '../../host/observation.ts';
-import { compileObservations } from '../../host/observe.ts';
+import { type CompiledObservations, compileObservations } from '../../host/observe.ts';
 import type { Stage } from '../../module/define.ts';
 import { namedWith } from '../../module/seen.ts';
 import { entryName } from '../../playbook/select.ts';
@@ -11,24 +12,25 @@ import type { Task } from '../../playbook/tree.ts';
 import type { Shell } from '../connection/shell.ts';
 import { simulate } from './assumptions.ts';
 import type { Call } from './call.ts';
+import { type Given, sharedByCalls } from './shared-calls.ts';
 
 /** The maximum number of rounds in which a module can ask for observations. */
 const maximumRounds = 4;
 
 /** Returns what a module asks for, given these facts. */
 export function namedBy(call: Call, facts: Facts): readonly Observation[] {
-  const before = named.get(call);
-  if (before?.facts === facts) return before.observations;
-  const observations = namedWith(
-    (seen) => call.task.module.observe(call.params, seen, call.inputs, call.context),
-    facts,
-  );
-  named.set(call, { facts, observations });
-  return observations;
+  if (facts.size === 0) return namedFirst(call);
+  return named(call, [facts], () => observationsOf(call, facts));
 }
 
+function observationsOf({ task, params, inputs, context }: Given, facts: Facts): readonly Observation[] {
+  return namedWith((seen) => task.module.observe(params, seen, inputs, context), facts);
+}
+
+const namedFirst = sharedByCalls((given) => observationsOf(given, nothingKnown.facts));
+
 /** The last observations of each call, since observing, planning and error messages need them for the same facts. */
-const named = new WeakMap<Call, { readonly facts: Facts; readonly observations: readonly Observation[] }>();
+const named = createMemo<readonly Observation[]>();
 
 /**
  * Returns whether a call needs a fact without a value: not observed yet, not answered, or made unknown by a planned
@@ -83,7 +85,6 @@ export async function observeFor(
   for (let round = 0; round < maximumRounds; round += 1) {
     const wanted = new Map<string, Wanted>();
     for (const call of calls) {
-      const place = JSON.stringify(call.environment);
       for (const observation of namedBy(call, knowledge.facts)) {
         const key = keyOf(observation);
         // A fact without a value was made unknown by a change; observe it once more.
@@ -91,6 +92,7 @@ export async function observeFor(
         const isSettled = known?.fact !== undefined || known?.problem !== undefined || asked.has(key);
         if (isSettled) continue;
         asked.add(key);
+        const place = JSON.stringify(call.environment);
         const together = wanted.get(place) ?? { environment: call.environment, observations: [] };
         together.observations.push(observation);
         wanted.set(place, together);
@@ -167,15 +169,20 @@ export async function observe(
   return ok(simulate(answers, shell.assumed));
 }
 
+const lastCompiled = createMemo<CompiledObservations>();
+
 async function ask(
   observations: readonly Observation[],
   shell: Shell,
   { changing, environment }: Around,
 ): Promise<Result<Facts, Failure>> {
-  if (observations.length === 0) return ok(new Map());
+  const [first] = observations;
+  if (first === undefined) return ok(new Map());
   const session = await shell.session();
   if (!session.ok) return session;
-  const batch = compileObservations(observations, environment);
+  const batch = lastCompiled(first, [JSON.stringify(environment), ...observations.map(keyOf)], () =>
+    compileObservations(observations, environment),
+  );
   const marks = shell.marks?.ask(session.value) ?? [];
   const lock = changing === undefined ? undefined : await shell.lock(session.value, entryName(changing.task));
   const locking = lock?.ahead() ?? [];

@@ -10,6 +10,7 @@ import { inBackground } from './background.ts';
 import type { Call } from './call.ts';
 import { isFalse } from './fuse.ts';
 import { type Knowledge, lacks, namedBy, problemAmong } from './observe.ts';
+import { type Given, sharedByCalls } from './shared-calls.ts';
 
 export interface Planned {
   readonly call: Call;
@@ -47,11 +48,8 @@ export function drawPlans(calls: readonly Call[], known: Knowledge): Drawn {
         },
       };
     }
-    const plan = inBackground(
-      call,
-      call.task.module.plan(call.params, seenIn(facts), call.inputs, call.context),
-      facts,
-    );
+    const own = namedBy(call, facts).length === 0 ? planWithoutFacts(call) : planOf(call, facts);
+    const plan = inBackground(call, own, facts);
     if (plan.kind === 'refuse') return { planned, facts, refusal: { call, plan, facts } };
     planned.push({ call, plan, facts });
     facts = afterPlan(facts, call, plan.changes);
@@ -59,6 +57,15 @@ export function drawPlans(calls: readonly Call[], known: Knowledge): Drawn {
   }
   return { planned, facts };
 }
+
+function planOf({ task, params, inputs, context }: Given, facts: Facts): Plan {
+  return task.module.plan(params, seenIn(facts), inputs, context);
+}
+
+const planWithoutFacts = sharedByCalls(
+  (given) => planOf(given, new Map()),
+  (plan) => plan.kind === 'refuse' || plan.then === undefined,
+);
 
 /** The modules of which only the playbook can say what they change. */
 const commands = new Set(['command', 'raw', 'script', 'shell']);

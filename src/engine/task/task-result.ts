@@ -12,8 +12,8 @@ import { callTerm, mappingTerm, unknownCall } from './unknown.ts';
 export interface TaskResult {
   readonly outcome: Outcome;
   readonly result: DataObject;
-  /** The value that `register` stores: the result, with fields that are unknown in check mode. */
-  readonly term: Term;
+  /** Returns the value that `register` stores: the result, with fields that are unknown in check mode. */
+  readonly term: () => Term;
   readonly failure?: Failure;
   readonly diffs: readonly Diff[];
   readonly ignored: boolean;
@@ -27,7 +27,7 @@ export interface TaskResult {
 
 export function taskResult(task: Task, prepared: Prepared, results: readonly CallResult[]): TaskResult {
   const reported = withoutTerm(task, prepared, results);
-  return { ...reported, term: registered(task, prepared, results, reported.result) };
+  return { ...reported, term: () => registered(task, prepared, results, reported.result) };
 }
 
 function registered(task: Task, prepared: Prepared, results: readonly CallResult[], result: DataObject): Term {
@@ -181,9 +181,9 @@ export function lostResult(task: Task, failure: Failure, hidden: boolean): TaskR
   const common = { diffs: [], ignored: false, hidden, durationMs: 0 };
   if (isStop(failure)) {
     const result = failedResult(failure);
-    return { ...common, outcome: 'failed', result, term: constant(task, fromData(result)), failure };
+    return { ...common, outcome: 'failed', result, term: () => constant(task, fromData(result)), failure };
   }
   const result: DataObject = { changed: false, unreachable: true, msg: failure.message };
-  const term = constant(task, fromData(result));
+  const term = (): Term => constant(task, fromData(result));
   return { ...common, outcome: 'unreachable', result, term, failure, lost: failure };
 }

@@ -7,6 +7,8 @@ import type { HostState } from '../host-state.ts';
 import type { Answers } from '../controller/ask.ts';
 import { ofHost, ofRun } from './run-variables.ts';
 
+const reported = new Map([...ofHost, ...ofRun]);
+
 /** Presents a scope as a mapping whose variables are evaluated only when read. */
 export function partsOf(environment: Environment, names: () => readonly string[]): Deferred {
   return {
@@ -28,11 +30,11 @@ export function hostvarsOf(batch: BatchContext, answers: Answers): Deferred {
   const one = (name: string): Deferred => {
     const host = run.host(name);
     const layers = ownLayers(batch, host);
-    const reported = new Map([...ofHost(run, host), ...ofRun(run, play)]);
+    const place = { run, play, host };
     const scope = createScope({
       layers,
       // Ansible does not define hostvars here and would fail; returning a value does no harm.
-      magic: (magicName) => (magicName === 'hostvars' ? hostvarsOf(batch, answers) : reported.get(magicName)?.()),
+      magic: (magicName) => (magicName === 'hostvars' ? hostvarsOf(batch, answers) : reported.get(magicName)?.(place)),
       answer: answers.known,
       now: () => run.options.clock.now(),
       random: run.options.random,
@@ -40,7 +42,7 @@ export function hostvarsOf(batch: BatchContext, answers: Answers): Deferred {
     const names = (): readonly string[] => [
       ...new Set([
         ...layers.flatMap((layer) => [...layer.keys()]),
-        ...[...reported.keys()].filter((magicName) => reported.get(magicName)?.() !== undefined),
+        ...[...reported.keys()].filter((magicName) => reported.get(magicName)?.(place) !== undefined),
       ]),
     ];
     return partsOf(scope, names);

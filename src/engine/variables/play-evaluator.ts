@@ -15,7 +15,6 @@ import { ofRun } from './run-variables.ts';
  */
 export function playEvaluator(run: RunContext, play: Play, files: readonly Variables[]): PlayEvaluator {
   const { options } = run;
-  const magic = new Map(ofRun(run, play));
   return async (term) => {
     const answers: Answers = createAnswers(answererFor({ play, run }, { file: play.at.source.path }));
     const env = createScope({
@@ -26,8 +25,8 @@ export function playEvaluator(run: RunContext, play: Play, files: readonly Varia
         ...play.roles.map((role) => role.exports),
         options.extraVars,
       ],
-      magic: (name) => magic.get(name)?.(),
-      magicNames: () => magic.keys(),
+      magic: (name) => ofRun.get(name)?.({ run, play }),
+      magicNames: () => ofRun.keys(),
       answer: answers.known,
       now: () => options.clock.now(),
       random: options.random,

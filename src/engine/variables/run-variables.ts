@@ -9,30 +9,35 @@ import type { Term } from '../../vars/term.ts';
 import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 
-type NamedValues = readonly [string, () => Value | Deferred | undefined][];
+/** Magic variables by name. Each is computed from a place in the run when it is read. */
+export type Magic<Place> = ReadonlyMap<string, MagicValue<Place>>;
+export type MagicValue<Place> = (place: Place) => Value | Deferred | undefined;
 
-/**
- * Returns Ansible's magic variables that are the same for all hosts of a run. They are available before a play has
- * hosts.
- */
-export function ofRun({ options, inventory }: Pick<RunContext, 'options' | 'inventory'>, play: Play): NamedValues {
-  const { controller } = options;
-  return [
-    ['playbook_dir', () => resolve(controller.workingDirectory, play.baseDir)],
-    ['ansible_playbook_python', controller.python],
-    ['ansible_config_file', () => controller.ansibleConfig ?? null],
-    ['groups', () => groupsDictionary(inventory)],
-    ['ansible_version', () => new Map<Value, Value>(version)],
-    ['ansible_check_mode', () => options.check],
-    ['ansible_diff_mode', () => options.diff],
-    ['ansible_forks', () => BigInt(options.forks)],
-    ['ansible_inventory_sources', () => [...inventory.sources]],
-    ['ansible_skip_tags', () => options.tags.skip],
-    ['ansible_limit', () => options.limitText],
-    ['ansible_run_tags', () => (options.tags.only.length > 0 ? options.tags.only : ['all'])],
-    ['ansible_verbosity', () => BigInt(options.verbosity)],
-  ];
+interface InPlay {
+  readonly run: RunContext;
+  readonly play: Play;
 }
+
+export interface OnHost extends InPlay {
+  readonly host: HostState;
+}
+
+/** Ansible's magic variables that are the same for all hosts of a run. They are available before a play has hosts. */
+export const ofRun: Magic<InPlay> = new Map<string, MagicValue<InPlay>>([
+  ['playbook_dir', ({ run, play }) => absolute(run, play.baseDir)],
+  ['ansible_playbook_python', ({ run }) => run.options.controller.python()],
+  ['ansible_config_file', ({ run }) => run.options.controller.ansibleConfig ?? null],
+  ['groups', ({ run }) => groupsDictionary(run.inventory)],
+  ['ansible_version', () => new Map<Value, Value>(version)],
+  ['ansible_check_mode', ({ run }) => run.options.check],
+  ['ansible_diff_mode', ({ run }) => run.options.diff],
+  ['ansible_forks', ({ run }) => BigInt(run.options.forks)],
+  ['ansible_inventory_sources', ({ run }) => [...run.inventory.sources]],
+  ['ansible_skip_tags', ({ run }) => run.options.tags.skip],
+  ['ansible_limit', ({ run }) => run.options.limitText],
+  ['ansible_run_tags', ({ run }) => (run.options.tags.only.length > 0 ? run.options.tags.only : ['all'])],
+  ['ansible_verbosity', ({ run }) => BigInt(run.options.verbosity)],
+]);
 
 const version: readonly [Value, Value][] = [
   ['string', '2.19.0'],
@@ -42,22 +47,19 @@ const version: readonly [Value, Value][] = [
   ['revision', 0n],
 ];
 
-/** Returns Ansible's magic variables of a host that are the same in every play and task. */
-export function ofHost(
-  { inventory, options }: Pick<RunContext, 'options' | 'inventory'>,
-  host: HostState,
-): NamedValues {
-  const [source] = inventory.sources;
-  const absolute = (path: string | undefined) => (): Value | undefined =>
-    path === undefined ? undefined : resolve(options.controller.workingDirectory, path);
-  return [
-    ['inventory_file', absolute(source)],
-    ['inventory_dir', absolute(source === undefined ? undefined : dirname(source))],
-    ['inventory_hostname', () => host.name],
-    ['inventory_hostname_short', () => shortName(host.name)],
-    ['group_names', () => groupNames(inventory, host.name)],
-    ['ansible_facts', () => factsOf(host, options)],
-  ];
+/** Ansible's magic variables of a host that are the same in every play and task. */
+export const ofHost: Magic<OnHost> = new Map<string, MagicValue<OnHost>>([
+  ['inventory_file', ({ run }) => run.inventory.sources.map((path) => absolute(run, path))[0]],
+  ['inventory_dir', ({ run }) => run.inventory.sources.map((path) => absolute(run, dirname(path)))[0]],
+  ['inventory_hostname', ({ host }) => host.name],
+  ['inventory_hostname_short', ({ host }) => shortName(host.name)],
+  ['group_names', ({ run, host }) => groupNames(run.inventory, host.name)],
+  ['ansible_facts', ({ run, host }) => factsOf(host, run.options)],
+]);
+
+/** Resolves a path of the controller. */
+export function absolute({ options }: RunContext, path: string): string {
+  return resolve(options.controller.workingDirectory, path);
 }
 
 /** In check mode, some facts may be unknown. */

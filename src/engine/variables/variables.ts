@@ -1,4 +1,5 @@
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
+import { once } from '../../core/memo.ts';
 import { fromData, type DataObject, type Value } from '../../core/value.ts';
 import { type Deferred, type Environment, OMIT } from '../../expr/api.ts';
 import { hostLayers } from '../../inventory/layers.ts';
@@ -13,7 +14,7 @@ import { type HostState, isActive } from '../host-state.ts';
 import type { Answers } from '../controller/ask.ts';
 import { failedTask } from './failed-task.ts';
 import { hostvarsOf, partsOf } from './hostvars.ts';
-import { ofHost, ofRun } from './run-variables.ts';
+import { absolute, type Magic, type MagicValue, ofHost, ofRun, type OnHost } from './run-variables.ts';
 import { rolesAround } from '../controller/search.ts';
 
 /** The context of an evaluation, in addition to the host. */
@@ -93,19 +94,17 @@ function reachedAs(
 
 /** Returns all variables that an expression of a task can read on a host. */
 export function environmentOf(batch: BatchContext, host: HostState, setting: Setting, answers: Answers): Environment {
-  const { run } = batch.play;
+  const { run, play } = batch.play;
   // Compute the layers on demand: most keywords and many arguments have no template, and need no variables.
   const layers = once(() => layersOf(batch, host, setting));
-  const magic = once(() => magicOf(batch, host, setting, answers));
+  const place: AtTask = { run, play, batch, host, setting, answers };
   const scope: Environment = createScope({
-    get layers() {
-      return layers();
-    },
+    layers,
     magic: (name) => {
       if (setting.extra?.has(name) === true) return setting.extra.get(name);
-      return name === 'vars' ? everything() : magic().get(name)?.();
+      return name === 'vars' ? everything() : magic.get(name)?.(place);
     },
-    magicNames: () => [...magic().keys(), ...(setting.extra?.keys() ?? [])],
+    magicNames: () => [...magic.keys(), ...(setting.extra?.keys() ?? [])],
     answer: answers.known,
     now: () => run.options.clock.now(),
     random: run.options.random,
@@ -119,89 +118,84 @@ export function environmentOf(batch: BatchContext, host: HostState, setting: Set
           ...listed.flatMap((layer) => [...layer.keys()]),
           ...(setting.extra?.keys() ?? []),
           ...(setting.keywords === undefined ? [] : ['environment']),
-          ...[...magic().keys()].filter((name) => !ofOneTask.has(name) && magic().get(name)?.() !== undefined),
+          ...[...magic.keys()].filter((name) => !ofOneTask.has(name) && magic.get(name)?.(place) !== undefined),
         ]),
       ];
     });
   return scope;
 }
 
-/** Returns a function that computes a value at its first call. */
-function once<T extends object>(compute: () => T): () => T {
-  let value: T | undefined;
-  return () => {
-    value ??= compute();
-    return value;
-  };
-}
-
 /** Magic variables that `vars` does not list. */
 const ofOneTask = new Set(['omit', 'ansible_search_path', 'ansible_delegated_vars']);
 
-type Magic = ReadonlyMap<string, () => Value | Deferred | undefined>;
+interface AtTask extends OnHost {
+  readonly batch: BatchContext;
+  readonly setting: Setting;
+  readonly answers: Answers;
+}
 
-function magicOf(batch: BatchContext, host: HostState, setting: Setting, answers: Answers): Magic {
-  const { run, play, named, added } = batch.play;
-  const { options } = run;
-  const names = (states: readonly HostState[]): Value => states.map((state) => state.name);
-  // Ansible forgets at the end of a batch which hosts `meta` has ended, and in a batch lists all but those of `end_host`.
-  const isListed = (state: HostState): boolean =>
-    isActive(state) ||
-    (state.stopped?.kind === 'ended' && (state.stopped.scope !== 'host' || !batch.hosts.includes(state)));
-  const active = (states: readonly HostState[]): readonly HostState[] => states.filter(isListed);
-  const text = (value: string | undefined) => (): Value | undefined => value;
-  const absolute = (path: string | undefined) =>
-    text(path === undefined ? undefined : resolve(options.controller.workingDirectory, path));
-  const included = [...play.roles, ...batch.play.includedRoles];
-  const roleNames = included.map((role) => role.name);
-  const dependencies = [...new Set(included.flatMap((role) => role.dependencies))];
-  const includers = setting.role?.includers ?? [];
-  return new Map<string, () => Value | Deferred | undefined>([
-    ...ofHost(run, host),
-    ['hostvars', () => hostvarsOf(batch, answers)],
-    ['ansible_play_hosts_all', () => [...named.map((one) => one.name), ...added]],
-    ['ansible_play_hosts', () => [...active(named).map((one) => one.name), ...added]],
-    ['ansible_play_batch', () => names(active(batch.hosts))],
-    ['play_hosts', () => names(active(batch.hosts))],
-    ['ansible_play_name', text(batch.play.name)],
-    ['ansible_play_role_names', () => roleNames],
-    ['ansible_dependent_role_names', () => dependencies],
-    ['ansible_role_names', () => [...new Set([...dependencies, ...roleNames])]],
-    ['ansible_parent_role_names', () => (includers.length === 0 ? undefined : includers.map((role) => role.name))],
-    [
-      'ansible_parent_role_paths',
-      () =>
-        includers.length === 0
-          ? undefined
-          : includers.map((role) => resolve(options.controller.workingDirectory, role.path)),
-    ],
-    ['role_names', () => roleNames],
-    ['role_name', text(setting.role === undefined ? undefined : bareRoleName(setting.role))],
-    ['ansible_collection_name', text(setting.role?.collection)],
-    ['ansible_role_name', text(setting.role?.name)],
-    ['role_path', absolute(setting.role?.path)],
-    ...ofRun(run, play),
-    ['ansible_search_path', () => searchPath(batch, setting)],
-    ['ansible_delegated_vars', () => delegatedVars(batch, setting.delegate, answers)],
-    [
-      'ansible_failed_task',
-      () =>
-        host.failedTask === undefined
-          ? undefined
-          : failedTask(host.failedTask.task, host.failedTask.name, ({ keywords, role, file }, own, name) =>
-              environmentOf(batch, host, { keywords, role, file, own }, answers).resolve(name),
-            ),
-    ],
-    ['ansible_failed_result', () => (host.failedTask === undefined ? undefined : fromData(host.failedTask.result))],
-    ['omit', () => OMIT],
-  ]);
+const magic: Magic<AtTask> = new Map<string, MagicValue<AtTask>>([
+  ...ofHost,
+  ['hostvars', ({ batch, answers }) => hostvarsOf(batch, answers)],
+  ['ansible_play_hosts_all', ({ batch }) => [...batch.play.named.map((one) => one.name), ...batch.play.added]],
+  ['ansible_play_hosts', ({ batch }) => [...activeNames(batch.play.named, batch), ...batch.play.added]],
+  ['ansible_play_batch', ({ batch }) => activeNames(batch.hosts, batch)],
+  ['play_hosts', ({ batch }) => activeNames(batch.hosts, batch)],
+  ['ansible_play_name', ({ batch }) => batch.play.name],
+  ['ansible_play_role_names', roleNames],
+  ['ansible_dependent_role_names', dependencyNames],
+  ['ansible_role_names', (place) => [...new Set([...dependencyNames(place), ...roleNames(place)])]],
+  ['ansible_parent_role_names', ({ setting }) => includersOf(setting)?.map((role) => role.name)],
+  ['ansible_parent_role_paths', ({ run, setting }) => includersOf(setting)?.map((role) => absolute(run, role.path))],
+  ['role_names', roleNames],
+  ['role_name', ({ setting: { role } }) => (role === undefined ? undefined : bareRoleName(role))],
+  ['ansible_collection_name', ({ setting }) => setting.role?.collection],
+  ['ansible_role_name', ({ setting }) => setting.role?.name],
+  ['role_path', ({ run, setting: { role } }) => (role === undefined ? undefined : absolute(run, role.path))],
+  ...ofRun,
+  ['ansible_search_path', ({ batch, setting }) => searchPath(batch, setting)],
+  ['ansible_delegated_vars', ({ batch, setting, answers }) => delegatedVars(batch, setting.delegate, answers)],
+  [
+    'ansible_failed_task',
+    ({ batch, host, answers }) =>
+      host.failedTask === undefined
+        ? undefined
+        : failedTask(host.failedTask.task, host.failedTask.name, ({ keywords, role, file }, own, name) =>
+            environmentOf(batch, host, { keywords, role, file, own }, answers).resolve(name),
+          ),
+  ],
+  [
+    'ansible_failed_result',
+    ({ host }) => (host.failedTask === undefined ? undefined : fromData(host.failedTask.result)),
+  ],
+  ['omit', () => OMIT],
+]);
+
+/** Ansible forgets at the end of a batch which hosts `meta` has ended, and in a batch lists all but those of `end_host`. */
+function activeNames(hosts: readonly HostState[], batch: BatchContext): readonly string[] {
+  const isListed = (host: HostState): boolean =>
+    isActive(host) ||
+    (host.stopped?.kind === 'ended' && (host.stopped.scope !== 'host' || !batch.hosts.includes(host)));
+  return hosts.filter(isListed).map((host) => host.name);
+}
+
+function roleNames({ play, batch }: AtTask): readonly string[] {
+  return [...play.roles, ...batch.play.includedRoles].map((role) => role.name);
+}
+
+function dependencyNames({ play, batch }: AtTask): readonly string[] {
+  return [...new Set([...play.roles, ...batch.play.includedRoles].flatMap((role) => role.dependencies))];
+}
+
+function includersOf({ role }: Setting): Role['includers'] | undefined {
+  return role?.includers.length === 0 ? undefined : role?.includers;
 }
 
 /** Returns the folders in which a task looks for files, best first. */
 function searchPath({ play: { play, run } }: BatchContext, { role, file }: Setting): Value | undefined {
   if (file === undefined) return undefined;
   const folders = [...rolesAround(role), dirname(file), play.baseDir];
-  return [...new Set(folders.map((folder) => resolve(run.options.controller.workingDirectory, folder)))];
+  return [...new Set(folders.map((folder) => absolute(run, folder)))];
 }
 
 /** Returns `ansible_delegated_vars`: the variables of the delegate, under its name, with its connection settings. */

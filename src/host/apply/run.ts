@@ -71,7 +71,7 @@ ${before}${shell} "$f"; c=$?; rm -f -- "$f"; exit $c )`;
  */
 function throughPipes(command: string): string {
   return `exec 3>&1
-x=$(exec 5>&1; { ${command} 2>&5 3>&- 5>&-; printf '\\036%d\\036' $? >&5; } | cat >&3 3>&- 5>&-)
+x=$(exec 5>&1; { ${command} 2>&5 3>&- 5>&-; printf '\\036%d\\036' $? >&5; } | exec cat >&3 3>&- 5>&-)
 exec 3>&-
 e=\${x##*${wordEnd}} x=\${x%${wordEnd}*} c=\${x##*${wordEnd}}
 printf %s "\${x%${wordEnd}*}$e" >&2`;

@@ -1,11 +1,10 @@
 import type { DirectoryFact, DirectoryQuery, FileFact, HashName } from '../observation.ts';
 import { nearestDirectory, normalPath, rooted } from '../path.ts';
-import { textOf } from '../../core/bytes.ts';
 import { quote, quotePath } from '../quote.ts';
 import { readFileReport, type FileReport } from './file-decode.ts';
 import { type FileScript, fileScript } from './file-script.ts';
 import { type Answer, type Finished, type Part, asking, failed, single } from './part.ts';
-import { latin1, reader } from './reader.ts';
+import { decoded, reader } from './reader.ts';
 
 /**
  * Lists everything below a directory. find runs the script of the file questions with as many names at a time as fit.
@@ -43,7 +42,7 @@ function read(query: DirectoryQuery, of: FileScript, done: Finished): Answer {
   const entries: DirectoryFact['entries'][number][] = [];
   while (!input.atEnd()) {
     const count = Number(input.until('\0'));
-    const names = Array.from({ length: count }, () => textOf(latin1(input.until('\0'))));
+    const names = Array.from({ length: count }, () => decoded(input.until('\0')));
     const report = readFileReport(input, of, names);
     if (report === undefined || !input.skip('\0')) return failed(query, `Cannot list "${query.path}"`, done);
     const changing = names.find((_, index) => report.files[index] === 'changing');

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { FileFact, HashName, IdentityFact } from '../observation.ts';
-import { bytesOf, textOf } from '../../core/bytes.ts';
+import { bytesOf } from '../../core/bytes.ts';
 import { type FileScript, hashNames } from './file-script.ts';
-import { type Reader, latin1 } from './reader.ts';
+import { decoded, latin1, type Reader } from './reader.ts';
 
 type Present = Extract<FileFact, { exists: true }>;
 type Hashes = Partial<Record<HashName, string>>;
@@ -80,7 +80,7 @@ function readStat(line: string): Present | undefined {
   const bits = Number.parseInt(mode, 16);
   const type = types[bits >> 12];
   if (type === undefined) return undefined;
-  const [owner = '', group = ''] = textOf(latin1(names.join(' '))).split(':');
+  const [owner = '', group = ''] = decoded(names.join(' ')).split(':');
   return {
     exists: true,
     type,
@@ -126,7 +126,7 @@ function readStats(
 function readTargets(input: Reader, files: ReadonlyMap<number, Present>): ReadonlyMap<number, string> {
   const links = [...files].filter(([, file]) => file.type === 'link').map(([number]) => number);
   const found: string[] = [];
-  for (let piece = input.until('\0'); piece !== ''; piece = input.until('\0')) found.push(textOf(latin1(piece)));
+  for (let piece = input.until('\0'); piece !== ''; piece = input.until('\0')) found.push(decoded(piece));
   if (found.length !== links.length) return new Map();
   return new Map(
     links.flatMap((number, index) => {
@@ -142,7 +142,7 @@ function readPlaces(input: Reader, states: string): ReadonlyMap<number, string> 
   return new Map(
     Array.from(states).flatMap((state, index) => {
       if (state !== 'f') return [];
-      const [, place = ''] = /^(\/[^]*)\n0$/.exec(textOf(latin1(input.until('\0')))) ?? [];
+      const [, place = ''] = /^(\/[^]*)\n0$/.exec(decoded(input.until('\0'))) ?? [];
       return [[index + 1, place] as const];
     }),
   );
@@ -174,13 +174,20 @@ function readHashes(
 }
 
 function readHash(input: Reader, name: string): string | undefined {
+  return input.match(hashStart, spellingsOf(name))?.[1];
+}
+
+const hashStart = /\\?([0-9a-f]+) [ *]/y;
+
+/** Returns the rest of a line about a file, as bytes. GNU's tools escape some characters of its name, busybox does not. */
+function spellingsOf(name: string): readonly string[] {
+  if (/^[\w./-]*$/.test(name)) return [`${name}\n`];
   const raw = Buffer.from(bytesOf(name)).toString('latin1');
   const escaped = raw
     .replaceAll('\\', String.raw`\\`)
     .replaceAll('\n', String.raw`\n`)
     .replaceAll('\r', String.raw`\r`);
-  const literal = (text: string): string => text.replace(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
-  return input.match(new RegExp(String.raw`\\?([0-9a-f]+) [ *](?:${literal(raw)}|${literal(escaped)})\n`, 'y'))?.[1];
+  return [`${raw}\n`, `${escaped}\n`];
 }
 
 /**

@@ -2,12 +2,11 @@ import { identity } from '../ask.ts';
 import type { Problem } from '../facts.ts';
 import type { FileFact, FileQuery, HashName, IdentityQuery } from '../observation.ts';
 import { normalPath, rooted } from '../path.ts';
-import { textOf } from '../../core/bytes.ts';
 import { quotePath } from '../quote.ts';
 import { readFileReport, type FileReport } from './file-decode.ts';
 import { type FileScript, fileScript, hashNames } from './file-script.ts';
 import { type Answer, type Part, asking, failed, unfinished, utf8 } from './part.ts';
-import { latin1, reader } from './reader.ts';
+import { decoded, reader } from './reader.ts';
 
 /** All questions about one path. */
 interface Target {
@@ -51,7 +50,7 @@ function observeBatch(targets: readonly Target[], asked: readonly IdentityQuery[
         return every.map((observation) => ({ observation, problem: unfinished(result) }));
       }
       const input = reader(result.stdout);
-      const reported = new Map(homes.map((index) => [index, textOf(latin1(input.until('\0')))]));
+      const reported = new Map(homes.map((index) => [index, decoded(input.until('\0'))]));
       const names = targets.map((target, index) => reported.get(index) ?? rooted(target.path));
       const report = readFileReport(input, of, names);
       if (report === undefined)
@@ -129,6 +128,8 @@ function wanted(targets: readonly Target[]): FileScript {
 /** Returns the part of a fact that this question asked for. */
 function answerTo(query: FileQuery, fact: FileFact): FileFact {
   if (!fact.exists) return fact;
+  const isAllAsked = hashNames.every((name) => !(name in fact.hashes) || query.hashes.includes(name));
+  if (isAllAsked && (fact.content?.length ?? 0) <= query.contentLimit) return fact;
   const { content, ...rest } = fact;
   const hashes = Object.fromEntries(
     hashNames.flatMap((name) => {

@@ -2,10 +2,9 @@ import { globRoot } from '../key.ts';
 import type { GlobQuery } from '../observation.ts';
 import { nearestDirectory, rooted } from '../path.ts';
 import { patternWord } from '../pattern.ts';
-import { textOf } from '../../core/bytes.ts';
 import { quotePath } from '../quote.ts';
 import { type Part, asking, together, type Answer, failed } from './part.ts';
-import { latin1, reader } from './reader.ts';
+import { decoded, reader } from './reader.ts';
 
 /**
  * Matches all patterns in the shell itself, without starting a process. Each list ends with an empty name. It contains
@@ -28,7 +27,7 @@ for m in ${patternWord(pattern)}; do if [ -e "$m" ] || [ -L "$m" ]; then printf 
         let isDenied = false;
         for (let name = input.until('\0'); name !== ''; name = input.until('\0')) {
           if (name === 'denied') isDenied = true;
-          else matches.push(textOf(latin1(name)).slice(1));
+          else matches.push(decoded(name).slice(1));
         }
         if (isDenied && matches.length === 0) {
           const message = `Cannot look for "${observation.pattern}": this user may not read the directory`;

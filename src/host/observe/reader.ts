@@ -1,10 +1,13 @@
+import { textOf } from '../../core/bytes.ts';
+
 /** Reads a script's output piece by piece. Each byte is one character (latin1), so that nothing is lost. */
 export interface Reader {
   /** Reads up to the next `end` and skips it; reads the rest if there is none. */
   until(end: string): string;
   /** Skips `text` if it comes next. */
   skip(text: string): boolean;
-  match(sticky: RegExp): RegExpExecArray | undefined;
+  /** Reads a match of `sticky` and one of `endings` after it, or nothing. */
+  match(sticky: RegExp, endings: readonly string[]): RegExpExecArray | undefined;
   rest(): string;
   atEnd(): boolean;
 }
@@ -24,10 +27,12 @@ export function reader(bytes: Uint8Array): Reader {
       at += next.length;
       return true;
     },
-    match(sticky) {
+    match(sticky, endings) {
       sticky.lastIndex = at;
       const found = sticky.exec(text) ?? undefined;
-      if (found !== undefined) at = sticky.lastIndex;
+      const ending = endings.find((one) => text.startsWith(one, sticky.lastIndex));
+      if (found === undefined || ending === undefined) return undefined;
+      at = sticky.lastIndex + ending.length;
       return found;
     },
     rest() {
@@ -41,4 +46,9 @@ export function reader(bytes: Uint8Array): Reader {
 
 export function latin1(text: string): Buffer {
   return Buffer.from(text, 'latin1');
+}
+
+/** Converts a piece that a reader has returned to text, as `textOf` does. */
+export function decoded(piece: string): string {
+  return /[\x80-\xff]/.test(piece) ? textOf(latin1(piece)) : piece;
 }

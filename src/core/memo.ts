@@ -1,0 +1,47 @@
+/** Returns a function that computes a value at its first call. */
+export function once<T extends object>(compute: () => T): () => T {
+  let value: T | undefined;
+  return () => {
+    value ??= compute();
+    return value;
+  };
+}
+
+/** Returns whether two lists have identical items in the same order. */
+export function hasSameItems(one: readonly unknown[], other: readonly unknown[]): boolean {
+  return one.length === other.length && one.every((item, index) => Object.is(item, other[index]));
+}
+
+/**
+ * Returns the last result for `owner` if `inputs` are identical to its last ones, and otherwise calls `compute`, which must
+ * depend on nothing else.
+ */
+export type Memo<T> = (owner: object, inputs: readonly unknown[], compute: () => T) => T;
+
+/** Creates a memo for work that most hosts repeat with the same inputs. It holds one result per owner. */
+export function createMemo<T>(): Memo<T> {
+  const last = new WeakMap<object, { readonly inputs: readonly unknown[]; readonly result: T }>();
+  return (owner, inputs, compute) => {
+    const before = last.get(owner);
+    if (before !== undefined && hasSameItems(before.inputs, inputs)) return before.result;
+    const result = compute();
+    last.set(owner, { inputs, result });
+    return result;
+  };
+}
+
+/** Returns the result for a key, and calls `compute` only if it does not have one. */
+export type Cache<T> = (key: string, compute: () => T) => T;
+
+/** Creates a cache that starts again when it holds `most` results. */
+export function createCache<T extends object | string>(most: number): Cache<T> {
+  const results = new Map<string, T>();
+  return (key, compute) => {
+    const before = results.get(key);
+    if (before !== undefined) return before;
+    const result = compute();
+    if (results.size >= most) results.clear();
+    results.set(key, result);
+    return result;
+  };
+}

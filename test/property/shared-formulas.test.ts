@@ -1,0 +1,65 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { fromData, isMapping, type Json, type JsonObject } from '../../src/core/value.ts';
+import type { Environment, Template } from '../../src/expr/api.ts';
+import { compileTemplate } from '../../src/expr/compile.ts';
+import { evaluateTemplate } from '../../src/expr/evaluate.ts';
+import { shared } from '../../src/vars/shared.ts';
+import { environment, placeIn } from '../rig/expr-environment.ts';
+
+function templateOf(text: string): Template {
+  const compiled = compileTemplate(text, placeIn(text));
+  if (!compiled.ok) throw new Error(`Cannot compile ${text}`);
+  return compiled.value;
+}
+
+/** `moment` decides the time, the random numbers and the answers of lookups. */
+function hostWith(variables: JsonObject, moment = 0): Environment {
+  const mapping = fromData(variables);
+  if (!isMapping(mapping)) throw new Error('Expected a mapping');
+  return { ...environment(mapping, { now: moment * 1000, env: { E: String(moment) } }), random: () => moment / 3 };
+}
+
+const alone = (template: Template, env: Environment) => evaluateTemplate(template, env, { native: true });
+
+const piece = fc.constantFrom(
+  '{{ a }}',
+  '{{ b.x }}',
+  '{{ a[0] }}',
+  '{{ a | default(b) }}',
+  '{{ b.x | default("none") }}',
+  '{{ c is defined }}',
+  '{{ a if c == 1 else b }}',
+  '{{ a | length }}',
+  '{% for key in b %}{{ key }}{% endfor %}',
+  '{% set _ = a.append(c) %}{{ a }}',
+  '{{ lookup("env", "E") }}',
+  '{{ lookup("varnames", ".") }}',
+  '{{ now(utc=true).second }}',
+  '{{ 100 | random }}',
+);
+const leaf = fc.constantFrom<Json>(1, 2, null, '{{ c }}', '{{ missing }}', '{{ lookup("env", "E") }}');
+const value = fc.oneof(leaf, fc.array(leaf, { maxLength: 2 }), fc.dictionary(fc.constantFrom('x', 'y'), leaf));
+const variables = fc.record({ a: value, b: value, c: fc.constantFrom(1, 2) }, { requiredKeys: [] });
+
+describe('a template that hosts share', () => {
+  it('has the same outcome on each host as if only that host evaluated it', () => {
+    const hosts = fc.array(fc.tuple(variables, fc.nat(2)), { minLength: 2, maxLength: 8 });
+    fc.assert(
+      fc.property(fc.array(piece, { minLength: 1, maxLength: 2 }), variables, hosts, (pieces, common, all) => {
+        const [template, evaluate] = [templateOf(pieces.join('')), shared(alone)];
+        for (const [own, moment] of all) {
+          const env = hostWith({ ...common, ...own }, moment);
+          expect(evaluate(template, env)).toEqual(alone(template, env));
+        }
+      }),
+      { numRuns: 3_000 },
+    );
+  });
+
+  it('is evaluated once for hosts that differ only in what it does not read', () => {
+    const [template, evaluate] = [templateOf('port {{ web.port }}'), shared(alone)];
+    const on = (name: string) => evaluate(template, hostWith({ name, base: 80, web: { port: '{{ base }}', name } }));
+    expect(on('h1')).toBe(on('h2'));
+  });
+});
