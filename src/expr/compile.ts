@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
+import { createCache } from '../core/memo.ts';
 import type { Compiled, Expression, FreeNames, Place, Template } from './api.ts';
 import { buildTemplate } from './build/blocks.ts';
 import { buildBody } from './build/body.ts';
@@ -51,38 +52,58 @@ const inYaml: LexerOptions = {
 
 const lastBreak = /(?:\r\n|\r|\n)$/;
 
+/** The work on a text that does not depend on where it is written. */
+type Unplaced<T> = (place: Place) => T;
+
+/** Playbooks repeat texts such as `{{ item }}` many times, and each is parsed once. */
+const templates = createCache<Unplaced<Compiled<Template>>>(2_000);
+const expressions = createCache<Unplaced<Compiled<Expression>>>(2_000);
+
 /** Parses, checks and compiles a text with `{{ }}`, `{% %}` and `{# #}`. Returns all its errors at once. */
 export function compileTemplate(text: string, place: Place, options?: TemplateOptions): Compiled<Template> {
+  return (options === undefined ? templates(text, () => readTemplate(text)) : readTemplate(text, options))(place);
+}
+
+function readTemplate(text: string, options?: TemplateOptions): Unplaced<Compiled<Template>> {
   const { keepTrailingNewline = true, delimiters: own, ...given } = options ?? {};
   const lexing = options === undefined ? inYaml : { ...inYaml, ...given, delimiters: { ...defaultDelimiters, ...own } };
   const { delimiters, escapes } = lexing;
   if (!hasTemplate(text, delimiters) && keepTrailingNewline)
-    return { ok: true, value: plainText(text, place), warnings: [] };
+    return (place) => ({ ok: true, value: plainText(text, place), warnings: [] });
   const isInOutput = ({ from }: SyntaxProblem): boolean =>
     text.lastIndexOf(delimiters.variable[0], from) > text.lastIndexOf(delimiters.block[0], from);
-  const make = (problems: SyntaxProblem[]): Template => {
+  const make = (problems: SyntaxProblem[]): Unplaced<Template> => {
     const header = readHeader(text, lexing, problems);
     const tokens = lexTemplate(text.replace(lastBreak, ''), header.start, header.options, problems);
     const body = parseTemplate(tokens, text.length, problems);
     checkCalls(body, !escapes, problems);
-    checkLoopFields(body, problems);
-    checkBlocks(body, problems);
-    checkExtends(body, problems);
+    if (body.some(({ kind }) => kind !== 'text' && kind !== 'output')) {
+      checkLoopFields(body, problems);
+      checkBlocks(body, problems);
+      checkExtends(body, problems);
+    }
     const [only] = body;
     let lines = 0;
     while (text.at(-1 - lines) === '\n') lines++;
-    const run = whenRun(() => buildTemplate(body, scopeOf(body, place), buildBody));
-    const program: Program = { run, trailing: keepTrailingNewline ? lines : 0, newline: header.options.newline };
     const native = body.length === 1 && only?.kind === 'output';
-    return { kind: 'template', text, place, body: program, native, names: freeNames(body, place), syntax: body };
+    const names = freeNames(body);
+    return (place) => {
+      const run = whenRun(() => buildTemplate(body, scopeOf(body, place), buildBody));
+      const program: Program = { run, trailing: keepTrailingNewline ? lines : 0, newline: header.options.newline };
+      return { kind: 'template', text, place, body: program, native, names: names(place), syntax: body };
+    };
   };
-  return checked(text, place, make, isInOutput);
+  return checked(text, make, isInOutput);
 }
 
 /** Parses, checks and compiles a bare expression, as in `when`. Escapes in its strings are decoded. */
 export function compileExpression(text: string, place: Place): Compiled<Expression> {
+  return expressions(text, () => readExpression(text))(place);
+}
+
+function readExpression(text: string): Unplaced<Compiled<Expression>> {
   const syntax: SyntaxProblem[] = [];
-  const make = (problems: SyntaxProblem[]): Expression => {
+  const make = (problems: SyntaxProblem[]): Unplaced<Expression> => {
     const tokens: Token[] = [];
     lexCode(text, 0, undefined, true, tokens, problems);
     tokens.push({ type: 'end', from: text.length, to: text.length });
@@ -90,11 +111,13 @@ export function compileExpression(text: string, place: Place): Compiled<Expressi
     syntax.push(...problems);
     const body: Body = [{ kind: 'output', value: node, from: 0, to: text.length }];
     checkCalls(body, true, problems);
-    const names = freeNames(body, place);
-    const run = whenRun(() => build(node, scopeOf(body, place)));
-    return { kind: 'expression', text, place, body: run, names, syntax: body };
+    const names = freeNames(body);
+    return (place) => {
+      const run = whenRun(() => build(node, scopeOf(body, place)));
+      return { kind: 'expression', text, place, body: run, names: names(place), syntax: body };
+    };
   };
-  return checked(text, place, make, () => syntax.length === 0);
+  return checked(text, make, () => syntax.length === 0);
 }
 
 /**
@@ -103,16 +126,18 @@ export function compileExpression(text: string, place: Place): Compiled<Expressi
  */
 function checked<T>(
   text: string,
-  place: Place,
-  make: (problems: SyntaxProblem[]) => T,
+  make: (problems: SyntaxProblem[]) => Unplaced<T>,
   isApart: (problem: SyntaxProblem) => boolean,
-): Compiled<T> {
+): Unplaced<Compiled<T>> {
   const problems: SyntaxProblem[] = [];
   try {
     const value = make(problems);
-    if (problems.length === 0) return { ok: true, value, warnings: [] };
-    const diagnostics = diagnosticsOf(problems, place);
-    return { ok: false, diagnostics, ...(problems.every(isApart) ? { readable: value } : {}) };
+    if (problems.length === 0) return (place) => ({ ok: true, value: value(place), warnings: [] });
+    return (place) => ({
+      ok: false,
+      diagnostics: diagnosticsOf(problems, place),
+      ...(problems.every(isApart) ? { readable: value(place) } : {}),
+    });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     const message = 'The expression is too long to be read';
@@ -124,7 +149,7 @@ function checked<T>(
       help: 'Give parts of it names with {% set %}',
     });
   }
-  return { ok: false, diagnostics: diagnosticsOf(problems, place) };
+  return (place) => ({ ok: false, diagnostics: diagnosticsOf(problems, place) });
 }
 
 /** Returns true if a text contains any template syntax. */

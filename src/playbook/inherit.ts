@@ -19,6 +19,7 @@ export const noKeywords: Keywords = { when: [], tags: [], environment: [], modul
  * and variables are layered, and the inner ones win. For every other keyword the nearest value is used.
  */
 export function inherit(outer: Keywords, own: OwnKeywords): Keywords {
+  if (Object.keys(own).length === 0) return outer;
   return {
     ...outer,
     ...own,

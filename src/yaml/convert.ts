@@ -153,22 +153,22 @@ export function convertDocument(
       const where = location(at.start, end);
       report('yaml/unclosed-quote', `A ${style} quote is opened and never closed`, where, closeHelp(quote), fix);
     }
-    return {
+    const untagged: YamlScalar = {
       kind: 'scalar',
       value,
       text: written,
       style,
-      ...tag,
       at,
       place: placeIn(source, at, style, value),
     };
+    return tag.tag === undefined ? untagged : { ...untagged, ...tag };
   }
 
   function sequence(node: YAMLSeq, depth: number): YamlSequence {
     const at = collectionAt(node);
     if (node.flow === true) checkClosed(at, '[', ']');
     const items = node.items.map((item) => (isNode(item) ? convert(item, depth + 1, node.flow === true) : emptyAt(at)));
-    return { kind: 'sequence', items, ...tagOf(node), at };
+    return { kind: 'sequence', items, at, ...tagOf(node) };
   }
 
   function mapping(node: YAMLMap, depth: number, inFlow: boolean): YamlMapping {
@@ -199,7 +199,7 @@ export function convertDocument(
     const merged = mergeEntries(entries, (where) =>
       report('yaml/bad-merge', 'Expected a mapping or a list of mappings to merge', where),
     );
-    return { kind: 'mapping', entries: merged, ...tagOf(node), at };
+    return { kind: 'mapping', entries: merged, at, ...tagOf(node) };
   }
 
   function keyOf(pair: Pair, depth: number): YamlScalar | undefined {

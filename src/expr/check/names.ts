@@ -9,7 +9,8 @@ import { indexText } from '../types/attribute.ts';
 import { changedIn } from './scope.ts';
 import { argumentsOf, blockNames, macroNames, namesOf, partsOf, withParts } from './walk.ts';
 
-type Variable = FreeNames['variables'][number];
+/** A read, with its offsets in the text instead of its location. */
+type Variable = Omit<FreeNames['variables'][number], 'at'> & { readonly from: number; readonly to: number };
 
 /** The context of a read. */
 interface Around {
@@ -30,15 +31,28 @@ const outside: Around = { bound: none, maybe: none, asked: none, conditional: fa
 /** Lookups that may answer differently a moment later. */
 const passingLookups = new Set(['pipe', 'lines', 'url']);
 
-/** Collects the names that a template or expression reads from its environment. */
-export function freeNames(body: Body, place: Place): FreeNames {
+function placed(variables: readonly Variable[], rest: Omit<FreeNames, 'variables'>): (place: Place) => FreeNames {
+  return (place) => ({
+    variables: variables.map(({ name, path, from, to, guarded, conditional }) => ({
+      name,
+      path,
+      at: place(from, to),
+      guarded,
+      conditional,
+    })),
+    ...rest,
+  });
+}
+
+/** Collects the names that a template or expression reads from its environment. Returns them for any place of its text. */
+export function freeNames(body: Body): (place: Place) => FreeNames {
   const variables: Variable[] = [];
   let computed = false;
   let controller = false;
   let passing = false;
   const changed = changedIn(body);
   statements(body, outside);
-  return { variables, computed, lookups: controller, passing };
+  return placed(variables, { computed, lookups: controller, passing });
 
   /** Visits statements and returns the context after them. */
   function statements(inner: Body, start: Around): Around {
@@ -250,7 +264,7 @@ export function freeNames(body: Body, place: Place): FreeNames {
     if (around.bound.has(name)) return;
     const guarded = around.tolerant || around.asked.has(name) || around.maybe.has(name);
     const known = changed.has(name) ? [] : steps;
-    variables.push({ name, path: known, at: place(node.from, node.to), guarded, conditional: around.conditional });
+    variables.push({ name, path: known, from: node.from, to: node.to, guarded, conditional: around.conditional });
   }
 }
 

@@ -154,22 +154,24 @@ export function namesOf(target: Target): readonly string[] {
 export function expressionsIn(body: Body): readonly Expr[] {
   const found: Expr[] = [];
   const bodies = [body];
-  for (let one = bodies.shift(); one !== undefined; one = bodies.shift()) {
+  for (const one of bodies) {
     for (const statement of one) {
+      if (statement.kind === 'text') continue;
       const { expressions, bodies: inner } = partsOfStatement(statement);
-      for (const expression of expressions) found.push(...withParts(expression));
+      for (const expression of expressions) addWithParts(expression, found);
       bodies.push(...inner);
     }
   }
   return found;
 }
 
-/**
- * Returns an expression and everything inside it. It does not use recursion, because long chains could exceed the
- * JavaScript stack.
- */
+/** Returns an expression and everything inside it. */
 export function withParts(node: Expr): readonly Expr[] {
-  const found: Expr[] = [];
+  return addWithParts(node, []);
+}
+
+/** Does not use recursion, because long chains could exceed the JavaScript stack. */
+function addWithParts(node: Expr, found: Expr[]): readonly Expr[] {
   const open = [node];
   for (let one = open.pop(); one !== undefined; one = open.pop()) {
     found.push(one);

@@ -37,7 +37,8 @@ export function constantOf(node: Expr, place: Place): Constant {
   );
   const constant: Constant =
     outcome.kind === 'needs' || (outcome.kind === 'failed' && isOpen(outcome.error)) ? { kind: 'open' } : outcome;
-  known.set(node, constant);
+  // Equal texts share their syntax tree, and an error names the place of one of them.
+  if (constant.kind !== 'failed') known.set(node, constant);
   return constant;
 }
 

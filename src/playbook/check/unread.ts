@@ -1,3 +1,4 @@
+import { createCache } from '../../core/memo.ts';
 import { oneSlipAway } from '../../core/near.ts';
 import type { Location } from '../../core/source.ts';
 import { placeOfKey } from './name-place.ts';
@@ -25,12 +26,17 @@ export function checkUnread(world: World, plays: readonly Sources[], texts: Read
   const all = new Map(texts);
   for (const found of places.values()) for (const { source } of found.values()) all.set(source.path, source.text);
   const counts = countWords([...all.values()]);
+  // Names in the same file are considered different on purpose, as are those that differ only in a number.
+  const namesOutside = createCache<readonly string[]>(100);
   for (const [name, found] of places) {
     if (isBuiltIn(name) || (counts.get(name) ?? 0) > found.size) continue;
-    const near = oneSlipAway(
-      name,
-      [...places.keys()].filter((other) => isElsewhere(places, found, name, other)),
+    const files = new Set([...found.values()].map(({ source }) => source.path));
+    const others = namesOutside(JSON.stringify([...files]), () =>
+      [...places].flatMap(([other, own]) =>
+        [...own.values()].some(({ source }) => files.has(source.path)) ? [] : other,
+      ),
     );
+    const near = others.find((other) => oneSlipAway(name, [other]) !== undefined && !differInNumbers(name, other));
     const [at] = found.values();
     const meant = near === undefined ? undefined : places.get(near)?.values().next().value;
     if (near === undefined || at === undefined || meant === undefined) continue;
@@ -44,19 +50,8 @@ export function checkUnread(world: World, plays: readonly Sources[], texts: Read
   }
 }
 
-/**
- * Returns true if `name` may be a typo of `other`. Names in the same file, or names that differ only in a number, are
- * considered different on purpose.
- */
-function isElsewhere(
-  places: ReadonlyMap<string, ReadonlyMap<string, Location>>,
-  found: ReadonlyMap<string, Location>,
-  name: string,
-  other: string,
-): boolean {
-  if (name.replace(/\d+/g, '') === other.replace(/\d+/g, '')) return false;
-  const files = new Set([...found.values()].map(({ source }) => source.path));
-  return ![...(places.get(other)?.values() ?? [])].some(({ source }) => files.has(source.path));
+function differInNumbers(name: string, other: string): boolean {
+  return name.replace(/\d+/g, '') === other.replace(/\d+/g, '');
 }
 
 function countWords(texts: readonly string[]): ReadonlyMap<string, number> {

@@ -116,8 +116,6 @@ export function addRole(sources: Sources, role: Role): void {
   addVariables(sources, role.params);
 }
 
-const none: readonly Source[] = [];
-
 /** Returns every possible source of a variable's value. The list is empty if the variable is undefined. */
 export function sourcesOf(view: View, layers: readonly Sources[], name: string): readonly Source[] {
   const { scope } = view;
@@ -126,8 +124,10 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
   // Variables given with `-e` override all others.
   if (given !== undefined) return [{ type: typeOfTerm(given.term), at: given.term.at, term: given.term }];
   const found: Source[] = [];
-  for (const sources of [...layers, view.locals, scope.sources, world.global, scope.inventory])
-    for (const source of sources?.get(name) ?? none) found.push(source);
+  for (const sources of [...layers, view.locals, scope.sources, world.global, scope.inventory]) {
+    const own = sources?.get(name);
+    if (own !== undefined) for (const source of own) found.push(source);
+  }
   // A role of the play appears twice: as the task's own role and as one that the whole play sees.
   const distinct =
     found.length < 2 ? found : [...new Map(found.map((source) => [source.term ?? source, source])).values()];

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { type Cache, createCache, createMemo } from '../../core/memo.ts';
 import type { Json } from '../../core/value.ts';
 import type { Parameterized } from '../../module/arguments.ts';
 
@@ -47,7 +48,7 @@ export function possibleCases(
 
 type Parsed = z.ZodSafeParseResult<Readonly<Record<string, unknown>>>;
 
-const parsedBefore = new WeakMap<Parameterized['params'], Map<string, Parsed>>();
+const caches = createMemo<Cache<Parsed>>();
 const manyParsed = 10_000;
 
 /** Parses arguments with the schema of a module. Many tasks give the same ones, as far as they are known before a run. */
@@ -55,12 +56,8 @@ export function parseArguments({ params }: Parameterized, args: Readonly<Record<
   const key = JSON.stringify(args);
   // Do not cache: in JSON, `null` may also stand for a number such as infinity.
   if (key.includes('null')) return params.safeParse(args);
-  const before = parsedBefore.get(params) ?? new Map<string, Parsed>();
-  parsedBefore.set(params, before);
-  const parsed = before.get(key) ?? params.safeParse(args);
-  if (before.size >= manyParsed) before.clear();
-  before.set(key, parsed);
-  return parsed;
+  const cache = caches(params, [], () => createCache(manyParsed));
+  return cache(key, () => params.safeParse(args));
 }
 
 const known = new WeakMap<z.core.$ZodType, readonly Json[]>();

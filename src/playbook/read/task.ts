@@ -89,15 +89,17 @@ export function readModuleTask(
     kind: 'task',
     id,
     at: fields.at,
-    ...(name === undefined ? {} : { name }),
     keywords,
-    ...(where.role === undefined ? {} : { role: where.role }),
     file: where.file,
     action: action.name,
     // Without its arguments, which were reported, the rest of the task is still checked.
-    ...(raw === undefined
-      ? { module: unknownModule, args: { kind: 'mapping', entries: new Map(), at: action.at } }
-      : { module, args: readArguments(loading, module, raw, action, defaulted) }),
+    module: raw === undefined ? unknownModule : module,
+    args:
+      raw === undefined
+        ? { kind: 'mapping', entries: new Map(), at: action.at }
+        : readArguments(loading, module, raw, action, defaulted),
+    ...(name === undefined ? {} : { name }),
+    ...(where.role === undefined ? {} : { role: where.role }),
     ...(loop === undefined ? {} : { loop }),
     ...(registered === undefined ? {} : { register: registered }),
     ...rest,
