@@ -4,6 +4,8 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parse } from 'acorn';
+import { simple } from 'acorn-walk';
 import { build } from 'esbuild';
 
 /** Returns a file of a package with some code replaced. Fails if a new version of the package lacks that code. */
@@ -39,6 +41,10 @@ const trimmed = {
         [/hostKeysProve\(this, data, [^]*?\n {14}\}\);/, ''],
       ]),
     );
+    // ssh2 starts a WebAssembly module with 16 MB of memory for one cipher, and does not use it if it has its native part.
+    on.onLoad({ filter: /ssh2\/lib\/protocol\/crypto\.js$/ }, ({ path }) =>
+      edited(path, [['init: (() => {', 'init: binding ? Promise.resolve() : (() => {']]),
+    );
     // commander starts subcommands that are programs of their own. hlb has none, and loading child_process takes 5 ms.
     on.onResolve({ filter: /^node:child_process$/ }, ({ importer }) =>
       importer.endsWith('commander/lib/command.js') ? { path: 'nothing', namespace: 'unused' } : undefined,
@@ -49,6 +55,39 @@ const trimmed = {
       path: 'ssh2/lib/protocol/crypto/build/Release/sshcrypto.node',
       external: true,
     }));
+  },
+};
+
+/** Turns the generators of a class into methods that add to the list `this.found`. */
+const withoutGenerators = [
+  [/^( *)\*(?=\w+\()/gm, '$1'],
+  [/yield\* /g, ''],
+  [/yield ([^;]+);/g, 'this.found.push($1);'],
+];
+
+/** Makes the parser of yaml faster. test/cli/bundled-yaml.test.ts compares its results with those of the package. */
+const fasterYaml = {
+  name: 'faster-yaml',
+  setup(on) {
+    // Each token passes through up to ten nested generators. Only the outermost one of the lexer and the parser remains.
+    on.onLoad({ filter: /yaml\/browser\/dist\/parse\/lexer\.js$/ }, ({ path }) =>
+      edited(path, [
+        ...withoutGenerators,
+        ['lex(source, incomplete = false) {', '*$&'],
+        ['next = this.parseNext(next);', '{ this.found = []; $& yield* this.found; }'],
+      ]),
+    );
+    on.onLoad({ filter: /yaml\/browser\/dist\/parse\/parser\.js$/ }, ({ path }) =>
+      edited(path, [
+        ...withoutGenerators,
+        ['parse(source, incomplete = false) {', '*$& this.found = [];'],
+        [/if \(!incomplete\)\s+this\.end\(\);/, '$& yield* this.found;'],
+      ]),
+    );
+    // Defining a property takes longer than creating the rest of a node.
+    on.onLoad({ filter: /yaml\/browser\/dist\/nodes\/(Node|Pair)\.js$/ }, ({ path }) =>
+      edited(path, [[/Object\.defineProperty\(this, NODE_TYPE, \{ value: (\w+) \}\)/, 'this[NODE_TYPE] = $1']]),
+    );
   },
 };
 
@@ -79,6 +118,7 @@ const parts = new Set([
   'dist/core/source.js',
   'dist/module/api.js',
   'dist/testing/api.js',
+  'dist/yaml/parse.js',
   'node_modules/zod/index.js',
 ]);
 /** Redirects dynamic imports of main.cjs to work.cjs. */
@@ -132,20 +172,38 @@ const deferred = {
   },
 };
 
+/**
+ * Rewrites `{...a, b}` to `{...null, ...a, b}`, which has the same value. For the first form, the V8 of Node 20 gives every
+ * object a hidden class of its own if `a` lacks `b`. That takes 3 µs instead of 0.3, and slows down all code that reads the
+ * object.
+ */
+const withSharedClasses = (code) => {
+  const cuts = [0];
+  simple(parse(code, { ecmaVersion: 'latest' }), {
+    ObjectExpression: ({ properties: [first, second] }) => {
+      if (first?.type === 'SpreadElement' && second !== undefined) cuts.push(first.start);
+    },
+  });
+  cuts.sort((a, b) => a - b);
+  return cuts.map((from, index) => code.slice(from, cuts[index + 1])).join('...null,');
+};
+
 /** Escapes all characters outside ASCII: Node reads, caches and compiles one-byte text in half the time. */
-const ascii = ({ outputFiles: [file] }) =>
-  file.text.replace(/[^\x00-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+const ascii = (code) =>
+  code.replace(/[^\x00-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+const codeOf = ({ outputFiles: [file] }) => ascii(withSharedClasses(file.text));
 
 /**
  * The command line consists of two files, whose compiled code bin/code-cache.js caches: loading some 500 small modules would
  * take 0.25 s at every start. main.cjs is enough for help and version; work.cjs has the code of all commands.
  */
-const main = ascii(await build({ ...commandLine, entryPoints: ['dist/cli/main.js'], plugins: [trimmed, dynamicImports] }));
+const main = codeOf(await build({ ...commandLine, entryPoints: ['dist/cli/main.js'], plugins: [trimmed, dynamicImports] }));
 const listed = [...parts].map((part) => `exports[${JSON.stringify(part)}] = () => require('./${part}');`).join('\n');
 // Most schemas parse only a few values in a run, so compiling a parser for each, as zod does by default, costs more than it saves.
 const interpreted = `require('./node_modules/zod/index.js').config({ jitless: true });\n`;
-const work = ascii(
-  await build({ ...commandLine, stdin: { contents: interpreted + listed, resolveDir: '.' }, plugins: [trimmed, deferred] }),
+const work = codeOf(
+  await build({ ...commandLine, stdin: { contents: interpreted + listed, resolveDir: '.' }, plugins: [trimmed, fasterYaml, deferred] }),
 );
 const sum = createHash('sha256').update(main).update(work).digest('hex');
 

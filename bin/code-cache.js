@@ -9,7 +9,7 @@ const {
   statSync,
   writeFileSync,
 } = require('node:fs');
-const { createRequire } = require('node:module');
+const { createRequire, isBuiltin } = require('node:module');
 const { homedir } = require('node:os');
 const { basename, dirname, isAbsolute, join } = require('node:path');
 const { Script } = require('node:vm');
@@ -19,9 +19,9 @@ module.exports = { loadCached };
 /**
  * Loads a CommonJS file, and the files beside it that it requires, with the compiled code that an earlier run of the same
  * command has cached. This halves the time to start. Node's own compile cache needs Node 22, and is in a folder where other
- * users can write.
+ * users can write. `withDefaultFlags` comes from v8-flags.js.
  */
-function loadCached(file, command = '') {
+function loadCached(file, command, withDefaultFlags) {
   const nodeRequire = createRequire(file);
   const known = nodeRequire.cache[file];
   if (known !== undefined) return known.exports;
@@ -39,8 +39,17 @@ function loadCached(file, command = '') {
   const loaded = { exports: {} };
   // Modules beside a playbook import the same instance from there.
   nodeRequire.cache[file] = loaded;
-  const requireBeside = (path) =>
-    path.startsWith('./') ? loadCached(join(dirname(file), path), command) : nodeRequire(path);
+  const builtins = new Map();
+  const requireBeside = (path) => {
+    if (path.startsWith('./')) return loadCached(join(dirname(file), path), command, withDefaultFlags);
+    if (!isBuiltin(path)) return nodeRequire(path);
+    if (!builtins.has(path))
+      builtins.set(
+        path,
+        withDefaultFlags(() => nodeRequire(path)),
+      );
+    return builtins.get(path);
+  };
   script.runInThisContext()(loaded.exports, requireBeside, loaded, file, dirname(file));
   // At exit, the compiled code includes all functions that this command has called.
   if (dir !== undefined && (cachedData === undefined || script.cachedDataRejected))

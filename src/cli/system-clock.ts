@@ -1,8 +1,10 @@
+import { uptime } from 'node:process';
 import type { Clock } from '../core/clock.ts';
 
 export const systemClock: Clock = {
   now: () => Date.now(),
-  monotonic: () => performance.now(),
+  // `performance.now` would load a dozen of Node's modules.
+  monotonic: () => uptime() * 1000,
   sleep: (ms, signal) =>
     new Promise((resolve, reject) => {
       const abort = (): void => {
