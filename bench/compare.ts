@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { noAnsibleReason, startAnsible } from './ansible.ts';
 import { startDelay } from './delay.ts';
-import { machine } from './measure.ts';
+import { machine, run } from './measure.ts';
 import { measure, type Reach, startBench, table, type Times } from './thirty-tasks.ts';
 
 /** `npm run bench` measures a play of 30 tasks on 8 lab hosts, as root, and writes docs/benchmarks-ansible.md. */
@@ -19,16 +19,22 @@ const farMs = 100;
 
 /** Measures all tools over one way to the hosts. */
 async function measureOver(reach: Reach): Promise<readonly Times[]> {
+  const kept = bench.reachThrough(reach.places, { persist: true });
   await bench.hlb(reach);
-  return measure(bench, [
+  await bench.hlb(kept);
+  const times = await measure(bench, [
     { name: '`ssh host sh < script`', run: () => bench.baseline(reach), rounds },
     { name: 'hlb', run: () => bench.hlb(reach), rounds },
+    { name: '`ssh host sh < script` with `ControlPersist`', run: () => bench.baseline(kept), rounds },
+    { name: 'hlb with `ControlPersist`', run: () => bench.hlb(kept), rounds },
     ...(['pipelining', 'mitogen'] as const).flatMap((way) =>
       ansible === undefined
         ? []
         : [{ name: `Ansible with ${way}`, run: () => ansible(reach, way), rounds: ansibleRounds }],
     ),
   ]);
+  await Promise.all(kept.places.map((place) => run([...bench.ssh(kept, place), '-O', 'exit'])));
+  return times;
 }
 
 const page = (near: readonly Times[], far: readonly Times[]): string => `# hlb beside Ansible
@@ -41,6 +47,7 @@ The ratios compare each time with the first one of \`ssh host sh < script\`, whi
 ${machine()}
 The hosts share its cores.
 The times are medians of ${rounds} runs, and of ${ansibleRounds} for Ansible, which keeps its connections open between runs.
+With [\`ControlPersist\`](guide/transports.md#connections-that-stay-open), the connections are open before a run begins.
 
 ## On the same network
 

@@ -27,7 +27,8 @@ export async function startManyHosts(dir: string): Promise<ManyHosts> {
     ],
   });
   const file = (name: string): string => join(dir, name);
-  const place = { root: join(sshd.dir, 'work'), withUser: false };
+  // The hosts share their files, so the templates must print the same for all. They are still rendered for each.
+  const place = { root: join(sshd.dir, 'work'), withUser: false, name: 'node_name[:4]' };
   // The login user must be able to write there.
   mkdirSync(place.root);
   chmodSync(place.root, 0o777);
@@ -44,7 +45,7 @@ export async function startManyHosts(dir: string): Promise<ManyHosts> {
     await run(['ssh-keygen', '-q', '-H', '-f', file('known_hosts')]);
     writeFileSync(file('hosts.json'), JSON.stringify(inventory(sshd, file('known_hosts'), count)));
     const words = ['play', file('bench.yml'), '-i', file('hosts.json'), '--view', 'lines', '--forks', '100'];
-    return measured([...flags, 'bin/hlb.js', ...words, '-e', 'node_name={{ shared_name }}'], dir);
+    return measured([...flags, 'bin/hlb.js', ...words], dir);
   };
   // The first run makes all changes, so that the measured ones change nothing.
   await play(1);
@@ -77,8 +78,6 @@ function inventory(sshd: Sshd, knownHosts: string, count: number) {
     ansible_user: sshd.user,
     ansible_ssh_private_key_file: sshd.keyFile,
     ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}`,
-    // The hosts share their files, so templates must have the same result for all of them.
-    shared_name: "{{ inventory_hostname | regex_replace('[0-9]') }}",
   };
   const hosts = numbers(count).map((index) => [`host${index}`, { ansible_host: addresses[index % addresses.length] }]);
   return { all: { hosts: Object.fromEntries(hosts), vars } };

@@ -14,11 +14,16 @@ export interface Usage {
 export const plainEnv: NodeJS.ProcessEnv = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
 /** Runs Node with these arguments and returns its usage. `dir` is a folder for temporary files. */
-export async function measured(args: readonly string[], dir: string): Promise<Usage> {
+export async function measured(
+  args: readonly string[],
+  dir: string,
+  { env, allowed = [0] }: Pick<RunOptions, 'env' | 'allowed'> = {},
+): Promise<Usage> {
   const file = join(dir, 'usage.json');
   const began = performance.now();
   await run([process.execPath, '--require', join(process.cwd(), 'bench/usage.cjs'), ...args], {
-    env: { ...plainEnv, HLB_USAGE: file },
+    env: { ...plainEnv, ...env, HLB_USAGE: file },
+    allowed,
   });
   const wallMs = performance.now() - began;
   const used: NodeJS.ResourceUsage = JSON.parse(readFileSync(file, 'utf8'));
@@ -37,10 +42,17 @@ export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }
 
+interface RunOptions {
+  readonly input?: string;
+  readonly env?: NodeJS.ProcessEnv;
+  /** The exit codes that count as success. Default: 0. */
+  readonly allowed?: readonly number[];
+}
+
 /** Runs a program and returns its output. Throws an error with its messages if it fails. */
 export function run(
   argv: readonly string[],
-  { input, env = plainEnv }: { readonly input?: string; readonly env?: NodeJS.ProcessEnv } = {},
+  { input, env = plainEnv, allowed = [0] }: RunOptions = {},
 ): Promise<string> {
   return new Promise((resolve, reject) => {
     const [program = '', ...args] = argv;
@@ -54,7 +66,7 @@ export function run(
     });
     child.on('error', reject);
     child.on('close', (code) =>
-      code === 0
+      code !== null && allowed.includes(code)
         ? resolve(stdout)
         : reject(new Error(`${program} ended with ${code}: ${stderr}${stdout.slice(-2000)}`)),
     );

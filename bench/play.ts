@@ -10,17 +10,19 @@ export interface Place {
   readonly root: string;
   /** True to create a user too, which needs root. */
   readonly withUser: boolean;
+  /** The expression with which the templates print the name of the host. */
+  readonly name: string;
 }
 
 /** Writes the play to `dir`: 6 directories, 8 templates, 3 drop-ins, 4 copies of 4 KiB, 2 line edits, a link, a user, 5 commands. */
-export function writePlay(dir: string, { root, withUser }: Place): void {
+export function writePlay(dir: string, { root, withUser, name }: Place): void {
   mkdirSync(join(dir, 'files'));
   mkdirSync(join(dir, 'templates'));
   for (const index of numbers(4)) writeFileSync(join(dir, 'files', `blob${index}.txt`), blob(index));
   for (const index of numbers(8)) {
     writeFileSync(
       join(dir, 'templates', `app${index}.conf.j2`),
-      `# app ${index} on {{ node_name }}\nlisten {{ port }}\n{% for b in backends %}server {{ b.name }} {{ b.address }}:6443 check\n{% endfor %}\n`,
+      `# app ${index} on {{ ${name} }}\nlisten {{ port }}\n{% for b in backends %}server {{ b.name }} {{ b.address }}:6443 check\n{% endfor %}\n`,
     );
   }
   const tasks = [

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { exitCodes } from '../src/core/exit-codes.ts';
 import { startManyHosts } from './many-hosts.ts';
 import { manyHosts, manyTasks, parserAlone } from './many-tasks.ts';
 import { machine, measured, medians, type Usage } from './measure.ts';
@@ -9,22 +10,25 @@ import { machine, measured, medians, type Usage } from './measure.ts';
 /** `npm run bench:scale` measures many hosts and many tasks, without other machines, and writes docs/benchmarks.md. Needs root. */
 const { values } = parseArgs({
   options: {
-    hosts: { type: 'string', default: '10,100,1000,5000' },
+    hosts: { type: 'string', default: '10,100,200,1000,5000' },
     rounds: { type: 'string', default: '5' },
-    'rounds-of-largest': { type: 'string', default: '1' },
+    'rounds-of-largest': { type: 'string' },
+    /** A checkout of Kubespray, to measure the check of a large project. */
+    kubespray: { type: 'string' },
     /** A folder for CPU profiles of the measured processes, in Node's format. */
     'cpu-prof': { type: 'string' },
   },
 });
 const rounds = Number(values.rounds);
-const largestRounds = Number(values['rounds-of-largest']);
+const largestRounds = Number(values['rounds-of-largest'] ?? values.rounds);
 const flags = values['cpu-prof'] === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${values['cpu-prof']}`];
 
 interface Row {
   readonly what: string;
   readonly usage: Usage;
   /** Processor time of the same work without hlb. */
-  readonly baselineMs: number;
+  readonly baselineMs?: number;
+  readonly hosts?: number;
 }
 
 async function measureHosts(dir: string): Promise<readonly Row[]> {
@@ -34,7 +38,7 @@ async function measureHosts(dir: string): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const count of counts) {
     const usage = await medians(count === Math.max(...counts) ? largestRounds : rounds, () => hosts.play(count, flags));
-    rows.push(printed({ what: count.toLocaleString('en'), usage, baselineMs: baselineMs * count }));
+    rows.push(printed({ what: count.toLocaleString('en'), usage, baselineMs: baselineMs * count, hosts: count }));
   }
   return rows;
 }
@@ -58,15 +62,35 @@ async function measureChecks(dir: string): Promise<readonly Row[]> {
   return [...rows, await row('an inventory of 10,000 hosts', inventory, ['-i', inventory])];
 }
 
+async function measureKubespray(tree: string | undefined, dir: string): Promise<readonly Row[]> {
+  if (tree === undefined) {
+    process.stderr.write('skipped: Kubespray, as --kubespray names no checkout\n');
+    return [];
+  }
+  // Kubespray uses modules that hlb does not have.
+  const options = { env: { ANSIBLE_ROLES_PATH: join(tree, 'roles') }, allowed: [exitCodes.badInput] };
+  const row = async (what: string, args: readonly string[]): Promise<Row> =>
+    printed({
+      what,
+      usage: await medians(rounds, () => measured([...flags, 'bin/hlb.js', 'check', ...args], dir, options)),
+    });
+  return [
+    await row("Kubespray's cluster.yml", [join(tree, 'cluster.yml'), '-i', join(tree, 'inventory/local/hosts.ini')]),
+    await row('all of Kubespray, with `--explain-unsupported`', ['--explain-unsupported', tree]),
+  ];
+}
+
 function printed(row: Row): Row {
   process.stderr.write(`${cells(row).join('  ')}\n`);
   return row;
 }
 
-function cells({ what, usage, baselineMs }: Row): readonly string[] {
+function cells({ what, usage, baselineMs, hosts }: Row): readonly string[] {
   const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
   const { cpuMs, memoryMiB, wallMs } = usage;
-  return [what, `${(cpuMs / baselineMs).toFixed(2)} x`, seconds(cpuMs), `${memoryMiB.toFixed(0)} MiB`, seconds(wallMs)];
+  const ratio = baselineMs === undefined ? '' : `${(cpuMs / baselineMs).toFixed(2)} x`;
+  const perHost = hosts === undefined ? '' : ` (${(cpuMs / hosts).toFixed(1)} ms per host)`;
+  return [what, ratio, seconds(cpuMs) + perHost, `${memoryMiB.toFixed(0)} MiB`, seconds(wallMs)];
 }
 
 function table(first: string, rows: readonly Row[]): string {
@@ -100,7 +124,7 @@ ${table('file', checks)}`;
 
 const dir = mkdtempSync(join(tmpdir(), 'hlb-scale-'));
 try {
-  const checks = await measureChecks(dir);
+  const checks = [...(await measureChecks(dir)), ...(await measureKubespray(values.kubespray, dir))];
   const runs = await measureHosts(dir);
   writeFileSync('docs/benchmarks.md', page(runs, checks));
 } finally {

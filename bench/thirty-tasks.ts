@@ -16,15 +16,16 @@ export interface Place {
 export interface Reach {
   readonly places: readonly Place[];
   readonly inventory: string;
-  readonly knownHosts: string;
+  /** The options of ssh, which the inventory has too. */
+  readonly options: readonly string[];
 }
 
 /** Eight lab hosts and the common play of 30 tasks, which makes 29 changes on clean hosts. */
 export interface Bench extends AsyncDisposable {
   readonly playbook: string;
   readonly near: Reach;
-  /** Returns a way to the same hosts through other addresses, such as those of proxies. */
-  readonly reachThrough: (places: readonly Place[]) => Reach;
+  /** Returns a way to the same hosts through other addresses, such as those of proxies. With `persist`, ssh keeps its connections open. */
+  readonly reachThrough: (places: readonly Place[], how?: { readonly persist: boolean }) => Reach;
   /** Undoes what the play did. */
   readonly clean: () => Promise<unknown>;
   /** Runs `ssh host sh < script` for all hosts at once; the script does the play's work. */
@@ -34,11 +35,13 @@ export interface Bench extends AsyncDisposable {
   readonly ssh: (reach: Reach, place: Place) => readonly string[];
 }
 
-const root = { root: '/opt/bench', withUser: true };
+const root = { root: '/opt/bench', withUser: true, name: 'node_name' };
 
 /** Starts the hosts, as root. */
 export async function startBench(): Promise<Bench> {
   const lab = await labFor('bench', { shape: { controlPlanes: 3, workers: 5 } });
+  // Without a cluster, each kubelet fails and starts again every ten seconds, which would disturb the times.
+  await Promise.all(lab.hosts.map(({ name }) => lab.sh(name, 'systemctl stop kubelet')));
   const dir = mkdtempSync(join(tmpdir(), 'hlb-bench-'));
   const own = (file: string): string => join('/var/lib/hlb/labs/bench', file);
   /** Each line begins with the address and the name of a host. */
@@ -49,24 +52,27 @@ export async function startBench(): Promise<Bench> {
   const playbook = join(dir, 'bench.yml');
   const script = shellScript(root);
   let reaches = 0;
-  const reachThrough: Bench['reachThrough'] = (places) => {
+  const reachThrough: Bench['reachThrough'] = (places, how) => {
     reaches += 1;
     const [inventory, knownHosts] = [join(dir, `hosts${reaches}.json`), join(dir, `known_hosts${reaches}`)];
     const known = places.map(
       (one) => `${one.port === 22 ? one.address : `[${one.address}]:${one.port}`} ${keys.get(one.name)}\n`,
     );
     writeFileSync(knownHosts, known.join(''));
+    const kept = how?.persist ? ['ControlMaster=auto', `ControlPath=${dir}/%C`, 'ControlPersist=10m'] : [];
+    const options = [`UserKnownHostsFile=${knownHosts}`, ...kept].flatMap((option) => ['-o', option]);
     const vars = {
       ansible_user: 'root',
       ansible_ssh_private_key_file: own('id_ed25519'),
-      ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}`,
+      ansible_ssh_common_args: options.join(' '),
     };
     const hosts = places.map(({ name, address, port }) => [name, { ansible_host: address, ansible_port: port }]);
     writeFileSync(inventory, JSON.stringify({ all: { vars, hosts: Object.fromEntries(hosts) } }));
-    return { places, inventory, knownHosts };
+    return { places, inventory, options };
   };
-  const ssh: Bench['ssh'] = ({ knownHosts }, { address, port }) => {
-    const words = [`UserKnownHostsFile=${knownHosts}`, 'ControlPath=none'].flatMap((word) => ['-o', word]);
+  const ssh: Bench['ssh'] = ({ options }, { address, port }) => {
+    // ssh uses the first value of an option.
+    const words = [...options, '-o', 'ControlPath=none'];
     return ['ssh', '-i', own('id_ed25519'), ...words, '-p', String(port), `root@${address}`];
   };
   return {

@@ -1,10 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { startManyHosts } from '../../bench/many-hosts.ts';
 import { manyTasks, parserAlone } from '../../bench/many-tasks.ts';
-import { measured, type Usage } from '../../bench/measure.ts';
+import { measured, run, type Usage } from '../../bench/measure.ts';
+import { writePlay } from '../../bench/play.ts';
+import { exitCodes } from '../../src/core/exit-codes.ts';
 import { noSshd } from '../rig/sshd.ts';
 import { isRoot } from '../rig/users.ts';
 
@@ -22,19 +25,42 @@ const dir = mkdtempSync(join(tmpdir(), 'hlb-budget-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 describe('the processor time', { timeout: 600_000 }, () => {
-  it('of a check of 2,000 tasks is at most four times that of parsing their YAML', async () => {
+  it('of a check of 2,000 tasks is at most 2.5 times that of parsing their YAML', async () => {
     const [playbook, inventory] = [join(dir, 'many.yml'), join(dir, 'hosts')];
     writeFileSync(playbook, manyTasks(2_000));
     writeFileSync(inventory, 'host1\n');
     const check = await least(() => measured(['bin/hlb.js', 'check', playbook, '-i', inventory], dir));
-    // The usual ratio is 2.7.
-    expect(check / (await least(() => parserAlone(playbook, dir)))).toBeLessThan(4);
+    // The usual ratio is 1.7.
+    expect(check / (await least(() => parserAlone(playbook, dir)))).toBeLessThan(2.5);
   });
 
-  it.skipIf(noSshd !== undefined || !isRoot)('of 29 tasks on 50 hosts is less than that of as many ssh', async () => {
-    await using hosts = await startManyHosts(dir);
-    const play = await least(() => hosts.play(50));
-    // The usual ratio is 0.4.
-    expect(play / (50 * (await hosts.sshClientMs()))).toBeLessThan(0.8);
+  it.skipIf(noSshd !== undefined || !isRoot)(
+    'of 29 tasks on 50 hosts is less than half that of as many ssh',
+    async () => {
+      await using hosts = await startManyHosts(dir);
+      const play = await least(() => hosts.play(50));
+      // The usual ratio is 0.2.
+      expect(play / (50 * (await hosts.sshClientMs()))).toBeLessThan(0.5);
+    },
+  );
+});
+
+const hasStrace = spawnSync('strace', ['true']).status === 0;
+if (!hasStrace) process.stderr.write('skipped: counting system calls, because strace does not run here\n');
+
+describe.skipIf(!hasStrace)('the system calls for the files and templates of a play', () => {
+  it('are as many for 12 hosts as for 3', async () => {
+    const play = join(dir, 'play');
+    mkdirSync(play);
+    writePlay(play, { root: '/opt/bench', withUser: false, name: 'node_name' });
+    const callsFor = async (count: number): Promise<number> => {
+      const [inventory, trace] = [join(dir, 'closed'), join(dir, 'trace')];
+      // All tasks are prepared before hlb learns that nothing listens on this port.
+      writeFileSync(inventory, `host[1:${count}] ansible_host=127.0.0.1 ansible_port=1\n`);
+      const hlb = [process.execPath, 'bin/hlb.js', 'play', join(play, 'bench.yml'), '-i', inventory, '--check'];
+      await run(['strace', '-f', '-e', 'trace=%file', '-o', trace, ...hlb], { allowed: [exitCodes.unreachable] });
+      return readFileSync(trace, 'utf8').split(play).length;
+    };
+    expect(await callsFor(12)).toBe(await callsFor(3));
   });
 });
