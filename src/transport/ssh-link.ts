@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { NodeSSH } from 'node-ssh';
 import type { ClientChannel } from 'ssh2';
@@ -92,8 +93,9 @@ export function createSshLink(host: string, user: string, ssh: NodeSSH, clock: C
       if (lost !== undefined) return;
       lost = 'it was closed';
       client.end();
-      // Like ssh, do not spend a round trip on waiting until the host has closed its side.
-      if (stream.writableLength > 0) await waitAtMost(clock, 1000, closed);
+      // Like ssh, do not spend a round trip on waiting until the host has closed its side. A jump host may drop the last
+      // message if its channel is closed that early.
+      if (!(stream instanceof Socket) || stream.writableLength > 0) await waitAtMost(clock, 1000, closed);
       stream.destroy();
     },
   };
