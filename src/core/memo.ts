@@ -30,6 +30,16 @@ export function createMemo<T>(): Memo<T> {
   };
 }
 
+/** Returns a function that computes its result once for each object. */
+export function perObject<Key extends object, T extends object | string>(compute: (key: Key) => T): (key: Key) => T {
+  const results = new WeakMap<Key, T>();
+  return (key) => {
+    const result = results.get(key) ?? compute(key);
+    results.set(key, result);
+    return result;
+  };
+}
+
 /** Returns the result for a key, and calls `compute` only if it does not have one. */
 export type Cache<T> = (key: string, compute: () => T) => T;
 

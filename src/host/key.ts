@@ -1,4 +1,4 @@
-import { createMemo } from '../core/memo.ts';
+import { perObject } from '../core/memo.ts';
 import { unreachable } from '../core/result.ts';
 import type { FileQuery, Observation } from './observation.ts';
 import { normalPath } from './path.ts';
@@ -7,13 +7,13 @@ import { normalPath } from './path.ts';
 export function keyOf(observation: Observation): string {
   if (observation.kind === 'file') return fileKey(observation);
   if (observation.kind === 'attempt') return `attempt ${keyOf(observation.of)}`;
-  return keys(observation, [], () => {
-    const { kind, ...rest } = observation;
-    return `${kind} ${canonical(normalised(observation, rest))}`;
-  });
+  return sortedKey(observation);
 }
 
-const keys = createMemo<string>();
+const sortedKey = perObject((observation: Observation) => {
+  const { kind, ...rest } = observation;
+  return `${kind} ${canonical(normalised(observation, rest))}`;
+});
 
 /** Modules ask about files several times for each task and host, so this key avoids sorting and JSON. */
 function fileKey({ kind, path, follow, hashes, contentLimit, exact }: FileQuery): string {

@@ -12,7 +12,7 @@ import type { Inputs, Need } from './need.ts';
  */
 export interface Seen {
   <const O extends Observation>(observation: O): FactOf<O>;
-  /** For `observe`: returns undefined until the fact has been observed. */
+  /** For `observe`: returns undefined until the fact has been observed. Only facts that `observe` names can be relied on. */
   readonly maybe: <const O extends Observation>(observation: O) => FactOf<O> | undefined;
 }
 

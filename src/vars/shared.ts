@@ -1,4 +1,5 @@
 import { hasSameItems } from '../core/memo.ts';
+import { err, ok, type Result } from '../core/result.ts';
 import type { Value } from '../core/value.ts';
 import { type Deferred, type Environment, isDeferred, type Outcome } from '../expr/api.ts';
 
@@ -15,10 +16,17 @@ type Read =
   | { readonly kind: 'whole'; readonly of: number; readonly found: Value }
   | { readonly kind: 'keys'; readonly of: number; readonly found: readonly Value[] | undefined };
 
-interface Evaluation {
-  readonly outcome: Outcome;
-  /** Undefined if the outcome depends on more than variables, or on one that failed. */
-  readonly reads: readonly Read[] | undefined;
+/** A formula with more reads, such as a loop over all hosts, is not shared: they would stay in memory for the whole run. */
+const mostReads = 1_000;
+
+/**
+ * The results of the reads that a comparison has made, in order. The evaluation that follows begins with the same reads, and
+ * must not make them again: they may draw random numbers, and the work would double at each level of variables.
+ */
+interface Made {
+  readonly found: Result<Found, unknown>[];
+  readonly whole: Result<Value, unknown>[];
+  readonly keys: Result<readonly Value[] | undefined, unknown>[];
 }
 
 /**
@@ -29,56 +37,86 @@ interface Evaluation {
 export function shared<Formula extends object>(
   evaluate: (formula: Formula, env: Environment) => Outcome,
 ): (formula: Formula, env: Environment) => Outcome {
-  const last = new WeakMap<Formula, Evaluation>();
+  const last = new WeakMap<Formula, { readonly outcome: Outcome; readonly reads: readonly Read[] }>();
   return (formula, env) => {
     const before = last.get(formula);
-    if (before?.reads !== undefined && findsTheSame(before.reads, env)) return before.outcome;
-    const evaluation = recorded(env, (watched) => evaluate(formula, watched));
-    last.set(formula, evaluation);
-    return evaluation.outcome;
+    const made: Made = { found: [], whole: [], keys: [] };
+    if (before !== undefined && findsTheSame(before.reads, env, made)) return before.outcome;
+    const { watched, reads, isRepeatable } = record(env, made);
+    const outcome = evaluate(formula, watched);
+    if (outcome.kind === 'value' && isRepeatable()) last.set(formula, { outcome, reads });
+    else last.delete(formula);
+    return outcome;
   };
 }
 
 /** Stops at the first difference, so it reads only variables that an evaluation would read too. */
-function findsTheSame(reads: readonly Read[], env: Environment): boolean {
+function findsTheSame(reads: readonly Read[], env: Environment, made: Made): boolean {
   const deferred: Deferred[] = [];
-  const isSame = (read: Read): boolean => {
-    if (read.kind === 'whole') return Object.is(deferred[read.of]?.force(), read.found);
-    if (read.kind === 'keys') {
-      const keys = deferred[read.of]?.keys();
-      return keys === undefined || read.found === undefined ? keys === read.found : hasSameItems(keys, read.found);
-    }
-    const found = read.kind === 'variable' ? env.resolve(read.name) : deferred[read.of]?.part(read.key);
-    if (isDeferred(found)) deferred.push(found);
-    return Object.is(kept(found), read.found);
-  };
+  const isSame = (get: () => Found, before: Kept): boolean =>
+    compare(get, made.found, (found) => {
+      if (isDeferred(found)) deferred.push(found);
+      return Object.is(kept(found), before);
+    });
+  return reads.every((read) => {
+    if (read.kind === 'variable') return isSame(() => env.resolve(read.name), read.found);
+    const value = deferred[read.of];
+    if (value === undefined) return false;
+    if (read.kind === 'part') return isSame(() => value.part(read.key), read.found);
+    if (read.kind === 'whole') return compare(value.force, made.whole, (whole) => Object.is(whole, read.found));
+    return compare(value.keys, made.keys, (keys) =>
+      keys === undefined || read.found === undefined ? keys === read.found : hasSameItems(keys, read.found),
+    );
+  });
+}
+
+/** Makes one read and adds its result to `results`. A read that fails is a difference. */
+function compare<T>(get: () => T, results: Result<T, unknown>[], isSame: (found: T) => boolean): boolean {
   try {
-    return reads.every(isSame);
-  } catch {
-    // The evaluation that follows reads the same variable, and handles its error.
+    const found = get();
+    results.push(ok(found));
+    return isSame(found);
+  } catch (error) {
+    results.push(err(error));
     return false;
   }
 }
 
-function recorded(env: Environment, evaluate: (env: Environment) => Outcome): Evaluation {
+interface Recording {
+  /** The environment for the evaluation. */
+  readonly watched: Environment;
+  readonly reads: readonly Read[];
+  /** Returns false if the evaluation used more than `reads`. */
+  readonly isRepeatable: () => boolean;
+}
+
+function record(env: Environment, made: Made): Recording {
   const reads: Read[] = [];
-  /** Counts all uses of the environment. One that fails or cannot be repeated adds nothing to `reads`. */
-  let uses = 0;
+  let isRepeatable = true;
   let deferredCount = 0;
-  const use = <T>(get: () => T, asRead?: (found: T) => Read): T => {
-    uses += 1;
-    const found = get();
-    if (asRead !== undefined) reads.push(asRead(found));
-    return found;
+  const unrepeatable = <T>(used: T): T => {
+    isRepeatable = false;
+    return used;
+  };
+  const read = <T>(get: () => T, results: Result<T, unknown>[], asRead: (found: T) => Read): T => {
+    try {
+      const result = results.shift() ?? ok(get());
+      if (!result.ok) throw result.error;
+      isRepeatable &&= reads.length < mostReads;
+      if (isRepeatable) reads.push(asRead(result.value));
+      return result.value;
+    } catch (error) {
+      throw unrepeatable(error);
+    }
   };
   const watch = (get: () => Found, asRead: (found: Kept) => Read): Found => {
-    const value = use(get, (found) => asRead(kept(found)));
-    if (!isDeferred(value)) return value;
+    const value = read(get, made.found, (found) => asRead(kept(found)));
+    if (!isDeferred(value) || !isRepeatable) return value;
     const of = deferredCount++;
     return {
       kind: 'deferred',
-      force: () => use(value.force, (found) => ({ kind: 'whole', of, found })),
-      keys: () => use(value.keys, (found) => ({ kind: 'keys', of, found })),
+      force: () => read(value.force, made.whole, (found) => ({ kind: 'whole', of, found })),
+      keys: () => read(value.keys, made.keys, (found) => ({ kind: 'keys', of, found })),
       part: (key) =>
         watch(
           () => value.part(key),
@@ -86,18 +124,18 @@ function recorded(env: Environment, evaluate: (env: Environment) => Outcome): Ev
         ),
     };
   };
-  const outcome = evaluate({
+  const watched: Environment = {
     resolve: (name) =>
       watch(
         () => env.resolve(name),
         (found) => ({ kind: 'variable', name, found }),
       ),
-    names: () => use(env.names),
-    answer: (request) => use(() => env.answer(request)),
-    now: () => use(env.now),
-    random: () => use(env.random),
-  });
-  return { outcome, reads: outcome.kind === 'value' && uses === reads.length ? reads : undefined };
+    names: () => unrepeatable(env).names(),
+    answer: (request) => unrepeatable(env).answer(request),
+    now: () => unrepeatable(env).now(),
+    random: () => unrepeatable(env).random(),
+  };
+  return { watched, reads, isRepeatable: () => isRepeatable };
 }
 
 function kept(found: Found): Kept {

@@ -26,7 +26,7 @@ export function parseYaml(source: Source): ParsedYaml {
   try {
     return parseAndFix(source);
   } catch (error) {
-    // The parser calls itself for each level of nesting that a line ends.
+    // The parser is recursive, so deep nesting overflows the stack.
     if (!(error instanceof RangeError)) throw error;
     const tooDeep = problem('yaml/too-deep', 'Values are nested too deeply to be read', { source, start: 0, end: 0 });
     return { root: undefined, documents: [], diagnostics: [tooDeep] };

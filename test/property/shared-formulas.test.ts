@@ -63,3 +63,33 @@ describe('a template that hosts share', () => {
     expect(on('h1')).toBe(on('h2'));
   });
 });
+
+describe('the attempt to share a template', () => {
+  // A second read of `hostvars[x].y` would draw other random numbers, and double the work at each level of variables.
+  it('reads no variable more often than the evaluation alone', () => {
+    fc.assert(
+      fc.property(piece, variables, variables, (text, first, second) => {
+        const [template, evaluate] = [templateOf(text), shared(alone)];
+        const namesReadBy = (how: typeof alone): readonly string[] => {
+          const env = hostWith({ ...first, ...second });
+          const names: string[] = [];
+          const resolve: Environment['resolve'] = (name) => {
+            names.push(name);
+            return env.resolve(name);
+          };
+          how(template, { ...env, resolve });
+          return names;
+        };
+        evaluate(template, hostWith(first));
+        expect(namesReadBy(evaluate)).toEqual(namesReadBy(alone));
+      }),
+      { numRuns: 1_000 },
+    );
+  });
+
+  it('is given up if it would hold thousands of reads in memory', () => {
+    const [template, evaluate] = [templateOf('{{ numbers | sum }}'), shared(alone)];
+    const env = hostWith({ numbers: Array.from({ length: 5_000 }, () => 1) });
+    expect(evaluate(template, env)).not.toBe(evaluate(template, env));
+  });
+});

@@ -1,5 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
-import { createMemo } from '../../core/memo.ts';
+import { perObject } from '../../core/memo.ts';
 import type { Result } from '../../core/result.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
@@ -29,7 +29,6 @@ export function createShells(
   { changesNothing = false } = {},
 ): Shells {
   const made = new Map<string, Shell>();
-  const keys = createMemo<string>();
   let last: { readonly call: Call; readonly reach: Promise<Result<Reach, Failure>> } | undefined;
   const reachOf = (call: Call): Promise<Result<Reach, Failure>> => {
     if (last === undefined || (last.call !== call && !sameSetting(last.call, call)))
@@ -40,7 +39,7 @@ export function createShells(
     of: async (call) => {
       const reach = reachOf(call);
       const reached = await reach;
-      const key = `${call.context.check} ${keys(reached, [], () => keyOf(reached))}`;
+      const key = `${call.context.check} ${keyOf(reached)}`;
       const before = made.get(key);
       if (before !== undefined) return before;
       const worksOn = reached.ok ? batch.play.run.host(reached.value.target.name) : host;
@@ -74,9 +73,9 @@ export function createShells(
   };
 }
 
-function keyOf(reached: Result<Reach, Failure>): string {
-  return JSON.stringify(reached, (name, value: unknown) => (name === 'at' ? undefined : value));
-}
+const keyOf = perObject((reached: Result<Reach, Failure>) =>
+  JSON.stringify(reached, (name, value: unknown) => (name === 'at' ? undefined : value)),
+);
 
 /**
  * Returns whether the connection keywords of two calls are identical objects, so that they need not be evaluated again.

@@ -39,6 +39,7 @@ export async function runGroupOnHost(
         // Connect early only for the first call: whether the later ones run is not certain yet.
         if (first !== undefined && isSureToAsk(first)) shells.ahead(first);
       }
+      // The first turn ends after one task, so that all hosts are dialled early.
       if (offset % tasksPerTurn === 0) await takeTurn();
     }
     const stream = streamCalls(prepared.flatMap(callsOf), shells);

@@ -9,34 +9,38 @@ export type Given = Pick<Call, 'task' | 'params' | 'inputs' | 'context'>;
  * so the result can differ between such calls only if it used an input, the name of the host or the time. It is not shared
  * then, nor if `isComplete` says that it may still use them later.
  */
-export function sharedByCalls<T>(
+export function sharedByCalls<T extends object>(
   compute: (given: Given) => T,
   isComplete: (result: T) => boolean = () => true,
 ): (call: Given) => T {
-  const last = createMemo<{ readonly result: T; readonly onlyFor: Given | undefined }>();
+  const slots = createMemo<{ first?: T; isOwn?: true }>();
   return (call) => {
     const { task, params, inputs, context } = call;
     const { check, diff, verbosity } = context;
-    const first = last(task, [params, check, diff, verbosity], () => {
-      let isOwn = false;
-      const own = <Used>(used: Used): Used => {
-        isOwn = true;
-        return used;
-      };
-      const watched = {
+    const slot = slots(task, [params, check, diff, verbosity], () => ({}));
+    if (slot.isOwn) return compute(call);
+    slot.first ??= compute({
+      task,
+      params,
+      inputs: (need) => {
+        slot.isOwn = true;
+        return inputs(need);
+      },
+      context: {
         check,
         diff,
         verbosity,
         get host() {
-          return own(context.host);
+          slot.isOwn = true;
+          return context.host;
         },
         get now() {
-          return own(context.now);
+          slot.isOwn = true;
+          return context.now;
         },
-      };
-      const result = compute({ task, params, inputs: (need) => own(inputs)(need), context: watched });
-      return { result, onlyFor: isOwn || !isComplete(result) ? call : undefined };
+      },
     });
-    return (first.onlyFor ?? call) === call ? first.result : compute(call);
+    if (!isComplete(slot.first)) slot.isOwn = true;
+    return slot.first;
   };
 }

@@ -10,8 +10,8 @@ import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 
 /** Magic variables by name. Each is computed from a place in the run when it is read. */
-export type Magic<Place> = ReadonlyMap<string, MagicValue<Place>>;
-export type MagicValue<Place> = (place: Place) => Value | Deferred | undefined;
+export type Magic<From> = ReadonlyMap<string, MagicValue<From>>;
+export type MagicValue<From> = (place: From) => Value | Deferred | undefined;
 
 interface InPlay {
   readonly run: RunContext;

@@ -36,7 +36,7 @@ export function checkUnread(world: World, plays: readonly Sources[], texts: Read
         [...own.values()].some(({ source }) => files.has(source.path)) ? [] : other,
       ),
     );
-    const near = others.find((other) => oneSlipAway(name, [other]) !== undefined && !differInNumbers(name, other));
+    const near = others.find((other) => oneSlipAway(name, [other]) !== undefined && !differOnlyInNumbers(name, other));
     const [at] = found.values();
     const meant = near === undefined ? undefined : places.get(near)?.values().next().value;
     if (near === undefined || at === undefined || meant === undefined) continue;
@@ -50,7 +50,7 @@ export function checkUnread(world: World, plays: readonly Sources[], texts: Read
   }
 }
 
-function differInNumbers(name: string, other: string): boolean {
+function differOnlyInNumbers(name: string, other: string): boolean {
   return name.replace(/\d+/g, '') === other.replace(/\d+/g, '');
 }
 

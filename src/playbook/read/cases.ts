@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Cache, createCache, createMemo } from '../../core/memo.ts';
+import { createCache, perObject } from '../../core/memo.ts';
 import type { Json } from '../../core/value.ts';
 import type { Parameterized } from '../../module/arguments.ts';
 
@@ -48,7 +48,7 @@ export function possibleCases(
 
 type Parsed = z.ZodSafeParseResult<Readonly<Record<string, unknown>>>;
 
-const caches = createMemo<Cache<Parsed>>();
+const cacheOf = perObject(() => createCache<Parsed>(manyParsed));
 const manyParsed = 10_000;
 
 /** Parses arguments with the schema of a module. Many tasks give the same ones, as far as they are known before a run. */
@@ -56,8 +56,7 @@ export function parseArguments({ params }: Parameterized, args: Readonly<Record<
   const key = JSON.stringify(args);
   // Do not cache: in JSON, `null` may also stand for a number such as infinity.
   if (key.includes('null')) return params.safeParse(args);
-  const cache = caches(params, [], () => createCache(manyParsed));
-  return cache(key, () => params.safeParse(args));
+  return cacheOf(params)(key, () => params.safeParse(args));
 }
 
 const known = new WeakMap<z.core.$ZodType, readonly Json[]>();
