@@ -34,11 +34,12 @@ const trimmed = {
     // - ssh2 asks whether the server accepts a public key before it signs. For a private key in memory, signing costs less
     //   than asking.
     // - After the login, ssh2 asks the server to prove that it has the private keys of all its host keys. hlb does not use the
-    //   result.
+    //   result. A keepalive takes the place of that request: until a session starts, sshd uses Nagle's algorithm, and would
+    //   hold back its next message for the 40 ms of a delayed ACK.
     on.onLoad({ filter: /ssh2\/lib\/client\.js$/ }, ({ path }) =>
       edited(path, [
         ['proto.authPK(username, curAuth.key, keyAlgo);', 'this._protocol._handlers.USERAUTH_PK_OK(proto);'],
-        [/hostKeysProve\(this, data, [^]*?\n {14}\}\);/, ''],
+        [/hostKeysProve\(this, data, [^]*?\n {14}\}\);/, 'callbacks.push(noop); proto.ping();'],
       ]),
     );
     // ssh2 starts a WebAssembly module with 16 MB of memory for one cipher, and does not use it if it has its native part.
