@@ -66,6 +66,25 @@ describe.skipIf(noSshd !== undefined)('ProxyJump', () => {
     await expect.poll(() => first.children().length, patient).toBe(0);
   });
 
+  it.each(['second', 'one'])('sends a disconnect message on every connection that it closes: %s', async (address) => {
+    const sshd = address === 'one' ? inner : second;
+    const transport = testTransport();
+    const from = sshd.log().length;
+    const ports = (line: RegExp) => [...sshd.log().slice(from).matchAll(line)].map(([, port]) => port);
+    const useAndClose = async (): Promise<void> => {
+      const connected = await transport.connect(target(address), new AbortController().signal);
+      if (!connected.ok) throw new Error(connected.error.message);
+      await runSteps(await sessionOf(connected.value), [step(':')]);
+      await connected.value.close();
+    };
+    for (let round = 0; round < 3; round += 1) await Promise.all(Array.from({ length: 8 }, useAndClose));
+    const logins = ports(/Accepted publickey .* port (\d+)/g);
+    expect(logins).toHaveLength(24);
+    await expect
+      .poll(() => ports(/Received disconnect .* port (\d+)/g), patient)
+      .toEqual(expect.arrayContaining(logins));
+  });
+
   it('goes on through a new connection when the jump host was cut', async () => {
     await using opened = await open(target('one'));
     const session = await sessionOf(opened.connection);
