@@ -12,12 +12,20 @@ const tried = new Set(once !== undefined && fs.existsSync(once) ? fs.readFileSyn
 const journals = new Set();
 let records = 0;
 
+/** A task whose arguments contain the time is a new change in every run. Without this limit, no run would get past it. */
+const mostKillsOfTask = 3;
+
+/** @param {string} change */
+const withoutArguments = (change) => change.replaceAll(/"arguments":"\w*"/g, '');
+
 /** @param {string} line */
 function isNew(line) {
   if (once === undefined || line === '') return false;
   const { kind, host, task, tasks } = JSON.parse(line);
   const change = JSON.stringify([kind, host, task ?? tasks]);
   if (!['intent', 'result'].includes(kind) || tried.has(change)) return false;
+  const kills = [...tried].filter((one) => withoutArguments(one) === withoutArguments(change));
+  if (kills.length >= mostKillsOfTask) return false;
   fs.appendFileSync(once, `${change}\n`);
   return true;
 }
