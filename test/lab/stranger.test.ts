@@ -63,13 +63,7 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
   /** Runs commands in a shell. Returns their output, and fails if one of them fails. */
   async function types(text: string): Promise<string> {
     const { PATH } = process.env;
-    const { stdout: cache } = await execute('npm', ['config', 'get', 'cache']);
-    const env = {
-      PATH: `${join(home, 'node_modules/.bin')}:${PATH}`,
-      HOME: home,
-      LANG: 'C.UTF-8',
-      npm_config_cache: cache.trim(),
-    };
+    const env = { PATH: `${join(home, 'node_modules/.bin')}:${PATH}`, HOME: home, LANG: 'C.UTF-8' };
     const script = `exec 2>&1\nset -e\n${text}\npwd > "$HOME/.folder"`;
     const { stdout } = await execute('sh', ['-c', script], { cwd: folder, env, maxBuffer: 1e8 }).catch(
       ({ stdout: shown }: { stdout?: string }) => Promise.reject(new Error(`${text}\n${shown}`)),
@@ -131,7 +125,9 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     if (!existsSync(join(root, 'dist/bundle/main.cjs'))) throw new Error('Run "npm run build" first');
     await execute('npm', ['pack', '--ignore-scripts', '--pack-destination', home], { cwd: root });
     const [archive = ''] = readdirSync(home).filter((file) => file.endsWith('.tgz'));
-    await types(`npm install --prefer-offline --no-audit --no-fund ./${archive}`);
+    // Not in the reader's empty home: npm needs the settings of this machine, such as its registry and certificates.
+    // The scripts only compile the optional parts of ssh2, for which they download the headers of Node.
+    await execute('npm', ['install', '--prefix', home, '--ignore-scripts', '--no-audit', '--no-fund', join(home, archive)]);
     expect(await types('hlb --version')).toMatch(/^\d+\.\d+\.\d+/);
   });
 
