@@ -2,17 +2,27 @@
 // DIR has the results of test/all.mjs; each CHECK is an npm script that failed. Exits with 1 if anything failed.
 //
 // A CI service may keep only the end of a log, so the messages are short and the names come last.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 const [dir, ...checks] = process.argv.slice(2);
+const print = (line) => process.stdout.write(`${line}\n`);
+
+/** Returns undefined if the run ended before it had written its whole result. */
+function filesOf(run) {
+  try {
+    return JSON.parse(readFileSync(join(dir, `${run}.json`), 'utf8')).testResults;
+  } catch {
+    return undefined;
+  }
+}
 
 /** Returns the tests of a run of vitest, each as `{ name, status, message }`. */
 function testsOf(run) {
-  const path = join(dir, `${run}.json`);
-  if (!existsSync(path)) return [{ name: `the run "${run}" left no result`, status: 'failed' }];
-  return JSON.parse(readFileSync(path, 'utf8')).testResults.flatMap((file) => {
+  const files = filesOf(run);
+  if (files === undefined) return [{ name: `the run "${run}" left no result`, status: 'failed' }];
+  return files.flatMap((file) => {
     const name = relative('.', file.name);
     const tests = file.assertionResults.map(({ fullName, status, failureMessages }) => ({
       name: `${name}: ${fullName}`,
@@ -40,8 +50,8 @@ const failed = tests.filter(({ status }) => status === 'failed');
 const retried = passed.filter(({ message }) => message);
 
 for (const { name, message } of [...failed, ...retried].filter((test) => test.message).slice(0, 3))
-  console.log(`\n${name}\n${shortened(message)}\n`);
-for (const { name } of retried) console.log(`Passed only at the second try: ${name}`);
-for (const { name } of failed) console.log(`Failed: ${name}`);
-console.log(`${passed.length} passed, ${failed.length} failed, ${tests.length - passed.length - failed.length} skipped`);
+  print(`\n${name}\n${shortened(message)}\n`);
+for (const { name } of retried) print(`Passed only at the second try: ${name}`);
+for (const { name } of failed) print(`Failed: ${name}`);
+print(`${passed.length} passed, ${failed.length} failed, ${tests.length - passed.length - failed.length} skipped`);
 process.exitCode = failed.length === 0 ? 0 : 1;

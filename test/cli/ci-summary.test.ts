@@ -29,6 +29,7 @@ it('ends the log of CI with everything that failed, and its reason', () => {
       `--outputFile=${run}.json`,
     );
   }
+  writeFileSync(join(cwd, 'measured.json'), '{"testRes');
 
   const { status, stdout } = node('.ci/summary.mjs', '.', 'lint');
   expect(stdout.trimEnd().split('\n').slice(-6)).toEqual([
