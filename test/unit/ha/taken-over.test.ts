@@ -126,15 +126,15 @@ describe.skipIf(binary === undefined)('a running haproxy', () => {
     writeFileSync(config.stateFile, statesFor(await statesOf(config.socket), servers));
     writeFileSync(file, renderConfig({ ...config, servers }));
     child.kill('SIGUSR2');
-    const answers = new Map<number, number>();
+    const answers = new Set<number>();
     const seen = new Set<string>();
-    for (const begun = Date.now(); Date.now() - begun < 4000; await sleep(20)) {
-      const status = await ask(config.port);
-      answers.set(status, (answers.get(status) ?? 0) + 1);
+    // On a busy machine, 50 requests take longer than four seconds.
+    for (let begun = Date.now(), asked = 0; asked < 50 || Date.now() - begun < 4000; asked += 1) {
+      await sleep(20);
+      answers.add(await ask(config.port));
       seen.add(await up());
     }
-    expect([...answers.keys()]).toEqual([200]);
-    expect(answers.get(200)).toBeGreaterThan(50);
+    expect([...answers]).toEqual([200]);
     expect([...seen].at(-1)).toBe('2 cp1=1 cp2=1 cp3=0');
     expect([...seen].filter((one) => one.includes('cp3=1'))).toEqual([]);
     expect(await statesOf(config.socket)).toContain(` ${moved.port} `);
