@@ -1,8 +1,20 @@
 /** Returns a function that computes a value at its first call. */
-export function once<T extends object>(compute: () => T): () => T {
-  let value: T | undefined;
+export function once<T>(compute: () => T): () => T {
+  let known: { readonly value: T } | undefined;
   return () => {
-    value ??= compute();
+    known ??= { value: compute() };
+    return known.value;
+  };
+}
+
+/** Returns a function that computes its result once for each key, and keeps all of them. */
+export function perKey<Key, T>(compute: (key: Key) => T): (key: Key) => T {
+  const results = new Map<Key, { readonly value: T }>();
+  return (key) => {
+    const before = results.get(key);
+    if (before !== undefined) return before.value;
+    const value = compute(key);
+    results.set(key, { value });
     return value;
   };
 }
@@ -34,7 +46,9 @@ export function createMemo<T>(): Memo<T> {
 export function perObject<Key extends object, T extends object | string>(compute: (key: Key) => T): (key: Key) => T {
   const results = new WeakMap<Key, T>();
   return (key) => {
-    const result = results.get(key) ?? compute(key);
+    const before = results.get(key);
+    if (before !== undefined) return before;
+    const result = compute(key);
     results.set(key, result);
     return result;
   };

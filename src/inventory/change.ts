@@ -1,7 +1,8 @@
 import type { Variables } from '../vars/term.ts';
-import { addChild, addHost as addDraftHost, addGroup } from './draft.ts';
+import { addChild, addHost as addDraftHost, addGroup, type Draft } from './draft.ts';
 import type { Inventory } from './model.ts';
-import { reopen, settle } from './settle.ts';
+import { parentsOf } from './relations.ts';
+import { settle } from './settle.ts';
 
 /**
  * Returns the inventory with a host added to groups (add_host). Missing groups are created, and the variables are
@@ -13,11 +14,11 @@ export function addHost(
   groups: readonly string[],
   variables: Variables,
 ): Inventory {
-  const draft = reopen(inventory);
+  const draft = reopen(inventory, name);
   const host = addDraftHost(draft, name, 'all', new Map());
   for (const [key, variable] of variables) host.vars.set(key, variable);
   for (const group of groups) addDraftHost(draft, name, group, new Map());
-  return settle(draft, inventory.sources, inventory.spare ?? nothing);
+  return merge(inventory, draft);
 }
 
 /**
@@ -30,11 +31,36 @@ export function addToGroup(
   group: string,
   parents: readonly string[] = [],
 ): Inventory {
-  const draft = reopen(inventory);
+  const draft = reopen(inventory, host);
   addGroup(draft, group);
   for (const parent of parents) addChild(draft, parent, group);
   addDraftHost(draft, host, group, new Map());
-  return settle(draft, inventory.sources, inventory.spare ?? nothing);
+  return merge(inventory, draft);
 }
 
-const nothing = { groups: new Map(), hosts: new Map() };
+/** Returns a draft with all groups, but only the host that changes: a task may change each of thousands of hosts. */
+function reopen(inventory: Inventory, hostName: string): Draft {
+  const draft: Draft = { groups: new Map(), hosts: new Map() };
+  for (const { name, children, hosts, vars, priority } of inventory.groups.values()) {
+    const parents = [...parentsOf(inventory, name)];
+    draft.groups.set(name, {
+      name,
+      children: [...children],
+      parents,
+      hosts: [...hosts],
+      vars: new Map(vars[0]),
+      priority,
+    });
+  }
+  const host = inventory.hosts.get(hostName);
+  if (host !== undefined)
+    draft.hosts.set(hostName, { name: hostName, groups: [...host.groups], vars: new Map(host.vars[0]) });
+  return draft;
+}
+
+function merge(inventory: Inventory, draft: Draft): Inventory {
+  const changed = settle(draft, inventory.sources, inventory.spare ?? { groups: new Map(), hosts: new Map() });
+  const hosts = new Map(inventory.hosts);
+  for (const [name, host] of changed.hosts) hosts.set(name, host);
+  return { ...changed, hosts };
+}

@@ -91,9 +91,9 @@ export function settleGroups(draft: Draft): void {
 }
 
 function leaveUngrouped(draft: Draft, host: DraftHost): void {
-  const ungrouped = addGroup(draft, 'ungrouped');
-  const at = ungrouped.hosts.indexOf(host.name);
+  const at = host.groups.indexOf('ungrouped');
   if (at === -1) return;
-  ungrouped.hosts.splice(at, 1);
-  host.groups.splice(host.groups.indexOf('ungrouped'), 1);
+  host.groups.splice(at, 1);
+  const { hosts } = addGroup(draft, 'ungrouped');
+  hosts.splice(hosts.indexOf(host.name), 1);
 }

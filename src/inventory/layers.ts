@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { perKey, perObject } from '../core/memo.ts';
 import type { Variables } from '../vars/term.ts';
 import { isLocalhost } from './address.ts';
 import type { Inventory, InventoryGroup } from './model.ts';
@@ -13,16 +14,13 @@ import { groupsOf } from './relations.ts';
  * other playbooks are left out.
  */
 export function hostLayers(inventory: Inventory, host: string, playbookDir?: string): readonly Variables[] {
-  const ofInventory = known.get(inventory) ?? new Map<string, readonly Variables[]>();
-  known.set(inventory, ofInventory);
-  const key = JSON.stringify([host, playbookDir]);
-  const layers = ofInventory.get(key) ?? findLayers(inventory, host, playbookDir);
-  ofInventory.set(key, layers);
-  return layers;
+  return known(inventory)(playbookDir)(host);
 }
 
-/** The layers of each host, by the host and the folder of the playbook: every task of a run asks for them. */
-const known = new WeakMap<Inventory, Map<string, readonly Variables[]>>();
+/** Every task of a run asks for the layers of its host. */
+const known = perObject((inventory: Inventory) =>
+  perKey((playbookDir: string | undefined) => perKey((host: string) => findLayers(inventory, host, playbookDir))),
+);
 
 function findLayers(inventory: Inventory, host: string, playbookDir: string | undefined): readonly Variables[] {
   const { spare } = inventory;

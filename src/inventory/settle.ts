@@ -1,7 +1,6 @@
 import type { Variables } from '../vars/term.ts';
 import { type Draft, settleGroups } from './draft.ts';
 import type { Inventory } from './model.ts';
-import { parentsOf } from './relations.ts';
 import type { VarsColumn } from './vars-files.ts';
 
 type Spare = NonNullable<Inventory['spare']>;
@@ -43,24 +42,4 @@ export function spareOf(columns: readonly VarsColumn[], playbooks: readonly (str
     return new Map(Array.from(names, (name) => [name, columns.map((column) => pick(column).get(name) ?? none)]));
   };
   return { groups: gather((column) => column.groups), hosts: gather((column) => column.hosts), playbooks };
-}
-
-/** Returns a draft that can be changed and settled again. The inventory itself does not change. */
-export function reopen(inventory: Inventory): Draft {
-  const draft: Draft = { groups: new Map(), hosts: new Map() };
-  for (const { name, children, hosts, vars, priority } of inventory.groups.values()) {
-    const parents = [...parentsOf(inventory, name)];
-    draft.groups.set(name, {
-      name,
-      children: [...children],
-      parents,
-      hosts: [...hosts],
-      vars: new Map(vars[0]),
-      priority,
-    });
-  }
-  for (const { name, groups, vars } of inventory.hosts.values()) {
-    draft.hosts.set(name, { name, groups: [...groups], vars: new Map(vars[0]) });
-  }
-  return draft;
 }
