@@ -46,6 +46,24 @@ export function unionOf(types: readonly Type[]): Type {
   return flat.length === 1 ? first : { kind: 'union', of: flat };
 }
 
+/** Returns true if two types have the same structure. */
+export function isSameType(one: Type, other: Type | undefined): boolean {
+  if (one === other) return true;
+  if (one.kind === 'list' && other?.kind === 'list')
+    return isSameType(one.item, other.item) && areSame(one.items, other.items);
+  if (one.kind === 'union' && other?.kind === 'union') return areSame(one.of, other.of);
+  if (one.kind !== 'mapping' || other?.kind !== 'mapping') return one.kind === other?.kind;
+  return (
+    one.open === other.open &&
+    one.fields.size === other.fields.size &&
+    [...one.fields].every(([name, type]) => isSameType(type, other.fields.get(name)))
+  );
+}
+
+function areSame(some: readonly Type[] | undefined, others: readonly Type[] | undefined): boolean {
+  return some?.length === others?.length && (some ?? []).every((type, index) => isSameType(type, others?.[index]));
+}
+
 function isSimple(type: Type): boolean {
   return type.kind !== 'list' && type.kind !== 'mapping' && type.kind !== 'union';
 }

@@ -1,5 +1,3 @@
-import type { Location } from '../../core/source.ts';
-import type { Type } from '../../expr/types/type.ts';
 import { isLocalhost } from '../../inventory/address.ts';
 import type { Term } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
@@ -15,25 +13,13 @@ import { addSource, addVariables, anything, everyLayer, type Sources } from './s
 import { typeOfTerm } from './type.ts';
 import type { PlayScope, World } from './world.ts';
 
-const results = new WeakMap<Location, Type>();
-
-/**
- * Returns the type of a task's result. The type is cached, so that a task used by many plays counts as one source and
- * not as many.
- */
-function resultOf(task: Task): Type {
-  const type = results.get(task.at) ?? resultType(task);
-  results.set(task.at, type);
-  return type;
-}
-
 /** Records the variables that a task sets for later tasks. */
 export function define(scope: PlayScope, task: Task): void {
   const { world } = scope;
   const { global } = world;
   if (task.loop?.control.computedVar !== undefined) world.open = true;
   world.writesHere ||= mayWriteHere(scope, task);
-  if (task.register !== undefined) addSource(global, task.register, { type: resultOf(task), at: task.at });
+  if (task.register !== undefined) addSource(global, task.register, { type: resultType(task), at: task.at });
   switch (task.module.name) {
     case 'set_fact':
       return setFacts(world, task);

@@ -1,6 +1,6 @@
 import { type Type, type TypeOfName, unionOf, unknown } from '../../expr/types/type.ts';
 import { typeOf } from './loop-type.ts';
-import type { Source, Sources } from './sources.ts';
+import { isFixed, type Source, type Sources } from './sources.ts';
 import { sourcesOf, type View } from './world.ts';
 
 /**
@@ -14,7 +14,6 @@ export function typeNames(view: View, layers: readonly Sources[]): TypeOfName {
     term === undefined || term.kind === 'constant' ? type : typeOf(term, ofName);
   // Check the cheap sources first. If one of them has an unknown type, the union is unknown too.
   const unionOfSources = (sources: readonly Source[]): Type => {
-    const isFixed = ({ term }: Source): boolean => term === undefined || term.kind === 'constant';
     if (sources.some((source) => isFixed(source) && source.type.kind === 'unknown')) return unknown;
     const types: Type[] = [];
     for (const source of sources) {

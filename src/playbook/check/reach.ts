@@ -1,7 +1,7 @@
 import { isMapping, type Value } from '../../core/value.ts';
 import { hostLayers } from '../../inventory/layers.ts';
 import type { Inventory } from '../../inventory/model.ts';
-import { groupsOf, hostsOf } from '../../inventory/relations.ts';
+import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
 import { evaluateFormula } from '../../vars/evaluate.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
@@ -180,13 +180,9 @@ function magicOf(
     case 'inventory_hostname_short':
       return host.split('.')[0] ?? host;
     case 'group_names':
-      return groupsOf(inventory, host)
-        .map((group) => group.name)
-        .sort();
+      return groupNames(inventory, host);
     case 'groups':
-      return new Map(
-        [...inventory.groups.keys()].map((group): [Value, Value] => [group, [...hostsOf(inventory, group)]]),
-      );
+      return groupsDictionary(inventory);
     case 'playbook_dir':
       return view.scope.play.baseDir;
     case 'role_name':

@@ -1,6 +1,7 @@
+import { createCache, perObject } from '../../core/memo.ts';
 import { boolean, integer, listOf, mappingOf, type Type, text, unknown } from '../../expr/types/type.ts';
 import type { Module } from '../../module/define.ts';
-import type { Task } from '../tree.ts';
+import type { Loop, Task } from '../tree.ts';
 import { typeOfSchema } from './type.ts';
 
 /** Fields that every result can have in addition to those of the module. */
@@ -52,30 +53,45 @@ const inBackground: Readonly<Record<string, Type>> = {
 
 type Fields = Extract<Type, { readonly kind: 'mapping' }>;
 
-const known = new WeakMap<Module, Fields>();
-
 /** Returns the type of a result that has only the fields of its module and the common ones. */
 function returnedBy(module: Module): Fields {
-  const before = known.get(module);
-  if (before !== undefined) return before;
   const returned = typeOfSchema(module.returns);
   const own = returned.kind === 'mapping' ? returned.fields : new Map<string, Type>();
   const fields = new Map([...own, ...Object.entries(common).filter(([name]) => !own.has(name))]);
-  const type: Fields = { kind: 'mapping', fields, open: returned.kind !== 'mapping' || returned.open };
-  known.set(module, type);
-  return type;
+  return { kind: 'mapping', fields, open: returned.kind !== 'mapping' || returned.open };
 }
+
+const typesOf = perObject(() => createCache<Type>(1_000));
 
 /**
  * Returns the type of a registered result. It combines success, failure and skipping, because a later task can read the
- * fields of each.
+ * fields of each. Equal types are the same object.
  */
-export function resultType(task: Task): Type {
-  const returned = returnedBy(task.module);
-  const extra = extraFields(task);
-  const one = extra.length === 0 ? returned : { ...returned, fields: new Map([...returned.fields, ...extra]) };
-  if (task.loop === undefined) return one;
-  const control = task.loop.control;
+export function resultType({ module, until, retries, async, loop }: Task): Type {
+  return typeOf(module, extraFields(until.length > 0 || retries !== undefined, async !== undefined), loop?.control);
+}
+
+/**
+ * Returns the type of a result as the task's own `until`, `changed_when` and `failed_when` see it: for a single item,
+ * not for the whole loop.
+ */
+export function attemptType({ module, async }: Task): Type {
+  return typeOf(module, extraFields(true, async !== undefined), undefined);
+}
+
+function extraFields(isRetried: boolean, isAsync: boolean): Readonly<Record<string, Type>> {
+  return { ...(isRetried ? { attempts: integer } : {}), ...(isAsync ? inBackground : {}) };
+}
+
+function typeOf(module: Module, extra: Readonly<Record<string, Type>>, control: Loop['control'] | undefined): Type {
+  return typesOf(module)([control?.loopVar, control?.indexVar, ...Object.keys(extra)].join(), () => {
+    const returned = returnedBy(module);
+    const one = { ...returned, fields: new Map([...returned.fields, ...Object.entries(extra)]) };
+    return control === undefined ? one : loopResult(one, control);
+  });
+}
+
+function loopResult(one: Fields, control: Loop['control']): Type {
   const loopNames: Record<string, Type> = { ...onLoop, [control.loopVar]: unknown };
   if (control.indexVar !== undefined) loopNames[control.indexVar] = integer;
   const item: Type = {
@@ -85,19 +101,4 @@ export function resultType(task: Task): Type {
   };
   const { rc: _rc, stdout: _out, stdout_lines: _outs, stderr: _err, stderr_lines: _errs, ...shared } = common;
   return mappingOf({ results: listOf(item), ...shared });
-}
-
-function extraFields(task: Task): readonly [string, Type][] {
-  const attempts: [string, Type][] = task.until.length > 0 || task.retries !== undefined ? [['attempts', integer]] : [];
-  return task.async === undefined ? attempts : [...attempts, ...Object.entries(inBackground)];
-}
-
-/**
- * Returns the type of a result as the task's own `until`, `changed_when` and `failed_when` see it: for a single item,
- * not for the whole loop.
- */
-export function attemptType(task: Task): Type {
-  const { loop: _, ...once } = task;
-  const type = resultType(once);
-  return type.kind === 'mapping' ? { ...type, fields: new Map([...type.fields, ['attempts', integer]]) } : type;
 }

@@ -1,6 +1,7 @@
+import { perObject } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';
 import { globalNames } from '../../expr/globals.ts';
-import { type Type, unionOf, unknown } from '../../expr/types/type.ts';
+import { isSameType, type Type, unionOf, unknown } from '../../expr/types/type.ts';
 import { hostLayers } from '../../inventory/layers.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { isMagicName } from '../../vars/names.ts';
@@ -18,10 +19,30 @@ export interface Source {
 
 export type Sources = Map<string, Source[]>;
 
+/**
+ * Every read of a variable looks at all its sources, and thousands of tasks may register the same name. So after the first
+ * few, a source is added only if its type is new, and with too many types the variable may have any value.
+ */
 export function addSource(sources: Sources, name: string, source: Source): void {
   const known = sources.get(name);
   if (known === undefined) sources.set(name, [source]);
-  else if (!known.some((one) => isSame(one, source))) known.push(source);
+  else if (known.length <= mostSources) {
+    const isRedundant = (one: Source): boolean =>
+      isSame(one, source) || (known.length >= fewSources && isAlike(one, source));
+    if (!known.some(isRedundant)) known.push(known.length < mostSources ? source : anything);
+  }
+}
+
+const fewSources = 8;
+const mostSources = 100;
+
+/** Returns true if the type of a source does not depend on other variables. */
+export function isFixed({ term }: Source): boolean {
+  return term === undefined || term.kind === 'constant';
+}
+
+function isAlike(one: Source, other: Source): boolean {
+  return isFixed(one) && one.term?.kind === other.term?.kind && isSameType(one.type, other.type);
 }
 
 /** Returns true for equal sources. A role that many plays use adds the same source each time. */
@@ -33,9 +54,8 @@ export function addVariables(sources: Sources, variables: Variables): void {
   for (const [name, { term }] of variables) addSource(sources, name, sourceOf(term));
 }
 
-function sourceOf(term: Term): Source {
-  return { type: typeOfTerm(term), at: term.at, term };
-}
+/** A term has one source, however many plays and layers contain it. */
+const sourceOf = perObject((term: Term): Source => ({ type: typeOfTerm(term), at: term.at, term }));
 
 /**
  * Returns the variables that the given hosts have from the inventory. If the hosts are not known, returns those of all
@@ -55,7 +75,7 @@ export function inventorySources(
   for (const layer of layers) {
     for (const [name, { term }] of layer) {
       const known = sources.get(name);
-      // Do not search for duplicates among the values of thousands of hosts: two layers never share a value.
+      // Do not search for duplicates among the values of thousands of hosts.
       if (known === undefined) sources.set(name, [sourceOf(term)]);
       else known.push(sourceOf(term));
     }
@@ -63,11 +83,10 @@ export function inventorySources(
   for (const [name, found] of sources) {
     // With many hosts, only the type matters and not the location of each value.
     if (found.length > fewSources) sources.set(name, [{ type: unionOf(found.map((source) => source.type)) }]);
+    else sources.set(name, [...new Set(found)]);
   }
   return sources;
 }
-
-const fewSources = 8;
 
 /** Returns the variables of all hosts and groups, and of those that tasks may add. */
 export function everyLayer({ groups, hosts, spare }: Inventory): readonly Variables[] {

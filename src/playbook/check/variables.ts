@@ -1,10 +1,12 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { perObject } from '../../core/memo.ts';
 import { oneSlipAway } from '../../core/near.ts';
-import { closest, didYouMean } from '../../core/suggest.ts';
+import { closest } from '../../core/suggest.ts';
 import type { FreeNames } from '../../expr/api.ts';
 import { infer, takesAnything, typesAskedBy } from '../../expr/types/infer.ts';
 import { followPath, type Suspect } from '../../expr/types/path.ts';
 import type { TypeOfName } from '../../expr/types/type.ts';
+import type { Variables } from '../../vars/term.ts';
 import type { Include, Role, Task } from '../tree.ts';
 import { mayBeFact, nearestFact } from './facts.ts';
 import { checkGroupUse } from './hosts.ts';
@@ -43,25 +45,27 @@ export interface OwnNames {
 
 export function readerOf(view: View, entry: Task | Include): Reader {
   if (entry.loop?.control.computedVar !== undefined) view.scope.world.open = true;
-  const vars: Sources = new Map();
-  for (const layer of entry.keywords.vars) addVariables(vars, layer);
-  const outsideLoop = visible(view, [vars, roleSources(entry.role)]);
+  const { keywords, role } = entry;
+  const outsideLoop = visible(view, [
+    ...keywords.vars.map(layerSources),
+    ...(role === undefined ? [] : [roleSources(role)]),
+  ]);
   const guarded = entry.keywords.when.flatMap((one) => one.names.variables.filter((use) => use.guarded));
   const loop = loopNames(entry, outsideLoop.ofName);
   return { view, entry, own: { outsideLoop, loop, guarded: new Set(guarded.map((use) => use.name)) } };
 }
 
-const byRole = new WeakMap<Role, Sources>();
+const layerSources = perObject((layer: Variables): Sources => {
+  const sources: Sources = new Map();
+  addVariables(sources, layer);
+  return sources;
+});
 
-function roleSources(role: Role | undefined): Sources {
-  if (role === undefined) return new Map();
-  const known = byRole.get(role);
-  if (known !== undefined) return known;
+const roleSources = perObject((role: Role): Sources => {
   const sources: Sources = new Map();
   addRole(sources, role);
-  byRole.set(role, sources);
   return sources;
-}
+});
 
 /** The entry that reads variables, and its context. */
 export interface Reader {
@@ -182,12 +186,12 @@ function undefinedVariable(context: Context, use: Use, through: Use | undefined)
   const { report, excused } = context.view.scope.world.loading;
   if (excused.has(use.name)) return;
   const known = knownNames(context.view, context.layers);
-  const near = didYouMean(use.name, known);
+  const near = closest(use.name, known);
   const severity = severityOf(context, use, near !== undefined, oneSlipAway(use.name, known) !== undefined);
   if (severity === 'none') return;
   const message = `Nothing defines the variable "${use.name}"`;
-  const help = near ?? helpFor(use.name);
-  const related = [...relatedTo(through), ...placeOf(context, closest(use.name, known))];
+  const help = near === undefined ? helpFor(use.name) : `Did you mean "${near}"?`;
+  const related = [...relatedTo(through), ...placeOf(context, near)];
   report[severity]('playbook/undefined-variable', use.at, message, help, related);
 }
 

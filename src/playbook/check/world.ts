@@ -123,15 +123,17 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
   const given = world.loading.options.extraVars?.get(name);
   // Variables given with `-e` override all others.
   if (given !== undefined) return [{ type: typeOfTerm(given.term), at: given.term.at, term: given.term }];
-  const found: Source[] = [];
+  let found: readonly Source[] = [];
   for (const sources of [...layers, view.locals, scope.sources, world.global, scope.inventory]) {
     const own = sources?.get(name);
-    if (own !== undefined) for (const source of own) found.push(source);
+    if (own !== undefined) found = found.length === 0 ? own : joined(found, own);
   }
-  // A role of the play appears twice: as the task's own role and as one that the whole play sees.
-  const distinct =
-    found.length < 2 ? found : [...new Map(found.map((source) => [source.term ?? source, source])).values()];
-  return isBuiltIn(name) || isFact(world, name) ? [...distinct, anything] : distinct;
+  return isBuiltIn(name) || isFact(world, name) ? [...found, anything] : found;
+}
+
+/** A role of the play appears twice: as the task's own role and as one that the whole play sees. */
+function joined(sources: readonly Source[], more: readonly Source[]): readonly Source[] {
+  return sources.concat(more.filter((source) => !sources.some((one) => (one.term ?? one) === (source.term ?? source))));
 }
 
 /** Returns true if a variable without a known definition may still be defined. */
@@ -149,7 +151,8 @@ export function knownNames(view: View, layers: readonly Sources[]): readonly str
   const { world } = view.scope;
   const all = [...layers, view.locals, view.scope.sources, world.global, view.scope.inventory];
   const facts = world.facts ? factNames : [];
-  return [...all.flatMap((sources) => [...(sources?.keys() ?? [])]), ...facts, ...magic];
+  // For long lists, `concat` is much faster than `flatMap`.
+  return Array.of<string>().concat(...all.map((sources) => [...(sources?.keys() ?? [])]), facts, magic);
 }
 
 const magic = [

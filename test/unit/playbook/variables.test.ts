@@ -327,3 +327,18 @@ describe('Conditions and loops', () => {
     expect(of(`${command}- debug: {msg: x}\n  with_items: "{{ r.stdout }}"\n`)).toEqual([]);
   });
 });
+
+describe('A name that hundreds of tasks set', () => {
+  const registered = '- {command: /bin/a, register: result, until: result.rc == 0}\n'.repeat(300);
+
+  it('still has only the fields of their results', () => {
+    expect(of(registered + debug('result.stdot'))).toEqual([noField('result', 'stdot')]);
+    expect(of('- set_fact: {a: {port: 1}}\n'.repeat(300) + debug('a.prot'))).toEqual([noField('a', 'prot')]);
+  });
+
+  it('has the fields of the last one too', () => {
+    expect(of(`${registered}- {stat: {path: /a}, register: result}\n${debug('result.stat.exists')}`)).toEqual([]);
+    const facts = Array.from({ length: 300 }, (_, index) => `- set_fact: {a: {field${index}: 1}}\n`);
+    expect(of(facts.join('') + debug('a.field299'))).toEqual([]);
+  });
+});
