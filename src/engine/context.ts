@@ -7,6 +7,7 @@ import type { Term, Variables } from '../vars/term.ts';
 import type { ConnectionPool } from './connection/connections.ts';
 import type { HostLocks } from './connection/locks.ts';
 import type { HostState } from './host-state.ts';
+import type { Writes } from './host-variables.ts';
 import type { RunOptions } from './options.ts';
 import type { InputCache } from './controller/inputs.ts';
 import type { Reads } from './variables/reads.ts';
@@ -28,6 +29,7 @@ export interface RunContext {
   readonly states: ReadonlyMap<string, HostState>;
   /** Returns the state of a host. Creates it at the first call and keeps it for all plays. */
   readonly host: (name: string) => HostState;
+  readonly writes: Writes;
   /**
    * Yields to the event loop, so that pending input is handled and hosts take turns. Without it, preparing many tasks
    * for many hosts could delay a login until the host closes it.
@@ -72,7 +74,7 @@ export interface PlayContext {
   /**
    * Hosts that tasks of this play added. As in Ansible, they are listed among the play's hosts but run nothing in it.
    */
-  readonly added: string[];
+  readonly added: Set<string>;
   /** The hosts of `named` that are active when the play begins, in the play's `order`. */
   readonly hosts: readonly HostState[];
   readonly reads: (task: Task) => Reads;

@@ -2,8 +2,8 @@ import type { HostCounts } from '../core/events.ts';
 import type { Failure } from '../core/failure.ts';
 import type { DataObject } from '../core/value.ts';
 import type { Include, Role, Task } from '../playbook/tree.ts';
-import type { Variable } from '../vars/term.ts';
 import { createHandlerMarks, type HandlerMarks } from './handler-marks.ts';
+import { createHostVariables, type HostVariables, type Writes } from './host-variables.ts';
 import type { Kept } from './connection/shell.ts';
 import type { PendingHandler } from './journal/record.ts';
 import type { AssumedChange } from './task/assumptions.ts';
@@ -12,9 +12,9 @@ import type { AssumedChange } from './task/assumptions.ts';
 export interface HostState {
   readonly name: string;
   /** Gathered facts, with the names they have in `ansible_facts`. */
-  readonly facts: Map<string, Variable>;
-  readonly setFacts: Map<string, Variable>;
-  readonly includeVars: Map<string, Variable>;
+  readonly facts: HostVariables;
+  readonly setFacts: HostVariables;
+  readonly includeVars: HostVariables;
   /** Why the host takes no further part. A rescue clears it. */
   stopped: Stop | undefined;
   /**
@@ -70,6 +70,7 @@ export type Stop =
 
 export function newHostState(
   name: string,
+  writes: Writes,
   pending: readonly PendingHandler[] = [],
   onFound: (found: readonly PendingHandler[]) => void = () => undefined,
 ): HostState {
@@ -84,9 +85,9 @@ export function newHostState(
       if (found.length > 0) onFound(found);
     }),
     name,
-    facts: new Map(),
-    setFacts: new Map(),
-    includeVars: new Map(),
+    facts: createHostVariables(writes, ['ansible_facts']),
+    setFacts: createHostVariables(writes),
+    includeVars: createHostVariables(writes),
     stopped: undefined,
     timesForgiven: 0,
     failedTask: undefined,

@@ -71,6 +71,19 @@ export interface Deferred {
   readonly part: (key: Value) => Value | Deferred | undefined;
   /** Returns the keys of a mapping, or `undefined` for any other value. */
   readonly keys: () => readonly Value[] | undefined;
+  /** Returns the whole value if reading any part would evaluate all of it anyway, and otherwise `undefined`. */
+  readonly atOnce?: () => Value | undefined;
+  /** True if the value is known to be a mapping without evaluating anything. */
+  readonly isMapping?: true;
+  readonly versions?: Versions;
+}
+
+/** Tells whether a value with very many parts, such as `hostvars`, has changed, without reading these parts again. */
+export interface Versions {
+  /** Returns the variables behind the parts read so far; undefined if one used a lookup, the time or a random number. */
+  readonly namesRead: () => readonly string[] | undefined;
+  /** Returns a list whose items stay identical only while these variables keep their values. Counts them as read. */
+  readonly of: (names: readonly string[]) => readonly unknown[];
 }
 
 export function isDeferred(value: Value | Deferred | undefined): value is Deferred {

@@ -61,7 +61,13 @@ function lazyFormula(formula: Template | Expression, name: () => string, reader:
           });
     return answer === undefined ? question(force()) : answer.value;
   };
-  return { kind: 'deferred', force, part: (key) => ask((target) => partOf(target, key)), keys: () => ask(keysOf) };
+  return {
+    kind: 'deferred',
+    force,
+    part: (key) => ask((target) => partOf(target, key)),
+    keys: () => ask(keysOf),
+    atOnce: () => ask((target) => (isDeferred(target) ? target.atOnce?.() : target)),
+  };
 }
 
 function follow({ name, path }: Alias, reader: Reader): Value | Deferred | undefined {

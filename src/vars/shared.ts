@@ -1,7 +1,7 @@
-import { hasSameItems } from '../core/memo.ts';
+import { hasSameItems, once, perKey } from '../core/memo.ts';
 import { err, ok, type Result } from '../core/result.ts';
 import type { Value } from '../core/value.ts';
-import { type Deferred, type Environment, isDeferred, type Outcome } from '../expr/api.ts';
+import { type Deferred, type Environment, isDeferred, type Outcome, type Versions } from '../expr/api.ts';
 
 /** Stands for a deferred value, whose scope need not stay in memory. Later reads compare the parts that were used. */
 const someDeferred = Symbol('deferred');
@@ -14,9 +14,24 @@ type Read =
   | { readonly kind: 'variable'; readonly name: string; readonly found: Kept }
   | { readonly kind: 'part'; readonly of: number; readonly key: Value; readonly found: Kept }
   | { readonly kind: 'whole'; readonly of: number; readonly found: Value }
-  | { readonly kind: 'keys'; readonly of: number; readonly found: readonly Value[] | undefined };
+  | { readonly kind: 'at-once'; readonly of: number; readonly found: Value | undefined }
+  | { readonly kind: 'keys'; readonly of: number; readonly found: readonly Value[] | undefined }
+  /** Stands for all reads of the parts of a value with `versions`. */
+  | {
+      readonly kind: 'versions';
+      readonly of: number;
+      readonly names: readonly string[];
+      readonly found: readonly unknown[];
+    };
 
-/** A formula with more reads, such as a loop over all hosts, is not shared: they would stay in memory for the whole run. */
+/** A value with `versions`, while the evaluation may still read more of its parts. */
+interface OpenRead {
+  readonly kind: 'open';
+  readonly of: number;
+  readonly versions: Versions;
+}
+
+/** A formula with more reads is not shared: they would stay in memory for the whole run. */
 const mostReads = 1_000;
 
 /**
@@ -26,6 +41,7 @@ const mostReads = 1_000;
 interface Made {
   readonly found: Result<Found, unknown>[];
   readonly whole: Result<Value, unknown>[];
+  readonly atOnce: Result<Value | undefined, unknown>[];
   readonly keys: Result<readonly Value[] | undefined, unknown>[];
 }
 
@@ -40,11 +56,12 @@ export function shared<Formula extends object>(
   const last = new WeakMap<Formula, { readonly outcome: Outcome; readonly reads: readonly Read[] }>();
   return (formula, env) => {
     const before = last.get(formula);
-    const made: Made = { found: [], whole: [], keys: [] };
+    const made: Made = { found: [], whole: [], atOnce: [], keys: [] };
     if (before !== undefined && findsTheSame(before.reads, env, made)) return before.outcome;
-    const { watched, reads, isRepeatable } = record(env, made);
+    const { watched, finish } = record(env, made);
     const outcome = evaluate(formula, watched);
-    if (outcome.kind === 'value' && isRepeatable()) last.set(formula, { outcome, reads });
+    const reads = outcome.kind === 'value' ? finish() : undefined;
+    if (reads !== undefined) last.set(formula, { outcome, reads });
     else last.delete(formula);
     return outcome;
   };
@@ -61,9 +78,17 @@ function findsTheSame(reads: readonly Read[], env: Environment, made: Made): boo
   return reads.every((read) => {
     if (read.kind === 'variable') return isSame(() => env.resolve(read.name), read.found);
     const value = deferred[read.of];
-    if (value === undefined) return false;
+    if (read.kind === 'versions')
+      return value?.versions !== undefined && hasSameItems(value.versions.of(read.names), read.found);
+    if (value === undefined || value.versions !== undefined) return false;
     if (read.kind === 'part') return isSame(() => value.part(read.key), read.found);
     if (read.kind === 'whole') return compare(value.force, made.whole, (whole) => Object.is(whole, read.found));
+    if (read.kind === 'at-once')
+      return compare(
+        () => value.atOnce?.(),
+        made.atOnce,
+        (whole) => Object.is(whole, read.found),
+      );
     return compare(value.keys, made.keys, (keys) =>
       keys === undefined || read.found === undefined ? keys === read.found : hasSameItems(keys, read.found),
     );
@@ -85,13 +110,13 @@ function compare<T>(get: () => T, results: Result<T, unknown>[], isSame: (found:
 interface Recording {
   /** The environment for the evaluation. */
   readonly watched: Environment;
-  readonly reads: readonly Read[];
-  /** Returns false if the evaluation used more than `reads`. */
-  readonly isRepeatable: () => boolean;
+  /** Returns the reads of the evaluation; undefined if it used more than these. */
+  readonly finish: () => readonly Read[] | undefined;
 }
 
+/** Makes each read only once, so that the body of a long loop does not use up `mostReads`. */
 function record(env: Environment, made: Made): Recording {
-  const reads: Read[] = [];
+  const reads: (Read | OpenRead)[] = [];
   let isRepeatable = true;
   let deferredCount = 0;
   const unrepeatable = <T>(used: T): T => {
@@ -113,29 +138,51 @@ function record(env: Environment, made: Made): Recording {
     const value = read(get, made.found, (found) => asRead(kept(found)));
     if (!isDeferred(value) || !isRepeatable) return value;
     const of = deferredCount++;
+    if (value.versions !== undefined) {
+      reads.push({ kind: 'open', of, versions: value.versions });
+      return value;
+    }
     return {
       kind: 'deferred',
-      force: () => read(value.force, made.whole, (found) => ({ kind: 'whole', of, found })),
-      keys: () => read(value.keys, made.keys, (found) => ({ kind: 'keys', of, found })),
-      part: (key) =>
+      force: once(() => read(value.force, made.whole, (found) => ({ kind: 'whole', of, found }))),
+      atOnce: once(() =>
+        read(
+          () => value.atOnce?.(),
+          made.atOnce,
+          (found) => ({ kind: 'at-once', of, found }),
+        ),
+      ),
+      keys: once(() => read(value.keys, made.keys, (found) => ({ kind: 'keys', of, found }))),
+      part: perKey((key) =>
         watch(
           () => value.part(key),
           (found) => ({ kind: 'part', of, key, found }),
         ),
+      ),
     };
   };
   const watched: Environment = {
-    resolve: (name) =>
+    resolve: perKey((name) =>
       watch(
         () => env.resolve(name),
         (found) => ({ kind: 'variable', name, found }),
       ),
+    ),
     names: () => unrepeatable(env).names(),
     answer: (request) => unrepeatable(env).answer(request),
     now: () => unrepeatable(env).now(),
     random: () => unrepeatable(env).random(),
   };
-  return { watched, reads, isRepeatable: () => isRepeatable };
+  const finish = (): readonly Read[] | undefined => {
+    const all = reads.map((one) => (one.kind === 'open' ? closed(one) : one));
+    return isRepeatable && all.every((one) => one !== undefined) ? all : undefined;
+  };
+  return { watched, finish };
+}
+
+function closed({ of, versions }: OpenRead): Read | undefined {
+  const names = versions.namesRead();
+  return names === undefined ? undefined : { kind: 'versions', of, names, found: versions.of(names) };
 }
 
 function kept(found: Found): Kept {

@@ -66,7 +66,7 @@ describe('a template that hosts share', () => {
 
 describe('the attempt to share a template', () => {
   // A second read of `hostvars[x].y` would draw other random numbers, and double the work at each level of variables.
-  it('reads no variable more often than the evaluation alone', () => {
+  it('reads the same variables as the evaluation alone, each once', () => {
     fc.assert(
       fc.property(piece, variables, variables, (text, first, second) => {
         const [template, evaluate] = [templateOf(text), shared(alone)];
@@ -81,10 +81,16 @@ describe('the attempt to share a template', () => {
           return names;
         };
         evaluate(template, hostWith(first));
-        expect(namesReadBy(evaluate)).toEqual(namesReadBy(alone));
+        expect(namesReadBy(evaluate)).toEqual([...new Set(namesReadBy(alone))]);
       }),
       { numRuns: 1_000 },
     );
+  });
+
+  it('succeeds for a long loop whose body reads the same variables', () => {
+    const [template, evaluate] = [templateOf('{% for i in range(5000) %}{{ web.port }}{% endfor %}'), shared(alone)];
+    const env = hostWith({ base: 80, web: { port: '{{ base }}' } });
+    expect(evaluate(template, env)).toBe(evaluate(template, env));
   });
 
   it('is given up if it would hold thousands of reads in memory', () => {

@@ -12,6 +12,7 @@ import { createHandlerKey } from '../play/handler-names.ts';
 /** Creates the state of a run. The caller must close the connection pool. */
 export function createRunContext(options: RunOptions): RunContext {
   const states = new Map<string, HostState>();
+  const writes: RunContext['writes'] = new Map();
   const inventoryChanges: RunContext['inventoryChanges'] = [];
   const { runId, clock, signal, halt = signal, emit } = options;
   const warn = (message: string): void => emit({ type: 'warning', at: clock.now(), message });
@@ -29,11 +30,13 @@ export function createRunContext(options: RunOptions): RunContext {
     inputs: createInputCache(createOpener(options)),
     inventory: options.inventory,
     states,
+    writes,
     host: (name) => {
       const before = states.get(name);
       if (before !== undefined) return before;
       const state = newHostState(
         name,
+        writes,
         options.pending.filter((one) => one.host === name),
         (found) => {
           const names = found.map((one) => `"${one.name}"`).join(', ');

@@ -155,7 +155,7 @@ async function clusterFor(ready: readonly Ready[], batch: BatchContext): Promise
  * Returns the state of a host. A host outside the play gets a temporary state, so that it is not counted in the run.
  */
 function stateOf(name: string, batch: BatchContext): HostState {
-  return batch.play.hosts.find((host) => host.name === name) ?? newHostState(name);
+  return batch.play.hosts.find((host) => host.name === name) ?? newHostState(name, batch.play.run.writes);
 }
 
 /** Takes a snapshot for all guards together, so that each round costs one round trip per host. */

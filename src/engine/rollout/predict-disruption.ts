@@ -121,9 +121,10 @@ interface TaskDisruption {
 /** Copies the batch with its hosts, in check mode and without events. */
 function quietly(batch: BatchContext): BatchContext {
   const { play } = batch;
+  const named = new Map(play.named.map((one) => [one.name, one]));
   const copies = new Map<string, HostState>();
   const host = (name: string): HostState => {
-    const copy = copies.get(name) ?? copyOf(play.named.find((one) => one.name === name) ?? newHostState(name));
+    const copy = copies.get(name) ?? copyOf(named.get(name) ?? newHostState(name, play.run.writes));
     copies.set(name, copy);
     return copy;
   };
@@ -146,9 +147,9 @@ function quietly(batch: BatchContext): BatchContext {
 function copyOf(real: HostState): HostState {
   return {
     ...real,
-    facts: new Map(real.facts),
-    setFacts: new Map(real.setFacts),
-    includeVars: new Map(real.includeVars),
+    facts: real.facts.copy(),
+    setFacts: real.setFacts.copy(),
+    includeVars: real.includeVars.copy(),
     rolesRun: new Map(real.rolesRun),
     rolesEnded: new Set(real.rolesEnded),
     notified: new Set(real.notified),

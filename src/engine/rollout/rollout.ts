@@ -85,9 +85,12 @@ export async function runRollout(
       return ok(undefined);
     }
     failed += some.filter(isOut).length;
-    const left = pending.flat();
     if (failed > maxFailed) {
-      const names = left.map((host) => host.name).join(', ') || 'none';
+      const names =
+        pending
+          .flat()
+          .map((host) => host.name)
+          .join(', ') || 'none';
       const message = `The rollout stopped at batch ${place.index} of ${place.total}: ${failed} failed, "max_failed" allows ${maxFailed}; not touched: ${names}`;
       options.emit({ type: 'warning', at: options.clock.now(), message, place: rolling.at });
       await changes.undo();
@@ -99,7 +102,7 @@ export async function runRollout(
       return ok(undefined);
     }
     await changes.accept();
-    if (pauseMs > 0 && left.length > 0) await sleepUnlessAborted(options.clock, pauseMs, options.signal);
+    if (pauseMs > 0 && pending.length > 0) await sleepUnlessAborted(options.clock, pauseMs, options.signal);
   }
 }
 

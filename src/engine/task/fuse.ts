@@ -21,6 +21,13 @@ export interface Grouping {
   readonly isRepeated: (role: Role | undefined) => boolean;
 }
 
+/** A group that more tasks may join, with the variables that its tasks set. */
+interface OpenGroup {
+  readonly tasks: [Task, ...Task[]];
+  readonly defined: Set<string>;
+  definesAnything: boolean;
+}
+
 /** Modules that need the controller between tasks, so they cannot be grouped. */
 const flow = new Set([
   'meta',
@@ -47,9 +54,9 @@ const pipelined = new Set(['command', 'shell']);
  */
 export function groupEntries(entries: readonly Entry[], grouping: Grouping): readonly Unit[] {
   const units: Unit[] = [];
-  let open: [Task, ...Task[]] | undefined;
+  let open: OpenGroup | undefined;
   const close = (): void => {
-    if (open !== undefined) units.push({ kind: 'group', tasks: open });
+    if (open !== undefined) units.push({ kind: 'group', tasks: open.tasks });
     open = undefined;
   };
   for (const entry of flatten(entries)) {
@@ -59,11 +66,14 @@ export function groupEntries(entries: readonly Entry[], grouping: Grouping): rea
       units.push(entry.kind === 'block' ? { kind: 'block', block: entry } : { kind: 'include', include: entry });
       continue;
     }
-    if (open !== undefined && grouping.fuse && joins(open, entry, grouping)) open.push(entry);
+    if (open !== undefined && grouping.fuse && joins(open, entry, grouping)) open.tasks.push(entry);
     else {
       close();
-      open = [entry];
+      open = { tasks: [entry], defined: new Set(), definesAnything: false };
     }
+    const defined = definedBy(entry);
+    if (defined === 'anything') open.definesAnything = true;
+    else for (const name of defined) open.defined.add(name);
     if (!fusable(entry, grouping)) close();
   }
   close();
@@ -102,18 +112,14 @@ function fusable(task: Task, { reads }: Grouping): boolean {
   );
 }
 
-function joins(group: readonly [Task, ...Task[]], task: Task, grouping: Grouping): boolean {
-  const [first] = group;
+function joins({ tasks: [first], defined, definesAnything }: OpenGroup, task: Task, grouping: Grouping): boolean {
   if (!fusable(task, grouping) || !sameShell(first, task)) return false;
   if (task.role !== first.role && (grouping.isRepeated(first.role) || grouping.isRepeated(task.role))) return false;
   const reads = grouping.reads(task);
   // Hosts that fail in the group leave the play. A lookup may read a file that the group creates, and the time passes while
   // the group runs.
-  if (reads.hosts || reads.lookups) return false;
-  const defined = group.map(definedBy);
-  if (defined.every((names) => names !== 'anything' && names.length === 0)) return true;
-  if (reads.anything || defined.includes('anything')) return false;
-  return defined.every((names) => names === 'anything' || names.every((name) => !reads.names.has(name)));
+  if (reads.hosts || reads.lookups || definesAnything) return false;
+  return reads.anything ? defined.size === 0 : [...reads.names].every((name) => !defined.has(name));
 }
 
 /** Returns the variables that a task sets. */

@@ -30,7 +30,7 @@ export function markFactsUnknown(task: Task, host: HostState, because: string): 
 
 /** Reports whether the host has facts of an earlier `setup`, which a further one would hardly change. */
 function hasFacts({ facts }: HostState): boolean {
-  return [...facts.keys()].some((name) => name.startsWith('ansible_'));
+  return [...facts.all.keys()].some((name) => name.startsWith('ansible_'));
 }
 
 /** Marks a host whose next tasks cannot be predicted: it is unknown whether they would run, or with which variables. */

@@ -4,6 +4,7 @@ import { createScope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
+import { anyVariable } from '../host-variables.ts';
 import type { Answers } from '../controller/ask.ts';
 import { ofHost, ofRun } from './run-variables.ts';
 
@@ -15,6 +16,7 @@ export function partsOf(environment: Environment, names: () => readonly string[]
     kind: 'deferred',
     part: (key) => (typeof key === 'string' ? environment.resolve(key) : undefined),
     keys: names,
+    isMapping: true,
     force: () => {
       throw new Error('variables are read one by one');
     },
@@ -27,27 +29,35 @@ export function partsOf(environment: Environment, names: () => readonly string[]
  */
 export function hostvarsOf(batch: BatchContext, answers: Answers): Deferred {
   const { run, play } = batch.play;
+  /** The variables that were read on any host, also by the templates in other variables. */
+  const read = new Set<string>();
+  let isRepeatable = true;
+  const unrepeatable = <T>(used: T): T => {
+    isRepeatable = false;
+    return used;
+  };
   const one = (name: string): Deferred => {
     const host = run.host(name);
-    const layers = ownLayers(batch, host);
     const place = { run, play, host };
     const scope = createScope({
-      layers,
-      // Ansible does not define hostvars here and would fail; returning a value does no harm.
-      magic: (magicName) => (magicName === 'hostvars' ? hostvarsOf(batch, answers) : reported.get(magicName)?.(place)),
-      answer: answers.known,
-      now: () => run.options.clock.now(),
-      random: run.options.random,
+      layers: ownLayers(batch, host),
+      // A scope asks here first for every name.
+      magic: (variable) => {
+        read.add(variable);
+        // Ansible does not define hostvars here and would fail; returning a value does no harm.
+        return variable === 'hostvars' ? hostvars : reported.get(variable)?.(place);
+      },
+      magicNames: () => {
+        read.add(anyVariable);
+        return [...reported.keys()].filter((variable) => reported.get(variable)?.(place) !== undefined);
+      },
+      answer: (request) => unrepeatable(answers).known(request),
+      now: () => unrepeatable(run.options.clock).now(),
+      random: () => unrepeatable(run.options).random(),
     });
-    const names = (): readonly string[] => [
-      ...new Set([
-        ...layers.flatMap((layer) => [...layer.keys()]),
-        ...[...reported.keys()].filter((magicName) => reported.get(magicName)?.(place) !== undefined),
-      ]),
-    ];
-    return partsOf(scope, names);
+    return partsOf(scope, () => [...scope.names()]);
   };
-  return {
+  const hostvars: Deferred = {
     kind: 'deferred',
     part: (key) =>
       typeof key === 'string' && (run.inventory.hosts.has(key) || key === 'localhost') ? one(key) : undefined,
@@ -55,7 +65,16 @@ export function hostvarsOf(batch: BatchContext, answers: Answers): Deferred {
     force: () => {
       throw new Error('hostvars are read one by one');
     },
+    versions: {
+      namesRead: () => (isRepeatable ? [...read] : undefined),
+      of: (names) => {
+        // A template that is reused inside another one no longer reads these names, but the outer one depends on them.
+        for (const name of names) read.add(name);
+        return [run, play, run.inventory, ...names.map((name) => run.writes.get(name))];
+      },
+    },
   };
+  return hostvars;
 }
 
 /**
@@ -65,5 +84,5 @@ export function hostvarsOf(batch: BatchContext, answers: Answers): Deferred {
 function ownLayers(batch: BatchContext, host: HostState): readonly Variables[] {
   const { run, play } = batch.play;
   const ofInventory = hostLayers(run.inventory, host.name, play.baseDir);
-  return [...ofInventory, host.facts, host.includeVars, host.setFacts, run.options.extraVars];
+  return [...ofInventory, host.facts.all, host.includeVars.all, host.setFacts.all, run.options.extraVars];
 }

@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { createMemo } from '../../core/memo.ts';
 import type { Value } from '../../core/value.ts';
 import type { Deferred } from '../../expr/api.ts';
 import { shortName } from '../../inventory/address.ts';
@@ -47,6 +48,8 @@ const version: readonly [Value, Value][] = [
   ['revision', 0n],
 ];
 
+const lastFacts = createMemo<Value | Deferred | undefined>();
+
 /** Ansible's magic variables of a host that are the same in every play and task. */
 export const ofHost: Magic<OnHost> = new Map<string, MagicValue<OnHost>>([
   ['inventory_file', ({ run }) => run.inventory.sources.map((path) => absolute(run, path))[0]],
@@ -54,7 +57,10 @@ export const ofHost: Magic<OnHost> = new Map<string, MagicValue<OnHost>>([
   ['inventory_hostname', ({ host }) => host.name],
   ['inventory_hostname_short', ({ host }) => shortName(host.name)],
   ['group_names', ({ run, host }) => groupNames(run.inventory, host.name)],
-  ['ansible_facts', ({ run, host }) => factsOf(host, run.options)],
+  [
+    'ansible_facts',
+    ({ run, host }) => lastFacts(host, [run.writes.get('ansible_facts')], () => factsOf(host, run.options)),
+  ],
 ]);
 
 /** Resolves a path of the controller. */
@@ -64,7 +70,7 @@ export function absolute({ options }: RunContext, path: string): string {
 
 /** In check mode, some facts may be unknown. */
 function factsOf({ facts }: HostState, { clock, random }: RunContext['options']): Value | Deferred | undefined {
-  const entries = [...facts].flatMap(([name, { term, origin }]) =>
+  const entries = [...facts.all].flatMap(([name, { term, origin }]) =>
     // As in Ansible, the local facts are the only ones that keep the prefix.
     origin === 'facts' ? [{ name: name === 'ansible_local' ? name : name.replace(/^ansible_/, ''), term }] : [],
   );

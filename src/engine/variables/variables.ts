@@ -10,10 +10,11 @@ import type { Keywords, Role } from '../../playbook/tree.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Level, Term, Variable, Variables } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
-import { type HostState, isActive } from '../host-state.ts';
+import type { HostState } from '../host-state.ts';
 import type { Answers } from '../controller/ask.ts';
 import { failedTask } from './failed-task.ts';
 import { hostvarsOf, partsOf } from './hostvars.ts';
+import { allPlayHosts, batchHosts, playHosts } from './play-hosts.ts';
 import { absolute, type Magic, type MagicValue, ofHost, ofRun, type OnHost } from './run-variables.ts';
 import { rolesAround } from '../controller/search.ts';
 
@@ -55,12 +56,12 @@ export function layersOf(batch: BatchContext, host: HostState, setting: Setting)
       roles: [...play.roles, ...batch.play.publicRoles],
       role: setting.role,
       inventory: hostLayers(run.inventory, host.name, play.baseDir),
-      facts: host.facts,
+      facts: host.facts.all,
       play: play.vars,
       files: batch.play.fileVars.get(host.name) ?? [],
       own: keywords?.vars ?? [],
-      includeVars: host.includeVars,
-      setFacts: host.setFacts,
+      includeVars: host.includeVars.all,
+      setFacts: host.setFacts.all,
       extra: run.options.extraVars,
     }),
     ...(setting.own === undefined ? [] : [setting.own]),
@@ -137,10 +138,10 @@ interface AtTask extends OnHost {
 const magic: Magic<AtTask> = new Map<string, MagicValue<AtTask>>([
   ...ofHost,
   ['hostvars', ({ batch, answers }) => hostvarsOf(batch, answers)],
-  ['ansible_play_hosts_all', ({ batch }) => [...batch.play.named.map((one) => one.name), ...batch.play.added]],
-  ['ansible_play_hosts', ({ batch }) => [...activeNames(batch.play.named, batch), ...batch.play.added]],
-  ['ansible_play_batch', ({ batch }) => activeNames(batch.hosts, batch)],
-  ['play_hosts', ({ batch }) => activeNames(batch.hosts, batch)],
+  ['ansible_play_hosts_all', ({ batch }) => allPlayHosts(batch)],
+  ['ansible_play_hosts', ({ batch }) => playHosts(batch)],
+  ['ansible_play_batch', ({ batch }) => batchHosts(batch)],
+  ['play_hosts', ({ batch }) => batchHosts(batch)],
   ['ansible_play_name', ({ batch }) => batch.play.name],
   ['ansible_play_role_names', roleNames],
   ['ansible_dependent_role_names', dependencyNames],
@@ -170,14 +171,6 @@ const magic: Magic<AtTask> = new Map<string, MagicValue<AtTask>>([
   ],
   ['omit', () => OMIT],
 ]);
-
-/** Ansible forgets at the end of a batch which hosts `meta` has ended, and in a batch lists all but those of `end_host`. */
-function activeNames(hosts: readonly HostState[], batch: BatchContext): readonly string[] {
-  const isListed = (host: HostState): boolean =>
-    isActive(host) ||
-    (host.stopped?.kind === 'ended' && (host.stopped.scope !== 'host' || !batch.hosts.includes(host)));
-  return hosts.filter(isListed).map((host) => host.name);
-}
 
 function roleNames({ play, batch }: AtTask): readonly string[] {
   return [...play.roles, ...batch.play.includedRoles].map((role) => role.name);

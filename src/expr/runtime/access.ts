@@ -34,6 +34,7 @@ export function attribute(given: Val, name: string, at?: () => Location): Val {
   if (isLazy(given) && !dictMethods.has(name)) {
     const part = partOf(given, name);
     if (part !== undefined) return part;
+    if (given.kind === 'deferred' && given.isMapping) return describedLater(() => absent(settle(given), name, at));
   }
   const value = settle(given);
   if (isDict(value)) {
@@ -64,6 +65,8 @@ export function item(given: Val, key: Val, at?: () => Location): Val {
     if (isLazy(given)) {
       const part = partOf(given, known(key));
       if (part !== undefined) return part;
+      if (given.kind === 'deferred' && given.isMapping && typeof key === 'string')
+        return describedLater(() => absentItem(settle(given), key, at));
     }
   }
   const value = settle(given);
@@ -221,6 +224,11 @@ function absentItem(value: Val, key: Val, at: (() => Location) | undefined): Und
     () => (isDict(value) && typeof key === 'string' ? didYouMean(key, textKeys(value)) : undefined),
     at,
   );
+}
+
+/** Only the message needs the other keys of a mapping. `hostvars[host].name | default(...)` must not read all of them. */
+function describedLater(find: () => Undefined): Undefined {
+  return { kind: 'undefined', silent: false, describe: () => find().describe() };
 }
 
 function textKeys(dict: ReadonlyMap<Val, Val>): string[] {

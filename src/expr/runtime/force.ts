@@ -26,6 +26,8 @@ export function settle(value: Val): Settled {
 function open(value: Deferred | OwnCopy): Settled {
   if (value.kind === 'copy') return value.open();
   return recover(() => {
+    const whole = value.atOnce?.();
+    if (whole !== undefined) return whole;
     const keys = value.keys();
     if (keys !== undefined) return new Map<Val, Val>(keys.map((key) => [key, recover(() => value.part(key) ?? null)]));
     const items: Val[] = [];

@@ -5,7 +5,7 @@ import { newHostState } from '../../../src/engine/host-state.ts';
 import { hostResult } from '../report/events.ts';
 
 const refusal: Event = { type: 'guard-verdict', at: 0, playId: 'p', guard: 'g', verdict: 'refuse', message: '' };
-const unreachable = newHostState('gone');
+const unreachable = newHostState('gone', new Map());
 unreachable.stopped = { kind: 'unreachable', failure: { reason: 'unreachable', message: '', retry: 'transient' } };
 
 describe('the exit code', () => {
