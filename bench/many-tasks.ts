@@ -41,6 +41,12 @@ export function manyHosts(count: number): string {
   return `all:\n  children:\n${groups.join('')}`;
 }
 
+/** Returns a playbook whose `count` tasks all register and read the same variable. */
+export function oneRegister(count: number): string {
+  const task = '    - {command: "echo {{ result.rc | default(0) }}", register: result, until: result.rc == 0}\n';
+  return `- hosts: all\n  gather_facts: false\n  tasks:\n${task.repeat(count)}`;
+}
+
 /** Measures a Node process that only parses the file, with the YAML parser that hlb uses. `dir` is a folder for the result. */
 export function parserAlone(file: string, dir: string): Promise<Usage> {
   const parse = `require('yaml').parseAllDocuments(require('fs').readFileSync(${JSON.stringify(file)}, 'utf8'))`;

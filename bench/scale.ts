@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { exitCodes } from '../src/core/exit-codes.ts';
+import { fleetTasks, ownHostTask, playOnFleet } from './fleet.ts';
 import { startManyHosts } from './many-hosts.ts';
-import { manyHosts, manyTasks, parserAlone } from './many-tasks.ts';
+import { manyHosts, manyTasks, oneRegister, parserAlone } from './many-tasks.ts';
 import { machine, measured, medians, type Usage } from './measure.ts';
 
 /** `npm run bench:scale` measures many hosts and many tasks, without other machines, and writes docs/benchmarks.md. Needs root. */
@@ -43,6 +44,15 @@ async function measureHosts(dir: string): Promise<readonly Row[]> {
   return rows;
 }
 
+async function measureFleet(dir: string): Promise<readonly Row[]> {
+  const usageOf = (task: object): Promise<Usage> => medians(rounds, () => playOnFleet(task, 5_000, dir, flags));
+  const { cpuMs: baselineMs } = await usageOf(ownHostTask);
+  const rows: Row[] = [];
+  for (const [what, task] of Object.entries(fleetTasks))
+    rows.push(printed({ what, usage: await usageOf(task), baselineMs }));
+  return rows;
+}
+
 async function measureChecks(dir: string): Promise<readonly Row[]> {
   const playbook = join(dir, 'playbook.yml');
   const inventory = join(dir, 'inventory.yml');
@@ -58,6 +68,8 @@ async function measureChecks(dir: string): Promise<readonly Row[]> {
     writeFileSync(playbook, manyTasks(count));
     rows.push(await row(`a playbook of ${count.toLocaleString('en')} tasks`, playbook, [playbook, '-i', oneHost]));
   }
+  writeFileSync(playbook, oneRegister(20_000));
+  rows.push(await row('20,000 tasks that register the same name', playbook, [playbook, '-i', oneHost]));
   writeFileSync(inventory, manyHosts(10_000));
   return [...rows, await row('an inventory of 10,000 hosts', inventory, ['-i', inventory])];
 }
@@ -98,7 +110,7 @@ function table(first: string, rows: readonly Row[]): string {
   return [head, head.map(() => '---'), ...rows.map(cells)].map((row) => `| ${row.join(' | ')} |\n`).join('');
 }
 
-function page(runs: readonly Row[], checks: readonly Row[]): string {
+function page(runs: readonly Row[], fleet: readonly Row[], checks: readonly Row[]): string {
   return `# Benchmarks
 
 \`npm run bench:scale\` measures many hosts and many tasks, and writes this page.
@@ -114,6 +126,12 @@ All hosts are names of one sshd on the same machine, which shares the cores with
 The baseline is one \`ssh host sh < script\` per host, with the same work in the script; it includes only the processor time of the client.
 
 ${table('hosts', runs)}
+## Tasks that involve all hosts
+
+A play of one task on 5,000 hosts, which needs no connection.
+The baseline is a \`set_fact\` that reads only its own host.
+
+${table('task', fleet)}
 ## Many tasks
 
 \`hlb check\` reads a file and finds its mistakes.
@@ -125,8 +143,9 @@ ${table('file', checks)}`;
 const dir = mkdtempSync(join(tmpdir(), 'hlb-scale-'));
 try {
   const checks = [...(await measureChecks(dir)), ...(await measureKubespray(values.kubespray, dir))];
+  const fleet = await measureFleet(dir);
   const runs = await measureHosts(dir);
-  writeFileSync('docs/benchmarks.md', page(runs, checks));
+  writeFileSync('docs/benchmarks.md', page(runs, fleet, checks));
 } finally {
   rmSync(dir, { recursive: true, force: true });
 }

@@ -3,8 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { fleetTasks, ownHostTask, playOnFleet } from '../../bench/fleet.ts';
 import { startManyHosts } from '../../bench/many-hosts.ts';
-import { manyTasks, parserAlone } from '../../bench/many-tasks.ts';
+import { manyTasks, oneRegister, parserAlone } from '../../bench/many-tasks.ts';
 import { measured, run, type Usage } from '../../bench/measure.ts';
 import { writePlay } from '../../bench/play.ts';
 import { exitCodes } from '../../src/core/exit-codes.ts';
@@ -25,14 +26,29 @@ const dir = mkdtempSync(join(tmpdir(), 'hlb-budget-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 describe('the processor time', { timeout: 600_000 }, () => {
-  it('of a check of 2,000 tasks is at most 2.5 times that of parsing their YAML', async () => {
+  it.for([
+    ['typical tasks', manyTasks],
+    ['tasks that register the same name', oneRegister],
+  ] as const)('of a check of 2,000 %s is at most 2.5 times that of parsing their YAML', async ([, playbookOf]) => {
     const [playbook, inventory] = [join(dir, 'many.yml'), join(dir, 'hosts')];
-    writeFileSync(playbook, manyTasks(2_000));
+    writeFileSync(playbook, playbookOf(2_000));
     writeFileSync(inventory, 'host1\n');
     const check = await least(() => measured(['bin/hlb.js', 'check', playbook, '-i', inventory], dir));
     // The usual ratio is 1.7.
     expect(check / (await least(() => parserAlone(playbook, dir)))).toBeLessThan(2.5);
   });
+
+  it.for(Object.entries(fleetTasks))(
+    'of %s on 1,000 hosts is at most 3 times that of a plain task',
+    async ([, task]) => {
+      const [fleet, own] = [
+        await least(() => playOnFleet(task, 1_000, dir)),
+        await least(() => playOnFleet(ownHostTask, 1_000, dir)),
+      ];
+      // The usual ratios are 1 to 1.5.
+      expect(fleet / own).toBeLessThan(3);
+    },
+  );
 
   it.skipIf(noSshd !== undefined || !isRoot)(
     'of 29 tasks on 50 hosts is less than half that of as many ssh',

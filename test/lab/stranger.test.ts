@@ -127,7 +127,15 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     const [archive = ''] = readdirSync(home).filter((file) => file.endsWith('.tgz'));
     // Not in the reader's empty home: npm needs the settings of this machine, such as its registry and certificates.
     // The scripts only compile the optional parts of ssh2, for which they download the headers of Node.
-    await execute('npm', ['install', '--prefix', home, '--ignore-scripts', '--no-audit', '--no-fund', join(home, archive)]);
+    await execute('npm', [
+      'install',
+      '--prefix',
+      home,
+      '--ignore-scripts',
+      '--no-audit',
+      '--no-fund',
+      join(home, archive),
+    ]);
     expect(await types('hlb --version')).toMatch(/^\d+\.\d+\.\d+/);
   });
 
