@@ -75,8 +75,11 @@ const steady = [
 const unordered: ReadonlySet<string> = new Set(['all_ipv4_addresses', 'all_ipv6_addresses', 'interfaces']);
 
 let theirs: JsonObject = {};
+/** The facts that hlb finds through each shell before Ansible runs. */
+const before = new Map<Shell, JsonObject>();
 
 beforeAll(async () => {
+  for (const shell of rig.shells) before.set(shell, await ours(shell));
   await runCommand('ansible', ['localhost', '-c', 'local', '-m', 'setup', '-t', home], home);
   const written: unknown = JSON.parse(readFileSync(join(home, 'localhost'), 'utf8'));
   if (isObject(written) && isObject(written['ansible_facts'])) theirs = written['ansible_facts'];
@@ -99,8 +102,8 @@ async function ours(shell: Shell): Promise<JsonObject> {
 
 describe('facts beside those of ansible setup', () => {
   it.each(rig.shells)('are the same through $name', async (shell) => {
-    const [one, other] = [await ours(shell), await ours(shell)];
-    // Interfaces may come and go on a busy machine: what is not steady now is not compared.
+    const [one, other] = [await ours(shell), before.get(shell) ?? {}];
+    // The labs of other tests add and remove interfaces. Facts that changed while Ansible ran are not compared.
     const names = steady.filter((name) => JSON.stringify(one[name]) === JSON.stringify(other[name]));
     expect(names.length).toBeGreaterThan(40);
     const pick = (facts: JsonObject, prefix: string): object =>
