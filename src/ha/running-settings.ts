@@ -10,6 +10,7 @@ export interface RunningSettings {
   /** The placement of the node's balancer, such as `static_pod`. */
   readonly placement?: string;
 }
+import { addTo } from '../core/lists-by-key.ts';
 
 interface Setting {
   readonly name: keyof RunningSettings;
@@ -67,7 +68,7 @@ export function settingsProblem(
     const found = new Map<string, string[]>();
     for (const [host, have] of running) {
       const value = comparable(have[name]);
-      if (value !== undefined && value !== want) found.set(value, [...(found.get(value) ?? []), host]);
+      if (value !== undefined && value !== want) addTo(found, value, host);
     }
     if (found.size === 0) return [];
     const values = [...found].map(

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { addTo } from '../core/lists-by-key.ts';
 import type { JsonObject } from '../core/value.ts';
 import { command } from '../host/ask.ts';
 import type { CommandQuery } from '../host/observation.ts';
@@ -42,7 +43,7 @@ function entriesOf(p: Params, stdout: string): JsonObject {
   const found = new Map<string, string[][]>();
   for (const line of stdout.split('\n').filter((one) => one !== '')) {
     const [key = '', ...rest] = split === undefined ? line.trim().split(/\s+/) : line.split(split);
-    found.set(key, [...(found.get(key) ?? []), rest]);
+    addTo(found, key, rest);
   }
   const entries = [...found].map(([key, all]) => [key, all.length === 1 ? (all[0] ?? []) : all]);
   return Object.fromEntries(entries);

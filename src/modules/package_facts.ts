@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { addTo } from '../core/lists-by-key.ts';
 import type { JsonObject } from '../core/value.ts';
 import { command } from '../host/ask.ts';
 import type { CommandQuery } from '../host/observation.ts';
@@ -57,7 +58,7 @@ function packages(p: Params, seen: Seen): JsonObject {
   const ofDebian = asks(p, 'apt') ? debian(seen(dpkgQuery).stdout) : [];
   const isDone = p.strategy === 'first' && ofDebian.length > 0;
   const ofRedHat = asks(p, 'rpm') && !isDone ? redHat(seen(rpmQuery).stdout) : [];
-  for (const [name, one] of [...ofDebian, ...ofRedHat]) found.set(name, [...(found.get(name) ?? []), one]);
+  for (const [name, one] of [...ofDebian, ...ofRedHat]) addTo(found, name, one);
   return Object.fromEntries([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -1,3 +1,4 @@
+import { addTo } from '../core/lists-by-key.ts';
 import type { Event, NodeBackends } from '../core/events.ts';
 
 /** Live API servers behind the balancers of all nodes, with the current and the lowest numbers. */
@@ -32,7 +33,7 @@ export function backendsText(nodes: readonly NodeBackends[]): string {
   if (nodes.length <= numberedNodes)
     return nodes.map(({ live }) => (live === 'unknown' ? '?' : String(live))).join(' ');
   const byCount = new Map<NodeBackends['live'], string[]>();
-  for (const { node, live } of nodes) byCount.set(live, [...(byCount.get(live) ?? []), node]);
+  for (const { node, live } of nodes) addTo(byCount, live, node);
   return [...byCount]
     .sort(([, one], [, other]) => other.length - one.length)
     .map(([live, names]) => {

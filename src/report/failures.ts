@@ -1,3 +1,4 @@
+import { addTo } from '../core/lists-by-key.ts';
 import type { Event, HostResult, ItemResult, TaskStart } from '../core/events.ts';
 import type { Failure } from '../core/failure.ts';
 import { placeText } from '../core/source.ts';
@@ -54,7 +55,7 @@ export function createFailures(): Failures {
       if (event.type === 'task-start') tasks.set(event.taskId, event);
       if (event.type === 'item-result' && event.outcome === 'failed') {
         const key = `${event.taskId} ${event.host}`;
-        failedItems.set(key, [...(failedItems.get(key) ?? []), event]);
+        addTo(failedItems, key, event);
       }
       return event.type === 'host-result' ? add(event) : [];
     },

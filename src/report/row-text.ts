@@ -1,3 +1,4 @@
+import { addTo } from '../core/lists-by-key.ts';
 import type { HostResult, ItemResult, TaskStart } from '../core/events.ts';
 import type { Paint } from '../core/paint.ts';
 import { counted, inOrder, someNames } from './counted.ts';
@@ -30,10 +31,7 @@ export function taskName({ kind, name }: TaskStart): string {
  */
 export function outcomesText({ results, items }: TaskRow, paint: Paint): string {
   const byOutcome = new Map<ShownOutcome, HostResult[]>();
-  for (const result of results) {
-    const outcome = shownOutcome(result);
-    byOutcome.set(outcome, [...(byOutcome.get(outcome) ?? []), result]);
-  }
+  for (const result of results) addTo(byOutcome, shownOutcome(result), result);
   const largest = Math.max(0, ...[...byOutcome.values()].map((some) => some.length));
   const parts = outcomesByWeight.flatMap((outcome) => {
     const some = byOutcome.get(outcome);
@@ -74,11 +72,7 @@ function itemsText(items: readonly ItemResult[], paint: Paint): string {
 export function rowDetails({ task, results, items }: TaskRow, paint: Paint): readonly string[] {
   const hostsOf = new Map<string, string[]>();
   const add = (host: string, lines: readonly string[]): void => {
-    if (lines.length === 0) return;
-    const text = lines.join('\n');
-    const hosts = hostsOf.get(text);
-    if (hosts === undefined) hostsOf.set(text, [host]);
-    else hosts.push(host);
+    if (lines.length > 0) addTo(hostsOf, lines.join('\n'), host);
   };
   const hasItems = new Set(items.map(({ host }) => host));
   for (const item of items) {

@@ -1,4 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
+import { addTo } from '../core/lists-by-key.ts';
 
 /** One line of a known_hosts file. */
 export interface KnownHost {
@@ -50,12 +51,6 @@ export function addKnownHost({ byName, patterns, hashed }: KnownHosts, line: Kno
   if (isHashed && line.marker === undefined) addTo(hashed, line.key, line);
   else if (isHashed || /[*?!]/.test(line.names)) patterns.push(line);
   else for (const name of new Set(line.names.toLowerCase().split(','))) addTo(byName, name, line);
-}
-
-function addTo(lines: Map<string, KnownHost[]>, key: string, line: KnownHost): void {
-  const list = lines.get(key);
-  if (list === undefined) lines.set(key, [line]);
-  else list.push(line);
 }
 
 /** Returns the name of a host as known_hosts writes it, with the port if it is not 22. */

@@ -1,3 +1,4 @@
+import { addTo } from '../../core/lists-by-key.ts';
 import type { Paint } from '../../core/paint.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
@@ -82,6 +83,6 @@ function itemLines(one: PreviewedWork, options: string, lead: string, paint: Pai
 /** Groups hosts with the same reason: `cp1, cp2: certificates expire in 41 days`. */
 function reasonsOf({ hosts }: DueWork): readonly string[] {
   const byReason = new Map<string, string[]>();
-  for (const { host, reason } of hosts) byReason.set(reason, [...(byReason.get(reason) ?? []), host]);
+  for (const { host, reason } of hosts) addTo(byReason, reason, host);
   return [...byReason].map(([reason, names]) => `${someNames(inOrder(names), 5)}: ${reason}`);
 }

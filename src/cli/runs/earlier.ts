@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { addTo } from '../../core/lists-by-key.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { interimsText } from '../../engine/flow/end-interims.ts';
 import type { InterimState, PendingHandler, RunRecord } from '../../engine/journal/record.ts';
@@ -113,7 +114,7 @@ const theyRun = 'They run with the handlers of this run';
 /** Formats pending handlers: `handler "Restart the service" on w1, w2`. */
 export function handlersText(pending: readonly PendingHandler[]): string {
   const hosts = new Map<string, string[]>();
-  for (const { name, host } of pending) hosts.set(name, [...(hosts.get(name) ?? []), host]);
+  for (const { name, host } of pending) addTo(hosts, name, host);
   return [...hosts].map(([name, some]) => `handler "${name}" on ${hostsText(some)}`).join('; ');
 }
 

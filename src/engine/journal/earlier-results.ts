@@ -1,3 +1,4 @@
+import { addTo } from '../../core/lists-by-key.ts';
 import { type DataObject, isJsonObject } from '../../core/value.ts';
 import type { JournalKey } from './journal.ts';
 import { callKey, type InterruptedCall } from './progress.ts';
@@ -28,7 +29,7 @@ export function createEarlierResults(
   const left = new Map<string, (string | undefined)[]>();
   const add = (host: string, task: TaskKey, sealed: string | undefined): void => {
     const id = callKey(host, task);
-    left.set(id, [...(left.get(id) ?? []), sealed]);
+    addTo(left, id, sealed);
   };
   for (const { host, task, sealed } of results) if (sealed !== undefined) add(host, task, sealed);
   for (const { host, task } of interrupted) add(host, task, undefined);

@@ -1,4 +1,5 @@
 import pLimit from 'p-limit';
+import { addTo } from '../../core/lists-by-key.ts';
 import type { Assumption } from '../../core/assumption.ts';
 import type { Failure } from '../../core/failure.ts';
 import type { NodeBackends } from '../../core/events.ts';
@@ -238,7 +239,7 @@ function wantedNow(
         const key = keyOf(observation);
         if (known.has(key)) continue;
         known.add(key);
-        wanted.set(name, [...(wanted.get(name) ?? []), observation]);
+        addTo(wanted, name, observation);
       }
     }
   }

@@ -1,3 +1,4 @@
+import { addTo } from '../../core/lists-by-key.ts';
 import { textOf } from '../../core/bytes.ts';
 
 /** The output of the script that gathers system facts. */
@@ -19,7 +20,7 @@ export function gatheredFrom(output: Uint8Array): Gathered {
   const files = new Map<string, string[]>();
   for (const line of head.split('\n')) {
     const [, path = '', content = ''] = /^(\/[^:]*):(.*)$/.exec(line) ?? [];
-    if (path !== '') files.set(path, [...(files.get(path) ?? []), content]);
+    if (path !== '') addTo(files, path, content);
   }
   const sections = new Map<string, string>();
   for (const [index, piece] of rest.entries()) {
