@@ -1,4 +1,4 @@
-import { type Clock, startTimer } from '../core/clock.ts';
+import type { Clock } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import type { Result } from '../core/result.ts';
 import type { Step } from '../host/session.ts';
@@ -80,20 +80,22 @@ export async function runBatch(
     });
     const limitMs = step.timeoutMs ?? step.hangMs;
     let cancel: (() => void) | undefined;
-    const frame = frameOf(shell, step, options.begun, {
-      onBegin: (group) => {
-        running = { index, group };
-        if (group !== undefined || limitMs === undefined) return;
-        cancel = startTimer(
-          (over) => clock.sleep(Math.min(limitMs, longestSleepMs), over),
-          () => void endStep(index, frame.id),
-        );
+    const frame = frameOf(
+      shell,
+      step,
+      { begun: options.begun, isFirst: index === 0 },
+      {
+        onBegin: (group) => {
+          running = { index, group };
+          if (group !== undefined || limitMs === undefined) return;
+          cancel = clock.startTimer(Math.min(limitMs, longestSleepMs), () => void endStep(index, frame.id));
+        },
+        onEnd: (how) => {
+          cancel?.();
+          resolve(how);
+        },
       },
-      onEnd: (how) => {
-        cancel?.();
-        resolve(how);
-      },
-    });
+    );
     return { frame, outcome };
   });
 

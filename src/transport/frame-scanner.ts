@@ -13,55 +13,42 @@ const longestFrame = 4096;
  * on as soon as they cannot be the start of a marker.
  */
 export function createFrameScanner(marker: string, handler: FrameHandler): (chunk: Buffer) => void {
-  const needle = Buffer.from(`${marker} `, 'latin1');
+  const needle = `${marker} `;
   let held: Buffer | undefined;
-
-  const emit = (bytes: Buffer): void => {
-    if (bytes.length > 0) handler.bytes(bytes);
-  };
 
   return (chunk) => {
     const data = held === undefined ? chunk : Buffer.concat([held, chunk]);
     held = undefined;
+    // One character per byte. Most chunks are a few frames, and each search in a Buffer is a call into Node.
+    const text = data.toString('latin1');
     let from = 0;
-    let search = 0;
-    for (;;) {
-      const at = data.indexOf(needle, search);
+    const emitUpTo = (end: number): void => {
+      if (end > from) handler.bytes(data.subarray(from, end));
+      from = end;
+    };
+    for (let search = 0; ; ) {
+      const at = text.indexOf(needle, search);
       if (at === -1) {
-        const keep = partialAtEnd(data, needle, Math.max(from, search));
-        emit(data.subarray(from, data.length - keep));
-        if (keep > 0) held = data.subarray(data.length - keep);
-        return;
+        emitUpTo(partialAtEnd(text, needle, search));
+        break;
       }
-      const end = data.indexOf(0x0a, at + needle.length);
-      const length = (end === -1 ? data.length : end) - at - needle.length;
-      if (end === -1 && length <= longestFrame) {
-        emit(data.subarray(from, at));
-        held = data.subarray(at);
-        return;
-      }
-      const line = length <= longestFrame ? data.toString('utf8', at + needle.length, end) : '';
       // Output before the frame is emitted first. If the frame is rejected, it is emitted as output next.
-      emit(data.subarray(from, at));
-      from = at;
+      emitUpTo(at);
       search = at + needle.length;
-      if (length <= longestFrame && handler.frame(line.split(' '))) {
-        from = end + 1;
-        search = from;
-      }
+      const end = text.indexOf('\n', search);
+      if ((end === -1 ? text.length : end) - search > longestFrame) continue;
+      if (end === -1) break;
+      if (!handler.frame(data.toString('utf8', search, end).split(' '))) continue;
+      from = end + 1;
+      search = from;
     }
+    if (from < data.length) held = data.subarray(from);
   };
 }
 
-/** Returns the number of bytes at the end of `data` (not before `from`) that are the start of `needle`. */
-function partialAtEnd(data: Buffer, needle: Buffer, from: number): number {
-  const first = needle[0] ?? 0;
-  let at = Math.max(from, data.length - needle.length + 1);
-  for (;;) {
-    at = data.indexOf(first, at);
-    if (at === -1) return 0;
-    const length = data.length - at;
-    if (data.compare(needle, 0, length, at) === 0) return length;
-    at += 1;
-  }
+/** Returns where the longest end of `text` begins that is the start of `needle`, but not before `from`. */
+function partialAtEnd(text: string, needle: string, from: number): number {
+  let at = Math.max(from, text.length - needle.length + 1);
+  while (at < text.length && !needle.startsWith(text.slice(at))) at += 1;
+  return at;
 }

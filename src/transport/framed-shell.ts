@@ -17,8 +17,10 @@ export interface Frame {
   readonly id: number;
   /** The shell text of the step, which already contains `marker` and `id`. */
   readonly text: string;
+  /** True if the step has no begin frames: it begins where the step before it ends. */
+  readonly follows: boolean;
   /** Called when the step starts on the host. `group` is undefined if it runs in the shell's own process group. */
-  readonly onBegin?: (group: number | undefined) => void;
+  readonly onBegin: (group: number | undefined) => void;
   /** Reports whether the step's result stops the run. `over` is true if the step was ended by its time limit. */
   readonly stops: (code: number, over: boolean) => boolean;
   readonly onEnd: (outcome: FrameOutcome) => void;
@@ -85,9 +87,8 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
   let gone = false;
   let greeted = false;
 
-  const current = (done: (one: Pending) => boolean): Pending | undefined => pending.find((one) => !done(one));
-  const currentOut = (): Pending | undefined => current((one) => one.outEnded);
-  const currentErr = (): Pending | undefined => current((one) => one.errEnded);
+  const currentOut = (): Pending | undefined => pending.find((one) => !one.outEnded);
+  const currentErr = (): Pending | undefined => pending.find((one) => !one.errEnded);
 
   const seenOf = (one: Pending) => ({
     stdout: joined(one.stdout),
@@ -107,6 +108,11 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     }
   };
 
+  const begin = (one: Pending): void => {
+    one.begunAt = clock.monotonic();
+    one.frame.onBegin(undefined);
+  };
+
   const onOut = (words: readonly string[]): boolean => {
     const [type, id, ...rest] = words;
     if (type === 'S' && !known) {
@@ -119,8 +125,7 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     const one = currentOut();
     if (one === undefined || id !== String(one.frame.id)) return false;
     if (type === 'B' && one.begunAt === undefined) {
-      one.begunAt = clock.monotonic();
-      one.frame.onBegin?.(undefined);
+      begin(one);
       return true;
     }
     if (one.begunAt === undefined) return false;
@@ -128,7 +133,7 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     if (type === 'P') {
       // Accept only valid process groups: with 0 or 1, stopping the step would kill other processes.
       if (!/^([2-9]|[1-9]\d{1,9})$/.test(word)) return false;
-      one.frame.onBegin?.(Number(word));
+      one.frame.onBegin(Number(word));
       return true;
     }
     // The shell still waits for a detached step.
@@ -139,6 +144,8 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     one.over = rest[1] === 'T';
     if (one.frame.stops(one.code, one.over)) skipAfter(one);
     settle();
+    const next = currentOut();
+    if (next?.frame.follows === true) begin(next);
     return true;
   };
 
@@ -241,12 +248,14 @@ function newPending(frame: Frame): Pending {
     over: false,
     outEnded: false,
     errEnded: false,
-    errBegun: false,
+    errBegun: frame.follows,
   };
 }
 
+const noBytes = Buffer.alloc(0);
+
 function joined(chunks: readonly Buffer[]): Buffer {
   const [first] = chunks;
-  if (first === undefined) return Buffer.alloc(0);
+  if (first === undefined) return noBytes;
   return chunks.length === 1 ? first : Buffer.concat(chunks);
 }

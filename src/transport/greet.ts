@@ -1,4 +1,4 @@
-import { type Clock, startTimer } from '../core/clock.ts';
+import type { Clock } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import { ok, type Result } from '../core/result.ts';
 import { lastLines } from '../core/last-lines.ts';
@@ -73,7 +73,7 @@ export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): 
       pipe.stdin.write(`${prompt.password}\n`);
     };
     const onAbort = (): void => done(aborted(host));
-    const cancel = startTimer(createPatience(clock, timeoutMs).over, () => {
+    const cancel = createPatience(clock, timeoutMs).start(() => {
       const seconds = Math.round(timeoutMs / 1000);
       if (become === undefined)
         done(fail('timeout', `The shell on "${host}" did not answer within ${seconds} s`, { retry: 'transient' }));

@@ -90,16 +90,17 @@ export function createHostKeys(): HostKeys {
         algorithms: () =>
           types().size === 0 || settings.hostKey === 'off' ? undefined : [...types()].flatMap(algorithmsFor),
         verify: (key) => {
-          const shown = `${keyTypeOf(key)} ${fingerprintOf(key)}`;
-          const line = knownHostName(asked, port);
           const wasOffered = types().size > 0;
           let verdict = judgeHostKey(look(key.toString('base64')), key);
           if (verdict.kind === 'changed' || verdict.kind === 'unknown') {
             lines = look();
             verdict = judgeHostKey(lines, key);
           }
+          if (verdict.kind === 'known') return ok(undefined);
+          const shown = `${keyTypeOf(key)} ${fingerprintOf(key)}`;
+          const line = knownHostName(asked, port);
           if (verdict.kind === 'revoked') return revoked(name, shown, verdict.by);
-          if (verdict.kind === 'known' || settings.hostKey === 'off') return ok(undefined);
+          if (settings.hostKey === 'off') return ok(undefined);
           if (verdict.kind === 'changed') {
             const { error } = changed(name, line, shown, verdict.known);
             return err(wasOffered || types().has(keyTypeOf(key)) ? error : { ...error, again: true });

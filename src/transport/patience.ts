@@ -4,8 +4,8 @@ import type { Clock } from '../core/clock.ts';
 export interface Patience {
   /** Pauses the time limit while `run` is pending. */
   readonly whileAsking: <T>(run: () => Promise<T>) => Promise<T>;
-  /** Resolves when the time is over. Rejects if the signal is aborted first. */
-  readonly over: (signal: AbortSignal) => Promise<void>;
+  /** Calls `onOver` when the time is over. Returns a function that cancels this. */
+  readonly start: (onOver: () => void) => () => void;
 }
 
 /**
@@ -14,25 +14,29 @@ export interface Patience {
  */
 const stepMs = 250;
 
-export function createPatience(clock: Clock, limitMs: number): Patience {
-  const asking = new Set<Promise<unknown>>();
+export function createPatience(clock: Pick<Clock, 'startTimer'>, limitMs: number): Patience {
+  let questions = 0;
   return {
     whileAsking: async (run) => {
-      const question = run();
-      asking.add(question);
+      questions += 1;
       try {
-        return await question;
+        return await run();
       } finally {
-        asking.delete(question);
+        questions -= 1;
       }
     },
-    over: async (signal) => {
-      for (let left = limitMs; left > 0; ) {
-        const step = Math.min(left, stepMs);
-        await clock.sleep(step, signal);
-        if (asking.size === 0) left -= step;
-        else await Promise.allSettled(asking);
-      }
+    start: (onOver) => {
+      let cancel: () => void;
+      const wait = (leftMs: number): void => {
+        const step = Math.min(leftMs, stepMs);
+        cancel = clock.startTimer(step, () => {
+          if (questions > 0) wait(leftMs);
+          else if (leftMs > step) wait(leftMs - step);
+          else onOver();
+        });
+      };
+      wait(limitMs);
+      return () => cancel();
     },
   };
 }

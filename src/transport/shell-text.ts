@@ -75,14 +75,16 @@ done; }`;
  * `hlb_s MARKER ID ALLOWED TEXT` runs one step. The shell evaluates the text in a subshell that cannot see the marker
  * or the arguments. An exit code that is not allowed stops the run; `-` and `any` allow every code. A shell without its
  * note has been replaced and must not start a step, nor must a shell whose output is no longer read.
+ *
+ * `hlb_m` runs a step that directly follows another one. It has no begin frames, since the end frames of that step mark
+ * the same moment, and sshd makes a packet of each frame.
  */
 const plainSteps = `
 hlb_b() { [ -e "$hlb_R" ] && printf '%s B %s\\n' "$1" "$2" && printf '%s B %s\\n' "$1" "$2" >&2 || exit 1; }
 hlb_e() { printf '%s E %s %s\\n' "$2" "$3" "$1" && printf '%s E %s\\n' "$2" "$3" >&2 || exit 1
 case " $4 " in *" \${1%% *} "*|' - '|' any ') ;; *) hlb_F=1;; esac; }
-hlb_s() { [ -z "$hlb_F" ] || return 0; hlb_b "$@"
-( eval "set --;$4" ) </dev/null
-hlb_e $? "$@"; }`;
+hlb_s() { [ -z "$hlb_F" ] || return 0; hlb_b "$1" "$2"; ( eval "set --;$4" ) </dev/null; hlb_e $? "$1" "$2" "$3"; }
+hlb_m() { [ -z "$hlb_F" ] || return 0; [ -e "$hlb_R" ] || exit 1; ( eval "set --;$4" ) </dev/null; hlb_e $? "$1" "$2" "$3"; }`;
 
 /**
  * `hlb_t` runs a step with a time limit under setsid, in its own session, so that it can be ended together with its
@@ -91,13 +93,13 @@ hlb_e $? "$@"; }`;
  * that the run stops even if the exit code is allowed.
  */
 const timedSteps = `
-hlb_t() { [ -z "$hlb_F" ] || return 0; hlb_b "$@"
+hlb_t() { [ -z "$hlb_F" ] || return 0; hlb_b "$1" "$2"
 if command -v setsid >/dev/null 2>&1; then
 printf '%s P %s\\nexec 3<&-;%s' "$1" "$2" "$4" | setsid /bin/sh -c 'read -r hlb_x; echo "$hlb_x $$"; unset hlb_x; exec 3<&0 </dev/null; . /dev/fd/3'
 else ( eval "set --;$4" ) </dev/null; fi
 hlb_c=$?
-if [ -e "$hlb_D/over.$hlb_K.$2" ]; then rm -f "$hlb_D/over.$hlb_K.$2"; hlb_e "$hlb_c T" "$@"; [ "$3" = - ] || hlb_F=1
-else hlb_e "$hlb_c" "$@"; fi; }`;
+if [ -e "$hlb_D/over.$hlb_K.$2" ]; then rm -f "$hlb_D/over.$hlb_K.$2"; hlb_e "$hlb_c T" "$1" "$2" "$3"; [ "$3" = - ] || hlb_F=1
+else hlb_e "$hlb_c" "$1" "$2" "$3"; fi; }`;
 
 /**
  * `hlb_d MARKER ID ALLOWED JOB TEXT BEGUN` runs a detached step in its own session and writes its output and exit code to
@@ -129,15 +131,15 @@ if [ "$hlb_o" != "$hlb_b" ] || ! hlb_kin "$hlb_p" "$hlb_s"; then [ -s "$1/code" 
 elif [ "$hlb_n" -ge 100 ]; then return 126; fi
 hlb_n=$((hlb_n + 1)); if [ "$hlb_n" -lt 10 ]; then sleep 0.02 2>/dev/null || sleep 1; elif [ "$hlb_n" -lt 100 ]; then hlb_nap; else printf '%s H %s\\n' "$2" "$3" || exit 1; sleep 1; fi
 done; }
-hlb_d() { [ -z "$hlb_F" ] || return 0; hlb_b "$@"
+hlb_d() { [ -z "$hlb_F" ] || return 0; hlb_b "$1" "$2"
 hlb_k=$hlb_D/job.$4
 if [ -z "$hlb_D" ]; then echo 'hlb: a detached step needs a directory of its own, and neither /var/lib/hlb nor ~/.hlb can be made' >&2; hlb_c=125
 else hlb_job "$hlb_k" "$1" "$2" "$5" "$6"; hlb_c=$?; fi
 if [ "$hlb_c" = 0 ]; then cat "$hlb_k/out"; cat "$hlb_k/err" >&2; read -r hlb_c <"$hlb_k/code"
 elif [ "$hlb_c" = 126 ]; then cat "$hlb_k/out" 2>/dev/null; cat "$hlb_k/err" 2>/dev/null >&2; hlb_c=137
 if { echo >"$hlb_k/room"; } 2>/dev/null; then echo 'hlb: the detached step was ended before it could finish' >&2; else hlb_full 'its result is lost'; hlb_c=125; fi; fi
-if [ -e "$hlb_D/over.$hlb_K.$2" ]; then rm -f "$hlb_D/over.$hlb_K.$2"; hlb_e "$hlb_c T" "$@"; [ "$3" = - ] || hlb_F=1
-else hlb_e "$hlb_c" "$@"; fi; }`;
+if [ -e "$hlb_D/over.$hlb_K.$2" ]; then rm -f "$hlb_D/over.$hlb_K.$2"; hlb_e "$hlb_c T" "$1" "$2" "$3"; [ "$3" = - ] || hlb_F=1
+else hlb_e "$hlb_c" "$1" "$2" "$3"; fi; }`;
 
 export interface Registration {
   /** Identifies the run across connections and processes. Consists of letters, digits, `_` and `-`. */
@@ -179,8 +181,9 @@ export interface StepText {
   readonly script: string;
 }
 
-export function plainStepText({ marker, id, allowed, script }: StepText): string {
-  return `hlb_s ${marker} ${id} ${quote(allowed)} ${quote(script)}\n`;
+/** `follows` is true if the step is sent in the same write as the one before it. */
+export function plainStepText({ marker, id, allowed, script }: StepText, follows: boolean): string {
+  return `${follows ? 'hlb_m' : 'hlb_s'} ${marker} ${id} ${quote(allowed)} ${quote(script)}\n`;
 }
 
 export function timedStepText({ marker, id, allowed, script }: StepText): string {

@@ -2,7 +2,7 @@ import { connect as dial, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Algorithms, ServerHostKeyAlgorithm } from 'ssh2';
 import { endpointText } from '../core/address.ts';
-import { type Clock, startTimer } from '../core/clock.ts';
+import type { Clock } from '../core/clock.ts';
 import { messageOf, ok, type Result } from '../core/result.ts';
 import type { Target } from '../host/session.ts';
 import { codeOf, fail, type SshConnectFailure } from './failures.ts';
@@ -54,7 +54,7 @@ async function logIn(stream: Duplex, options: SshConnectOptions): Promise<Result
   };
   signal.addEventListener('abort', onAbort, { once: true });
   let late = false;
-  const cancel = startTimer(options.patience.over, () => {
+  const cancel = options.patience.start(() => {
     late = true;
     stream.destroy();
   });
@@ -125,7 +125,7 @@ async function dialHost({
       const code = codeOf(error);
       done(fail('unreachable', `Cannot reach ${where}: ${dialMeanings.get(code) ?? messageOf(error)}`, dialHelp(code)));
     };
-    const cancel = startTimer(patience.over, () => {
+    const cancel = patience.start(() => {
       const seconds = Math.round(target.connectTimeoutMs / 1000);
       done(fail('unreachable', `Cannot reach ${where}: no answer within ${seconds} s`, dialHelp('ETIMEDOUT')));
     });

@@ -17,26 +17,30 @@ export function stops(step: Step, code: number, over: boolean): boolean {
 
 /**
  * Returns the frame of a step. The process group passed to `onBegin` is valid until `onEnd`. `begun` are the detached
- * steps that started over an earlier connection.
+ * steps that started over an earlier connection. `isFirst` is true for the first step of a write.
  */
 export function frameOf(
   shell: FramedShell,
   step: Step,
-  begun: readonly string[],
-  on: Pick<Frame, 'onBegin' | 'onEnd'>,
+  { begun, isFirst }: { readonly begun: readonly string[]; readonly isFirst: boolean },
+  { onBegin, onEnd }: Pick<Frame, 'onBegin' | 'onEnd'>,
 ): Frame {
   const id = shell.nextId();
   const codes = step.allowed ?? [0];
   const allowed = !step.fatal ? '-' : codes === 'any' ? 'any' : codes.join(' ');
   const words = { marker: shell.marker, id, allowed, script: step.script };
+  // The time limit of a step must not count the time in which its text arrives.
+  const follows = !isFirst && step.detach === undefined && step.timeoutMs === undefined;
   return {
-    ...on,
     id,
+    follows,
+    onBegin,
+    onEnd,
     text:
       step.detach !== undefined
         ? detachedStepText(words, jobOf(step.detach.id), begun.includes(step.detach.id))
         : step.timeoutMs === undefined
-          ? plainStepText(words)
+          ? plainStepText(words, follows)
           : timedStepText(words),
     stops: (code, over) => stops(step, code, over),
   };

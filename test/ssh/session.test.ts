@@ -30,6 +30,21 @@ describe.each(installedShells)('a session over %s', (shell) => {
     expect(results.map(brief)).toEqual(['0:one\n|two\n', '3:no line break|', '0:0:\n|']);
   });
 
+  it('starts no further step of a round trip after another run has removed the note of its shell', async () => {
+    await using rig = openShellSession(shell);
+    const marker = join(rig.home, 'ran');
+    const result = await rig.session.run([step('rm "$hlb_R"'), step(`: >${marker}`)]);
+    expect([result.ok, existsSync(marker)]).toEqual([false, false]);
+  });
+
+  it('ends a step that hangs behind another one, and counts only its own time', async () => {
+    await using rig = openShellSession(shell);
+    const hanging = step('echo begun; sleep 30', { hangMs: 500 });
+    const [slow, ended] = await run(rig, [step('sleep 1', { hangMs: 20_000 }), hanging]);
+    expect([slow?.status, ended?.status]).toEqual(['done', 'timed-out']);
+    expect(ended?.status === 'timed-out' && Buffer.from(ended.stdout).toString()).toBe('begun\n');
+  });
+
   it('skips what follows a fatal failure, and goes on with the next run', async () => {
     await using rig = openShellSession(shell);
     const marker = join(rig.home, 'ran');

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { crc32, gzipSync } from 'node:zlib';
+import { realClock } from '../clock.ts';
 import { openVault, sealVault, vaultIdOf } from '../../../src/cli/vault/cipher.ts';
 import { readEvents } from '../../../src/cli/runs/read-events.ts';
 import type { Diagnostic } from '../../../src/core/diagnostic.ts';
@@ -92,7 +93,7 @@ function readInventory(text: string, path: string): void {
 function readFrames(text: string): void {
   const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
   const pipe = { stdin, stdout, stderr, ended: new Promise<never>(() => {}), destroy: () => {} };
-  const clock = { now: () => 0, monotonic: () => 0, sleep: () => Promise.resolve() };
+  const clock = { ...realClock, monotonic: () => 0 };
   const shell = createFramedShell(pipe, { runId: 'a', incarnation: 'a', key: 'a', lost: [], graceMs: 0 }, clock);
   const outcomes = new Map<number, FrameOutcome>();
   const frames = [1, 2, 3].map(() => {
@@ -100,6 +101,7 @@ function readFrames(text: string): void {
     return {
       id,
       text: '',
+      follows: id === 2,
       onBegin: (group: number | undefined) => {
         if (group !== undefined && !(Number.isSafeInteger(group) && group > 1))
           throw new Error(`${group} is no process group that could be ended`);

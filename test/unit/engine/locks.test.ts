@@ -3,6 +3,7 @@ import type { Clock } from '../../../src/core/clock.ts';
 import { ok } from '../../../src/core/result.ts';
 import { createHostLocks } from '../../../src/engine/connection/locks.ts';
 import type { Session } from '../../../src/host/session.ts';
+import { realClock } from '../../rig/clock.ts';
 
 /** A clock that stands still until `pass` is called, which moves it second by second. */
 function manualClock(): Clock & { readonly pass: (seconds: number) => Promise<void> } {
@@ -10,6 +11,7 @@ function manualClock(): Clock & { readonly pass: (seconds: number) => Promise<vo
   let sleepers: { readonly until: number; readonly wake: () => void }[] = [];
   const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   return {
+    ...realClock,
     now: () => time,
     monotonic: () => time,
     sleep: (ms) => new Promise((wake) => void sleepers.push({ until: time + ms, wake })),

@@ -6,7 +6,6 @@ import type { Server } from 'node:net';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Clock } from '../../../src/core/clock.ts';
 import type { Failure } from '../../../src/core/failure.ts';
@@ -15,14 +14,11 @@ import { containers, haproxy, http } from '../../../src/host/ask.ts';
 import { observeThrough } from '../../../src/host/fallback.ts';
 import type { Connection } from '../../../src/host/session.ts';
 import { selfSigned } from '../../rig/certificate.ts';
+import { realClock } from '../../rig/clock.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hlb-forward-'));
 const socket = join(root, 'stats.sock');
-const clock: Clock = {
-  now: () => 0,
-  monotonic: () => 0,
-  sleep: async (ms, signal) => sleep(ms, undefined, signal === undefined ? {} : { signal }),
-};
+const clock: Clock = { ...realClock, now: () => 0, monotonic: () => 0 };
 
 const failure = (message: string): Failure => ({ reason: 'connection-lost', message, retry: 'permanent' });
 

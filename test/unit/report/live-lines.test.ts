@@ -4,13 +4,14 @@ import { createLiveLines } from '../../../src/report/live-lines.ts';
 import { createTaskRows } from '../../../src/report/task-rows.ts';
 import { readPage } from '../docs/pages.ts';
 import { hostResult, playStart, runEnd, taskStart } from './events.ts';
+import { realClock } from '../../rig/clock.ts';
 
 const many = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `w${index + 1}`);
 
 /** Shows the lines after events that happen at seconds of a run, without the spinner. */
 function linesAfter(events: readonly (readonly [second: number, event: Event])[], now: number): readonly string[] {
   let second = 0;
-  const clock = { now: () => second * 1000, monotonic: () => second * 1000, sleep: async () => {} };
+  const clock = { ...realClock, now: () => second * 1000, monotonic: () => second * 1000, sleep: async () => {} };
   const live = createLiveLines({ paint: (_, text) => text, clock });
   const rows = createTaskRows();
   for (const [at, event] of events) {

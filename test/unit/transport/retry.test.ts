@@ -3,10 +3,11 @@ import type { Clock } from '../../../src/core/clock.ts';
 import { err, ok } from '../../../src/core/result.ts';
 import { createGate, withRetries } from '../../../src/transport/retry.ts';
 import { createSlots } from '../../../src/transport/slots.ts';
+import { realClock } from '../../rig/clock.ts';
 
 function recordingClock(): { readonly clock: Clock; readonly slept: number[] } {
   const slept: number[] = [];
-  return { slept, clock: { now: () => 0, monotonic: () => 0, sleep: async (ms) => void slept.push(ms) } };
+  return { slept, clock: { ...realClock, sleep: async (ms) => void slept.push(ms) } };
 }
 
 describe('retries', () => {
