@@ -43,7 +43,9 @@ export function createMemo<T>(): Memo<T> {
 }
 
 /** Returns a function that computes its result once for each object. */
-export function perObject<Key extends object, T extends object | string>(compute: (key: Key) => T): (key: Key) => T {
+export function perObject<Key extends object, T extends object | string | boolean>(
+  compute: (key: Key) => T,
+): (key: Key) => T {
   const results = new WeakMap<Key, T>();
   return (key) => {
     const before = results.get(key);

@@ -40,7 +40,7 @@ export function createRedactor(): Redactor {
     merged([...matcher.spansIn(text), ...pieces.spansIn(text), ...urlPasswords(text)]);
 
   function text(whole: string): string {
-    return replace(whole, spansIn(whole), () => placeholder);
+    return secrets.size === 0 && !hasUrl(whole) ? whole : replace(whole, spansIn(whole), () => placeholder);
   }
 
   function json(value: Json): Json {
@@ -57,8 +57,8 @@ export function createRedactor(): Redactor {
   return {
     register,
     text,
-    // Until a secret is registered, only URLs can contain one, and one search of the whole value finds them.
-    json: (value) => (secrets.size === 0 && !urlStart.test(JSON.stringify(value)) ? value : json(value)),
+    // Until a secret is registered, only URLs can contain one.
+    json: (value) => (secrets.size === 0 && !hasUrl(value) ? value : json(value)),
     cover: (whole) => replace(whole, spansIn(whole), ({ start, end }) => '*'.repeat(end - start)),
     version: () => secrets.size,
   };
@@ -75,6 +75,12 @@ const urlSecrets = [
 ];
 
 const urlStart = /:\/\/|%2F%2F/i;
+
+function hasUrl(value: Json): boolean {
+  if (typeof value === 'string') return urlStart.test(value);
+  if (value === null || typeof value !== 'object') return false;
+  return isList(value) ? value.some(hasUrl) : Object.keys(value).some(hasUrl) || Object.values(value).some(hasUrl);
+}
 
 function urlPasswords(text: string): readonly Span[] {
   if (!urlStart.test(text)) return [];

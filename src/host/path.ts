@@ -40,5 +40,5 @@ export function rooted(path: string): string {
 
 /** Reports whether `path` is `root` or lies below it. */
 export function isWithin(path: string, root: string): boolean {
-  return path === root || path.startsWith(root === '/' ? '/' : `${root}/`);
+  return path.startsWith(root) && (path.length === root.length || root === '/' || path[root.length] === '/');
 }

@@ -276,12 +276,12 @@ function relisted(exact: true | undefined, fact: FileFact): FileFact | undefined
 /** Replaces the fact of every answered question; `undefined` makes it unknown. */
 export function replaced(facts: Facts, now: (known: Known) => Known['fact']): Facts {
   let changed: Map<string, Known> | undefined;
-  for (const [key, known] of facts) {
-    if (known.fact === undefined) continue;
-    const fact = now(known);
-    if (fact === known.fact) continue;
+  facts.forEach((known, key) => {
+    const fact = known.fact === undefined ? undefined : now(known);
+    if (fact === known.fact) return;
+    const { observation } = known;
     changed ??= new Map(facts);
-    changed.set(key, { observation: known.observation, ...(fact === undefined ? {} : { fact }) });
-  }
+    changed.set(key, fact === undefined ? { observation } : { observation, fact });
+  });
   return changed ?? facts;
 }

@@ -1,3 +1,4 @@
+import { perObject } from '../core/memo.ts';
 import type { DataObject } from '../core/value.ts';
 import type { Content } from '../host/change.ts';
 import type { TreeFilter } from './tree-filter.ts';
@@ -126,12 +127,14 @@ export interface Resolved {
   readonly input: NeedTable[Need['kind']];
 }
 
-/** Resolved needs; the key is the JSON of the need. */
+export const keyOfNeed = perObject((need: Need) => JSON.stringify(need));
+
+/** Resolved needs, by `keyOfNeed`. */
 export type ResolvedInputs = ReadonlyMap<string, Resolved>;
 
 /** Returns the input of a need, or undefined if the module did not name it. */
 export function inputOf<const N extends Need>(resolved: ResolvedInputs, need: N): NeedTable[N['kind']] | undefined {
-  const found = resolved.get(JSON.stringify(need));
+  const found = resolved.get(keyOfNeed(need));
   return found !== undefined && resolves(found, need) ? found.input : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { once, perKey } from '../core/memo.ts';
 import { type Data, Exact, fromData, isList, isMapping, toData } from '../core/value.ts';
 import { compileRegex, problemText } from '../python/regex.ts';
 import { str } from '../python/repr.ts';
@@ -38,14 +39,10 @@ function expected(what: string): (issue: { readonly input?: unknown }) => string
 }
 
 /** Accepts any value unchanged. `z.unknown()` comes first because JSON Schema cannot express a custom type. */
-function data(what: string) {
-  return z.unknown().pipe(z.custom<Data>(isData, { error: expected(what) }));
-}
+const data = perKey((what: string) => z.unknown().pipe(z.custom<Data>(isData, { error: expected(what) })));
 
 /** Accepts values that plain JavaScript cannot represent. */
-function exact() {
-  return z.unknown().pipe(z.instanceof(Exact));
-}
+const exact = once(() => z.unknown().pipe(z.instanceof(Exact)));
 
 /** Checks that a playbook can hold the value; `undefined` and functions, for example, are rejected. */
 function isData(value: unknown): value is Data {
@@ -61,28 +58,28 @@ function isScalar(value: Data): boolean {
 }
 
 /** Accepts a number or a string; `2.0` counts as 2. */
-function numeric(what: string) {
+const numeric = perKey((what: string) => {
   const float = exact()
     .transform((one) => one.toJSON())
     .pipe(z.number());
   return z.union([z.number(), z.string(), float], { error: expected(what) });
-}
+});
 
 /** A string. Other values are converted as Python's `str` does. */
-export function text() {
+export const text = once(() => {
   const schema = data('text')
     .refine((value) => value !== null, { error: expected('text') })
     .transform((value) => str(fromData(value)));
   return kind(schema, { kind: 'text' });
-}
+});
 
 /** A string, where a list or mapping would have another meaning and is rejected. */
-export function singleText() {
+export const singleText = once(() => {
   const schema = data('text')
     .refine(isScalar, { error: expected('text') })
     .transform((value) => str(fromData(value)));
   return kind(schema, { kind: 'text' });
-}
+});
 
 /** A string with at least one character that is not white space. */
 export function filledText(what = 'text that is not empty') {
@@ -101,7 +98,7 @@ export function pattern() {
 }
 
 /** A path on the host. A leading `~` or `~user` refers to a home directory on the host. */
-export function path() {
+export const path = once(() => {
   const schema = z
     .string({ error: expected('a path') })
     .refine((value) => value !== '', { error: 'Expected a path, found empty text' })
@@ -112,7 +109,7 @@ export function path() {
         `hlb does not replace ${environment.exec(String(issue.input))?.[1] ?? ''} in a path; write {{ ansible_facts.env.NAME }}, or ~ for the home directory`,
     });
   return kind(schema, { kind: 'path' });
-}
+});
 
 /** Matches a variable of the host's environment that is a whole part of a path. Ansible would replace it. */
 const environment = /(?:^|\/)(\$(?:[A-Z_][A-Z0-9_]*|\{[A-Z_][A-Z0-9_]*\}))(?=\/|$)/;
@@ -133,7 +130,7 @@ const truths: Readonly<Record<string, boolean>> = {
 };
 
 /** A boolean, or one of the strings and numbers that Ansible accepts as a boolean. */
-export function bool() {
+export const bool = once(() => {
   const schema = z
     .union([z.boolean(), numeric('true or false')], { error: expected('true or false') })
     .transform((value, context) => {
@@ -144,7 +141,7 @@ export function bool() {
       return z.NEVER;
     });
   return kind(schema, { kind: 'bool' });
-}
+});
 
 function numberOf(what: string, pattern: RegExp) {
   return numeric(what).transform((value, context) => {
@@ -206,9 +203,7 @@ export function listOrOne<Item extends z.ZodType>(item: Item) {
 }
 
 /** Any value. */
-export function json() {
-  return kind(data('a value'), { kind: 'json' });
-}
+export const json = once(() => kind(data('a value'), { kind: 'json' }));
 
 /** A mapping from names to values of one kind. Strings are parsed as JSON or as `a=b, c=d`. */
 export function dict<Item extends z.ZodType>(item: Item) {

@@ -1,3 +1,4 @@
+import { perObject } from '../core/memo.ts';
 import { type Facts, factOf, type Problem, problemOf } from '../host/facts.ts';
 import { keyOf } from '../host/key.ts';
 import type { FactOf, Observation } from '../host/observation.ts';
@@ -14,7 +15,7 @@ class Unanswered extends Error {
 }
 
 /** Returns a function that looks up the facts for a module. */
-export function seenIn(facts: Facts): Seen {
+export const seenIn = perObject((facts: Facts): Seen => {
   const maybe = <const O extends Observation>(observation: O): FactOf<O> | undefined => factOf(facts, observation);
   const seen = <const O extends Observation>(observation: O): FactOf<O> => {
     const fact = maybe(observation);
@@ -24,7 +25,7 @@ export function seenIn(facts: Facts): Seen {
     throw new Error(`A module read a fact that it did not name: ${keyOf(observation)}`);
   };
   return Object.assign(seen, { maybe });
-}
+});
 
 /**
  * Returns the observations that a module names. If the module reads one that the host could not answer, returns only

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { perObject } from '../core/memo.ts';
 import type { Content } from '../host/change.ts';
 import { contentOf, hashOf } from '../host/content.ts';
 import {
@@ -66,14 +67,12 @@ function textOfContent(content: NonNullable<Params['content']>): string {
   return isMapping(value) || isList(value) ? dumpJson(value) : str(value);
 }
 
-function needOf(p: Params): Need & { kind: 'tree' } {
-  return {
-    kind: 'tree',
-    src: p.src ?? '',
-    ...(p.decrypt ? {} : { decrypt: false }),
-    ...(p.local_follow ? {} : { followLinks: false }),
-  };
-}
+const needOf = perObject((p: Params): Need & { kind: 'tree' } => ({
+  kind: 'tree',
+  src: p.src ?? '',
+  ...(p.decrypt ? {} : { decrypt: false }),
+  ...(p.local_follow ? {} : { followLinks: false }),
+}));
 
 /** `mode` applies only to files. */
 function directoryAttributes(p: Params): AttributeParams {

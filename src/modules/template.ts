@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { perObject } from '../core/memo.ts';
 import { attributeParamsOfCopies, attributeReturns, attributesOf, identityQueries } from './lib/attributes.ts';
 import { defineModule, type Seen } from '../module/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from './lib/destination.ts';
@@ -33,7 +34,7 @@ const params = z.strictObject({
 
 type Params = z.output<typeof params>;
 
-function needOf(p: Params): Need & { kind: 'template' } {
+const needOf = perObject((p: Params): Need & { kind: 'template' } => {
   const end = p.newline_sequence.replaceAll('\\r', '\r').replaceAll('\\n', '\n');
   return {
     kind: 'template',
@@ -45,7 +46,7 @@ function needOf(p: Params): Need & { kind: 'template' } {
       ...delimitersOf(p),
     },
   };
-}
+});
 
 function delimitersOf(p: Params): Pick<TemplateOptions, 'delimiters'> {
   const given = [
@@ -66,9 +67,9 @@ function delimitersOf(p: Params): Pick<TemplateOptions, 'delimiters'> {
   };
 }
 
-function destination(p: Params): Destination {
-  return { dest: p.dest, name: posix.basename(p.src), follow: p.follow };
-}
+const destination = perObject(
+  (p: Params): Destination => ({ dest: p.dest, name: posix.basename(p.src), follow: p.follow }),
+);
 
 function specOf(p: Params, inputs: Inputs, seen: Seen): FileSpec {
   const { content, mode } = inputs(needOf(p));

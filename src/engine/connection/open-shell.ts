@@ -29,6 +29,7 @@ export function createShell(
     halt: options.halt ?? options.signal,
     runId: options.runId,
     nextId: () => batch.play.run.nextId('step'),
+    takeTurn: batch.play.run.takeTurn,
     check: call.context.check,
     // A task that really runs in a check-mode run (`check_mode: false`) must ignore assumed changes.
     assumed: call.context.check ? worksOn.assumed : [],
@@ -112,6 +113,7 @@ export function hostShell(host: HostState, batch: BatchContext): Shell {
     halt: options.halt ?? options.signal,
     runId: options.runId,
     nextId: () => batch.play.run.nextId('step'),
+    takeTurn: batch.play.run.takeTurn,
     check: true,
     assumed: [],
     intend: async () => [],

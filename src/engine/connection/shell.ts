@@ -43,6 +43,8 @@ export interface Shell {
   readonly runId: string;
   /** Returns an id that is unique in the run; names a detached command. */
   readonly nextId: () => string;
+  /** Waits for a round of the event loop of its own, so that answers and finished writes are handled in between. */
+  readonly takeTurn: () => Promise<void>;
   readonly check: boolean;
   /** Check mode: the changes that earlier groups would have made. Later groups add to it. */
   readonly assumed: AssumedChange[];

@@ -1,5 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
-import { perObject } from '../../core/memo.ts';
+import { createMemo, perObject } from '../../core/memo.ts';
 import type { Result } from '../../core/result.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
@@ -35,23 +35,27 @@ export function createShells(
       last = { call, reach: findReach(call, host, batch) };
     return last.reach;
   };
+  const shellOf = async (call: Call, reach: Promise<Result<Reach, Failure>>): Promise<Shell> => {
+    const reached = await reach;
+    const key = `${call.context.check} ${keyOf(reached)}`;
+    const before = made.get(key);
+    if (before !== undefined) return before;
+    const worksOn = reached.ok ? batch.play.run.host(reached.value.target.name) : host;
+    const hasMarks = worksOn === host && reached.ok && reached.value.target.connection !== 'local';
+    const shell = createShell(call, () => reach, worksOn, batch, {
+      intend,
+      ...(changesNothing ? { answers: new Map() } : {}),
+      ...(host.kept === undefined ? {} : { kept: host.kept }),
+      ...(hasMarks ? { marks: host.marks } : {}),
+    });
+    made.set(key, shell);
+    return shell;
+  };
+  const lastShell = createMemo<Promise<Shell>>();
   return {
-    of: async (call) => {
+    of: (call) => {
       const reach = reachOf(call);
-      const reached = await reach;
-      const key = `${call.context.check} ${keyOf(reached)}`;
-      const before = made.get(key);
-      if (before !== undefined) return before;
-      const worksOn = reached.ok ? batch.play.run.host(reached.value.target.name) : host;
-      const hasMarks = worksOn === host && reached.ok && reached.value.target.connection !== 'local';
-      const shell = createShell(call, () => reach, worksOn, batch, {
-        intend,
-        ...(changesNothing ? { answers: new Map() } : {}),
-        ...(host.kept === undefined ? {} : { kept: host.kept }),
-        ...(hasMarks ? { marks: host.marks } : {}),
-      });
-      made.set(key, shell);
-      return shell;
+      return lastShell(reach, [call.context.check], () => shellOf(call, reach));
     },
     ahead: (call) => {
       const { pool } = batch.play.run;

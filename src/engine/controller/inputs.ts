@@ -165,7 +165,8 @@ async function cachedFile(cache: InputCache, path: string): Promise<FileInput> {
   const before = cache.files.get(key);
   if (before !== undefined) return before;
   const reading = (async (): Promise<FileInput> => {
-    const bytes = await readFile(path);
+    // All hosts wait for this, and an asynchronous read takes four turns of a busy event loop.
+    const bytes = info.isFile() && info.size <= inlineLimit ? readFileSync(path) : await readFile(path);
     const { sha256, sha1, md5 } = hashes(bytes);
     return { path, mode: info.mode & 0o7777, content: contentOf(bytes, sha256, path), sha1, md5 };
   })();

@@ -166,10 +166,8 @@ async function settleTask(
     const { failure, result: shown } = result;
     host.stopped = { kind: 'failed', task, name: reporter.name(), result: shown, failure, more: inside.more };
   }
-  reporter.result(
-    { ...result, ignored: passes && (result.outcome === 'failed' || result.lost !== undefined) },
-    notified,
-  );
+  const ignored = passes && (result.outcome === 'failed' || result.lost !== undefined);
+  reporter.result(ignored === result.ignored ? result : { ...result, ignored }, notified);
 }
 
 async function ignoresUnreachable(task: Task, host: HostState, batch: BatchContext): Promise<boolean> {

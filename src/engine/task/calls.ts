@@ -89,6 +89,8 @@ async function runSegment(
     const done = await runSegment(calls.slice(0, asking), before, shell, replans);
     return done.ok ? ok({ ...done.value, lost: done.value.lost ?? observed.error }) : done;
   }
+  // Hosts often answer together. Each can begin its changes while the next one is planned.
+  if (observed.value !== before) await shell.takeTurn();
   const drawn = drawPlans(calls, observed.value);
   const refusal =
     drawn.refusal === undefined ? [] : [refusedCall(drawn.refusal.call, drawn.refusal.plan, drawn.refusal.facts)];
@@ -119,9 +121,10 @@ async function runSegment(
     }
     // The shell skipped this call after another call failed. That failure may be ignored, so try this call again.
     if (outcomes[0]?.status === 'skipped') return ok({ results, known: nothingKnown });
-    const staged = await runStages(planned, outcomes, shell);
+    const { changes, then } = planned.plan;
+    const staged = then === undefined ? ok({ changes, outcomes }) : await runStages(planned, outcomes, shell);
     if (!staged.ok) return staged;
-    results.push(finishedCall(planned, staged.value, diffOf(planned.plan.changes)));
+    results.push(finishedCall(planned, staged.value, diffOf(changes)));
   }
   const clean =
     results.every((one) => one.outcome !== 'failed') && drawn.planned.every(({ plan }) => plan.then === undefined);

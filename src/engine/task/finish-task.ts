@@ -67,6 +67,20 @@ export async function finishTask(
 ): Promise<TaskResult> {
   if (prepared.kind === 'unknown') markUncertain(task, around.host, prepared.note);
   if (prepared.kind !== 'calls') return taskResult(task, prepared, []);
+  const [only] = prepared.calls;
+  if (prepared.loop || only === undefined) return finishLoop(task, index, prepared, around);
+  const finished = await finishItem(task, index, only, around);
+  return 'outcome' in finished ? taskResult(task, prepared, [finished]) : unfinished(task, prepared, finished);
+}
+
+type Calls = Extract<Prepared, { kind: 'calls' }>;
+
+function unfinished(task: Task, prepared: Calls, why: Lost | NotCarriedOut): TaskResult {
+  if ('lost' in why) return lostResult(task, why.lost, prepared.hidden);
+  return taskResult(task, { ...prepared, kind: 'failed', failure: { at: task.at, ...why.notCarriedOut } }, []);
+}
+
+async function finishLoop(task: Task, index: number, prepared: Calls, around: Surroundings): Promise<TaskResult> {
   const results: CallResult[] = [];
   const add = (result: CallResult): void => {
     results.push(result);
@@ -78,17 +92,12 @@ export async function finishTask(
     if (one === undefined || (at > 0 && !(await pauseBetween(task, one, around)))) break;
     const stream = isLate ? streamCalls(callsIn([one]), around.shells) : around.stream;
     const finished = await finishItem(task, index, one, { ...around, stream });
-    if ('lost' in finished) {
-      // As in Ansible, the other items of the loop may be for other hosts.
-      const mayGoOn = prepared.loop && one.kind === 'call' && one.call.delegate !== undefined;
-      if (!mayGoOn || isStop(finished.lost)) return lostResult(task, finished.lost, prepared.hidden);
+    // As in Ansible, the other items of the loop may be for other hosts.
+    if ('lost' in finished && one.kind === 'call' && one.call.delegate !== undefined && !isStop(finished.lost)) {
       add(lostCall(one.call.item, finished.lost));
       continue;
     }
-    if ('notCarriedOut' in finished) {
-      const failure = { at: task.at, ...finished.notCarriedOut };
-      return taskResult(task, { ...prepared, kind: 'failed', failure }, []);
-    }
+    if (!('outcome' in finished)) return unfinished(task, prepared, finished);
     add(finished);
     const enough = one.kind === 'call' ? await breaks(task, one.call, finished, around) : ok(false);
     if (enough.ok && !enough.value) continue;
@@ -107,7 +116,7 @@ export function callsIn(prepared: readonly PreparedCall[]): readonly Call[] {
 /** Prepares the next item of a loop whose items read the result of the one before. */
 async function furtherCall(
   at: number,
-  { further }: Extract<Prepared, { kind: 'calls' }>,
+  { further }: Calls,
   last: CallResult | undefined,
   { batch }: Surroundings,
 ): Promise<PreparedCall | undefined> {
@@ -125,9 +134,9 @@ async function finishItem(
 ): Promise<CallResult | Lost | NotCarriedOut> {
   const finished = await finishCall(task, index, one, around);
   if ('lost' in finished) return finished;
-  const named = await labelled(task, one, finished, around);
+  const named = finished.item === undefined ? finished : await labelled(task, one, finished, around);
   if (one.kind !== 'call') return named;
-  const effected = await carryOutAll(named, one.call, around);
+  const effected = named.effects.length === 0 ? ok(named) : await carryOutAll(named, one.call, around);
   around.listener.done(one.call, effected.ok ? effected.value : { ...named, outcome: 'failed' });
   return effected.ok ? effected.value : { notCarriedOut: effected.error };
 }
@@ -170,8 +179,8 @@ function factsOwners(call: Call, { batch, registerOn }: Surroundings): readonly 
 
 function resultEnvironment(task: Task, call: Call, around: Surroundings): WithResult {
   const { keywords, role, register } = task;
-  const extra = call.item?.variables ?? new Map<string, Value>();
   return (result) => {
+    const extra = call.item?.variables ?? new Map<string, Value>();
     const own: Variables = new Map(
       register === undefined
         ? []
@@ -223,7 +232,8 @@ async function finishCall(
   const withResult = resultEnvironment(task, call, around);
   const judgeOne = async (result: CallResult): Promise<CallResult> => {
     registerSecrets(call, result.result, around.batch.play.run.options);
-    const judged = await judge(task, result, withResult, call.answers);
+    const hasConditions = task.changedWhen !== undefined || task.failedWhen !== undefined;
+    const judged = hasConditions ? await judge(task, result, withResult, call.answers) : result;
     if (judged.outcome === 'unknown') markFactsUnknown(task, around.host, judged.note ?? dependsOn(task));
     return judged.outcome === 'ok' ? { ...judged, result: withEarlierChange(call, judged.result) } : judged;
   };
@@ -239,7 +249,7 @@ async function finishCall(
   const next = await around.stream.next();
   if (next.done === true) throw new Error('The calls ended before their tasks');
   if (next.value.kind === 'lost') return { lost: next.value.failure };
-  return judgeOne(next.value.result);
+  return await judgeOne(next.value.result);
 }
 
 /**

@@ -23,13 +23,14 @@ export async function runGroupOnHost(
   registerOn: readonly HostState[],
 ): Promise<void> {
   const shells = createShells(host, batch, listener.intend);
-  const { takeTurn, inputs } = batch.play.run;
+  const { takeTurn, inputs, options } = batch.play.run;
   for (let from = 0; from < tasks.length; ) {
     if (from > 0) inputs.forget();
     const prepared: Prepared[] = [];
     let first: Call | undefined;
     for (const [offset, task] of tasks.slice(from).entries()) {
-      const one = continued(await prepareTask(task, from + offset, host, batch), listener.earlier);
+      const own = await prepareTask(task, from + offset, host, batch);
+      const one = options.earlier === undefined ? own : continued(own, listener.earlier);
       // On the controller itself, earlier tasks may create the files that this task reads, so they must run first.
       if (one.inputs && first !== undefined && (await shells.isLocal(first))) break;
       prepared.push(one);

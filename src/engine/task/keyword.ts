@@ -8,42 +8,53 @@ import { type Answers, settle } from '../controller/ask.ts';
 
 export type Evaluated<T> = Result<T, ExprError>;
 
+/** Most keywords of most tasks are absent, and each task has a dozen on each host. They share these results. */
+const absent = {
+  true: Promise.resolve(ok(true)),
+  false: Promise.resolve(ok(false)),
+  value: Promise.resolve(ok(undefined)),
+};
+
 /** Evaluates a boolean keyword. Returns `otherwise` if the keyword is absent. */
-export async function flag(
+export function flag(
   term: Term | undefined,
   env: Environment,
   answers: Answers,
   otherwise: boolean,
 ): Promise<Evaluated<boolean>> {
-  const value = await optional(term, env, answers);
-  if (!value.ok) return value;
-  return ok(value.value === undefined ? otherwise : isTruthy(lenient(value.value)));
+  if (term === undefined) return otherwise ? absent.true : absent.false;
+  return optional(term, env, answers).then((value) =>
+    value.ok ? ok(value.value === undefined ? otherwise : isTruthy(lenient(value.value))) : value,
+  );
 }
 
 /** Evaluates a keyword. Returns undefined if the keyword is absent or its value is `omit`. */
-export async function optional(
+export function optional(
   term: Term | undefined,
   env: Environment,
   answers: Answers,
 ): Promise<Evaluated<Value | undefined>> {
-  if (term === undefined) return ok(undefined);
-  const outcome = await settle(() => evaluateTerm(term, env), answers);
-  if (outcome.kind === 'failed') return err(outcome.error);
-  return ok(outcome.value === OMIT ? undefined : outcome.value);
+  if (term === undefined) return absent.value;
+  return settle(() => evaluateTerm(term, env), answers).then((outcome) =>
+    outcome.kind === 'failed' ? err(outcome.error) : ok(outcome.value === OMIT ? undefined : outcome.value),
+  );
 }
 
 /** Evaluates a keyword that is a number. A percentage counts as its number, as in `max_fail_percentage: 30%`. */
-export async function numeric(
+export function numeric(
   keyword: string,
   term: Term | undefined,
   env: Environment,
   answers: Answers,
 ): Promise<Evaluated<number | undefined>> {
-  const value = await optional(term, env, answers);
-  if (!value.ok) return value;
+  if (term === undefined) return absent.value;
+  return optional(term, env, answers).then((value) => (value.ok ? numberOf(keyword, term, value.value) : value));
+}
+
+function numberOf(keyword: string, term: Term, value: Value | undefined): Evaluated<number | undefined> {
   // As in Ansible, a template that returns none sets nothing.
-  if (term === undefined || value.value === undefined || value.value === null) return ok(undefined);
-  const json = toJson(value.value);
+  if (value === undefined || value === null) return ok(undefined);
+  const json = toJson(value);
   const number = typeof json === 'string' ? numberIn(json) : typeof json === 'object' ? Number.NaN : Number(json);
   if (!Number.isNaN(number)) return ok(number);
   const message = `Expected "${keyword}" to be a number, found ${JSON.stringify(json)}`;

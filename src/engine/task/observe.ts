@@ -1,5 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
-import { createMemo } from '../../core/memo.ts';
+import { createMemo, perObject } from '../../core/memo.ts';
 import { ok, type Result } from '../../core/result.ts';
 import { type Facts, type Problem, problemOf } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
@@ -92,7 +92,7 @@ export async function observeFor(
         const isSettled = known?.fact !== undefined || known?.problem !== undefined || asked.has(key);
         if (isSettled) continue;
         asked.add(key);
-        const place = JSON.stringify(call.environment);
+        const place = textOf(call.environment);
         const together = wanted.get(place) ?? { environment: call.environment, observations: [] };
         together.observations.push(observation);
         wanted.set(place, together);
@@ -111,6 +111,8 @@ export async function observeFor(
   }
   return ok(knowledge);
 }
+
+const textOf = perObject((environment: Call['environment']) => JSON.stringify(environment));
 
 interface Wanted {
   readonly environment: Call['environment'];

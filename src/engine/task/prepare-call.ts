@@ -1,11 +1,20 @@
 import type { Random } from '../../core/clock.ts';
 import type { Failure } from '../../core/failure.ts';
+import { createMemo, perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isMapping } from '../../core/value.ts';
 import { type Environment, OMIT } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Context } from '../../module/define.ts';
-import { inputOf, type Need, type NeedTable, type Resolved, type ResolvedInputs } from '../../module/need.ts';
+import {
+  inputOf,
+  keyOfNeed,
+  type Need,
+  type NeedTable,
+  type Resolved,
+  type ResolvedInputs,
+} from '../../module/need.ts';
+import { readsOfTask } from '../../playbook/evaluated.ts';
 import { supportsBackground } from '../../playbook/read/background.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
@@ -16,7 +25,7 @@ import { candidates } from '../controller/search.ts';
 import { refused, templateFailure } from '../failures.ts';
 import type { HostState } from '../host-state.ts';
 import { environmentOf, type Setting } from '../variables/variables.ts';
-import { evaluateArguments } from './arguments.ts';
+import { type Arguments, evaluateArguments } from './arguments.ts';
 import type { Background, Call, Item } from './call.ts';
 import { holds } from './conditions.ts';
 import { type Evaluated, flag, numeric, optional } from './keyword.ts';
@@ -54,23 +63,102 @@ export function itemOf(one: PreparedCall): Item | undefined {
 /** Evaluates the conditions, arguments, keywords and inputs of one call. */
 export async function prepareCall(
   preparation: Preparation,
-  { setting, env: own }: Scope,
+  scope: Scope,
   item: Item | undefined,
 ): Promise<PreparedCall> {
   const { task, index, host, batch, answers, ignoreErrors, hidden } = preparation;
   const { options } = batch.play.run;
+  const evaluate = (): Promise<Evaluation> => evaluateCall(preparation, scope);
+  const evaluated = await (isConstant(task) ? lastEvaluation(task, [options], evaluate) : evaluate());
+  if (evaluated.kind === 'skipped') return { kind: 'skipped', item, note: evaluated.note };
+  const { check } = evaluated;
+  if (evaluated.kind === 'failed') return notPrepared(evaluated.failure, item, { check, inputs: false });
+  const { args, delegate } = evaluated;
+  const { delegateFacts, diff, environment, timeout, background, poll } = evaluated.keywords;
+  const env = delegate?.env ?? scope.env;
+  const context: Context = {
+    host: host.name,
+    check,
+    diff,
+    verbosity: options.verbosity,
+    now: Math.floor(options.clock.now() / 1000),
+  };
+  const needs = task.module.needs?.(args.params, context) ?? [];
+  const inputs = needs.length === 0 ? noInputs : await resolveInputs(needs, env, preparation);
+  if (!inputs.ok) return notPrepared(inputs.error, item, { check, inputs: true });
+  const limits = [timeout, background].filter((seconds) => seconds > 0);
+  return {
+    kind: 'call',
+    inputs: needs.length > 0,
+    call: {
+      task,
+      index,
+      env,
+      answers,
+      params: args.params,
+      argumentsHash: args.hash,
+      inputs: inputsOf(inputs.value),
+      context,
+      environment,
+      ignoreErrors,
+      hidden,
+      delegateFacts,
+      ...(item === undefined ? {} : { item }),
+      ...(delegate === undefined ? {} : { delegate: delegate.name }),
+      ...(background > 0 ? { background: backgroundOf(background, poll, options.random) } : {}),
+      ...(limits.length > 0 ? { timeoutMs: Math.min(...limits) * 1000 } : {}),
+    },
+  };
+}
+
+const noInputs = ok<ResolvedInputs>(new Map());
+
+/** In check mode, a call that needs a value of the real run is unknown, and has not failed. */
+function notPrepared(
+  failure: Failure,
+  item: Item | undefined,
+  { check, inputs }: { readonly check: boolean; readonly inputs: boolean },
+): PreparedCall {
+  return failure.reason === 'not-known' && check
+    ? { kind: 'unknown', item, note: failure.message, inputs }
+    : { kind: 'failed', item, failure, inputs };
+}
+
+/** The values of the conditions, arguments and keywords of a call. `check` is true in check mode. */
+type Evaluation =
+  | { readonly kind: 'skipped'; readonly note: string }
+  | { readonly kind: 'failed'; readonly check: boolean; readonly failure: Failure }
+  | {
+      readonly kind: 'evaluated';
+      readonly check: boolean;
+      readonly args: Arguments;
+      readonly keywords: CallKeywords;
+      readonly delegate: { readonly name: string; readonly env: Environment } | undefined;
+    };
+
+/** Returns whether a task has the same `Evaluation` on all hosts, because nothing in it reads a variable. */
+const isConstant = perObject(
+  (task: Task) => task.keywords.delegateTo === undefined && readsOfTask(task).every(({ moment }) => moment !== 'item'),
+);
+
+const lastEvaluation = createMemo<Promise<Evaluation>>();
+
+async function evaluateCall(
+  { task, host, batch, answers }: Preparation,
+  { setting, env: own }: Scope,
+): Promise<Evaluation> {
+  const { options } = batch.play.run;
   const check = await flag(task.keywords.checkMode, own, answers, options.check);
-  const fail = (failure: Failure, inputs = false): PreparedCall =>
-    failure.reason === 'not-known' && check.ok && check.value
-      ? { kind: 'unknown', item, note: failure.message, inputs }
-      : { kind: 'failed', item, failure, inputs };
+  const fail = (failure: Failure): Evaluation => ({ kind: 'failed', check: check.ok && check.value, failure });
   const verdict = await holds(task.keywords.when, own, answers);
-  if (verdict.kind === 'false') return { kind: 'skipped', item, note: verdict.text };
+  if (verdict.kind === 'false') return { kind: 'skipped', note: verdict.text };
   if (verdict.kind === 'failed') return fail(templateFailure(verdict.error));
   const delegated = await optional(task.keywords.delegateTo, own, answers);
   if (!delegated.ok) return fail(templateFailure(delegated.error));
-  const delegate = delegated.value === undefined ? undefined : toText(delegated.value);
-  const env = delegate === undefined ? own : environmentOf(batch, host, { ...setting, delegate }, answers);
+  const name = delegated.value === undefined ? undefined : toText(delegated.value);
+  const delegate =
+    name === undefined ? undefined : { name, env: environmentOf(batch, host, { ...setting, delegate: name }, answers) };
+  const env = delegate?.env ?? own;
   const args = await evaluateArguments(task, env, answers, options.onSecret);
   if (!args.ok) {
     return fail(
@@ -80,43 +168,11 @@ export async function prepareCall(
   if (!check.ok) return fail(templateFailure(check.error));
   const keywords = await callKeywords(task, env, answers, options.diff);
   if (!keywords.ok) return fail(templateFailure(keywords.error));
-  const { delegateFacts, diff, environment, timeout, background, poll } = keywords.value;
-  if (background > 0 && !supportsBackground(task.module.name)) {
+  if (keywords.value.background > 0 && !supportsBackground(task.module.name)) {
     const message = `This action (${task.action}) does not support async.`;
     return fail(refused(message, task.at, 'This module works partly on the controller; remove "async"'));
   }
-  const context: Context = {
-    host: host.name,
-    check: check.value,
-    diff,
-    verbosity: options.verbosity,
-    now: Math.floor(options.clock.now() / 1000),
-  };
-  const inputs = await resolveInputs(task.module.needs?.(args.value.params, context) ?? [], env, preparation);
-  if (!inputs.ok) return fail(inputs.error, true);
-  const limits = [timeout, background].filter((seconds) => seconds > 0);
-  return {
-    kind: 'call',
-    inputs: inputs.value.size > 0,
-    call: {
-      task,
-      index,
-      ...(item === undefined ? {} : { item }),
-      env,
-      answers,
-      params: args.value.params,
-      argumentsHash: args.value.hash,
-      inputs: inputsOf(inputs.value),
-      context,
-      environment,
-      ignoreErrors,
-      hidden,
-      ...(delegate === undefined ? {} : { delegate }),
-      delegateFacts,
-      ...(background > 0 ? { background: backgroundOf(background, poll, options.random) } : {}),
-      ...(limits.length > 0 ? { timeoutMs: Math.min(...limits) * 1000 } : {}),
-    },
-  };
+  return { kind: 'evaluated', check: check.value, args: args.value, keywords: keywords.value, delegate };
 }
 
 interface CallKeywords extends Pick<Call, 'delegateFacts' | 'environment'> {
@@ -194,7 +250,7 @@ async function resolveInputs(
       const { error } = resolved;
       return err(error.kind === 'template' ? templateFailure(error.error) : refused(error.message, task.at));
     }
-    inputs.set(JSON.stringify(need), { need, input: resolved.value });
+    inputs.set(keyOfNeed(need), { need, input: resolved.value });
   }
   return ok(inputs);
 }

@@ -48,7 +48,9 @@ export async function prepareTask(task: Task, index: number, host: HostState, ba
   const env = environmentOf(batch, host, setting, answers);
   const ignore = await flag(task.keywords.ignoreErrors, env, answers, false);
   const noLog = await flag(task.keywords.noLog, env, answers, false);
-  const common = { ignoreErrors: ignore.ok && ignore.value, hidden: !noLog.ok || noLog.value, inputs: false };
+  const ignoreErrors = ignore.ok && ignore.value;
+  const hidden = !noLog.ok || noLog.value;
+  const common = { ignoreErrors, hidden, inputs: false };
   const uncertain = host.uncertain?.because ?? host.maybeNotified.get(task.id);
   if (uncertain !== undefined) {
     const verdict = await holds(task.keywords.when, env, answers);
@@ -56,13 +58,13 @@ export async function prepareTask(task: Task, index: number, host: HostState, ba
       ? { kind: 'skipped', note: verdict.text, ...common }
       : { kind: 'unknown', note: uncertain, ...common };
   }
-  const preparation: Preparation = { task, index, host, batch, answers, ...common };
+  const preparation: Preparation = { task, index, host, batch, answers, ignoreErrors, hidden };
   if (task.loop !== undefined) return prepareLoop(task.loop, preparation, { setting, env }, common);
   const one = await prepareCall(preparation, { setting, env }, undefined);
   if (one.kind === 'skipped') return { kind: 'skipped', note: one.note, ...common };
   if (one.kind === 'unknown') return { kind: 'unknown', note: one.note, ...common };
   if (one.kind === 'failed') return { kind: 'failed', failure: one.failure, ...common, inputs: one.inputs };
-  return { kind: 'calls', calls: [one], loop: false, ...common, inputs: one.inputs };
+  return { kind: 'calls', calls: [one], loop: false, ignoreErrors, hidden, inputs: one.inputs };
 }
 
 /** Prepares all items of a loop; only the first one if the others depend on its result. */

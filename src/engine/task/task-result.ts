@@ -26,8 +26,27 @@ export interface TaskResult {
 }
 
 export function taskResult(task: Task, prepared: Prepared, results: readonly CallResult[]): TaskResult {
+  const [only] = results;
+  if (prepared.kind === 'calls' && !prepared.loop && only !== undefined) return resultOfCall(task, prepared, only);
   const reported = withoutTerm(task, prepared, results);
   return { ...reported, term: () => registered(task, prepared, results, reported.result) };
+}
+
+/** Returns the result of a task without a loop. */
+function resultOfCall(task: Task, prepared: Prepared, only: CallResult): TaskResult {
+  const { outcome, result, diffs, durationMs, failure, note } = only;
+  return {
+    outcome,
+    result,
+    diffs,
+    durationMs,
+    hidden: prepared.hidden,
+    ignored: outcome === 'failed' && prepared.ignoreErrors,
+    term: () => registered(task, prepared, [only], result),
+    ...(failure === undefined ? {} : { failure }),
+    ...(failure === undefined || outcome !== 'unreachable' ? {} : { lost: failure }),
+    ...(note === undefined ? {} : { note }),
+  };
 }
 
 function registered(task: Task, prepared: Prepared, results: readonly CallResult[], result: DataObject): Term {
@@ -94,23 +113,16 @@ function withoutTerm(task: Task, prepared: Prepared, results: readonly CallResul
   const failure = results.find((one) => one.failure !== undefined)?.failure;
   const outcome = combined(results);
   const lost = outcome === 'unreachable' ? failure : undefined;
-  const rest = {
+  return {
     diffs,
     durationMs,
     hidden: prepared.hidden,
     ignored: outcome === 'failed' && prepared.ignoreErrors,
     outcome,
+    result: loopResult(task, results, outcome),
     ...(failure === undefined ? {} : { failure }),
     ...(lost === undefined ? {} : { lost }),
   };
-  const [only] = results;
-  if (!prepared.loop)
-    return {
-      ...rest,
-      result: only?.result ?? {},
-      ...(only?.note === undefined ? {} : { note: only.note }),
-    };
-  return { ...rest, result: loopResult(task, results, outcome) };
 }
 
 function combined(results: readonly CallResult[]): Outcome {

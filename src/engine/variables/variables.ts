@@ -95,8 +95,21 @@ function reachedAs(
 
 /** Returns all variables that an expression of a task can read on a host. */
 export function environmentOf(batch: BatchContext, host: HostState, setting: Setting, answers: Answers): Environment {
+  const { clock, random } = batch.play.run.options;
+  // Many tasks have no template, and each keeps its environment until its host has answered.
+  const scope = once(() => scopeOf(batch, host, setting, answers));
+  return {
+    resolve: (name) => scope().resolve(name),
+    names: () => scope().names(),
+    answer: answers.known,
+    now: () => clock.now(),
+    random,
+  };
+}
+
+function scopeOf(batch: BatchContext, host: HostState, setting: Setting, answers: Answers): Environment {
   const { run, play } = batch.play;
-  // Compute the layers on demand: most keywords and many arguments have no template, and need no variables.
+  // Compute the layers on demand: magic variables such as `item` need none.
   const layers = once(() => layersOf(batch, host, setting));
   const place: AtTask = { run, play, batch, host, setting, answers };
   const scope: Environment = createScope({

@@ -34,8 +34,9 @@ function linksIn(facts: Facts): ReadonlyMap<string, string> {
   const links = new Map<string, string>();
   for (const known of facts.values()) {
     if (!isAnswered(known, 'file') || !known.fact.exists) continue;
-    const path = normalPath(known.observation.path);
     const { target, place } = known.fact;
+    if (target === undefined && place === undefined) continue;
+    const path = normalPath(known.observation.path);
     if (target !== undefined && !links.has(path)) links.set(path, targetPath(path, target));
     if (place !== undefined) links.set(path, place);
   }
