@@ -59,7 +59,8 @@ const none: readonly Read[] = [];
 const nothing = () => none;
 const formulas = (moment: Moment) => (list: readonly Formula[]) => list.map((formula): Read => ({ formula, moment }));
 const term = (moment: Moment) => (one: Term) => formulas(moment)(formulasOf(one));
-const terms = (moment: Moment) => (list: readonly Term[]) => list.flatMap(term(moment));
+const terms = (moment: Moment) => (list: readonly Term[]) =>
+  list.filter(({ kind }) => kind !== 'constant').flatMap(term(moment));
 
 const loopRules: Rules<Loop> = {
   kind: nothing,

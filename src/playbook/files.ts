@@ -14,7 +14,7 @@ export interface Files {
 
 /** Resolves `path` relative to the folder `from`. */
 export function resolvePath(from: string, path: string): string {
-  return path.startsWith('/') ? normalize(path) : normalize(join(from, path));
+  return path.startsWith('/') ? normalize(path) : join(from, path);
 }
 
 /** Returns the folder of a file, or `.` for a bare name. */

@@ -1,11 +1,19 @@
 import type { Location, Source } from '../core/source.ts';
 import type { YamlScalar } from './node.ts';
 
-/** The value of a scalar. Each of its UTF-16 units has the range of the source from which it was read. */
+/** The value of a scalar, with the ranges of the source from which its parts were read. */
 interface Mapped {
-  readonly value: string;
-  readonly starts: readonly number[];
-  readonly ends: readonly number[];
+  value: string;
+  readonly parts: Part[];
+}
+
+/** A part of a value, from `offset` up to the next part. */
+interface Part {
+  readonly offset: number;
+  readonly start: number;
+  end: number;
+  /** True if each UTF-16 unit is one of the source. Otherwise all have the whole range, because an escape cannot be split. */
+  readonly isCopied: boolean;
 }
 
 /**
@@ -38,12 +46,25 @@ function traceOf(source: Source, at: Location, style: YamlScalar['style'], value
   }
   const found = mapScalar(source.text, at.start, at.end, style, value);
   if (found === undefined) return () => at;
-  const { starts, ends } = found;
+  const { parts } = found;
   return (from, to) => {
-    const start = Math.min(starts[from] ?? ends.at(-1) ?? at.start, at.end);
-    const end = to > from ? (ends[Math.min(to, ends.length) - 1] ?? start) : start;
+    const start = Math.min(from < length ? rangeOf(parts, from).start : (parts.at(-1)?.end ?? at.start), at.end);
+    const end = to > from && length > 0 ? rangeOf(parts, Math.min(to, length) - 1).end : start;
     return { source, start, end: Math.min(end, at.end) };
   };
+}
+
+/** Returns the range of the source from which the unit at an offset of the value was read. */
+function rangeOf(parts: readonly Part[], offset: number): { readonly start: number; readonly end: number } {
+  let [low, high] = [0, parts.length - 1];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if ((parts[middle]?.offset ?? 0) <= offset) low = middle;
+    else high = middle - 1;
+  }
+  const part = parts[low] ?? { offset: 0, start: 0, end: 0, isCopied: false };
+  const start = part.start + offset - part.offset;
+  return part.isCopied ? { start, end: start + 1 } : part;
 }
 
 /** Returns the value of a quoted string, read from the source. */
@@ -86,36 +107,22 @@ function* readings(text: string, from: number, to: number, style: YamlScalar['st
   }
 }
 
-interface Builder {
-  readonly pieces: string[];
-  readonly starts: number[];
-  readonly ends: number[];
+function empty(): Mapped {
+  return { value: '', parts: [] };
 }
 
-function newBuilder(): Builder {
-  return { pieces: [], starts: [], ends: [] };
-}
-
-/** Appends units that all refer to the same range, because an escape cannot be split. */
-function push(builder: Builder, written: string, start: number, end: number): void {
-  builder.pieces.push(written);
-  for (let index = 0; index < written.length; index++) {
-    builder.starts.push(start);
-    builder.ends.push(end);
-  }
+/** Appends text that stands for a range of the source, such as an escape. */
+function push(mapped: Mapped, written: string, start: number, end: number): void {
+  if (written !== '') mapped.parts.push({ offset: mapped.value.length, start, end, isCopied: false });
+  mapped.value += written;
 }
 
 /** Appends a part of the source as it is. */
-function copy(builder: Builder, text: string, start: number, end: number): void {
-  builder.pieces.push(text.slice(start, end));
-  for (let at = start; at < end; at++) {
-    builder.starts.push(at);
-    builder.ends.push(at + 1);
-  }
-}
-
-function mapped({ pieces, starts, ends }: Builder): Mapped {
-  return { value: pieces.join(''), starts, ends };
+function copy(mapped: Mapped, text: string, start: number, end: number): void {
+  const last = mapped.parts.at(-1);
+  if (last?.isCopied === true && last.end === start) last.end = end;
+  else if (end > start) mapped.parts.push({ offset: mapped.value.length, start, end, isCopied: true });
+  mapped.value += text.slice(start, end);
 }
 
 /** Decodes the escape at an offset and returns its end. */
@@ -165,25 +172,25 @@ const escape: Unescape = (text, at) => {
  * each further one a line break.
  */
 function readFlow(text: string, from: number, to: number, unescape: Unescape): Mapped {
-  const builder = newBuilder();
+  const mapped = empty();
   let at = from;
   while (at < to) {
     const special = unescape(text, at);
     if (special !== undefined) {
-      push(builder, special.written, at, special.end);
+      push(mapped, special.written, at, special.end);
       at = special.end;
       continue;
     }
     const fold = foldAt(text, at, to);
     if (fold !== undefined) {
-      push(builder, fold.breaks === 1 ? ' ' : '\n'.repeat(fold.breaks - 1), at, fold.end);
+      push(mapped, fold.breaks === 1 ? ' ' : '\n'.repeat(fold.breaks - 1), at, fold.end);
       at = fold.end;
       continue;
     }
-    push(builder, text.charAt(at), at, at + 1);
+    copy(mapped, text, at, at + 1);
     at += 1;
   }
-  return mapped(builder);
+  return mapped;
 }
 
 /** Matches white space that contains at least one line break. */
@@ -207,7 +214,7 @@ interface Line {
 function* readBlock(text: string, from: number, to: number, style: 'literal' | 'folded'): Generator<Mapped> {
   const headerEnd = text.indexOf('\n', from);
   if (headerEnd === -1 || headerEnd >= to) {
-    yield mapped(newBuilder());
+    yield empty();
     return;
   }
   const chomp = /[+-]/.exec(text.slice(from, headerEnd).replace(/\s#.*/, ''))?.[0] ?? '';
@@ -236,7 +243,7 @@ function blockWith(
   style: 'literal' | 'folded',
   chomp: string,
 ): Mapped {
-  const builder = newBuilder();
+  const mapped = empty();
   const contents = lines.map(({ start, end }) => ({ start: Math.min(start + indent, end), end }));
   const isBlank = (line: Line): boolean => /^ *$/.test(text.slice(line.start, line.end));
   let last = -1;
@@ -245,22 +252,22 @@ function blockWith(
     const previous = contents[last];
     const blankLines = contents.slice(last + 1, index);
     if (previous === undefined || style === 'literal') {
-      if (previous !== undefined) push(builder, '\n', previous.end, previous.end + 1);
-      for (const blank of blankLines) pushLine(builder, text, blank);
+      if (previous !== undefined) push(mapped, '\n', previous.end, previous.end + 1);
+      for (const blank of blankLines) pushLine(mapped, text, blank);
     } else {
-      push(builder, joint(text, previous, line, blankLines.length), previous.end, line.start);
+      push(mapped, joint(text, previous, line, blankLines.length), previous.end, line.start);
     }
-    copy(builder, text, line.start, line.end);
+    copy(mapped, text, line.start, line.end);
     last = index;
   }
   const previous = contents[last];
   if (chomp === '+') {
-    if (previous !== undefined) push(builder, '\n', previous.end, previous.end + 1);
-    for (const blank of contents.slice(last + 1)) pushLine(builder, text, blank);
+    if (previous !== undefined) push(mapped, '\n', previous.end, previous.end + 1);
+    for (const blank of contents.slice(last + 1)) pushLine(mapped, text, blank);
   } else if (chomp === '' && previous !== undefined) {
-    push(builder, '\n', previous.end, previous.end + 1);
+    push(mapped, '\n', previous.end, previous.end + 1);
   }
-  return mapped(builder);
+  return mapped;
 }
 
 /**
@@ -273,9 +280,9 @@ function joint(text: string, previous: Line, line: Line, blanks: number): string
 }
 
 /** Appends a line of spaces and its line break, which literal blocks keep. */
-function pushLine(builder: Builder, text: string, line: Line): void {
-  copy(builder, text, line.start, line.end);
-  push(builder, '\n', line.end, line.end + 1);
+function pushLine(mapped: Mapped, text: string, line: Line): void {
+  copy(mapped, text, line.start, line.end);
+  push(mapped, '\n', line.end, line.end + 1);
 }
 
 function isDeeper(text: string, line: Line): boolean {

@@ -1,12 +1,15 @@
+import { createMemo } from '../../core/memo.ts';
 import { unreachable } from '../../core/result.ts';
 import type { Arguments, Body, Expr, Statement, Target } from '../syntax/ast.ts';
+
+const none: readonly never[] = [];
 
 /** Returns the direct parts of an expression, in the order they are written. */
 export function partsOf(node: Expr): readonly Expr[] {
   switch (node.kind) {
     case 'const':
     case 'name':
-      return [];
+      return none;
     case 'list':
     case 'tuple':
       return node.items;
@@ -21,7 +24,7 @@ export function partsOf(node: Expr): readonly Expr[] {
     case 'call':
       return [node.callee, ...argumentsOf(node.args)];
     case 'filter':
-      return [...(node.input ? [node.input] : []), ...argumentsOf(node.args)];
+      return node.input ? [node.input].concat(argumentsOf(node.args)) : argumentsOf(node.args);
     case 'test':
       return [node.input, ...argumentsOf(node.args)];
     case 'unary':
@@ -42,6 +45,7 @@ export function partsOf(node: Expr): readonly Expr[] {
 
 export function argumentsOf(args: Arguments): readonly Expr[] {
   const { positional, named, spread, spreadNamed } = args;
+  if (named.length === 0 && spread === undefined && spreadNamed === undefined) return positional;
   return [
     ...positional,
     ...named.map(({ value }) => value),
@@ -58,7 +62,7 @@ export interface Parts {
   readonly sets: readonly string[];
 }
 
-function parts(expressions: readonly Expr[], bodies: readonly Body[] = [], sets: readonly string[] = []): Parts {
+function parts(expressions: readonly Expr[], bodies: readonly Body[] = none, sets: readonly string[] = none): Parts {
   return { expressions, bodies, sets };
 }
 
@@ -150,8 +154,14 @@ export function namesOf(target: Target): readonly string[] {
   }
 }
 
-/** Returns every expression of the body, each before its parts. */
+/** Returns every expression of the body, each before its parts. Several checks ask for the same body, one after the other. */
 export function expressionsIn(body: Body): readonly Expr[] {
+  return lastExpressions(none, [body], () => collect(body));
+}
+
+const lastExpressions = createMemo<readonly Expr[]>();
+
+function collect(body: Body): readonly Expr[] {
   const found: Expr[] = [];
   const bodies = [body];
   for (const one of bodies) {

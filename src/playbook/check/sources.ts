@@ -1,4 +1,4 @@
-import { perObject } from '../../core/memo.ts';
+import { perKey, perObject } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';
 import { globalNames } from '../../expr/globals.ts';
 import { isSameType, type Type, unionOf, unknown } from '../../expr/types/type.ts';
@@ -99,9 +99,9 @@ const connectionNames =
   /^ansible_(host|port|user|connection|password|ssh_\w+|become|become_\w+|python_interpreter|shell_\w+|remote_\w+|sudo_\w+|su_\w+|private_key_file|group_priority|async_dir|local_temp|pipelining|timeout|winrm_\w+)$/;
 
 /** Returns true for names that hlb defines for every host, including functions such as `now`. */
-export function isBuiltIn(name: string): boolean {
-  return isMagicName(name) || others.has(name) || connectionNames.test(name) || globalNames.includes(name);
-}
+export const isBuiltIn = perKey(
+  (name: string) => isMagicName(name) || others.has(name) || connectionNames.test(name) || globalNames.includes(name),
+);
 
 const others = new Set([
   'ansible_config_file',

@@ -124,16 +124,19 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
   // Variables given with `-e` override all others.
   if (given !== undefined) return [{ type: typeOfTerm(given.term), at: given.term.at, term: given.term }];
   let found: readonly Source[] = [];
-  for (const sources of [...layers, view.locals, scope.sources, world.global, scope.inventory]) {
+  const add = (sources: Sources | undefined): void => {
     const own = sources?.get(name);
     if (own !== undefined) found = found.length === 0 ? own : joined(found, own);
-  }
+  };
+  layers.forEach(add);
+  [view.locals, scope.sources, world.global, scope.inventory].forEach(add);
   return isBuiltIn(name) || isFact(world, name) ? [...found, anything] : found;
 }
 
 /** A role of the play appears twice: as the task's own role and as one that the whole play sees. */
 function joined(sources: readonly Source[], more: readonly Source[]): readonly Source[] {
-  return sources.concat(more.filter((source) => !sources.some((one) => (one.term ?? one) === (source.term ?? source))));
+  const added = more.filter((source) => !sources.some((one) => (one.term ?? one) === (source.term ?? source)));
+  return added.length === 0 ? sources : sources.concat(added);
 }
 
 /** Returns true if a variable without a known definition may still be defined. */

@@ -74,12 +74,14 @@ function keywordsBeside(holder: Holder): ReadonlySet<string> {
  */
 export function readAction(loading: Loading, fields: Fields, holder: 'task' | 'handler'): ReadAction {
   const keywords = holder === 'task' ? keywordsOfTasks : keywordsOfHandlers;
-  const candidates = [...fields.entries]
-    .filter(([name]) => !keywords.has(name) && !name.startsWith('with_'))
-    .map(([name, entry]): Candidate => ({ name, entry, does: meaningOf(loading, name) }));
-  const known = candidates.filter((one) => one.does !== undefined);
-  const unknown = candidates.filter((one) => one.does === undefined);
-  const older = ['action', 'local_action'].flatMap((name) => fields.entries.get(name) ?? []);
+  const known: Candidate[] = [];
+  const unknown: Candidate[] = [];
+  fields.entries.forEach((entry, name) => {
+    if (keywords.has(name) || name.startsWith('with_')) return;
+    const does = meaningOf(loading, name);
+    (does === undefined ? unknown : known).push({ name, entry, does });
+  });
+  const older = [fields.entries.get('action'), fields.entries.get('local_action')].filter((one) => one !== undefined);
 
   if (known.length + older.length > 1) reportSeveral(loading, fields, known, older);
   const [only] = known;
@@ -96,7 +98,7 @@ export function readAction(loading: Loading, fields: Fields, holder: 'task' | 'h
       misspelt.push(name);
     }
   }
-  const meant = asMeant(fields, misspelt, [...keywords]);
+  const meant = misspelt.length === 0 ? fields : asMeant(fields, misspelt, [...keywords]);
   const found = (action: Action): ReadAction => ({ fields: meant, action });
   if (only?.does !== undefined) {
     const { name, entry, does } = only;

@@ -35,10 +35,14 @@ export const olderLoops: ReadonlyMap<string, Loop['kind']> = new Map([
 
 /** Reads `loop` or one of the older `with_*` keywords, together with `loop_control`. */
 export function readLoop(loading: Loading, fields: Fields): Loop | undefined {
-  const older = [...fields.entries].filter(([name]) => name.startsWith('with_'));
   const loop = fields.entries.get('loop');
-  const all = [...(loop === undefined ? [] : [loop]), ...older.map(([, entry]) => entry)];
-  const control = readControl(loading, fields.get('loop_control'));
+  const all = loop === undefined ? [] : [loop];
+  fields.entries.forEach((entry, name) => {
+    if (name.startsWith('with_')) all.push(entry);
+  });
+  const controls = fields.get('loop_control');
+  if (all.length === 0 && controls === undefined) return undefined;
+  const control = readControl(loading, controls);
   const [first, second] = all;
   if (first === undefined) {
     const node = fields.entries.get('loop_control');
