@@ -4,91 +4,22 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { parse } from 'acorn';
-import { simple } from 'acorn-walk';
 import { build } from 'esbuild';
+import { fasterYaml, trimmed } from './tools/bundle/packages.mjs';
+import { linked, withFasterSpreads } from './tools/bundle/rewrite.mjs';
 
-/** Returns a file of a package with some code replaced. Fails if a new version of the package lacks that code. */
-const edited = async (path, edits) => {
-  let contents = await readFile(path, 'utf8');
-  for (const [from, to] of edits) {
-    const before = contents;
-    contents = contents.replace(from, to);
-    if (contents === before) throw new Error(`${path} no longer contains ${from}: see whether the edit is still needed`);
-  }
-  return { contents };
-};
-
-/** Removes parts of packages that hlb does not use. */
-const trimmed = {
-  name: 'trimmed',
+/**
+ * Loads some modules of Node when one of their exports is first used: most runs need none, and each takes up to 5 ms. esbuild
+ * copies the own properties of a module when it is imported, but keeps its prototype.
+ */
+const lazyBuiltins = {
+  name: 'lazy-builtins',
   setup(on) {
-    // zod includes its messages in 64 languages, 0.3 MB that Node would read at each start. hlb has its own messages.
-    on.onLoad({ filter: /zod\/v4\/locales\/index\.js$/ }, () => ({ contents: "export { default as en } from './en.js';" }));
-    // hlb does not use ssh2's HTTP agents, which would load Node's HTTP and TLS modules.
-    on.onLoad({ filter: /ssh2\/lib\/http-agents\.js$/ }, () => ({ contents: 'module.exports = {};' }));
-    // ssh2 uses cpu-features to choose the fastest cipher, and node-ssh uses make-dir for downloads. hlb needs neither, and
-    // loading them takes 5 ms at every start.
-    on.onLoad({ filter: /(cpu-features\/lib|make-dir)\/index\.js$/ }, () => ({ contents: 'module.exports = () => undefined;' }));
-    // Omit two exchanges of a login, because each message costs processor time on both sides:
-    // - ssh2 asks whether the server accepts a public key before it signs. For a private key in memory, signing costs less
-    //   than asking.
-    // - After the login, ssh2 asks the server to prove that it has the private keys of all its host keys. hlb does not use the
-    //   result. A keepalive takes the place of that request: until a session starts, sshd uses Nagle's algorithm, and would
-    //   hold back its next message for the 40 ms of a delayed ACK.
-    on.onLoad({ filter: /ssh2\/lib\/client\.js$/ }, ({ path }) =>
-      edited(path, [
-        ['proto.authPK(username, curAuth.key, keyAlgo);', 'this._protocol._handlers.USERAUTH_PK_OK(proto);'],
-        [/hostKeysProve\(this, data, [^]*?\n {14}\}\);/, 'callbacks.push(noop); proto.ping();'],
-      ]),
-    );
-    // ssh2 starts a WebAssembly module with 16 MB of memory for one cipher, and does not use it if it has its native part.
-    on.onLoad({ filter: /ssh2\/lib\/protocol\/crypto\.js$/ }, ({ path }) =>
-      edited(path, [['init: (() => {', 'init: binding ? Promise.resolve() : (() => {']]),
-    );
-    // commander starts subcommands that are programs of their own. hlb has none, and loading child_process takes 5 ms.
-    on.onResolve({ filter: /^node:child_process$/ }, ({ importer }) =>
-      importer.endsWith('commander/lib/command.js') ? { path: 'nothing', namespace: 'unused' } : undefined,
-    );
-    on.onLoad({ filter: /./, namespace: 'unused' }, () => ({ contents: 'module.exports = {};' }));
-    // npm builds the native part of ssh2 at installation, if possible. Load it from there.
-    on.onResolve({ filter: /sshcrypto\.node$/ }, () => ({
-      path: 'ssh2/lib/protocol/crypto/build/Release/sshcrypto.node',
-      external: true,
+    const filter = /^node:(child_process|readline|module|fs\/promises|stream\/(consumers|promises))$/;
+    on.onResolve({ filter }, ({ path, namespace }) => (namespace === 'lazy' ? { path, external: true } : { path, namespace: 'lazy' }));
+    on.onLoad({ filter, namespace: 'lazy' }, ({ path }) => ({
+      contents: `module.exports = Object.create(new Proxy({}, { get: (_, key) => require(${JSON.stringify(path)})[key] }));`,
     }));
-  },
-};
-
-/** Turns the generators of a class into methods that add to the list `this.found`. */
-const withoutGenerators = [
-  [/^( *)\*(?=\w+\()/gm, '$1'],
-  [/yield\* /g, ''],
-  [/yield ([^;]+);/g, 'this.found.push($1);'],
-];
-
-/** Makes the parser of yaml faster. test/cli/bundled-yaml.test.ts compares its results with those of the package. */
-const fasterYaml = {
-  name: 'faster-yaml',
-  setup(on) {
-    // Each token passes through up to ten nested generators. Only the outermost one of the lexer and the parser remains.
-    on.onLoad({ filter: /yaml\/browser\/dist\/parse\/lexer\.js$/ }, ({ path }) =>
-      edited(path, [
-        ...withoutGenerators,
-        ['lex(source, incomplete = false) {', '*$&'],
-        ['next = this.parseNext(next);', '{ this.found = []; $& yield* this.found; }'],
-      ]),
-    );
-    on.onLoad({ filter: /yaml\/browser\/dist\/parse\/parser\.js$/ }, ({ path }) =>
-      edited(path, [
-        ...withoutGenerators,
-        ['parse(source, incomplete = false) {', '*$& this.found = [];'],
-        [/if \(!incomplete\)\s+this\.end\(\);/, '$& yield* this.found;'],
-      ]),
-    );
-    // Defining a property takes longer than creating the rest of a node.
-    on.onLoad({ filter: /yaml\/browser\/dist\/nodes\/(Node|Pair)\.js$/ }, ({ path }) =>
-      edited(path, [[/Object\.defineProperty\(this, NODE_TYPE, \{ value: (\w+) \}\)/, 'this[NODE_TYPE] = $1']]),
-    );
   },
 };
 
@@ -97,10 +28,9 @@ const common = { bundle: true, platform: 'node', target: 'node20', legalComments
 /** The commit of this build, such as "11619de2f", with "-dirty" if files have changed. Empty without git. */
 const commit = spawnSync('git', ['describe', '--always', '--abbrev=9', '--exclude=*', '--dirty'], { encoding: 'utf8' });
 
-/** Options for the files of the command line. They are CommonJS, since Node cannot cache the compiled code of ES modules. */
+/** Options for the files of the command line. They end as CommonJS, since Node cannot cache the compiled code of ES modules. */
 const commandLine = {
   ...common,
-  format: 'cjs',
   write: false,
   // Large and rarely needed.
   external: ['zx', 'listr2'],
@@ -108,10 +38,9 @@ const commandLine = {
   alias: { yaml: './node_modules/yaml/browser/dist/index.js' },
   minifyWhitespace: true,
   minifySyntax: true,
-  supported: { 'dynamic-import': false },
   define: { 'import.meta.url': 'bundleUrl', builtCommit: JSON.stringify((commit.stdout ?? '').trim()) },
-  banner: { js: "const bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
 };
+const banner = `const bundleUrl = require('node:url').pathToFileURL(__filename).href;`;
 
 /** The modules that work.cjs exports by their paths: those below, and all that commands import dynamically. */
 const parts = new Set([
@@ -139,6 +68,13 @@ const dynamicImports = {
   },
 };
 
+/** The files that the lists of built-in modules and guards import. */
+const builtIn = [];
+for (const folder of ['dist/modules', 'dist/guards']) {
+  const list = await readFile(`${folder}/registry.js`, 'utf8');
+  for (const [, file] of list.matchAll(/from ['"]\.\/(\w+\.js)['"]/g)) builtIn.push(`${folder}/${file}`);
+}
+
 /**
  * Creates each built-in module and guard only when a property other than its names is first read. A play uses few of them,
  * and creating all their schemas takes longer than reading a play.
@@ -158,7 +94,7 @@ const deferred = {
         const known = ${JSON.stringify({ name, aliases })};
         let isWhole = false;
         const whole = () => {
-          if (!isWhole) Object.assign(known, require(${JSON.stringify(path)}).default);
+          if (!isWhole) Object.assign(known, $load(${JSON.stringify(relative('.', path))}).default);
           isWhole = true;
           return known;
         };
@@ -173,39 +109,39 @@ const deferred = {
   },
 };
 
-/**
- * Rewrites `{...a, b}` to `{...null, ...a, b}`, which has the same value. For the first form, the V8 of Node 20 gives every
- * object a hidden class of its own if `a` lacks `b`. That takes 3 µs instead of 0.3, and slows down all code that reads the
- * object.
- */
-const withSharedClasses = (code) => {
-  const cuts = [0];
-  simple(parse(code, { ecmaVersion: 'latest' }), {
-    ObjectExpression: ({ properties: [first, second] }) => {
-      if (first?.type === 'SpreadElement' && second !== undefined) cuts.push(first.start);
-    },
-  });
-  cuts.sort((a, b) => a - b);
-  return cuts.map((from, index) => code.slice(from, cuts[index + 1])).join('...null,');
-};
-
 /** Escapes all characters outside ASCII: Node reads, caches and compiles one-byte text in half the time. */
 const ascii = (code) =>
   code.replace(/[^\x00-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-const codeOf = ({ outputFiles: [file] }) => ascii(withSharedClasses(file.text));
+const finished = (code) => ascii(withFasterSpreads(code));
 
 /**
  * The command line consists of two files, whose compiled code bin/code-cache.js caches: loading some 500 small modules would
  * take 0.25 s at every start. main.cjs is enough for help and version; work.cjs has the code of all commands.
  */
-const main = codeOf(await build({ ...commandLine, entryPoints: ['dist/cli/main.js'], plugins: [trimmed, dynamicImports] }));
-const listed = [...parts].map((part) => `exports[${JSON.stringify(part)}] = () => require('./${part}');`).join('\n');
+const { outputFiles: [start] } = await build({
+  ...commandLine,
+  entryPoints: ['dist/cli/main.js'],
+  format: 'cjs',
+  supported: { 'dynamic-import': false },
+  banner: { js: banner },
+  plugins: [trimmed, dynamicImports],
+});
+const main = finished(start.text);
+const zodCore = 'node_modules/zod/v4/core/core.js';
+const { outputFiles } = await build({
+  ...commandLine,
+  entryPoints: [...parts, ...builtIn, zodCore],
+  format: 'esm',
+  splitting: true,
+  outbase: '.',
+  outdir: 'chunks',
+  plugins: [trimmed, lazyBuiltins, fasterYaml, deferred],
+});
+const chunks = outputFiles.map(({ path, text }) => [relative('chunks', path), text]);
 // Most schemas parse only a few values in a run, so compiling a parser for each, as zod does by default, costs more than it saves.
-const interpreted = `require('./node_modules/zod/index.js').config({ jitless: true });\n`;
-const work = codeOf(
-  await build({ ...commandLine, stdin: { contents: interpreted + listed, resolveDir: '.' }, plugins: [trimmed, fasterYaml, deferred] }),
-);
+const interpreted = `$load(${JSON.stringify(zodCore)}).config({ jitless: true });\n`;
+const work = finished(banner + linked(chunks, [...parts]) + interpreted);
 const sum = createHash('sha256').update(main).update(work).digest('hex');
 
 await rm('dist/bundle', { recursive: true, force: true });

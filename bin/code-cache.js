@@ -1,15 +1,18 @@
 const { createHash } = require('node:crypto');
 const {
+  closeSync,
+  fstatSync,
   lstatSync,
   mkdirSync,
+  openSync,
   readdirSync,
   readFileSync,
+  readSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } = require('node:fs');
-const { createRequire, isBuiltin } = require('node:module');
 const { homedir } = require('node:os');
 const { basename, dirname, isAbsolute, join } = require('node:path');
 const { Script } = require('node:vm');
@@ -22,31 +25,31 @@ module.exports = { loadCached };
  * users can write. `withDefaultFlags` comes from v8-flags.js.
  */
 function loadCached(file, command, withDefaultFlags) {
-  const nodeRequire = createRequire(file);
-  const known = nodeRequire.cache[file];
+  const known = require.cache[file];
   if (known !== undefined) return known.exports;
-  const source = readFileSync(file, 'latin1');
+  const source = readAsFunction(file);
   // V8 only compares the length of the source with that of the cached code. The name of the cache file therefore contains
   // the checksum at the end of the source.
-  const sum = source.slice(-17, -1);
+  const sum = source.slice(-tail.length - 17, -tail.length - 1);
   const name = `${sum}-${process.version}-${process.arch}-${commands.has(command) ? command : 'hlb'}-${basename(file, '.cjs')}`;
   const dir = cacheFolder();
   const cachedData = dir === undefined ? undefined : readCached(join(dir, name));
-  const script = new Script(`(function (exports, require, module, __filename, __dirname) {${source}\n})`, {
+  const script = new Script(source, {
     filename: file,
     ...(cachedData === undefined ? {} : { cachedData }),
   });
   const loaded = { exports: {} };
   // Modules beside a playbook import the same instance from there.
-  nodeRequire.cache[file] = loaded;
+  require.cache[file] = loaded;
   const builtins = new Map();
   const requireBeside = (path) => {
     if (path.startsWith('./')) return loadCached(join(dirname(file), path), command, withDefaultFlags);
-    if (!isBuiltin(path)) return nodeRequire(path);
+    // Only Node's own modules have no search path. Loading node:module for `isBuiltin` would take 3 ms.
+    if (require.resolve.paths(path) !== null) return require(path);
     if (!builtins.has(path))
       builtins.set(
         path,
-        withDefaultFlags(() => nodeRequire(path)),
+        withDefaultFlags(() => require(path)),
       );
     return builtins.get(path);
   };
@@ -55,6 +58,22 @@ function loadCached(file, command, withDefaultFlags) {
   if (dir !== undefined && (cachedData === undefined || script.cachedDataRejected))
     process.once('exit', () => save(dir, name, script.createCachedData()));
   return loaded.exports;
+}
+
+const [head, tail] = ['(function (exports, require, module, __filename, __dirname) {', '})'];
+
+/** Reads a file of ASCII between `head` and `tail`. Joining them as strings would copy megabytes once more. */
+function readAsFunction(path) {
+  const file = openSync(path, 'r');
+  try {
+    const { size } = fstatSync(file);
+    const bytes = Buffer.allocUnsafe(head.length + size + tail.length);
+    const start = bytes.write(head);
+    const end = start + readSync(file, bytes, start, size);
+    return bytes.toString('latin1', 0, end + bytes.write(tail, end));
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** The commands that also load the second file. Each has its own cache, with the functions that it calls. */

@@ -6,6 +6,8 @@ module.exports = { setFlags };
 const always = [
   // The young generation starts with 1 MB. Let it reach its full size in one step instead of four.
   ['--semi-space-growth-factor=16', '--semi-space-growth-factor=2'],
+  // Collect it when it is full, not already at 80 %.
+  ['--no-minor-gc-task', '--minor-gc-task'],
 ];
 /** The only optimizing compiler of Node 20 is slow. A run needs all cores, so only its hottest functions are optimized. */
 const forRuns = [['--interrupt-budget=1000000', '--interrupt-budget=67584']];

@@ -22,10 +22,10 @@ export async function main(process: NodeJS.Process, importFile: ImportFile): Pro
   });
   let code: number = exitCodes.ok;
   try {
-    const program = createProgram(system, (ended) => {
+    const end = (ended: number): void => {
       code = ended;
-    });
-    await program.parseAsync(process.argv);
+    };
+    await createProgram(system, end, process.argv[2]).parseAsync(process.argv);
   } catch (error) {
     if (error instanceof CommanderError) {
       // Commander also throws after help and version, with exit code 0. All its other errors are bad input.

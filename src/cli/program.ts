@@ -23,8 +23,11 @@ import { addVault } from './commands/vault.ts';
 import type { End } from './end.ts';
 import type { System } from './system.ts';
 
-/** Creates the command-line parser. Commands are imported only when they run, so that help and version are fast. */
-export function createProgram(system: System, end: End): Command {
+/**
+ * Creates the command-line parser. Commands are imported only when they run, so that help and version are fast.
+ * With `wanted`, the first argument, it may leave out other commands: defining all of them takes 7 ms.
+ */
+export function createProgram(system: System, end: End, wanted?: string): Command {
   const program = new Command('hlb')
     .description(
       'Agentless orchestration for kubeadm clusters: Ansible-style playbooks, checked before the first connection, and rollouts that never leave a node without a live API backend.',
@@ -75,9 +78,13 @@ export function createProgram(system: System, end: End): Command {
     addSchema,
     addDoc,
     addExplain,
+    // The last one, because it describes all others.
     addCompletion,
   ];
-  for (const add of commands) add(program, system, end);
+  for (const add of commands) {
+    add(program, system, end);
+    if (program.commands.some((command) => command.name() === wanted)) break;
+  }
   return program.addHelpText(
     'after',
     [

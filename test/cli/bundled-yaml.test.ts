@@ -15,6 +15,10 @@ const texts = [
     .filter((name) => name.endsWith('.yml'))
     .map((name) => readFileSync(join(root, 'playbooks', name), 'utf8')),
   '\ufeff%YAML 1.2\n---\na: &x {b: [1, "c\n d"], ? e}\n<<: *x\n...\n# end\n--- !unsafe >-\n f\r\n',
+  ...['', '%YAML 1.1\n---\n'].map(
+    (start) =>
+      `${start}[~, null, Null, NULL, nil, True, FALSE, truth, yes, Off, y, -1, +.5, .inf, .NaN, 0x1f, 0o7, 1e3, e3, 2001-01-01, <<, _1, {a: }]\n`,
+  ),
 ];
 
 function expectTheSame(text: string): void {
@@ -25,7 +29,7 @@ function expectTheSame(text: string): void {
   expect(shown(bundled)).toBe(shown(parseYaml));
 }
 
-describe('the YAML parser as bundle.mjs has edited it', () => {
+describe('the YAML parser as the bundle has edited it', () => {
   it('reads valid texts as the package does', () => texts.forEach(expectTheSame));
 
   it('finds the same mistakes in damaged texts', () => {

@@ -1,6 +1,6 @@
-import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
-import { rmdir, unlink } from 'node:fs/promises';
+import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, rmdir, unlink } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { readLines, readRecord } from '../../engine/journal/lines.ts';
 import { type Progress, progressOf } from '../../engine/journal/progress.ts';
 import type { EndRecord, RunRecord } from '../../engine/journal/record.ts';
@@ -70,8 +70,9 @@ export function createRunStore(directory: string): RunStore {
     remove: async (runId) => {
       // The journal goes last: without it, a folder that was half removed would not count as a run any more.
       for (const path of [join(runs, runId, 'events.ndjson.gz'), journalOf(runId)])
-        await unlink(path).catch(() => undefined);
-      await rmdir(join(runs, runId));
+        await promisify(unlink)(path).catch(() => undefined);
+      // Nearly every run removes an old one, and loading node:fs/promises takes 5 ms.
+      await promisify(rmdir)(join(runs, runId));
     },
   };
 }
