@@ -1,4 +1,4 @@
-import { createCache, hasSameItems, perObject } from '../core/memo.ts';
+import { perObject } from '../core/memo.ts';
 import { unreachable } from '../core/result.ts';
 import type { FileQuery, Observation } from './observation.ts';
 import { normalPath } from './path.ts';
@@ -15,27 +15,10 @@ const sortedKey = perObject((observation: Observation) => {
   return `${kind} ${canonical(normalised(observation, rest))}`;
 });
 
-/** Modules ask about the same files several times for each task and host. Looking up a known string costs less than making it. */
-function fileKey(query: FileQuery): string {
-  const known = askedAbout(query.path, noQueries);
-  const before = known.find((one) => isSameQuestion(one.query, query));
-  if (before !== undefined) return before.key;
-  const { kind, path, follow, hashes, contentLimit, exact } = query;
-  const key = `${kind} ${follow ? 'follow' : ''},${exact ? 'exact' : ''},${contentLimit},${hashes.toSorted().join()} ${normalPath(path)}`;
-  known.push({ query, key });
-  return key;
-}
-
-const askedAbout = createCache<{ readonly query: FileQuery; readonly key: string }[]>(10_000);
-const noQueries = (): never[] => [];
-
-function isSameQuestion(a: FileQuery, b: FileQuery): boolean {
-  return (
-    a.follow === b.follow &&
-    a.exact === b.exact &&
-    a.contentLimit === b.contentLimit &&
-    hasSameItems(a.hashes, b.hashes)
-  );
+/** Modules ask about files several times for each task and host, so this key avoids sorting and JSON. */
+function fileKey({ kind, path, follow, hashes, contentLimit, exact }: FileQuery): string {
+  const sums = hashes.length < 2 ? (hashes[0] ?? '') : hashes.toSorted().join();
+  return `${kind} ${follow ? 'follow' : ''},${exact ? 'exact' : ''},${contentLimit},${sums} ${normalPath(path)}`;
 }
 
 /**

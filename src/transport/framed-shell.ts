@@ -170,7 +170,7 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     return true;
   };
 
-  // Bytes between the end of a step and the start of the next come from background processes of earlier steps and are
+  // Bytes between the end of a step and the begin frame of the next come from background processes of earlier steps and are
   // discarded.
   pipe.stdout.on(
     'data',

@@ -76,8 +76,8 @@ done; }`;
  * or the arguments. An exit code that is not allowed stops the run; `-` and `any` allow every code. A shell without its
  * note has been replaced and must not start a step, nor must a shell whose output is no longer read.
  *
- * `hlb_m` runs a step that directly follows another one. It has no begin frames, since the end frames of that step mark
- * the same moment, and sshd makes a packet of each frame.
+ * `hlb_m` runs a step that follows another one of the same write. It has no begin frames, because sshd makes a packet of
+ * each frame: the controller counts it as begun from the end frames of the step before it.
  */
 const plainSteps = `
 hlb_b() { [ -e "$hlb_R" ] && printf '%s B %s\\n' "$1" "$2" && printf '%s B %s\\n' "$1" "$2" >&2 || exit 1; }
@@ -181,13 +181,21 @@ export interface StepText {
   readonly script: string;
 }
 
+/**
+ * Returns the line that calls a step. A shell also runs an unfinished last line, so without the braces, a connection that is
+ * cut between two quoted parts would run half of the step.
+ */
+function lineOf(call: string): string {
+  return `{ ${call}; }\n`;
+}
+
 /** `follows` is true if the step is sent in the same write as the one before it. */
 export function plainStepText({ marker, id, allowed, script }: StepText, follows: boolean): string {
-  return `${follows ? 'hlb_m' : 'hlb_s'} ${marker} ${id} ${quote(allowed)} ${quote(script)}\n`;
+  return lineOf(`${follows ? 'hlb_m' : 'hlb_s'} ${marker} ${id} ${quote(allowed)} ${quote(script)}`);
 }
 
 export function timedStepText({ marker, id, allowed, script }: StepText): string {
-  return `hlb_t ${marker} ${id} ${quote(allowed)} ${quote(script)}\n`;
+  return lineOf(`hlb_t ${marker} ${id} ${quote(allowed)} ${quote(script)}`);
 }
 
 /**
@@ -195,7 +203,7 @@ export function timedStepText({ marker, id, allowed, script }: StepText): string
  * have started over an earlier connection.
  */
 export function detachedStepText({ marker, id, allowed, script }: StepText, job: string, hasBegun: boolean): string {
-  return `hlb_d ${marker} ${id} ${quote(allowed)} ${job} ${quote(script)} ${hasBegun ? 'begun' : "''"}\n`;
+  return lineOf(`hlb_d ${marker} ${id} ${quote(allowed)} ${job} ${quote(script)} ${hasBegun ? 'begun' : "''"}`);
 }
 
 /** Removes the files of jobs whose results have arrived. */

@@ -29,7 +29,7 @@ export function frameOf(
   const codes = step.allowed ?? [0];
   const allowed = !step.fatal ? '-' : codes === 'any' ? 'any' : codes.join(' ');
   const words = { marker: shell.marker, id, allowed, script: step.script };
-  // The time limit of a step must not count the time in which its text arrives.
+  // `timeoutMs` must not count the time in which the text of the step arrives. `hangMs` is long enough for that.
   const follows = !isFirst && step.detach === undefined && step.timeoutMs === undefined;
   return {
     id,

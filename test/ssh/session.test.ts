@@ -1,10 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Step, StepResult } from '../../src/host/session.ts';
+import { plainStepText, preludeText, timedStepText } from '../../src/transport/shell-text.ts';
 import { jobOf } from '../../src/transport/step-frames.ts';
 import { realClock } from '../rig/clock.ts';
-import { installedShells, missingShells } from '../rig/shell-pipe.ts';
+import { installedShells, missingShells, spawnShell } from '../rig/shell-pipe.ts';
 import { openShellSession, type ShellSession } from '../rig/shell-session.ts';
 import { brief, isAlive, patient, step } from '../rig/transport.ts';
 
@@ -35,6 +36,26 @@ describe.each(installedShells)('a session over %s', (shell) => {
     const marker = join(rig.home, 'ran');
     const result = await rig.session.run([step('rm "$hlb_R"'), step(`: >${marker}`)]);
     expect([result.ok, existsSync(marker)]).toEqual([false, false]);
+  });
+
+  it('runs no part of a step whose text is cut off', async () => {
+    await using rig = openShellSession(shell);
+    const marker = join(rig.home, 'ran');
+    const words = { marker: 'm', id: 1, allowed: '0', script: `: >${marker}\necho 'the rest'` };
+    const prelude = preludeText('m', { runId: 'a', incarnation: 'a', key: 'a', lost: [], graceMs: 0 });
+    const runs = async (text: string): Promise<boolean> => {
+      rmSync(marker, { force: true });
+      const pipe = spawnShell(shell, { home: rig.home });
+      pipe.stdout.resume();
+      pipe.stderr.resume();
+      pipe.stdin.end(prelude + text);
+      await pipe.ended;
+      return existsSync(marker);
+    };
+    for (const text of [plainStepText(words, false), plainStepText(words, true), timedStepText(words)]) {
+      for (const { index } of text.matchAll(/'/g)) expect(await runs(text.slice(0, index + 1))).toBe(false);
+      expect(await runs(text)).toBe(true);
+    }
   });
 
   it('ends a step that hangs behind another one, and counts only its own time', async () => {
