@@ -38,6 +38,17 @@ describe('the processor time', { timeout: 600_000 }, () => {
     expect(check / (await least(() => parserAlone(playbook, dir)))).toBeLessThan(2.5);
   });
 
+  it('of a check of 2,000 strings that are indented too little is at most 3 times that of typical tasks', async () => {
+    const playbook = join(dir, 'loose.yml');
+    const checkOf = (text: string): Promise<number> => {
+      writeFileSync(playbook, text);
+      return least(() => measured(['bin/hlb.js', 'check', playbook, '-i', 'host1,'], dir));
+    };
+    const loose = `- hosts: all\n  tasks:\n${'    - debug:\n        msg: "{{\n          1\n        }}"\n'.repeat(2_000)}`;
+    // The usual ratio is 1. Reading the rest of the file again for each string made it 7.
+    expect((await checkOf(loose)) / (await checkOf(manyTasks(2_000)))).toBeLessThan(3);
+  });
+
   it.for(Object.entries(fleetTasks))(
     'of %s on 1,000 hosts is at most 3 times that of a plain task',
     async ([, task]) => {

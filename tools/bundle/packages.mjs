@@ -36,6 +36,7 @@ export const trimmed = {
         [/hostKeysProve\(this, data, [^]*?\n {14}\}\);/, 'callbacks.push(noop); proto.ping();'],
       ]),
     );
+    // Without those proofs, the host keys that the server lists need not be parsed.
     on.onLoad({ filter: /ssh2\/lib\/protocol\/handlers\.misc\.js$/ }, ({ path }) =>
       edited(path, [["case 'hostkeys-00@openssh.com': {", '$& data = []; break;']]),
     );
@@ -114,12 +115,13 @@ const withoutGenerators = [
 export const fasterYaml = {
   name: 'faster-yaml',
   setup(on) {
-    // Each token passes through up to ten nested generators. Only the outermost one of the parser remains.
+    // Each token passes through up to ten nested generators. Only the outermost one of the lexer and the parser remains.
     on.onLoad({ filter: /yaml\/browser\/dist\/parse\/lexer\.js$/ }, ({ path }) =>
       edited(path, [
         ...withoutGenerators,
-        ['lex(source, incomplete = false) {', '$& this.found = [];'],
-        ['next = this.parseNext(next);', '$& return this.found;'],
+        // yaml/loose.ts reads only the first tokens of a text.
+        ['lex(source, incomplete = false) {', '*$&'],
+        ['next = this.parseNext(next);', '{ this.found = []; $& yield* this.found; }'],
       ]),
     );
     on.onLoad({ filter: /yaml\/browser\/dist\/parse\/parser\.js$/ }, ({ path }) =>
