@@ -1,3 +1,5 @@
+import { addTo } from '../core/lists-by-key.ts';
+
 /** The settings of one node of a running cluster. Settings that the node does not report are absent. */
 export interface RunningSettings {
   /** The endpoint where the node reaches the cluster, such as `127.0.0.1:16443`. */
@@ -10,7 +12,6 @@ export interface RunningSettings {
   /** The placement of the node's balancer, such as `static_pod`. */
   readonly placement?: string;
 }
-import { addTo } from '../core/lists-by-key.ts';
 
 interface Setting {
   readonly name: keyof RunningSettings;

@@ -1,5 +1,5 @@
 import { createPrivateKey, sign } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { ParsedKey } from 'ssh2';
 import { err, messageOf, ok, type Result } from '../core/result.ts';
@@ -24,8 +24,8 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
     const { default: ssh2 } = await import('ssh2');
     let text: string;
     try {
-      // Every login waits for this, and an asynchronous read takes four turns of a busy event loop.
-      text = readFileSync(path, 'utf8');
+      // Every login waits for this, and an asynchronous read takes four turns of a busy event loop. A pipe may block.
+      text = statSync(path).isFile() ? readFileSync(path, 'utf8') : await readFile(path, 'utf8');
     } catch (error) {
       return err(
         codeOf(error) === 'ENOENT' ? `"${path}" does not exist` : `Cannot read "${path}": ${messageOf(error)}`,

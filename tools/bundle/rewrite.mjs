@@ -37,7 +37,7 @@ export const withFasterSpreads = (code) => {
 
 /**
  * Turns an ES module that esbuild has split off into a function that returns its exports. Such a chunk has only plain lists
- * of imports and exports. Throws if a function assigns to an export, since other chunks get a copy of the first value.
+ * of imports and exports. Throws if a function changes an export with `=` or `++`, since other chunks get a copy of the first value.
  */
 const asFunction = (path, code) => {
   const edits = [];

@@ -51,6 +51,7 @@ export function createShells(
     made.set(key, shell);
     return shell;
   };
+  /** Most calls have the connection of the call before them, and need not look their shell up again. */
   const lastShell = createMemo<Promise<Shell>>();
   return {
     of: (call) => {

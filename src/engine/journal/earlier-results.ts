@@ -27,12 +27,8 @@ export function createEarlierResults(
   key: JournalKey,
 ): EarlierResults {
   const left = new Map<string, (string | undefined)[]>();
-  const add = (host: string, task: TaskKey, sealed: string | undefined): void => {
-    const id = callKey(host, task);
-    addTo(left, id, sealed);
-  };
-  for (const { host, task, sealed } of results) if (sealed !== undefined) add(host, task, sealed);
-  for (const { host, task } of interrupted) add(host, task, undefined);
+  for (const { host, task, sealed } of results) if (sealed !== undefined) addTo(left, callKey(host, task), sealed);
+  for (const { host, task } of interrupted) addTo(left, callKey(host, task), undefined);
   const leftOn = (hosts: readonly string[], task: TaskKey) =>
     hosts.map((host) => left.get(callKey(host, task)) ?? []).find((some) => some.length > 0);
   return {

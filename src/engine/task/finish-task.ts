@@ -17,7 +17,7 @@ import type { Call, CallResult } from './call.ts';
 import { type CallStream, streamCalls } from './call-stream.ts';
 import { carryOut } from './effects.ts';
 import type { GroupListener } from './group-listener.ts';
-import { all, judge, untilHolds, type WithResult } from './judge.ts';
+import { all, isJudged, judge, untilHolds, type WithResult } from './judge.ts';
 import { numeric } from './keyword.ts';
 import type { Prepared } from './prepare.ts';
 import { itemOf, type PreparedCall } from './prepare-call.ts';
@@ -134,6 +134,7 @@ async function finishItem(
 ): Promise<CallResult | Lost | NotCarriedOut> {
   const finished = await finishCall(task, index, one, around);
   if ('lost' in finished) return finished;
+  // Most calls have neither an item nor effects, and each async function costs time for every task on every host.
   const named = finished.item === undefined ? finished : await labelled(task, one, finished, around);
   if (one.kind !== 'call') return named;
   const effected = named.effects.length === 0 ? ok(named) : await carryOutAll(named, one.call, around);
@@ -232,8 +233,7 @@ async function finishCall(
   const withResult = resultEnvironment(task, call, around);
   const judgeOne = async (result: CallResult): Promise<CallResult> => {
     registerSecrets(call, result.result, around.batch.play.run.options);
-    const hasConditions = task.changedWhen !== undefined || task.failedWhen !== undefined;
-    const judged = hasConditions ? await judge(task, result, withResult, call.answers) : result;
+    const judged = isJudged(task) ? await judge(task, result, withResult, call.answers) : result;
     if (judged.outcome === 'unknown') markFactsUnknown(task, around.host, judged.note ?? dependsOn(task));
     return judged.outcome === 'ok' ? { ...judged, result: withEarlierChange(call, judged.result) } : judged;
   };
@@ -249,7 +249,7 @@ async function finishCall(
   const next = await around.stream.next();
   if (next.done === true) throw new Error('The calls ended before their tasks');
   if (next.value.kind === 'lost') return { lost: next.value.failure };
-  return await judgeOne(next.value.result);
+  return judgeOne(next.value.result);
 }
 
 /**

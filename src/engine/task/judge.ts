@@ -11,7 +11,12 @@ import { decide } from './conditions.ts';
 /** Creates an environment that contains a result, for conditions such as `failed_when`. */
 export type WithResult = (result: CallResult) => Environment;
 
-/** Applies `failed_when` and `changed_when` to a result. Without them, the result of the module is final. */
+/** Returns whether `judge` may change the results of a task. Otherwise the result of the module is final. */
+export function isJudged({ changedWhen, failedWhen }: Task): boolean {
+  return changedWhen !== undefined || failedWhen !== undefined;
+}
+
+/** Applies `failed_when` and `changed_when` to a result. */
 export async function judge(task: Task, result: CallResult, env: WithResult, answers: Answers): Promise<CallResult> {
   let judged = result;
   if (task.changedWhen !== undefined && judged.outcome !== 'skipped') {

@@ -1,4 +1,3 @@
-import { createMemo } from '../../core/memo.ts';
 import { unreachable } from '../../core/result.ts';
 import type { Arguments, Body, Expr, Statement, Target } from '../syntax/ast.ts';
 
@@ -154,14 +153,8 @@ export function namesOf(target: Target): readonly string[] {
   }
 }
 
-/** Returns every expression of the body, each before its parts. Several checks ask for the same body, one after the other. */
+/** Returns every expression of the body, each before its parts. */
 export function expressionsIn(body: Body): readonly Expr[] {
-  return lastExpressions(none, [body], () => collect(body));
-}
-
-const lastExpressions = createMemo<readonly Expr[]>();
-
-function collect(body: Body): readonly Expr[] {
   const found: Expr[] = [];
   const bodies = [body];
   for (const one of bodies) {
