@@ -9,8 +9,12 @@ const always = [
   // Collect it when it is full, not already at 80 %.
   ['--no-minor-gc-task', '--minor-gc-task'],
 ];
-/** The only optimizing compiler of Node 20 is slow. A run needs all cores, so only its hottest functions are optimized. */
-const forRuns = [['--interrupt-budget=1000000', '--interrupt-budget=67584']];
+const forRuns = [
+  // The only optimizing compiler of Node 20 is slow. A run needs all cores, so only its hottest functions are optimized.
+  ['--interrupt-budget=1000000', '--interrupt-budget=67584'],
+  // Several threads need more processor time to collect the same garbage than one.
+  ['--no-parallel-scavenge', '--parallel-scavenge'],
+];
 /** A check uses one core, so the compiler can work on another one. Without inlining, its code arrives sooner. */
 const forChecks = [
   ['--interrupt-budget=200000', '--interrupt-budget=67584'],
