@@ -154,6 +154,13 @@
             - /etc/haproxy-apiserver-lb
           service: [/etc/kubernetes/haproxy]
 
+    # systemd kills a service whose connections outlast TimeoutStopSec, as watches do, and then reports the node as degraded.
+    - name: Clear the failed state of the old service
+      shell: "! systemctl is-failed --quiet haproxy-apiserver-lb || systemctl reset-failed haproxy-apiserver-lb"
+      changed_when: false
+      disrupts: nothing
+      when: lb_placement == 'static_pod'
+
 - name: Switch the nodes to the new port
   hosts: control_plane:workers
   gather_facts: false
