@@ -5,7 +5,7 @@ import { ok, type Result } from '../core/result.ts';
 import type { Become, Connection } from '../host/session.ts';
 import { fail } from './failures.ts';
 import { createFramedShell, type FramedShell } from './framed-shell.ts';
-import { greet } from './greet.ts';
+import { type GreetedPipe, greet } from './greet.ts';
 import { launchOf, shellProgram } from './launch.ts';
 import type { Link, Pipe } from './pipe.ts';
 import { createSession, type OwnedSession } from './session.ts';
@@ -88,23 +88,24 @@ export function createConnection(options: ConnectionOptions): Connection {
     program: string,
     purpose: SlotPurpose,
     signal: AbortSignal | undefined,
-  ): Promise<Result<Pipe, Failure>> => {
+  ): Promise<Result<GreetedPipe, Failure>> => {
     const launch = launchOf(become, program);
     for (let again = true; ; again = false) {
       const slot = await slots.take(purpose);
       const open = await ready(signal);
       const opened = open.ok ? await exec(open.value, launch.command, signal) : open;
-      if (!open.ok || !opened.ok) {
+      if (!opened.ok) {
         slot.release();
         return opened;
       }
       void opened.value.ended.then(slot.release);
       const timeoutMs = options.becomeTimeoutMs;
       const greeted = await greet(opened.value, launch, { host, become, clock, timeoutMs, signal });
-      if (greeted.ok) return opened;
+      if (greeted.ok) return greeted;
       // The end of a channel may be reported before the end of its connection.
       await clock.sleep(lossMs);
-      if (!again || open.value.lost() === undefined || greeted.error.reason === 'aborted') return greeted;
+      const isLost = open.ok && open.value.lost() !== undefined;
+      if (!again || !isLost || greeted.error.reason === 'aborted') return greeted;
     }
   };
 

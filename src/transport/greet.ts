@@ -19,20 +19,29 @@ export interface GreetOptions {
   readonly signal: AbortSignal | undefined;
 }
 
+/** A program that has answered. */
+export interface GreetedPipe extends Pipe {
+  /**
+   * What stderr had before the hello arrived on stdout. The two streams have no order between them, so this may end with
+   * output that the program wrote after its hello.
+   */
+  readonly earlyStderr: string;
+}
+
 /**
  * Waits for the hello of a program that was just started. Answers the first question for the become password; a second
  * question means that the password was wrong. Output after the hello stays in the streams, which are paused: resume
  * them after adding listeners.
  */
-export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): Promise<Result<void, Failure>> {
+export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): Promise<Result<GreetedPipe, Failure>> {
   const { host, become, clock, timeoutMs, signal } = options;
-  const outcome = await new Promise<Result<void, Failure>>((resolve) => {
+  const outcome = await new Promise<Result<GreetedPipe, Failure>>((resolve) => {
     let stdout = '';
     let stderr = '';
     let reported = 0;
     const prompt = launch.prompt;
 
-    const done = (result: Result<void, Failure>): void => {
+    const done = (result: Result<GreetedPipe, Failure>): void => {
       pipe.stdout.off('data', onOut).pause();
       pipe.stderr.off('data', onErr).pause();
       cancel();
@@ -52,7 +61,7 @@ export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): 
       stdout = (stdout + chunk.toString('latin1')).slice(-noiseLimit);
       const [, rest] = stdout.split(`${launch.hello}\n`);
       if (rest === undefined) return;
-      done(ok(undefined));
+      done(ok({ ...pipe, earlyStderr: withoutPrompts(stderr) }));
       if (rest !== '') pipe.stdout.unshift(Buffer.from(rest, 'latin1'));
     };
     const onErr = (chunk: Buffer): void => {

@@ -6,10 +6,10 @@ import { messageOf, ok, type Result } from '../core/result.ts';
 import { lastLines } from '../core/last-lines.ts';
 import { quote } from '../host/quote.ts';
 import { aborted, fail, isAborted } from './failures.ts';
-import type { Pipe } from './pipe.ts';
+import type { GreetedPipe } from './greet.ts';
 
 /** Starts a program on a separate channel. */
-export type StartProgram = (program: string) => Promise<Result<Pipe, Failure>>;
+export type StartProgram = (program: string) => Promise<Result<GreetedPipe, Failure>>;
 
 /** Uploads a file. Only the user can read it, because its content may be secret. */
 export async function upload(
@@ -60,7 +60,7 @@ async function transfer(
   if (!started.ok) return started;
   const pipe = started.value;
   const stdout: Buffer[] = [];
-  const stderr: Buffer[] = [];
+  const stderr: Buffer[] = [Buffer.from(pipe.earlyStderr)];
   pipe.stdout.on('data', (chunk: Buffer) => stdout.push(chunk)).resume();
   pipe.stderr.on('data', (chunk: Buffer) => stderr.push(chunk)).resume();
   signal?.addEventListener('abort', pipe.destroy, { once: true });

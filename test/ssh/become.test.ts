@@ -116,6 +116,15 @@ describe.skipIf(skip !== undefined)('becoming another user', () => {
       rmSync(path);
     });
 
+    it('says why a download failed if the reason arrives before the first output', async () => {
+      const exe = `bash -c 'exec sudo "$@" > >(sleep 0.3; cat)' sudo`;
+      const become: Become = { method: 'sudo', user: other.name, password, exe };
+      expect(await opened.connection.download('/etc/shadow', undefined, become)).toMatchObject({
+        ok: false,
+        error: { message: 'Cannot read "/etc/shadow" on "web1": Permission denied' },
+      });
+    });
+
     it('ends what runs as that user, by time-out and when told to stop', async () => {
       const session = await sessionOf(opened.connection, { method: 'sudo', user: 'root', password });
       const file = `/root/hlb-pid-${randomBytes(4).toString('hex')}`;
