@@ -126,7 +126,7 @@ describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
           expect(ran, ran.text).toMatchObject({ code: 0 });
         }
       };
-      await losesNone(lab, ['w1'], work, { address, port: 6443 });
+      await losesNone(lab, ['w1'], work, { address, port: 6443, moves: 2 });
       await lab.down();
     },
     600_000,

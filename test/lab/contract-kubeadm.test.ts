@@ -382,6 +382,9 @@ touch /tmp/stamp; kubeadm join --config /root/join.yaml`,
   });
 
   it('resets to nothing but its directories, removes the balancer too, and leaves what it cannot know (21)', async () => {
+    // The runtime finishes a container that the kubelet has asked for, even if reset has removed its pod meanwhile.
+    const allRun = '[ "$(crictl ps -q | wc -l)" = "$(ls /etc/kubernetes/manifests | wc -l)" ]';
+    await until('the pods of all manifests', 60_000, async () => (await cluster.run('cp3', allRun)).code === 0);
     const done = await cluster.run('cp3', 'kubeadm reset -f');
     expect(done).toMatchObject({ code: 0, stderr: expect.stringContaining('nodes "cp3" not found') });
     expect(done.stderr).toContain('No kubeadm config, using etcd pod spec to get data directory');
