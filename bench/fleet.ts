@@ -18,6 +18,10 @@ export const fleetTasks: Readonly<Record<string, object>> = {
     vars: { addresses: '{{ ansible_play_hosts | map("extract", hostvars, "ansible_host") }}' },
   },
   '`group_by`': { group_by: { key: 'in_{{ zone }}' } },
+  '`add_host` of as many hosts again': {
+    add_host: { name: 'new-{{ item }}', groups: 'new' },
+    loop: '{{ groups.all }}',
+  },
 };
 
 /** Measures a play of one task on `count` hosts. `dir` is a folder for its files; `flags` are options of Node. */

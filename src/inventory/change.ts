@@ -1,3 +1,4 @@
+import { withEntries } from '../core/with-entries.ts';
 import type { Variables } from '../vars/term.ts';
 import { addChild, addHost as addDraftHost, addGroup, type Draft } from './draft.ts';
 import type { Inventory } from './model.ts';
@@ -60,7 +61,5 @@ function reopen(inventory: Inventory, hostName: string): Draft {
 
 function merge(inventory: Inventory, draft: Draft): Inventory {
   const changed = settle(draft, inventory.sources, inventory.spare ?? { groups: new Map(), hosts: new Map() });
-  const hosts = new Map(inventory.hosts);
-  for (const [name, host] of changed.hosts) hosts.set(name, host);
-  return { ...changed, hosts };
+  return { ...changed, hosts: withEntries(inventory.hosts, changed.hosts) };
 }

@@ -1,9 +1,10 @@
+import type { VersionedMap } from '../core/with-entries.ts';
 import type { Variables } from '../vars/term.ts';
 
 /** Hosts and groups, with their variables as written. Immutable: add_host and group_by create a new inventory. */
 export interface Inventory {
   /** Hosts in the order of their first appearance. */
-  readonly hosts: ReadonlyMap<string, InventoryHost>;
+  readonly hosts: VersionedMap<string, InventoryHost>;
   /** Groups by name. `all` and `ungrouped` always exist. */
   readonly groups: ReadonlyMap<string, InventoryGroup>;
   /** The files and folders from which the inventory was read. */
