@@ -33,11 +33,8 @@ function loadCached(file, command, withDefaultFlags) {
   const sum = source.slice(-tail.length - 17, -tail.length - 1);
   const name = `${sum}-${process.version}-${process.arch}-${commands.has(command) ? command : 'hlb'}-${basename(file, '.cjs')}`;
   const dir = cacheFolder();
-  const cachedData = dir === undefined ? undefined : readCached(join(dir, name));
-  const script = new Script(source, {
-    filename: file,
-    ...(cachedData === undefined ? {} : { cachedData }),
-  });
+  const cached = dir === undefined ? undefined : readCached(join(dir, name));
+  const script = new Script(source, { filename: file, cachedData: cached?.code });
   const loaded = { exports: {} };
   // Modules beside a playbook import the same instance from there.
   require.cache[file] = loaded;
@@ -54,9 +51,14 @@ function loadCached(file, command, withDefaultFlags) {
     return builtins.get(path);
   };
   script.runInThisContext()(loaded.exports, requireBeside, loaded, file, dirname(file));
-  // At exit, the compiled code includes all functions that this command has called.
-  if (dir !== undefined && (cachedData === undefined || script.cachedDataRejected))
-    process.once('exit', () => save(dir, name, script.createCachedData()));
+  if (dir === undefined) return loaded.exports;
+  // At exit, the compiled code includes the cached functions and all that this run has called. A run that loads more chunks
+  // than those before it extends the cache: they may have ended after the check, or used other modules.
+  process.once('exit', () => {
+    const before = script.cachedDataRejected ? undefined : cached?.chunks;
+    const chunks = [...new Set([...(before ?? []), ...(loaded.exports.loadedChunks?.() ?? [])])];
+    if (chunks.length !== before?.length) save(dir, name, { code: script.createCachedData(), chunks });
+  });
   return loaded.exports;
 }
 
@@ -107,15 +109,16 @@ function isOwn(stat, isKind) {
 }
 
 /**
- * Returns cached code if no other user can have written it and its checksum is correct: V8 runs it unchecked, and crashes
- * if it is damaged.
+ * Returns cached `code` and the names of its `chunks` if no other user can have written them and their checksum is correct: V8
+ * runs the code unchecked, and crashes if it is damaged. The file has the checksum, the code, a line break, and the names as JSON.
  */
 function readCached(path) {
   try {
     if (!isOwn(lstatSync(path), 'isFile')) return undefined;
     const bytes = readFileSync(path);
-    const code = bytes.subarray(sumLength);
-    return sumOf(code).equals(bytes.subarray(0, sumLength)) ? code : undefined;
+    if (!sumOf(bytes.subarray(sumLength)).equals(bytes.subarray(0, sumLength))) return undefined;
+    const end = bytes.lastIndexOf('\n');
+    return { code: bytes.subarray(sumLength, end), chunks: JSON.parse(bytes.toString('utf8', end)) };
   } catch {
     return undefined;
   }
@@ -123,16 +126,17 @@ function readCached(path) {
 
 const sumLength = 32;
 
-function sumOf(code) {
-  return createHash('sha256').update(code).digest();
+function sumOf(bytes) {
+  return createHash('sha256').update(bytes).digest();
 }
 
 /** Saves compiled code. Ignores errors, after which the next run compiles again. */
-function save(dir, name, code) {
+function save(dir, name, { code, chunks }) {
+  const bytes = Buffer.concat([code, Buffer.from(`\n${JSON.stringify(chunks)}`)]);
   const writing = join(dir, `${name}.${process.pid}`);
   try {
     rmSync(writing, { force: true });
-    writeFileSync(writing, Buffer.concat([sumOf(code), code]), { mode: 0o600, flag: 'wx' });
+    writeFileSync(writing, Buffer.concat([sumOf(bytes), bytes]), { mode: 0o600, flag: 'wx' });
     renameSync(writing, join(dir, name));
     removeOldest(dir);
   } catch {

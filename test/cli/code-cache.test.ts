@@ -49,6 +49,21 @@ describe('the compiled code of a command', () => {
     expect(written()).toEqual(before);
   });
 
+  it('grows when a run uses more of hlb than those before it, and only then', async () => {
+    const { cache, files } = await setup();
+    const { hlb, dir } = await setupHlb();
+    const check = async (task: string): Promise<{ size: number; ino: number }> => {
+      writeFileSync(join(dir, 'play.yml'), `[{ hosts: localhost, tasks: [{ ${task} }] }]`);
+      expect((await hlb(['check', 'play.yml'], { XDG_CACHE_HOME: cache })).code).toBe(0);
+      const { size, ino } = statSync(files().find((path) => path.endsWith('-check-work')) ?? '');
+      return { size, ino };
+    };
+    const first = await check('apt: { name: haproxy }');
+    const second = await check('user: { name: ann }');
+    expect(second.size).toBeGreaterThan(first.size);
+    expect(await check('apt: { name: haproxy }')).toEqual(second);
+  });
+
   it('is kept for each command, up to 40 files, of which the oldest are removed, but nothing that is not of hlb', async () => {
     const { explain, version, files, dir } = await setup();
     await version();

@@ -74,12 +74,13 @@ const asFunction = (path, code) => {
 
 /**
  * Joins chunks, given as `[path, code]`, into one CommonJS file. It exports a function that loads the chunk for each path in
- * `parts`, and its code can call `$load(path)`. V8 skips the text of a chunk that is never loaded. If all files
- * shared one scope, it would create all their functions at every start, from 1 MB more cached code.
+ * `parts`, and `loadedChunks` for bin/code-cache.js. Its code can call `$load(path)`. V8 skips the text of a chunk that is never
+ * loaded. If all files shared one scope, it would create all their functions at every start, from 1 MB more cached code.
  */
 export const linked = (chunks, parts) => `
 const chunks = {${chunks.map(([path, code]) => `${JSON.stringify(path)}:${asFunction(path, code)}`).join(',\n')}};
 const loaded = new Map();
 const $load = (path) => loaded.get(path) ?? loaded.set(path, chunks[path]()).get(path);
 for (const part of ${JSON.stringify(parts)}) exports[part] = () => $load(part);
+exports.loadedChunks = () => [...loaded.keys()];
 `;
