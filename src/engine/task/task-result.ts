@@ -36,17 +36,25 @@ export function taskResult(task: Task, prepared: Prepared, results: readonly Cal
 function resultOfCall(task: Task, prepared: Prepared, only: CallResult): TaskResult {
   const { outcome, result, diffs, durationMs, failure, note } = only;
   return {
-    outcome,
     result,
     diffs,
     durationMs,
     hidden: prepared.hidden,
-    ignored: outcome === 'failed' && prepared.ignoreErrors,
     term: () => registered(task, prepared, [only], result),
-    ...(failure === undefined ? {} : { failure }),
-    ...(failure === undefined || outcome !== 'unreachable' ? {} : { lost: failure }),
+    ...verdict(prepared, outcome, failure),
     ...(note === undefined ? {} : { note }),
   };
+}
+
+/** Returns how a task ended, and whether its host goes on. */
+function verdict(
+  { ignoreErrors }: Prepared,
+  outcome: Outcome,
+  failure: Failure | undefined,
+): Pick<TaskResult, 'outcome' | 'ignored' | 'failure' | 'lost'> {
+  const ignored = outcome === 'failed' && ignoreErrors;
+  if (failure === undefined) return { outcome, ignored };
+  return outcome === 'unreachable' ? { outcome, ignored, failure, lost: failure } : { outcome, ignored, failure };
 }
 
 function registered(task: Task, prepared: Prepared, results: readonly CallResult[], result: DataObject): Term {
@@ -99,30 +107,14 @@ function withoutTerm(task: Task, prepared: Prepared, results: readonly CallResul
     const { note } = prepared;
     return { ...common, outcome: 'unknown', ignored: false, note, result: unknownCall(undefined, note).result };
   }
-  if (prepared.kind === 'failed') {
-    return {
-      ...common,
-      outcome: 'failed',
-      ignored: prepared.ignoreErrors,
-      failure: prepared.failure,
-      result: failedResult(prepared.failure),
-    };
-  }
+  if (prepared.kind === 'failed')
+    return { ...common, ...verdict(prepared, 'failed', prepared.failure), result: failedResult(prepared.failure) };
   const diffs = results.flatMap((one) => one.diffs);
   const durationMs = results.reduce((sum, one) => sum + one.durationMs, 0);
   const failure = results.find((one) => one.failure !== undefined)?.failure;
   const outcome = combined(results);
-  const lost = outcome === 'unreachable' ? failure : undefined;
-  return {
-    diffs,
-    durationMs,
-    hidden: prepared.hidden,
-    ignored: outcome === 'failed' && prepared.ignoreErrors,
-    outcome,
-    result: loopResult(task, results, outcome),
-    ...(failure === undefined ? {} : { failure }),
-    ...(lost === undefined ? {} : { lost }),
-  };
+  const result = loopResult(task, results, outcome);
+  return { diffs, durationMs, hidden: prepared.hidden, result, ...verdict(prepared, outcome, failure) };
 }
 
 function combined(results: readonly CallResult[]): Outcome {
