@@ -8,13 +8,14 @@ import { measure, type Reach, startBench, table, type Times } from './thirty-tas
 /** `npm run bench` measures a play of 30 tasks on 8 lab hosts, as root, and writes docs/benchmarks-ansible.md. */
 const { values } = parseArgs({
   options: {
-    rounds: { type: 'string', default: '5' },
+    /** Single runs differ by a tenth, so five would not show a change of that size. */
+    rounds: { type: 'string', default: '21' },
     /** The rounds with Ansible, whose runs take a minute each. */
-    'rounds-of-ansible': { type: 'string' },
+    'rounds-of-ansible': { type: 'string', default: '5' },
   },
 });
 const rounds = Number(values.rounds);
-const ansibleRounds = Number(values['rounds-of-ansible'] ?? values.rounds);
+const ansibleRounds = Number(values['rounds-of-ansible']);
 const farMs = 100;
 
 /** Measures all tools over one way to the hosts. */
@@ -22,19 +23,20 @@ async function measureOver(reach: Reach): Promise<readonly Times[]> {
   const kept = bench.reachThrough(reach.places, { persist: true });
   await bench.hlb(reach);
   await bench.hlb(kept);
-  const times = await measure(bench, [
-    { name: '`ssh host sh < script`', run: () => bench.baseline(reach), rounds },
-    { name: 'hlb', run: () => bench.hlb(reach), rounds },
-    { name: '`ssh host sh < script` with `ControlPersist`', run: () => bench.baseline(kept), rounds },
-    { name: 'hlb with `ControlPersist`', run: () => bench.hlb(kept), rounds },
-    ...(['pipelining', 'mitogen'] as const).flatMap((way) =>
-      ansible === undefined
-        ? []
-        : [{ name: `Ansible with ${way}`, run: () => ansible(reach, way), rounds: ansibleRounds }],
-    ),
-  ]);
+  const tools = [
+    { name: '`ssh host sh < script`', run: () => bench.baseline(reach) },
+    { name: 'hlb', run: () => bench.hlb(reach) },
+    { name: '`ssh host sh < script` with `ControlPersist`', run: () => bench.baseline(kept) },
+    { name: 'hlb with `ControlPersist`', run: () => bench.hlb(kept) },
+  ];
+  const times = await measure(bench, tools, rounds);
   await Promise.all(kept.places.map((place) => run([...bench.ssh(kept, place), '-O', 'exit'])));
-  return times;
+  if (ansible === undefined) return times;
+  const ways = (['pipelining', 'mitogen'] as const).map((way) => ({
+    name: `Ansible with ${way}`,
+    run: () => ansible(reach, way),
+  }));
+  return [...times, ...(await measure(bench, ways, ansibleRounds))];
 }
 
 const page = (near: readonly Times[], far: readonly Times[]): string => `# hlb beside Ansible
@@ -46,7 +48,7 @@ The ratios compare each time with the first one of \`ssh host sh < script\`, whi
 
 ${machine()}
 The hosts share its cores.
-The times are medians of ${rounds} runs, and of ${ansibleRounds} for Ansible, which keeps its connections open between runs.
+The times are medians of ${rounds} runs in random order, and of ${ansibleRounds} for Ansible, which keeps its connections open between runs.
 With [\`ControlPersist\`](guide/transports.md#connections-that-stay-open), the connections are open before a run begins.
 
 ## On the same network

@@ -99,7 +99,6 @@ export async function startBench(): Promise<Bench> {
 export interface Tool {
   readonly name: string;
   readonly run: () => Promise<unknown>;
-  readonly rounds: number;
 }
 
 /** The times of one tool in milliseconds: on clean hosts, and then again, with nothing left to change. */
@@ -109,15 +108,20 @@ export interface Times {
   readonly warm: number[];
 }
 
-/** Runs the tools in turns, so that other load on the machine affects all of them. */
-export async function measure({ clean }: Bench, tools: readonly Tool[]): Promise<readonly Times[]> {
+/**
+ * Runs the tools in turns, so that other load on the machine affects all of them. Each round has a random order: in a fixed
+ * one, the same tool took up to a fifth longer in one place than in another.
+ */
+export async function measure({ clean }: Bench, tools: readonly Tool[], rounds: number): Promise<readonly Times[]> {
   const measured = tools.map((tool): Tool & Times => ({ ...tool, cold: [], warm: [] }));
-  for (let round = 0; tools.some(({ rounds }) => round < rounds); round += 1)
-    for (const { run: play, cold, warm } of measured.filter(({ rounds }) => round < rounds)) {
+  for (let round = 0; round < rounds; round += 1) {
+    const order = measured.map((tool) => ({ tool, place: Math.random() })).sort((a, b) => a.place - b.place);
+    for (const { tool } of order) {
       await clean();
-      cold.push(await timed(play));
-      warm.push(await timed(play));
+      tool.cold.push(await timed(tool.run));
+      tool.warm.push(await timed(tool.run));
     }
+  }
   return measured;
 }
 

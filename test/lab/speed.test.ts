@@ -14,11 +14,12 @@ describe.skipIf(reason !== undefined)('the 30-task play on 8 hosts', () => {
     // hlb cannot create a folder in /dev/null, and runs without a journal if it cannot write one.
     const withoutJournal = { ...plainEnv, XDG_STATE_HOME: '/dev/null' };
     await bench.hlb(near);
-    const times = await measure(bench, [
-      { name: 'ssh host sh < script', run: () => bench.baseline(near), rounds },
-      { name: 'hlb', run: () => bench.hlb(near), rounds },
-      { name: 'hlb without a journal', run: () => bench.hlb(near, withoutJournal), rounds },
-    ]);
+    const tools = [
+      { name: 'ssh host sh < script', run: () => bench.baseline(near) },
+      { name: 'hlb', run: () => bench.hlb(near) },
+      { name: 'hlb without a journal', run: () => bench.hlb(near, withoutJournal) },
+    ];
+    const times = await measure(bench, tools, rounds);
     process.stderr.write(table(times));
     const [baseline, hlb] = times.map(({ cold, warm }) => ({ cold: median(cold), warm: median(warm) }));
     if (baseline === undefined || hlb === undefined) throw new Error('No times');
