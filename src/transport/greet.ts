@@ -22,8 +22,8 @@ export interface GreetOptions {
 /** A program that has answered. */
 export interface GreetedPipe extends Pipe {
   /**
-   * What stderr had before the hello arrived on stdout. The two streams have no order between them, so this may end with
-   * output that the program wrote after its hello.
+   * The output on stderr before the hello arrived on stdout. The two streams have no order between them, so it may end with
+   * output of the program.
    */
   readonly earlyStderr: string;
 }
@@ -61,7 +61,7 @@ export async function greet(pipe: Pipe, launch: Launch, options: GreetOptions): 
       stdout = (stdout + chunk.toString('latin1')).slice(-noiseLimit);
       const [, rest] = stdout.split(`${launch.hello}\n`);
       if (rest === undefined) return;
-      done(ok({ ...pipe, earlyStderr: withoutPrompts(stderr) }));
+      done(ok({ ...pipe, earlyStderr: stderr }));
       if (rest !== '') pipe.stdout.unshift(Buffer.from(rest, 'latin1'));
     };
     const onErr = (chunk: Buffer): void => {

@@ -48,6 +48,9 @@ function refused(what: string, { code, stderr }: Transferred) {
   return fail('command-failed', `${what}: ${why}`, { exitCode: code });
 }
 
+/** Separates the errors of a transfer from those of the login, such as a warning of sudo. */
+const begun = 'hlb-transfer';
+
 async function transfer(
   host: string,
   start: StartProgram,
@@ -56,7 +59,7 @@ async function transfer(
   signal: AbortSignal | undefined,
 ): Promise<Result<Transferred, Failure>> {
   if (isAborted(signal)) return aborted(host);
-  const started = await start(program);
+  const started = await start(`echo ${begun} >&2; ${program}`);
   if (!started.ok) return started;
   const pipe = started.value;
   const stdout: Buffer[] = [];
@@ -79,5 +82,6 @@ async function transfer(
   if (code === undefined)
     return fail('connection-lost', `The connection to "${host}" was lost`, { retry: 'transient' });
   if (code === 0 && problem !== undefined) return fail('command-failed', `Cannot send to "${host}": ${problem}`);
-  return ok({ code, stdout: Buffer.concat(stdout), stderr: Buffer.concat(stderr).toString('utf8') });
+  const [, ...own] = Buffer.concat(stderr).toString('utf8').split(`${begun}\n`);
+  return ok({ code, stdout: Buffer.concat(stdout), stderr: own.join('') });
 }

@@ -125,6 +125,15 @@ describe.skipIf(skip !== undefined)('becoming another user', () => {
       });
     });
 
+    it('does not give a warning of sudo as the reason why a download failed', async () => {
+      const exe = `sh -c 'echo "sudo: unable to resolve host" >&2; sudo "$@"; exit 9' sudo`;
+      const become: Become = { method: 'sudo', user: 'root', password, exe };
+      expect(await opened.connection.download('/etc/shadow', undefined, become)).toMatchObject({
+        ok: false,
+        error: { message: 'Cannot read "/etc/shadow" on "web1": no reason given' },
+      });
+    });
+
     it('ends what runs as that user, by time-out and when told to stop', async () => {
       const session = await sessionOf(opened.connection, { method: 'sudo', user: 'root', password });
       const file = `/root/hlb-pid-${randomBytes(4).toString('hex')}`;
