@@ -126,7 +126,9 @@ describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
           expect(ran, ran.text).toMatchObject({ code: 0 });
         }
       };
-      await losesNone(lab, ['w1'], work, { address, port: 6443, moves: 2 });
+      // The address moves up to twice, which ends the connections that are open then, as with the real kube-vip. An outage
+      // would cost 20 requests a second.
+      await losesNone(lab, ['w1'], work, { address, port: 6443, mayLose: 4 });
       await lab.down();
     },
     600_000,

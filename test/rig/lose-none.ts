@@ -5,16 +5,13 @@ import type { TestLab } from './lab.ts';
 /**
  * Runs a client on each of these hosts meanwhile, which sends requests to its balancer, and expects an answer to each. Returns
  * the number of requests. One in five asks for /readyz over TLS; the others only check that an API server answers, in a fifth of
- * the processor time.
- *
- * `moves` is how often the address moves to another host meanwhile. A move ends the connections that are open at that moment,
- * as it does with the real kube-vip, so those requests may be lost.
+ * the processor time. Each client may lose `mayLose` requests.
  */
 export async function losesNone(
   lab: TestLab,
   hosts: readonly string[],
   work: () => Promise<void>,
-  { perSecond = 20, port = 16443, address = '127.0.0.1', moves = 0 } = {},
+  { perSecond = 20, port = 16443, address = '127.0.0.1', mayLose = 0 } = {},
 ): Promise<number> {
   const options = { url: `https://${address}:${port}/readyz`, perSecond, tlsEvery: 5 };
   const clients = startClients(lab, hosts, options, { say: () => undefined, env: process.env });
@@ -25,12 +22,7 @@ export async function losesNone(
   const saw = await clients.stop();
   if (failed !== undefined) throw failed.error;
   for (const { host, asked, from, until, lost } of saw) {
-    let unexplained = lost.toSorted((one, other) => one.until - other.until);
-    for (let move = 0; move < moves; move += 1) {
-      const moment = unexplained[0]?.until ?? 0;
-      unexplained = unexplained.filter(({ at }) => at > moment);
-    }
-    expect(unexplained.slice(0, 5), `${host} lost ${JSON.stringify(lost.slice(0, 5))}`).toEqual([]);
+    expect(lost.length, `${host} lost ${JSON.stringify(lost.slice(0, 5))}`).toBeLessThanOrEqual(mayLose);
     // A client that gets no processor time sends fewer requests, so its result would mean less.
     expect((asked * 1000) / (until - from), host).toBeGreaterThan(perSecond / 2);
   }
