@@ -51,15 +51,23 @@ function loadCached(file, command, withDefaultFlags) {
     return builtins.get(path);
   };
   script.runInThisContext()(loaded.exports, requireBeside, loaded, file, dirname(file));
-  if (dir === undefined) return loaded.exports;
-  // At exit, the compiled code includes the cached functions and all that this run has called. A run that loads more chunks
-  // than those before it extends the cache: they may have ended after the check, or used other modules.
-  process.once('exit', () => {
-    const before = script.cachedDataRejected ? undefined : cached?.chunks;
-    const chunks = [...new Set([...(before ?? []), ...(loaded.exports.loadedChunks?.() ?? [])])];
-    if (chunks.length !== before?.length) save(dir, name, { code: script.createCachedData(), chunks });
-  });
+  if (dir !== undefined) {
+    const accepted = script.cachedDataRejected ? undefined : cached;
+    process.once('exit', () => extend(dir, name, accepted, script, loaded.exports.loadedChunks?.() ?? []));
+  }
   return loaded.exports;
+}
+
+/**
+ * Caches the compiled code of a script, with all functions that this run has called, if there is no cache yet or the run
+ * has loaded a new chunk. Earlier runs may have had `--syntax-check`, or used other modules.
+ */
+function extend(dir, name, cached, script, loadedChunks) {
+  const chunks = [...new Set([...(cached?.chunks ?? []), ...loadedChunks])];
+  if (chunks.length === cached?.chunks.length) return;
+  const code = script.createCachedData();
+  // In a long run, V8 discards the code of functions that are not called any more, such as those of the start.
+  if (code.length > (cached?.code.length ?? 0)) save(dir, name, { code, chunks });
 }
 
 const [head, tail] = ['(function (exports, require, module, __filename, __dirname) {', '})'];

@@ -49,19 +49,38 @@ describe('the compiled code of a command', () => {
     expect(written()).toEqual(before);
   });
 
-  it('grows when a run uses more of hlb than those before it, and only then', async () => {
+  /** Returns a function that checks a playbook of one task, and returns the size and identity of the cache file. */
+  async function setupCheck() {
     const { cache, files } = await setup();
     const { hlb, dir } = await setupHlb();
-    const check = async (task: string): Promise<{ size: number; ino: number }> => {
+    return async (task: string, preload = '') => {
       writeFileSync(join(dir, 'play.yml'), `[{ hosts: localhost, tasks: [{ ${task} }] }]`);
-      expect((await hlb(['check', 'play.yml'], { XDG_CACHE_HOME: cache })).code).toBe(0);
+      writeFileSync(join(dir, 'preload.cjs'), preload);
+      const env = { XDG_CACHE_HOME: cache, NODE_OPTIONS: '--require ./preload.cjs' };
+      expect((await hlb(['check', 'play.yml'], env)).code).toBe(0);
       const { size, ino } = statSync(files().find((path) => path.endsWith('-check-work')) ?? '');
       return { size, ino };
     };
+  }
+
+  it('grows when a run loads a new chunk, and only then', async () => {
+    const check = await setupCheck();
     const first = await check('apt: { name: haproxy }');
     const second = await check('user: { name: ann }');
     expect(second.size).toBeGreaterThan(first.size);
     expect(await check('apt: { name: haproxy }')).toEqual(second);
+  });
+
+  it('does not shrink after a run in which V8 has discarded code', async () => {
+    const check = await setupCheck();
+    const collects = `process.on('exit', () => {
+      const v8 = require('node:v8');
+      v8.setFlagsFromString('--expose-gc --stress-flush-code');
+      require('node:vm').runInNewContext('gc()');
+      v8.setFlagsFromString('--no-expose-gc --no-stress-flush-code');
+    })`;
+    const first = await check('apt: { name: haproxy }');
+    expect((await check('user: { name: ann }', collects)).size).toBeGreaterThanOrEqual(first.size);
   });
 
   it('is kept for each command, up to 40 files, of which the oldest are removed, but nothing that is not of hlb', async () => {
