@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { lines, setupHlb } from '../rig/hlb.ts';
 
@@ -58,6 +59,74 @@ describe('a run that was killed', () => {
     const second = await rig.hlb(args);
     expect(second.stdout + second.stderr).toContain('handler "Restart the service" on w1, w2');
     expect((await rig.read('restarted')).split('\n').sort()).toEqual(['', 'w1', 'w2']);
+  });
+});
+
+describe('after a hundred runs of another playbook', () => {
+  const args = ['play', 'site.yml', '-i', 'hosts', '--view', 'lines'];
+  const files = { 'other.yml': '- {hosts: w1, gather_facts: false, tasks: []}', hosts: inventory };
+  const failing = playbook.replace(/until test -e (.*?\/go).*/, 'test -e $1');
+  type Rig = Awaited<ReturnType<typeof setupHlb>>;
+
+  /** Runs the other playbook twice, with copies of the first journal in between. Returns the number of journals. */
+  async function runOthers(rig: Rig): Promise<number> {
+    const runs = join(rig.dir, '.local/state/hlb/runs');
+    const runOther = () => rig.hlb(['play', 'other.yml', '-i', 'hosts']);
+    await runOther();
+    const latest = join(runs, readdirSync(runs).sort().at(-1) ?? '');
+    for (let copy = 0; copy < 100; copy++) cpSync(latest, `${latest}-${copy}`, { recursive: true });
+    await runOther();
+    return readdirSync(runs).length;
+  }
+
+  async function interrupt(rig: Rig, signal: NodeJS.Signals): Promise<void> {
+    const run = rig.start(args);
+    await expect.poll(() => existsSync(join(rig.dir, 'w1.conf')), { timeout: 60_000 }).toBe(true);
+    run.child.kill(signal);
+    await setTimeout(1000);
+    await rig.write('go', '');
+    await run.ended;
+  }
+
+  it('the handlers that a failed run left still run', async () => {
+    const rig = await setupHlb({ ...files, 'site.yml': failing });
+    expect((await rig.hlb(args)).code).toBe(2);
+    expect(await runOthers(rig)).toBe(101);
+    await rig.write('go', '');
+    await rig.hlb(args);
+    expect((await rig.read('restarted')).split('\n').sort()).toEqual(['', 'w1', 'w2']);
+  });
+
+  it('a run that was stopped can still be continued', async () => {
+    const rig = await setupHlb({ ...files, 'site.yml': playbook });
+    await interrupt(rig, 'SIGINT');
+    await runOthers(rig);
+    expect(await rig.hlb([...args, '--resume'])).toMatchObject({ code: 0 });
+  });
+
+  it('the handlers that a killed run left do not run a second time', async () => {
+    const rig = await setupHlb({ ...files, 'site.yml': playbook });
+    await interrupt(rig, 'SIGKILL');
+    await rig.hlb(args);
+    const restarted = await rig.read('restarted');
+    const journals = await runOthers(rig);
+    await rig.hlb(args);
+    expect(await rig.read('restarted')).toBe(restarted);
+    expect(journals).toBe(100);
+  });
+
+  it('they do not either if the journal of the killed run cannot be removed', async () => {
+    const rig = await setupHlb({ ...files, 'site.yml': playbook });
+    await interrupt(rig, 'SIGKILL');
+    const runs = join(rig.dir, '.local/state/hlb/runs');
+    const events = join(runs, readdirSync(runs)[0] ?? '', 'events.ndjson.gz');
+    rmSync(events, { force: true });
+    mkdirSync(events);
+    await rig.hlb(args);
+    const restarted = await rig.read('restarted');
+    await runOthers(rig);
+    await rig.hlb(args);
+    expect(await rig.read('restarted')).toBe(restarted);
   });
 });
 
@@ -409,6 +478,7 @@ describe('hlb runs', () => {
     const listed = await rig.hlb([...args, '--limit', '@failed', '--list-hosts']);
     expect(listed.stdout).toContain('w2');
     expect(listed.stdout).not.toContain('w1');
+    await rig.write('.local/state/hlb/runs/.DS_Store', '');
     expect((await rig.hlb(['runs', 'prune', '--keep', '0'])).stdout).toBe('Removed 1 journal\n');
     expect((await rig.hlb(['runs', 'list'])).stdout).toBe('No run has left a journal\n');
   });

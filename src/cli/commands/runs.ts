@@ -36,7 +36,5 @@ export function addRuns(program: Command, system: System, end: End): void {
       'remove the journals of all runs but the latest; hlb forgets the handlers and interrupted tasks in them',
     )
     .option('--keep <count>', 'how many journals to keep', integer, 10)
-    .action(async ({ keep }: { keep: number }) =>
-      end(await (await import('../runs/show-runs.ts')).pruneRuns(keep, system)),
-    );
+    .action(async ({ keep }: { keep: number }) => end((await import('../runs/show-runs.ts')).pruneRuns(keep, system)));
 }

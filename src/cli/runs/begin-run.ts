@@ -11,7 +11,7 @@ import type { Input } from '../load.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../system.ts';
-import { type Earlier, earlierOf, lastRun, nothing, workOf } from './earlier.ts';
+import { type Earlier, earlierOf, lastRun, nothing, obsoleteRuns, workOf } from './earlier.ts';
 import { type EventLog, openEventLog } from './event-log.ts';
 import { inputDigests } from './inputs.ts';
 import { thisProcess } from './process.ts';
@@ -137,9 +137,10 @@ function resumedFrom({ run, end, pending, interims }: Progress): Earlier {
   return { ...nothing, pending, interims: isInterrupted ? interims : [], notices };
 }
 
-/** Deletes the oldest journals while the run goes on. Keeps those of interrupted runs. */
 function removeOldest(store: RunStore): void {
-  const old = store.list().slice(keptRuns);
-  // Ignore errors: the next run tries again.
-  for (const id of old) if (store.summary(id)?.end !== undefined) store.remove(id).catch(() => undefined);
+  try {
+    for (const id of obsoleteRuns(store, store.list().slice(keptRuns))) store.remove(id);
+  } catch {
+    // The later journals stay too, or the next run would take this one for the last of its work.
+  }
 }

@@ -27,8 +27,8 @@ type Work = Pick<RunRecord, 'playbooks' | 'inventory'>;
 
 export const nothing: Earlier = { pending: [], interims: [], notices: [], beside: [] };
 
-function isSameWork(one: Work, other: Work): boolean {
-  return JSON.stringify([one.playbooks, one.inventory]) === JSON.stringify([other.playbooks, other.inventory]);
+function keyOf({ playbooks, inventory }: Work): string {
+  return JSON.stringify([playbooks, inventory]);
 }
 
 /** Returns the work of a run: its playbooks and inventory, as absolute paths. */
@@ -41,7 +41,7 @@ export function workOf(playbooks: readonly string[], options: InventoryInput, sy
 export function lastRun(store: RunStore, work: Work): RunSummary | undefined {
   for (const id of store.list()) {
     const found = store.summary(id);
-    if (found !== undefined && isSameWork(found.run, work)) return found;
+    if (found !== undefined && keyOf(found.run) === keyOf(work)) return found;
   }
   return undefined;
 }
@@ -62,14 +62,43 @@ export function earlierOf(store: RunStore, last: RunSummary | undefined, now: nu
   };
 }
 
+/**
+ * Takes the ids of old runs, latest first, and returns those that can be removed, oldest first. Remove them in that order:
+ * otherwise a later run could find one whose handlers have run since.
+ */
+export function obsoleteRuns(store: RunStore, ids: readonly string[]): readonly string[] {
+  const works = new Map<string, RunSummary[]>();
+  const found = ids.flatMap((id) => {
+    const summary = store.summary(id);
+    return summary === undefined ? [] : { id, summary };
+  });
+  for (const { summary } of found) addTo(works, keyOf(summary.run), summary);
+  const needed = new Set([...works.values()].flatMap((runs) => neededOf(store, runs).map(({ run }) => run.runId)));
+  return found.flatMap(({ id, summary }) => (needed.has(summary.run.runId) ? [] : id)).toReversed();
+}
+
+/** Returns the runs of one work that may be active, and the last one with those beside it if any of these left something. */
+function neededOf(store: RunStore, runs: readonly RunSummary[]): readonly RunSummary[] {
+  const active = runs.filter(({ run, end }) => end === undefined && isAlive(run.by) !== false);
+  const kept = [...active, ...runs.slice(0, 1).flatMap((last) => [last, ...runsBeside(store, last)])];
+  return kept.some(hasLeftSomething) ? kept : [];
+}
+
+function hasLeftSomething({ end }: RunSummary): boolean {
+  return end === undefined || end.exitCode === exitCodes.interrupted || end.pending.length > 0;
+}
+
 /** Finds the runs that were going on when a run began, and those that were going on when they began. */
 function runsBeside(store: RunStore, { run }: RunSummary): readonly RunSummary[] {
-  const found = new Map<string, RunSummary>();
-  for (const id of run.beside ?? []) {
+  const found: RunSummary[] = [];
+  const ids = new Set(run.beside);
+  // The loop also visits the ids that it adds.
+  for (const id of ids) {
     const one = store.summary(id);
-    if (one !== undefined) for (const each of [one, ...runsBeside(store, one)]) found.set(each.run.runId, each);
+    if (one !== undefined) found.push(one);
+    for (const other of one?.run.beside ?? []) ids.add(other);
   }
-  return [...found.values()];
+  return found;
 }
 
 /** Reads the pending handlers of a run, and creates a notice if it did not finish or left handlers. */

@@ -1,6 +1,16 @@
-import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, rmdir, unlink } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  rmdirSync,
+  unlinkSync,
+} from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { readLines, readRecord } from '../../engine/journal/lines.ts';
 import { type Progress, progressOf } from '../../engine/journal/progress.ts';
 import type { EndRecord, RunRecord } from '../../engine/journal/record.ts';
@@ -25,21 +35,27 @@ export interface RunStore {
   readonly summary: (runId: string) => RunSummary | undefined;
   /** Reads a journal. The error contains the damaged line or the error of the file system. */
   readonly read: (runId: string) => Result<Progress, string>;
-  readonly remove: (runId: string) => Promise<void>;
+  /** Throws an error of the file system if the journal remains. */
+  readonly remove: (runId: string) => void;
 }
 
 export function createRunStore(directory: string): RunStore {
   const runs = join(directory, 'runs');
   const journalOf = (runId: string): string => join(runs, runId, 'journal.ndjson');
+  const eventsOf = (runId: string): string => join(runs, runId, 'events.ndjson.gz');
   return {
     add: (runId) => {
       mkdirSync(join(runs, runId), { recursive: true, mode: 0o700 });
       return journalOf(runId);
     },
-    eventsOf: (runId) => join(runs, runId, 'events.ndjson.gz'),
+    eventsOf,
     list: () => {
       try {
-        return readdirSync(runs).sort().reverse();
+        const folders = readdirSync(runs, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+        return folders
+          .map(({ name }) => name)
+          .sort()
+          .reverse();
       } catch {
         return [];
       }
@@ -67,12 +83,16 @@ export function createRunStore(directory: string): RunStore {
       const progress = progressOf(read.value.records);
       return progress === undefined ? err(`${path}: Expected a journal that begins with its run`) : ok(progress);
     },
-    remove: async (runId) => {
-      // The journal goes last: without it, a folder that was half removed would not count as a run any more.
-      for (const path of [join(runs, runId, 'events.ndjson.gz'), journalOf(runId)])
-        await promisify(unlink)(path).catch(() => undefined);
-      // Nearly every run removes an old one, and loading node:fs/promises takes 5 ms.
-      await promisify(rmdir)(join(runs, runId));
+    remove: (runId) => {
+      try {
+        // The journal goes last: without it, a folder that was half removed would not count as a run any more.
+        for (const path of [eventsOf(runId), journalOf(runId)]) if (existsSync(path)) unlinkSync(path);
+        // Nearly every run removes an old one, and `rmSync` would first have to load its code.
+        rmdirSync(join(runs, runId));
+      } catch (error) {
+        // Another run may be removing it too, or the user has put a file into the folder.
+        if (existsSync(journalOf(runId))) throw error;
+      }
     },
   };
 }

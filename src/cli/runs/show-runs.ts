@@ -49,14 +49,14 @@ export function showRun(id: string | undefined, json: boolean, system: System): 
 }
 
 /** Removes all journals but the latest. Keeps those of runs that have not ended. */
-export async function pruneRuns(keep: number, system: System): Promise<number> {
+export function pruneRuns(keep: number, system: System): number {
   const store = knownRuns(system);
   const old = store.list().slice(keep);
   const removed = old.filter((id) => {
     const found = store.summary(id);
     return found === undefined || stateOf(found) !== 'running';
   });
-  await Promise.all(removed.map(store.remove));
+  for (const id of removed.toReversed()) store.remove(id);
   system.out.write(`Removed ${counted(removed.length, 'journal')}\n`);
   return exitCodes.ok;
 }
