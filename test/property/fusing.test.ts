@@ -184,16 +184,21 @@ function told(events: readonly Event[], dir: string): readonly unknown[] {
   );
 }
 
-/** Every file below a folder: kind, mode, content. */
+/**
+ * Every file below a folder: kind, mode, content. The option `recursive` of Node would follow links, and never end in a
+ * folder with two links to itself.
+ */
 function tree(root: string, dir: string): readonly string[] {
-  return readdirSync(root, { recursive: true, encoding: 'utf8' })
+  return readdirSync(root)
     .toSorted()
-    .map((name) => {
+    .flatMap((name) => {
       const full = join(root, name);
+      const shown = full.replace(dir, '');
       const info = lstatSync(full);
       const rights = (info.mode & 0o7777).toString(8);
-      if (info.isSymbolicLink()) return `${name} -> ${readlinkSync(full).replaceAll(dir, '')}`;
-      return info.isDirectory() ? `${name}/ ${rights}` : `${name} ${rights} ${readFileSync(full, 'utf8')}`;
+      if (info.isSymbolicLink()) return `${shown} -> ${readlinkSync(full).replaceAll(dir, '')}`;
+      if (info.isDirectory()) return [`${shown}/ ${rights}`, ...tree(full, dir)];
+      return `${shown} ${rights} ${readFileSync(full, 'utf8')}`;
     });
 }
 
