@@ -6,7 +6,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { fasterYaml, trimmed } from './tools/bundle/packages.mjs';
-import { linked, withFasterSpreads } from './tools/bundle/rewrite.mjs';
+import { linked, withFasterFlatMap, withFasterSpreads } from './tools/bundle/rewrite.mjs';
 
 /**
  * Loads some modules of Node when one of their exports is first used: most runs need none, and each takes up to 5 ms. esbuild
@@ -92,18 +92,18 @@ const deferred = {
       const { name, aliases = [] } = (await import(pathToFileURL(path))).default;
       const contents = `
         const known = ${JSON.stringify({ name, aliases })};
-        let isWhole = false;
         const whole = () => {
-          if (!isWhole) Object.assign(known, $load(${JSON.stringify(relative('.', path))}).default);
-          isWhole = true;
-          return known;
+          // A proxy without traps is faster.
+          for (const trap of Object.keys(traps)) delete traps[trap];
+          return Object.assign(known, $load(${JSON.stringify(relative('.', path))}).default);
         };
-        export default new Proxy(known, {
+        const traps = {
           get: (_, key) => known[key] ?? whole()[key],
           has: (_, key) => key in whole(),
           ownKeys: () => Reflect.ownKeys(whole()),
           getOwnPropertyDescriptor: (_, key) => Reflect.getOwnPropertyDescriptor(whole(), key),
-        });`;
+        };
+        export default new Proxy(known, traps);`;
       return { contents, resolveDir: dirname(path) };
     });
   },
@@ -113,7 +113,7 @@ const deferred = {
 const ascii = (code) =>
   code.replace(/[^\x00-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-const finished = (code) => ascii(withFasterSpreads(code));
+const finished = (code) => ascii(withFasterFlatMap(withFasterSpreads(code)));
 
 /**
  * The command line consists of two files, whose compiled code bin/code-cache.js caches: loading some 500 small modules would

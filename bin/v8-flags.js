@@ -8,6 +8,8 @@ const always = [
   ['--semi-space-growth-factor=16', '--semi-space-growth-factor=2'],
   // Collect it when it is full, not already at 80 %.
   ['--no-minor-gc-task', '--minor-gc-task'],
+  // Compile a regular expression once, not for the interpreter at its first use and to machine code at its second.
+  ['--no-regexp-tier-up', '--regexp-tier-up'],
 ];
 const forRuns = [
   // The only optimizing compiler of Node 20 is slow. A run needs all cores, so only its hottest functions are optimized.
@@ -19,6 +21,8 @@ const forRuns = [
 const forChecks = [
   ['--interrupt-budget=200000', '--interrupt-budget=67584'],
   ['--no-turbo-inlining', '--turbo-inlining'],
+  // A check needs most of its old objects until it ends, so a full collection frees little.
+  ['--heap-growing-percent=400', '--heap-growing-percent=0'],
 ];
 
 /**

@@ -15,6 +15,7 @@ const texts = [
     .filter((name) => name.endsWith('.yml'))
     .map((name) => readFileSync(join(root, 'playbooks', name), 'utf8')),
   '\ufeff%YAML 1.2\n---\na: &x {b: [1, "c\n d"], ? e}\n<<: *x\n...\n# end\n--- !unsafe >-\n f\r\n',
+  '- "a \t b"\n- "c\rd"\n- "e\\"\\n"\n- "f \r\n g"\n- \'h\'\'\n\n i\'\n- j\n k\n- ""\n- "',
   ...['', '%YAML 1.1\n---\n'].map(
     (start) =>
       `${start}[~, null, Null, NULL, nil, True, FALSE, truth, yes, Off, y, -1, +.5, .inf, .NaN, 0x1f, 0o7, 1e3, e3, 2001-01-01, <<, _1, {a: }]\n`,

@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { linked, withFasterSpreads } from '../../tools/bundle/rewrite.mjs';
+import { linked, withFasterFlatMap, withFasterSpreads } from '../../tools/bundle/rewrite.mjs';
 
 /** `say` notes the order in which values are computed. */
 const { literal } = fc.letrec<{ literal: string; property: string }>((tie) => ({
@@ -48,6 +48,43 @@ describe('an object with spreads', () => {
         expect(described(withFasterSpreads(code))).toBe(described(code));
       }),
       { numRuns: 5000 },
+    );
+  });
+});
+
+const { list } = fc.letrec<{ list: string; call: string; map: string }>((tie) => ({
+  list: fc.oneof(
+    { maxDepth: 3 },
+    fc.constantFrom('[]', '[1,[2,[3]],,"ab",[4,,5]]', '(say(null)??[say(6)])', 'new Array(7,8)'),
+    tie('call'),
+  ),
+  call: fc.oneof(
+    fc.tuple(tie('list'), tie('map')).map(([items, map]) => `${items}.flatMap(${map})`),
+    fc.tuple(tie('list'), tie('map')).map(([items, map]) => `[${items}][0]?.flatMap(${map})`),
+    tie('map').map((map) => `(say(null)?.a.flatMap(${map})??[9])`),
+    tie('map').map((map) => `({flatMap(){return[typeof this.flatMap]}}).flatMap(${map})`),
+  ),
+  map: fc.oneof(
+    fc.constantFrom(
+      'say',
+      '(say(10),(one,index,all)=>[index,all.length,one])',
+      '(one,_,all)=>all.push(one)',
+      '(one,_,all)=>[one,all.pop()]',
+      'function(){return this.length},"abc"',
+      '...[say]',
+    ),
+    tie('list').map((items) => `()=>${items}`),
+  ),
+}));
+
+describe('a call of flatMap', () => {
+  it('has the same result after the bundle has rewritten it, and is computed in the same order', () => {
+    fc.assert(
+      fc.property(list, (text) => {
+        const code = `const made=(()=>{return${/^\w/.test(text) ? ' ' : ''}${text}})()`;
+        expect(described(withFasterFlatMap(code))).toBe(described(code));
+      }),
+      { numRuns: 2000 },
     );
   });
 });

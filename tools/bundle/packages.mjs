@@ -17,6 +17,11 @@ export const trimmed = {
   setup(on) {
     // zod includes its messages in 64 languages, 0.3 MB that Node would read at each start. hlb has its own messages.
     on.onLoad({ filter: /zod\/v4\/locales\/index\.js$/ }, () => ({ contents: "export { default as en } from './en.js';" }));
+    // V8 creates a function that is assigned to a property in the old generation, from where it would keep each parsed value
+    // alive until the next full collection.
+    on.onLoad({ filter: /zod\/v4\/classic\/schemas\.js$/ }, ({ path }) =>
+      edited(path, [[/payload\.addIssue = (\(issue\) => \{[^]*?\n {8}\});/, 'function addIssue(issue) { return ($1)(issue); } payload.addIssue = addIssue;']]),
+    );
     // hlb does not use ssh2's HTTP agents, which would load Node's HTTP and TLS modules.
     on.onLoad({ filter: /ssh2\/lib\/http-agents\.js$/ }, () => ({ contents: 'module.exports = {};' }));
     // Nor does it use ssh2's server, key generator and SFTP client.
@@ -115,19 +120,26 @@ const withoutGenerators = [
 export const fasterYaml = {
   name: 'faster-yaml',
   setup(on) {
-    // Each token passes through up to ten nested generators. Only the outermost one of the lexer and the parser remains.
+    // Each token passes through up to ten nested generators. Only the outermost one of the parser remains.
     on.onLoad({ filter: /yaml\/browser\/dist\/parse\/lexer\.js$/ }, ({ path }) =>
       edited(path, [
         ...withoutGenerators,
-        // yaml/loose.ts reads only the first tokens of a text.
-        ['lex(source, incomplete = false) {', '*$&'],
-        ['next = this.parseNext(next);', '{ this.found = []; $& yield* this.found; }'],
+        // The parser receives each token at once. yaml/loose.ts reads only the first tokens of a text, from the generator.
+        [
+          /lex\(source, incomplete = false\) \{([^]*?)next = this\.parseNext\(next\);/,
+          `lexInto(found, source, incomplete) { this.found = found; $1 next = this.parseNext(next); }
+          *lex(source, incomplete = false) { $1 { this.found = []; next = this.parseNext(next); yield* this.found; }`,
+        ],
       ]),
     );
     on.onLoad({ filter: /yaml\/browser\/dist\/parse\/parser\.js$/ }, ({ path }) =>
       edited(path, [
         ...withoutGenerators,
         ['parse(source, incomplete = false) {', '*$& this.found = [];'],
+        [
+          /for \(const lexeme of this\.lexer\.lex\(source, incomplete\)\)\s+this\.next\(lexeme\);/,
+          'this.lexer.lexInto({ push: (lexeme) => this.next(lexeme) }, source, incomplete);',
+        ],
         [/if \(!incomplete\)\s+this\.end\(\);/, '$& yield* this.found;'],
       ]),
     );
@@ -138,6 +150,13 @@ export const fasterYaml = {
           /function findScalarTagByTest\(.*\) \{/,
           '$& if (!/^(?:$|[\\d+.~<-]|(?:null|true|false|yes|no|on|off|y|n)$$)/i.test(value)) return schema[SCALAR];',
         ],
+      ]),
+    );
+    // Most scalars have one line and no escape. The package would still build their values character by character.
+    on.onLoad({ filter: /yaml\/browser\/dist\/compose\/resolve-flow-scalar\.js$/ }, ({ path }) =>
+      edited(path, [
+        ['function unfoldLines(source) {', "$& if (!source.includes('\\n')) return source;"],
+        ['function doubleQuotedValue(source, onError) {', '$& if (/^"[^\\\\\\n]*"$/.test(source)) return source.slice(1, -1);'],
       ]),
     );
     on.onLoad({ filter: /yaml\/browser\/dist\/nodes\/Collection\.js$/ }, ({ path }) =>

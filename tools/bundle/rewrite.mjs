@@ -35,6 +35,34 @@ export const withFasterSpreads = (code) => {
   return spliced(code, edits);
 };
 
+/** Does what the method does with one argument. */
+function $flatMap(list, map) {
+  if (!Array.isArray(list)) return list.flatMap(map);
+  const flat = [];
+  for (let index = 0, { length } = list; index < length; index++) {
+    if (!(index in list)) continue;
+    const mapped = map(list[index], index, list);
+    if (!Array.isArray(mapped)) flat.push(mapped);
+    else for (let inner = 0; inner < mapped.length; inner++) if (inner in mapped) flat.push(mapped[inner]);
+  }
+  return flat;
+}
+
+/** Rewrites `a.flatMap(b)` to `$flatMap(a, b)`. The method of Node 20 adds each item by a call into the runtime of V8. */
+export const withFasterFlatMap = (code) => {
+  const edits = [];
+  ancestor(parse(code, { ecmaVersion: 'latest' }), {
+    CallExpression: ({ start, callee, arguments: [map, ...more] }, _, around) => {
+      if (callee.type !== 'MemberExpression' || !code.startsWith('.flatMap(', callee.property.start - 1)) return;
+      // In `a?.b.flatMap(c)`, the call may be skipped.
+      if (around.some(({ type }) => type === 'ChainExpression')) return;
+      if (map === undefined || map.type === 'SpreadElement' || more.length > 0 || callee.object.type === 'Super') return;
+      edits.push([start, start, ' $flatMap('], [callee.property.start - 1, callee.end + 1, ',']);
+    },
+  });
+  return `${spliced(code, edits)}\n${$flatMap.toString()}\n`;
+};
+
 /**
  * Turns an ES module that esbuild has split off into a function that returns its exports. Such a chunk has only plain lists
  * of imports and exports. Throws if a function changes an export with `=` or `++`, since other chunks get a copy of the first value.
