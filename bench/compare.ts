@@ -10,7 +10,7 @@ const { values } = parseArgs({
   options: {
     /** Single runs differ by a tenth, so five would not show a change of that size. */
     rounds: { type: 'string', default: '21' },
-    /** The rounds with Ansible, whose runs take a minute each. */
+    /** The rounds with Ansible, whose runs take a minute each. 0 leaves Ansible out. */
     'rounds-of-ansible': { type: 'string', default: '5' },
   },
 });
@@ -59,7 +59,7 @@ ${table(near)}
 ${table(far)}`;
 
 await using bench = await startBench();
-const reason = noAnsibleReason();
+const reason = ansibleRounds === 0 ? '--rounds-of-ansible is 0' : noAnsibleReason();
 if (reason !== undefined) process.stderr.write(`skipped: Ansible, as ${reason}\n`);
 const ansible = reason === undefined ? await startAnsible(bench) : undefined;
 const near = await measureOver(bench.near);
