@@ -10,6 +10,7 @@ import type { Target } from '../host/session.ts';
 import { fail, type SshConnectFailure } from './failures.ts';
 import { createChannels } from './openssh-channels.ts';
 import { explainOpenssh } from './openssh-failure.ts';
+import { outOfPatience } from './patience.ts';
 import type { Link } from './pipe.ts';
 import type { SshSettings } from './ssh-settings.ts';
 import { targetArguments } from './target-arguments.ts';
@@ -165,7 +166,7 @@ async function untilReady(
     });
   });
   const stopped = AbortSignal.any([done.signal, signal]);
-  const late = clock.sleep(target.connectTimeoutMs, stopped).then(
+  const late = outOfPatience(clock, target.connectTimeoutMs, stopped).then(
     () => err('late' as const),
     () => err('ended' as const),
   );

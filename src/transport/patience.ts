@@ -40,3 +40,19 @@ export function createPatience(clock: Pick<Clock, 'startTimer'>, limitMs: number
     },
   };
 }
+
+/** Resolves when a time limit for a host is over. Like `Clock.sleep`, rejects with the signal's reason if aborted. */
+export function outOfPatience(clock: Pick<Clock, 'startTimer'>, limitMs: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    const cancel = createPatience(clock, limitMs).start(resolve);
+    signal.addEventListener(
+      'abort',
+      () => {
+        cancel();
+        reject(signal.reason);
+      },
+      { once: true },
+    );
+  });
+}

@@ -9,6 +9,7 @@ import { err, messageOf, ok, type Result } from '../core/result.ts';
 import { codeOf, type SshConnectFailure } from './failures.ts';
 import { createChannels } from './openssh-channels.ts';
 import { aliveArguments, environmentOf, explainLogin, loginArguments, type OpensshOptions } from './openssh-link.ts';
+import { outOfPatience } from './patience.ts';
 import type { Link } from './pipe.ts';
 import type { MasterSettings } from './ssh-settings.ts';
 
@@ -62,7 +63,7 @@ async function createSharedLink(options: OpensshOptions, master: MasterSettings,
   const look = async (): Promise<void> => {
     const answered = new AbortController();
     void answer().then(() => answered.abort());
-    await clock.sleep(2 * keepaliveMs, answered.signal).then(
+    await outOfPatience(clock, 2 * keepaliveMs, answered.signal).then(
       () => end('it does not answer any more'),
       () => undefined,
     );
@@ -128,7 +129,7 @@ async function joinMaster(path: string, limitMs: number, clock: Clock): Promise<
     });
     socket.once('error', (error) => resolve(codeOf(error) === 'ECONNREFUSED' ? 'absent' : 'unusable'));
     void ended.then(() => resolve('unusable'));
-    clock.sleep(limitMs, answered.signal).then(
+    outOfPatience(clock, limitMs, answered.signal).then(
       () => resolve('unusable'),
       () => undefined,
     );
@@ -140,11 +141,12 @@ async function joinMaster(path: string, limitMs: number, clock: Clock): Promise<
   return answer;
 }
 
-async function mayStart({ target }: OpensshOptions, { path, starts }: MasterSettings): Promise<boolean> {
+async function mayStart({ target, settings }: OpensshOptions, { path, starts }: MasterSettings): Promise<boolean> {
   // The environment of the master would contain the password or passphrase, since ssh reads them from there.
   if (!starts || target.password !== undefined || target.passphrase !== undefined) return false;
   // The user's own ssh would later use this connection without a check of the host key.
-  if (target.hostKey === 'off') return false;
+  // With a file of its own, hlb also accepts a new key that the user's file does not have, or contradicts.
+  if (target.hostKey === 'off' || (target.knownHostsFile !== undefined && settings.hostKey !== 'strict')) return false;
   return access(dirname(path), constants.W_OK).then(
     () => true,
     () => false,
@@ -181,7 +183,7 @@ async function startMaster(
       if (code === 0) resolve(ok(undefined));
     });
     ssh.once('close', () => resolve(err('ended')));
-    clock.sleep(target.connectTimeoutMs, AbortSignal.any([done.signal, signal])).then(
+    outOfPatience(clock, target.connectTimeoutMs, AbortSignal.any([done.signal, signal])).then(
       () => resolve(err('late')),
       () => resolve(err('ended')),
     );

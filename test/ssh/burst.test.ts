@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { busyOnce } from '../rig/clock.ts';
 import { noSshd, startSshd } from '../rig/sshd.ts';
 import { brief, open, runSteps, sessionOf, step, testTransport } from '../rig/transport.ts';
 
@@ -36,6 +37,16 @@ describe.skipIf(noSshd !== undefined)('a burst of connections', () => {
     expect(results.map((result) => (result.ok ? 'in' : result.error.message))).toEqual(results.map(() => 'in'));
     expect(sshd.log()).toMatch(/MaxStartups|drop connection/);
   });
+
+  it.each(['ssh', 'openssh'] as const)(
+    'does not count the time in which the controller is busy against a login by %s',
+    async (connection) => {
+      await using sshd = await startSshd();
+      const target = sshd.target({ connection, connectTimeoutMs: 3000 });
+      await using rig = await open(target, { clock: busyOnce(3500), connectAttempts: 1 });
+      expect((await runSteps(await sessionOf(rig.connection), [step('echo in')])).map(brief)).toEqual(['0:in\n|']);
+    },
+  );
 
   it('opens more connections if sshd allows only one session for each', async () => {
     await using sshd = await startSshd({ config: ['MaxSessions 1'] });

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Session, Target } from '../../src/host/session.ts';
+import { busyOnce } from '../rig/clock.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { startTcpProxy } from '../rig/tcp-proxy.ts';
 import { brief, open, patient, runSteps, sessionOf, step, testTransport } from '../rig/transport.ts';
@@ -79,6 +80,19 @@ describe.skipIf(noSshd !== undefined)('the connection that ssh keeps (ControlPer
   it("is not opened by a run that does not check host keys, since the user's own ssh would trust it", async () => {
     await echo(kept(keeping, { hostKey: 'off' }));
     expect(existsSync(socket)).toBe(false);
+  });
+
+  it("is not opened by a run that accepts new keys into its own file, which the user's ssh does not read", async () => {
+    await echo(kept(keeping, { hostKey: 'accept-new', knownHostsFile: '/dev/null' }));
+    expect(existsSync(socket)).toBe(false);
+  });
+
+  it('is opened although the controller is busy for longer than a login may take', async () => {
+    await using _ = await open(kept(keeping, { connectTimeoutMs: 3000 }), {
+      clock: busyOnce(3500),
+      connectAttempts: 1,
+    });
+    expect(isOpen()).toBe(true);
   });
 
   it('is opened once for runs that start at the same time, also with LogLevel QUIET', async () => {
