@@ -126,7 +126,7 @@ All hosts are names of one sshd on the same machine, which shares the cores with
 The baseline is one \`ssh host sh < script\` per host, with the same work in the script; it includes only the processor time of the client.
 
 ${table('hosts', runs)}
-## Tasks that involve all hosts
+## Tasks that involve all hosts or a large file
 
 A play of one task on 5,000 hosts, which needs no connection.
 The baseline is a \`set_fact\` that reads only its own host.

@@ -19,6 +19,13 @@ export function perKey<Key, T>(compute: (key: Key) => T): (key: Key) => T {
   };
 }
 
+/** Returns the value that a map has for a key. If it has none, computes one and adds it. */
+export function kept<Key, T extends object>(map: Map<Key, T>, key: Key, compute: () => T): T {
+  const value = map.get(key) ?? compute();
+  map.set(key, value);
+  return value;
+}
+
 /** Returns whether two lists have identical items in the same order. */
 export function hasSameItems(one: readonly unknown[], other: readonly unknown[]): boolean {
   return one.length === other.length && one.every((item, index) => Object.is(item, other[index]));

@@ -1,7 +1,15 @@
 import { hasSameItems, once, perKey } from '../core/memo.ts';
 import { err, ok, type Result } from '../core/result.ts';
 import type { Value } from '../core/value.ts';
-import { type Deferred, type Environment, isDeferred, type Outcome, type Versions } from '../expr/api.ts';
+import {
+  type Answer,
+  type Deferred,
+  type Environment,
+  isDeferred,
+  type Outcome,
+  type Request,
+  type Versions,
+} from '../expr/api.ts';
 
 /** Stands for a deferred value, whose scope need not stay in memory. Later reads compare the parts that were used. */
 const someDeferred = Symbol('deferred');
@@ -12,6 +20,7 @@ type Kept = Value | typeof someDeferred | undefined;
 /** One read of an evaluation. `of` is the index of a deferred value among those that the reads before it have found. */
 type Read =
   | { readonly kind: 'variable'; readonly name: string; readonly found: Kept }
+  | { readonly kind: 'answer'; readonly request: Request; readonly found: Answer | undefined }
   | { readonly kind: 'part'; readonly of: number; readonly key: Value; readonly found: Kept }
   | { readonly kind: 'whole'; readonly of: number; readonly found: Value }
   | { readonly kind: 'at-once'; readonly of: number; readonly found: Value | undefined }
@@ -47,8 +56,8 @@ interface Made {
 
 /**
  * Returns a function like `evaluate` that reuses the last value of a formula if every variable that it read is still the
- * same. So a formula that does not depend on the host is evaluated once for all hosts. Lookups, the time and random numbers
- * are never reused.
+ * same. So a formula that does not depend on the host is evaluated once for all hosts. A lookup is the same if its answer
+ * is the same object. The time and random numbers are never reused.
  */
 export function shared<Formula extends object>(
   evaluate: (formula: Formula, env: Environment) => Outcome,
@@ -62,7 +71,8 @@ export function shared<Formula extends object>(
     const outcome = evaluate(formula, watched);
     const reads = outcome.kind === 'value' ? finish() : undefined;
     if (reads !== undefined) last.set(formula, { outcome, reads });
-    else last.delete(formula);
+    // The host comes back with its answers, which may be the same.
+    else if (outcome.kind !== 'needs') last.delete(formula);
     return outcome;
   };
 }
@@ -77,6 +87,7 @@ function findsTheSame(reads: readonly Read[], env: Environment, made: Made): boo
     });
   return reads.every((read) => {
     if (read.kind === 'variable') return isSame(() => env.resolve(read.name), read.found);
+    if (read.kind === 'answer') return env.answer(read.request) === read.found;
     const value = deferred[read.of];
     if (read.kind === 'versions')
       return value?.versions !== undefined && hasSameItems(value.versions.of(read.names), read.found);
@@ -169,7 +180,12 @@ function record(env: Environment, made: Made): Recording {
       ),
     ),
     names: () => unrepeatable(env).names(),
-    answer: (request) => unrepeatable(env).answer(request),
+    answer: (request) =>
+      read(
+        () => env.answer(request),
+        [],
+        (found) => ({ kind: 'answer', request, found }),
+      ),
     now: () => unrepeatable(env).now(),
     random: () => unrepeatable(env).random(),
   };

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fleetTasks, ownHostTask, playOnFleet } from '../../bench/fleet.ts';
 import { startManyHosts } from '../../bench/many-hosts.ts';
-import { manyTasks, oneRegister, parserAlone } from '../../bench/many-tasks.ts';
+import { manyHosts, manyTasks, oneRegister, parserAlone } from '../../bench/many-tasks.ts';
 import { measured, run, type Usage } from '../../bench/measure.ts';
 import { writePlay } from '../../bench/play.ts';
 import { exitCodes } from '../../src/core/exit-codes.ts';
@@ -49,6 +49,14 @@ describe('the processor time', { timeout: 600_000 }, () => {
     expect((await checkOf(loose)) / (await checkOf(manyTasks(2_000)))).toBeLessThan(3);
   });
 
+  it('of a check of 10,000 hosts is at most 1.5 times that of parsing their YAML', async () => {
+    const inventory = join(dir, 'many-hosts.yml');
+    writeFileSync(inventory, manyHosts(10_000));
+    const check = await least(() => measured(['bin/hlb.js', 'check', '-i', inventory], dir));
+    // The usual ratio is 0.9.
+    expect(check / (await least(() => parserAlone(inventory, dir)))).toBeLessThan(1.5);
+  });
+
   it.for(Object.entries(fleetTasks))(
     'of %s on 1,000 hosts is at most 3 times that of a plain task',
     async ([, task]) => {
@@ -75,11 +83,40 @@ describe('the processor time', { timeout: 600_000 }, () => {
 const hasStrace = spawnSync('strace', ['true']).status === 0;
 if (!hasStrace) process.stderr.write('skipped: counting system calls, because strace does not run here\n');
 
-describe.skipIf(!hasStrace)('the system calls for the files and templates of a play', () => {
-  it('are as many for 12 hosts as for 3', async () => {
-    const play = join(dir, 'play');
-    mkdirSync(play);
-    writePlay(play, { root: '/opt/bench', withUser: false, name: 'node_name' });
+/** Writes a play that reads the controller's files in all the ways that the play of the benchmark does not. */
+function writeReadingPlay(play: string): void {
+  for (const folder of ['vars', 'tree/below']) mkdirSync(join(play, folder), { recursive: true });
+  for (const file of ['vars/one.yml', 'tree/below/file']) writeFileSync(join(play, file), 'a: 1\n');
+  writeFileSync(join(play, 'large'), Buffer.alloc(100_000));
+  writeFileSync(join(play, 'outer.j2'), '{% include "vars/one.yml" %} {{ inventory_hostname }}');
+  const lookups = [
+    "'file', 'vars/one.yml'",
+    "'template', 'outer.j2'",
+    "'first_found', ['none', 'large']",
+    "'fileglob', 'l*'",
+  ];
+  const tasks = [
+    ...lookups.map((words) => ({ debug: { msg: `{{ lookup(${words}) }}` } })),
+    { include_vars: 'one.yml' },
+    { include_vars: { dir: 'vars' } },
+    { copy: { src: 'tree/', dest: '/opt/tree' } },
+    { copy: { src: 'large', dest: '/opt/large' } },
+    { template: { src: 'outer.j2', dest: '/opt/outer' } },
+  ];
+  const plays = [{ hosts: 'all', gather_facts: false, vars_files: ['vars/one.yml'], tasks }];
+  writeFileSync(join(play, 'bench.yml'), JSON.stringify(plays));
+}
+
+describe.skipIf(!hasStrace)('the system calls of a play', () => {
+  it.for([
+    [
+      'files and templates',
+      (play: string) => writePlay(play, { root: '/opt/bench', withUser: false, name: 'node_name' }),
+    ],
+    ['lookups, folders and files of variables', writeReadingPlay],
+  ] as const)('for its %s are as many for 12 hosts as for 3', async ([, write]) => {
+    const play = mkdtempSync(join(dir, 'play-'));
+    write(play);
     const callsFor = async (count: number): Promise<number> => {
       const [inventory, trace] = [join(dir, 'closed'), join(dir, 'trace')];
       // All tasks are prepared before hlb learns that nothing listens on this port.
@@ -88,6 +125,8 @@ describe.skipIf(!hasStrace)('the system calls for the files and templates of a p
       await run(['strace', '-f', '-e', 'trace=%file', '-o', trace, ...hlb], { allowed: [exitCodes.unreachable] });
       return readFileSync(trace, 'utf8').split(play).length;
     };
-    expect(await callsFor(12)).toBe(await callsFor(3));
+    const few = await callsFor(3);
+    expect(few).toBeGreaterThan(20);
+    expect(await callsFor(12)).toBe(few);
   });
 });

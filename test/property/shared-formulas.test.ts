@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromData, isMapping, type Json, type JsonObject } from '../../src/core/value.ts';
-import type { Environment, Template } from '../../src/expr/api.ts';
+import type { Answer, Environment, Template } from '../../src/expr/api.ts';
 import { compileTemplate } from '../../src/expr/compile.ts';
 import { evaluateTemplate } from '../../src/expr/evaluate.ts';
 import { shared } from '../../src/vars/shared.ts';
@@ -13,11 +13,18 @@ function templateOf(text: string): Template {
   return compiled.value;
 }
 
+/** Hosts at the same moment get the same object, as they do for a file. At a later moment, the answer is still missing. */
+const answers = ['0', '1'].map((text): Answer => ({ kind: 'text', text }));
+
 /** `moment` decides the time, the random numbers and the answers of lookups. */
 function hostWith(variables: JsonObject, moment = 0): Environment {
   const mapping = fromData(variables);
   if (!isMapping(mapping)) throw new Error('Expected a mapping');
-  return { ...environment(mapping, { now: moment * 1000, env: { E: String(moment) } }), random: () => moment / 3 };
+  return {
+    ...environment(mapping, { now: moment * 1000, env: { E: String(moment) } }),
+    random: () => moment / 3,
+    answer: () => answers[moment],
+  };
 }
 
 const alone = (template: Template, env: Environment) => evaluateTemplate(template, env, { native: true });
@@ -61,6 +68,14 @@ describe('a template that hosts share', () => {
     const [template, evaluate] = [templateOf('port {{ web.port }}'), shared(alone)];
     const on = (name: string) => evaluate(template, hostWith({ name, base: 80, web: { port: '{{ base }}', name } }));
     expect(on('h1')).toBe(on('h2'));
+  });
+
+  it('is evaluated once for hosts that get the same answer, also if each must ask for it first', () => {
+    const [template, evaluate] = [templateOf('{{ lookup("file", "a.yml") | from_yaml }}'), shared(alone)];
+    const asked = () => [evaluate(template, hostWith({}, 2)), evaluate(template, hostWith({}))];
+    const [first, second] = [asked(), asked()];
+    expect(second.map(({ kind }) => kind)).toEqual(['needs', 'value']);
+    expect(second[1]).toBe(first[1]);
   });
 });
 

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { kept } from '../../core/memo.ts';
 import { unreachable } from '../../core/result.ts';
 import type { Answer, Request } from '../../expr/api.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
@@ -42,9 +43,9 @@ export function answererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Pick<
       case 'password': {
         const path = placed(request.path, controller, play.play);
         try {
-          const kept = controller.password({ ...request, path, write: !play.run.options.check });
-          play.run.options.onSecret(kept.text);
-          return { kind: 'text', ...kept };
+          const password = controller.password({ ...request, path, write: !play.run.options.check });
+          play.run.options.onSecret(password.text);
+          return { kind: 'text', ...password };
         } catch (error) {
           return { kind: 'error', message: `Cannot keep a password in "${path}": ${String(error)}` };
         }
@@ -72,6 +73,35 @@ export function answererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Pick<
         }
         return { kind: 'error', message: missing(request.path, paths) };
       }
+      default:
+        return unreachable(request);
+    }
+  };
+}
+
+/**
+ * Creates the answerer for the preparation of a task. It reads a file once for all hosts, until `InputCache.forget`.
+ */
+export function sharedAnswererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Task): Answerer {
+  const { inputs } = play.run;
+  const answer = answererFor(play, task);
+  return (request) => {
+    switch (request.kind) {
+      case 'file':
+      case 'glob':
+      case 'path':
+      case 'template': {
+        const ofTask = kept(inputs.answers, task, () => new Map<string, Promise<Answer>>());
+        return kept(ofTask, JSON.stringify(request), () => answer(request));
+      }
+      // These may write a file that the next lookup reads.
+      case 'pipe':
+      case 'password':
+        return answer(request).finally(inputs.forget);
+      case 'env':
+      case 'hosts':
+      case 'url':
+        return answer(request);
       default:
         return unreachable(request);
     }

@@ -3,10 +3,10 @@ import { readFileSync, type Stats, statSync } from 'node:fs';
 import { lstat, open, readdir, readFile, readlink, stat } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { bytesOf } from '../../core/bytes.ts';
-import { createMemo } from '../../core/memo.ts';
+import { createMemo, kept } from '../../core/memo.ts';
 import { err, ok, type Result, unreachable } from '../../core/result.ts';
 import type { Source } from '../../core/source.ts';
-import type { Environment, ExprError, FreeNames, Template } from '../../expr/api.ts';
+import type { Answer, Environment, ExprError, FreeNames, Template } from '../../expr/api.ts';
 import { compileTemplate } from '../../expr/compile.ts';
 import { evaluateTemplate } from '../../expr/evaluate.ts';
 import { toText } from '../../expr/runtime/text.ts';
@@ -22,14 +22,16 @@ import type {
   VarsFolder,
   VarsInput,
 } from '../../module/need.ts';
+import { keyOfNeed } from '../../module/need.ts';
 import { leftOutBy } from '../../module/tree-filter.ts';
 import { shared } from '../../vars/shared.ts';
 import { isVaultText } from '../../vars/vault.ts';
+import type { RunOptions } from '../options.ts';
 import { type Answers, settle } from './ask.ts';
-import type { Opener } from './opener.ts';
+import { createOpener, type Opener } from './opener.ts';
 import { type Owned, originReader } from './origin.ts';
 import { withTemplateNames } from './template-names.ts';
-import { readVars, type VarsSource } from './vars-file.ts';
+import { createVarsReader, type VarsReader } from './vars-file.ts';
 import { readVarsFolder } from './vars-folder.ts';
 
 /** The maximum size in bytes of a file that is sent inside the change. Larger files are uploaded separately. */
@@ -39,20 +41,30 @@ export type InputError =
   | { readonly kind: 'missing'; readonly message: string }
   | { readonly kind: 'template'; readonly error: ExprError };
 
-/** The files and compiled templates of a run. Each is read once unless it changes. */
+/**
+ * What the hosts of a run share of the controller's files. The first four maps hold what tasks have read since the last
+ * call of `forget`, so that only the first host asks the file system. The others save work for contents that are unchanged.
+ */
 export interface InputCache {
-  /** The files and folders found since the last call of `forget`, by path. */
+  /** The files and folders that were found, by path. */
   readonly found: Map<string, FoundFile>;
-  /** The path that each search has found since then, by the paths that it tried. */
+  /** The path that each search has found, by the paths that it tried. */
   readonly chosen: Map<string, string>;
-  /** Must be called before tasks whose files may have changed since the tasks before them. */
+  /** The inputs that are the same for all hosts, by path and need. */
+  readonly resolved: Map<string, Promise<Input>>;
+  /** The answers to lookups of files, by task and request. */
+  readonly answers: Map<object, Map<string, Promise<Answer>>>;
+  /** Must be called whenever the files may have changed and the next task must see that. */
   readonly forget: () => void;
   readonly files: Map<string, Promise<FileInput>>;
   readonly templates: Map<string, CompiledFile>;
+  readonly readVars: VarsReader;
   readonly open: Opener;
   /** Reads the accounts of the controller once, when it is first called. */
   readonly originOf: (info: Owned) => Origin;
 }
+
+type Input = Result<NeedTable[Need['kind']], InputError>;
 
 interface FoundFile {
   readonly info: Stats;
@@ -65,14 +77,19 @@ interface CompiledFile {
   readonly result: Result<Template, ExprError>;
 }
 
-export function createInputCache(open: Opener): InputCache {
-  const found = new Map<string, FoundFile>();
-  const chosen = new Map<string, string>();
-  const forget = (): void => {
-    found.clear();
-    chosen.clear();
+export function createInputCache(options: Pick<RunOptions, 'readFile' | 'decrypt' | 'onSecret'>): InputCache {
+  const read = { found: new Map(), chosen: new Map(), resolved: new Map(), answers: new Map() };
+  return {
+    ...read,
+    forget: () => {
+      for (const map of Object.values(read)) map.clear();
+    },
+    files: new Map(),
+    templates: new Map(),
+    readVars: createVarsReader(options),
+    open: createOpener(options),
+    originOf: originReader(),
   };
-  return { found, chosen, forget, files: new Map(), templates: new Map(), open, originOf: originReader() };
 }
 
 /** Finds a file once for all hosts of a group. Returns undefined if it does not exist; the next call then tries again. */
@@ -97,7 +114,7 @@ function textOf(cache: InputCache, path: string): Result<string, string> {
   return text;
 }
 
-export interface InputSetting extends VarsSource {
+export interface InputSetting {
   readonly cache: InputCache;
   readonly env: Environment;
   readonly answers: Answers;
@@ -105,10 +122,7 @@ export interface InputSetting extends VarsSource {
 }
 
 /** Reads or renders an input that a module needs from the controller. */
-export async function resolveNeed(
-  need: Need,
-  setting: InputSetting,
-): Promise<Result<NeedTable[Need['kind']], InputError>> {
+export async function resolveNeed(need: Need, setting: InputSetting): Promise<Input> {
   const kind = need.kind === 'template' ? 'templates' : need.kind === 'vars' ? 'vars' : 'files';
   const tried = setting.search(kind, need.src);
   const path = firstExisting(setting.cache, tried);
@@ -118,15 +132,19 @@ export async function resolveNeed(
       message: `Cannot find "${need.src}" on the controller; looked at ${tried.map((one) => `"${one}"`).join(', ')}`,
     });
   }
+  if (need.kind === 'template') return renderTemplate(need.src, path, need.options, setting);
+  const { cache } = setting;
+  return kept(cache.resolved, `${path}\0${keyOfNeed(need)}`, () => readInput(need, path, cache));
+}
+
+async function readInput(need: Exclude<Need, { kind: 'template' }>, path: string, cache: InputCache): Promise<Input> {
   switch (need.kind) {
     case 'file':
-      return opened(await cachedFile(setting.cache, path), need.decrypt !== false, setting);
+      return opened(await cachedFile(cache, path), need.decrypt !== false, cache);
     case 'tree':
-      return openedTree(await readTree(setting.cache, path, need), need.decrypt !== false, setting);
-    case 'template':
-      return renderTemplate(need.src, path, need.options, setting);
+      return openedTree(await readTree(cache, path, need), need.decrypt !== false, cache);
     case 'vars':
-      return readVarsInput(path, need.folder, setting);
+      return readVarsInput(path, need.folder, cache);
     default:
       return unreachable(need);
   }
@@ -175,11 +193,7 @@ async function cachedFile(cache: InputCache, path: string): Promise<FileInput> {
 }
 
 /** Decrypts a file that is completely encrypted with Ansible Vault. Returns other files unchanged. */
-async function opened(
-  file: FileInput,
-  decrypts: boolean,
-  { cache }: InputSetting,
-): Promise<Result<FileInput, InputError>> {
+async function opened(file: FileInput, decrypts: boolean, cache: InputCache): Promise<Result<FileInput, InputError>> {
   const vault = decrypts ? await vaultIn(file) : undefined;
   if (vault === undefined) return ok(file);
   const plain = cache.open(file.path, vault);
@@ -209,11 +223,11 @@ async function vaultIn({ content, path }: FileInput): Promise<Uint8Array | undef
 async function openedTree(
   tree: TreeInput,
   decrypts: boolean,
-  setting: InputSetting,
+  cache: InputCache,
 ): Promise<Result<TreeInput, InputError>> {
   const files: TreeInput['files'][number][] = [];
   for (const file of tree.files) {
-    const plain = await opened(file, decrypts, setting);
+    const plain = await opened(file, decrypts, cache);
     if (!plain.ok) return plain;
     files.push({ ...file, ...plain.value });
   }
@@ -254,9 +268,13 @@ async function readTree(
   return { ...top, isDirectory: true, directories, files, links };
 }
 
-/** Compiles a template file. Throws if it cannot be read. Caches the result until the text or the options change. */
-function compiledTemplate(cache: InputCache, path: string, options: TemplateOptions): Result<Template, ExprError> {
-  const read = textOf(cache, path);
+/** Compiles the text of a template file. Caches the result until the text or the options change. */
+function compiledTemplate(
+  cache: InputCache,
+  path: string,
+  read: Result<string, string>,
+  options: TemplateOptions,
+): Result<Template, ExprError> {
   const source: Source = { path, text: read.ok ? read.value : '' };
   if (!read.ok) return err({ reason: 'lookup', message: read.error, at: { source, start: 0, end: 0 } });
   const key = JSON.stringify(options);
@@ -285,14 +303,14 @@ function compiledTemplate(cache: InputCache, path: string, options: TemplateOpti
 
 const defaultOptions: TemplateOptions = { trimBlocks: true, lstripBlocks: false, newlineSequence: '\n' };
 
-/** Compiles a template file; undefined if there is no such file, or a directory in its place. */
+/** Reads a template file now and compiles it; undefined if there is no such file, or a directory in its place. */
 export function compiledIfReadable(
   cache: InputCache,
   path: string,
   options: TemplateOptions,
 ): Result<Template, ExprError> | undefined {
   try {
-    return compiledTemplate(cache, path, options);
+    return compiledTemplate(cache, path, cache.open(path, readFileSync(path)), options);
   } catch {
     return undefined;
   }
@@ -317,7 +335,7 @@ async function renderTemplate(
   options: TemplateOptions,
   setting: InputSetting,
 ): Promise<Result<TemplateInput, InputError>> {
-  const compiled = compiledTemplate(setting.cache, path, options);
+  const compiled = compiledTemplate(setting.cache, path, textOf(setting.cache, path), options);
   if (!compiled.ok) return err({ kind: 'template', error: compiled.error });
   const env = withTemplateNames(setting.env, src, path);
   const outcome = await settle(() => render(compiled.value, env), setting.answers);
@@ -335,12 +353,12 @@ async function renderTemplate(
 async function readVarsInput(
   path: string,
   folder: VarsFolder | undefined,
-  setting: InputSetting,
+  { readVars }: InputCache,
 ): Promise<Result<VarsInput, InputError>> {
   if (folder !== undefined) {
-    const all = await readVarsFolder(path, folder, setting);
+    const all = await readVarsFolder(path, folder, readVars);
     return all.ok ? all : err({ kind: 'missing', message: all.error });
   }
-  const read = readVars(path, setting);
+  const read = readVars(path);
   return read.ok ? ok({ path, vars: read.value }) : err({ kind: 'missing', message: read.error });
 }

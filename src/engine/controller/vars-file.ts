@@ -1,4 +1,5 @@
 import { formatDiagnostics } from '../../core/diagnostic-text.ts';
+import { perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { fromData, isDataObject, isList, isMapping, type DataObject, toData, type Value } from '../../core/value.ts';
 import { compileTemplate, hasTemplate } from '../../expr/compile.ts';
@@ -11,7 +12,7 @@ import { toValue } from '../../yaml/value.ts';
 import type { RunOptions } from '../options.ts';
 
 /** What the files of variables need: a reader, and the passwords for encrypted values. */
-export type VarsSource = Pick<RunOptions, 'readFile' | 'decrypt'>;
+type VarsSource = Pick<RunOptions, 'readFile' | 'decrypt'>;
 
 /** Reads the variables of a YAML or JSON file with their templates and places. Returns errors as readable text. */
 export function readVariables(
@@ -36,9 +37,22 @@ export function readVariables(
  * Reads the variables of a file as plain data, with templates as text. Text that must not be evaluated, such as a
  * decrypted value, becomes a template that returns it.
  */
-export function readVars(path: string, { readFile, decrypt }: VarsSource): Result<DataObject, string> {
-  const text = readFile(path);
-  if (text === undefined) return err(`Cannot read "${path}"`);
+export type VarsReader = (path: string) => Result<DataObject, string>;
+
+/** Creates a reader that parses a file again only if its text has changed. */
+export function createVarsReader({ readFile, decrypt }: VarsSource): VarsReader {
+  const parsed = new Map<string, { readonly text: string; readonly vars: Result<DataObject, string> }>();
+  return (path) => {
+    const text = readFile(path);
+    if (text === undefined) return err(`Cannot read "${path}"`);
+    const before = parsed.get(path);
+    const vars = before?.text === text ? before.vars : parseVars(path, text, decrypt);
+    parsed.set(path, { text, vars });
+    return vars;
+  };
+}
+
+function parseVars(path: string, text: string, decrypt: VarsSource['decrypt']): Result<DataObject, string> {
   const { root, diagnostics } = parseYaml({ path, text });
   if (diagnostics.some((one) => one.severity === 'error'))
     return err(formatDiagnostics(diagnostics, 'text', { color: false }));
@@ -74,13 +88,14 @@ function isNothing(root: YamlNode): boolean {
   return root.kind === 'scalar' && root.value === null;
 }
 
-/** Creates variables from plain data and compiles the templates in it. */
-export function variablesFromJson(json: DataObject, level: Level): readonly [string, Variable][] {
-  return Object.entries(json).map(([name, value]) => [
+/** Creates the variables of `include_vars` from plain data, once for all hosts, and compiles the templates in it. */
+export const includedVariables = perObject((data: DataObject): Variables => {
+  const entries = Object.entries(data).map(([name, value]): [string, Variable] => [
     name,
-    { term: termOf(fromData(value), name), level, origin: 'include_vars' },
+    { term: termOf(fromData(value), name), level: 'include-vars', origin: 'include_vars' },
   ]);
-}
+  return new Map(entries);
+});
 
 function termOf(value: Value, name: string): Term {
   const source = { path: `(variable ${name})`, text: typeof value === 'string' ? value : '' };

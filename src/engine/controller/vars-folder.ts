@@ -5,19 +5,19 @@ import { isDataObject, type Data, type DataObject } from '../../core/value.ts';
 import type { VarsFolder, VarsInput } from '../../module/need.ts';
 import { attempt } from '../../python/error.ts';
 import { regexOf } from '../../python/regex.ts';
-import { readVars, type VarsSource } from './vars-file.ts';
+import type { VarsReader } from './vars-file.ts';
 
 /** Reads the variables of all files in a folder, sorted by name, files before subfolders. */
 export async function readVarsFolder(
   path: string,
   folder: VarsFolder,
-  source: VarsSource,
+  readVars: VarsReader,
 ): Promise<Result<VarsInput, string>> {
   const files = await filesBelow(path, folder, 1);
   if (!files.ok) return files;
   let vars: DataObject = {};
   for (const file of files.value) {
-    const read = readVars(file, source);
+    const read = readVars(file);
     if (!read.ok) return read;
     vars = folder.merge ? merged(vars, read.value) : { ...vars, ...read.value };
   }

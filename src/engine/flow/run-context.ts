@@ -6,7 +6,6 @@ import type { RunContext } from '../context.ts';
 import { type HostState, newHostState } from '../host-state.ts';
 import type { RunOptions } from '../options.ts';
 import { createInputCache } from '../controller/inputs.ts';
-import { createOpener } from '../controller/opener.ts';
 import { createHandlerKey } from '../play/handler-names.ts';
 
 /** Creates the state of a run. The caller must close the connection pool. */
@@ -27,7 +26,7 @@ export function createRunContext(options: RunOptions): RunContext {
     },
     options,
     pool: createConnectionPool(options.transport, signal, halt),
-    inputs: createInputCache(createOpener(options)),
+    inputs: createInputCache(options),
     inventory: options.inventory,
     states,
     writes,

@@ -36,6 +36,8 @@ export async function runGroup(
   const chosen = settings.once ? [firstHost] : hosts;
   const isLast = isLastGroup(tasks, batch.play);
   const limit = pLimit(Math.max(1, Math.min(options.forks, settings.throttle ?? options.forks)));
+  // Hosts that take turns may each use what the one before has left on the controller.
+  const takesTurns = settings.throttle !== undefined || options.forks === 1;
   const ids = tasks.map(() => batch.play.run.nextId('task'));
   const begin = (index: number, names: readonly string[]): void => {
     const task = tasks[index];
@@ -55,6 +57,7 @@ export async function runGroup(
           ordered.left(host.name);
           return;
         }
+        if (takesTurns) inputs.forget();
         const reporter = createResultReporter(ids, host, settings.once ? batch.hosts : [], batch, inside, ordered.add);
         const registerOn = settings.once ? hosts : [host];
         const heard: GroupListener = {
@@ -87,6 +90,7 @@ export async function runGroup(
       }),
     ),
   );
+  inputs.forget();
   const { stopped } = firstHost;
   if (settings.once && stopped?.kind === 'unreachable')
     stopAll(first, hosts, batch, `The task runs once, and "${firstHost.name}" could not be reached`);

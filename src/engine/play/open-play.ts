@@ -10,7 +10,7 @@ import type { BatchContext, PlayContext, PlayEvaluator, RunContext } from '../co
 import { type HostState, isActive } from '../host-state.ts';
 import { templateFileNames } from '../controller/inputs.ts';
 import { definitionsOf } from '../variables/definitions.ts';
-import { loadPlayFiles, loadPrompts, loadVarsFiles } from '../variables/file-vars.ts';
+import { createVarsFiles, loadPlayFiles, loadPrompts, loadVarsFiles } from '../variables/file-vars.ts';
 import { playEvaluator } from '../variables/play-evaluator.ts';
 import { createReads } from '../variables/reads.ts';
 import { candidates } from '../controller/search.ts';
@@ -36,7 +36,8 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
   const prompts = await loadPrompts(play, options, alone);
   if (!prompts.ok) return prompts;
   const answered = playEvaluator(run, play, prompts.value);
-  const bare = playEvaluator(run, play, [...prompts.value, ...(await loadPlayFiles(play, options, answered))]);
+  const files = createVarsFiles(play, options);
+  const bare = playEvaluator(run, play, [...prompts.value, ...(await loadPlayFiles(play, files, answered))]);
   const name = play.name === undefined ? undefined : await bare(play.name);
   const pattern = await bare(play.hosts);
   if (!pattern.ok) return pattern;
@@ -106,7 +107,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
   for (const host of hosts) host.rolesRun.clear();
   for (const host of hosts) {
     const batch: BatchContext = { play: context, hosts, size: named.length };
-    const loaded = await loadVarsFiles(host, batch);
+    const loaded = await loadVarsFiles(host, batch, files);
     if (!loaded.ok) return loaded;
     fileVars.set(host.name, [...prompts.value, ...loaded.value]);
   }

@@ -13,7 +13,7 @@ import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext, RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { knownAll } from '../variables/variables.ts';
-import { variablesFromJson } from '../controller/vars-file.ts';
+import { includedVariables } from '../controller/vars-file.ts';
 
 /** The host of the task, and the hosts that receive its facts. */
 export interface Subjects {
@@ -70,7 +70,7 @@ function changeInventory(run: RunContext, change: (inventory: Inventory) => Inve
 
 function setFacts({ facts, as }: Of<'set-facts'>, host: HostState): void {
   if (as === 'include_vars') {
-    for (const [name, variable] of variablesFromJson(facts, 'include-vars')) host.includeVars.set(name, variable);
+    for (const [name, variable] of includedVariables(facts)) host.includeVars.set(name, variable);
     return;
   }
   if (as === 'facts') {

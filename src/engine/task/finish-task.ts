@@ -9,7 +9,8 @@ import type { Variables } from '../../vars/term.ts';
 import type { Shells } from '../connection/shells.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';
-import { settle } from '../controller/ask.ts';
+import { answererFor } from '../controller/answerer.ts';
+import { createAnswers, settle } from '../controller/ask.ts';
 import { templateFailure } from '../failures.ts';
 import type { HostState } from '../host-state.ts';
 import { environmentOf } from '../variables/variables.ts';
@@ -17,7 +18,7 @@ import type { Call, CallResult } from './call.ts';
 import { type CallStream, streamCalls } from './call-stream.ts';
 import { carryOut } from './effects.ts';
 import type { GroupListener } from './group-listener.ts';
-import { all, isJudged, judge, untilHolds, type WithResult } from './judge.ts';
+import { type AfterCall, all, isJudged, judge, untilHolds } from './judge.ts';
 import { numeric } from './keyword.ts';
 import type { Prepared } from './prepare.ts';
 import { itemOf, type PreparedCall } from './prepare-call.ts';
@@ -178,17 +179,20 @@ function factsOwners(call: Call, { batch, registerOn }: Surroundings): readonly 
   return call.delegate !== undefined && call.delegateFacts ? [batch.play.run.host(call.delegate)] : registerOn;
 }
 
-function resultEnvironment(task: Task, call: Call, around: Surroundings): WithResult {
+/** Creates a scope for what is evaluated after a call. It answers lookups again, since the call may have changed the files. */
+function afterCall(task: Task, call: Call, around: Surroundings): AfterCall {
   const { keywords, role, register } = task;
-  return (result) => {
+  const answers = createAnswers(answererFor(around.batch.play, task));
+  const withResult: AfterCall['withResult'] = (result) => {
     const extra = call.item?.variables ?? new Map<string, Value>();
     const own: Variables = new Map(
       register === undefined
         ? []
         : [[register, { term: callTerm(task, result, true), level: 'set-fact', origin: 'register' }]],
     );
-    return environmentOf(around.batch, around.host, { keywords, role, extra, own }, call.answers);
+    return environmentOf(around.batch, around.host, { keywords, role, extra, own }, answers);
   };
+  return { withResult, answers };
 }
 
 /** Waits for `loop_control.pause` seconds. Returns false if the run was stopped during the pause. */
@@ -209,7 +213,8 @@ async function breaks(
 ): Promise<Result<boolean, ExprError>> {
   const conditions = task.loop?.control.breakWhen ?? [];
   if (conditions.length === 0) return ok(false);
-  return all(conditions, resultEnvironment(task, call, around)(result), call.answers);
+  const { withResult, answers } = afterCall(task, call, around);
+  return all(conditions, withResult(result), answers);
 }
 
 async function finishCall(
@@ -230,10 +235,9 @@ async function finishCall(
     registerSecrets(call, before, around.batch.play.run.options);
     return doneCall(call.item, before);
   }
-  const withResult = resultEnvironment(task, call, around);
   const judgeOne = async (result: CallResult): Promise<CallResult> => {
     registerSecrets(call, result.result, around.batch.play.run.options);
-    const judged = isJudged(task) ? await judge(task, result, withResult, call.answers) : result;
+    const judged = isJudged(task) ? await judge(task, result, afterCall(task, call, around)) : result;
     if (judged.outcome === 'unknown') markFactsUnknown(task, around.host, judged.note ?? dependsOn(task));
     return judged.outcome === 'ok' ? { ...judged, result: withEarlierChange(call, judged.result) } : judged;
   };
@@ -242,7 +246,7 @@ async function finishCall(
     if (because !== undefined) return unknownCall(call.item, because);
     return retried(call, await around.shells.of(call), {
       judge: judgeOne,
-      until: (result) => untilHolds(task, result, withResult, call.answers),
+      until: (result) => untilHolds(task, result, afterCall(task, call, around)),
       report: (attempt, left, message) => around.listener.retry(index, attempt, left, message, call.hidden),
     });
   }
@@ -262,8 +266,9 @@ async function labelled(task: Task, one: PreparedCall, result: CallResult, aroun
   let error = problem;
   if (one.kind === 'call' && task.loop?.control.label !== undefined) {
     const { label } = task.loop.control;
-    const env = resultEnvironment(task, one.call, around)(result);
-    const outcome = await settle(() => evaluateTerm(label, env), one.call.answers);
+    const { withResult, answers } = afterCall(task, one.call, around);
+    const env = withResult(result);
+    const outcome = await settle(() => evaluateTerm(label, env), answers);
     if (outcome.kind === 'value') return { ...result, item: { ...result.item, label: toText(outcome.value) } };
     error = outcome.error;
   }

@@ -8,8 +8,12 @@ import type { CallResult } from './call.ts';
 import { templateFailure } from '../failures.ts';
 import { decide } from './conditions.ts';
 
-/** Creates an environment that contains a result, for conditions such as `failed_when`. */
-export type WithResult = (result: CallResult) => Environment;
+/** The scope of conditions such as `failed_when`. */
+export interface AfterCall {
+  /** Creates an environment that contains a result. */
+  readonly withResult: (result: CallResult) => Environment;
+  readonly answers: Answers;
+}
 
 /** Returns whether `judge` may change the results of a task. Otherwise the result of the module is final. */
 export function isJudged({ changedWhen, failedWhen }: Task): boolean {
@@ -17,10 +21,10 @@ export function isJudged({ changedWhen, failedWhen }: Task): boolean {
 }
 
 /** Applies `failed_when` and `changed_when` to a result. */
-export async function judge(task: Task, result: CallResult, env: WithResult, answers: Answers): Promise<CallResult> {
+export async function judge(task: Task, result: CallResult, { withResult, answers }: AfterCall): Promise<CallResult> {
   let judged = result;
   if (task.changedWhen !== undefined && judged.outcome !== 'skipped') {
-    const verdict = await all(task.changedWhen, env(judged), answers);
+    const verdict = await all(task.changedWhen, withResult(judged), answers);
     if (!verdict.ok) return withoutVerdict(judged, templateFailure(verdict.error));
     judged = {
       ...judged,
@@ -29,7 +33,7 @@ export async function judge(task: Task, result: CallResult, env: WithResult, ans
     };
   }
   if (task.failedWhen !== undefined && judged.outcome !== 'skipped') {
-    const verdict = await all(task.failedWhen, env(judged), answers);
+    const verdict = await all(task.failedWhen, withResult(judged), answers);
     if (!verdict.ok) return withoutVerdict(judged, templateFailure(verdict.error));
     if (verdict.value) {
       const condition = task.failedWhen.map((one) => one.text).join(' and ');
@@ -104,9 +108,8 @@ export async function all(
 export async function untilHolds(
   task: Task,
   result: CallResult,
-  env: WithResult,
-  answers: Answers,
+  { withResult, answers }: AfterCall,
 ): Promise<Result<boolean, ExprError>> {
   if (task.until.length === 0) return ok(result.outcome !== 'failed');
-  return all(task.until, env(result), answers);
+  return all(task.until, withResult(result), answers);
 }

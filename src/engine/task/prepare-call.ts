@@ -242,8 +242,6 @@ async function resolveInputs(
       cache: run.inputs,
       env,
       answers,
-      readFile: run.options.readFile,
-      decrypt: run.options.decrypt,
       search: (kind, name) => candidates(play, task, kind, name),
     });
     if (!resolved.ok) {

@@ -6,7 +6,7 @@ import type { Loop, Task } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
-import { answererFor } from '../controller/answerer.ts';
+import { sharedAnswererFor } from '../controller/answerer.ts';
 import { type Answers, createAnswers, settle } from '../controller/ask.ts';
 import { noItems, templateFailure } from '../failures.ts';
 import type { HostState } from '../host-state.ts';
@@ -43,7 +43,7 @@ interface Common {
 
 /** Evaluates the conditions, loop, arguments and inputs of a task on a host. */
 export async function prepareTask(task: Task, index: number, host: HostState, batch: BatchContext): Promise<Prepared> {
-  const answers = createAnswers(answererFor(batch.play, task));
+  const answers = createAnswers(sharedAnswererFor(batch.play, task));
   const setting: Setting = { keywords: task.keywords, role: task.role, file: task.file };
   const env = environmentOf(batch, host, setting, answers);
   const ignore = await flag(task.keywords.ignoreErrors, env, answers, false);
@@ -124,7 +124,7 @@ async function prepareItemAt(
   if (value === undefined) return undefined;
   const { task, host, batch } = preparation;
   // Each item asks again: a password that is not stored is another one for each.
-  const answers = createAnswers(answererFor(batch.play, task));
+  const answers = createAnswers(sharedAnswererFor(batch.play, task));
   const variables = loopVariables(loop.control, items, value, at);
   const own: Variables =
     previous === undefined || task.register === undefined

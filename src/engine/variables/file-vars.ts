@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Failure } from '../../core/failure.ts';
+import { perKey } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Play, VarsFile } from '../../playbook/tree.ts';
@@ -59,22 +60,32 @@ export async function loadPrompts(
   return ok([answers]);
 }
 
+/** Finds and reads a file of `vars_files` by its name. Returns undefined if there is no such file. */
+type VarsFiles = (name: string) => Result<Variables, string> | undefined;
+
+/** Creates a reader that reads each file once for the play and all its hosts. */
+export function createVarsFiles(play: Play, options: Pick<RunOptions, 'readFile' | 'decrypt'>): VarsFiles {
+  return perKey((name) => {
+    const path = candidates(play, { file: play.at.source.path }, 'vars', name).find((one) => existsSync(one));
+    return path === undefined ? undefined : readVariables(path, 'vars-file', `vars_files ${name}`, options);
+  });
+}
+
 /**
  * Loads the `vars_files` whose names need no host variables, to evaluate the settings of the play. Ignores errors,
  * since they are reported when the files are loaded for a host.
  */
 export async function loadPlayFiles(
   play: Play,
-  options: Pick<RunOptions, 'readFile' | 'decrypt'>,
+  files: VarsFiles,
   evaluate: PlayEvaluator,
 ): Promise<readonly Variables[]> {
   const layers: Variables[] = [];
   for (const file of play.varsFiles) {
     for (const term of file.candidates) {
       const name = await evaluate(term);
-      const path = name.ok ? variablesFile(play, toText(name.value)) : undefined;
-      if (path === undefined) continue;
-      const read = readVariables(path, 'vars-file', `vars_files ${path}`, options);
+      const read = name.ok ? files(toText(name.value)) : undefined;
+      if (read === undefined) continue;
       if (read.ok) layers.push(read.value);
       break;
     }
@@ -82,25 +93,27 @@ export async function loadPlayFiles(
   return layers;
 }
 
-function variablesFile(play: Play, name: string): string | undefined {
-  return candidates(play, { file: play.at.source.path }, 'vars', name).find((one) => existsSync(one));
-}
-
 /** Loads the `vars_files` of a play for one host. From a list of alternatives, loads the first file that exists. */
 export async function loadVarsFiles(
   host: HostState,
   batch: BatchContext,
+  files: VarsFiles,
 ): Promise<Result<readonly Variables[], Failure>> {
   const layers: Variables[] = [];
   for (const file of batch.play.play.varsFiles) {
-    const layer = await loadOne(file, host, batch);
+    const layer = await loadOne(file, host, batch, files);
     if (!layer.ok) return layer;
     layers.push(layer.value);
   }
   return ok(layers);
 }
 
-async function loadOne(file: VarsFile, host: HostState, batch: BatchContext): Promise<Result<Variables, Failure>> {
+async function loadOne(
+  file: VarsFile,
+  host: HostState,
+  batch: BatchContext,
+  files: VarsFiles,
+): Promise<Result<Variables, Failure>> {
   const { play } = batch.play;
   const answers = createAnswers(answererFor(batch.play, { file: play.at.source.path }));
   const env = environmentOf(batch, host, {}, answers);
@@ -113,12 +126,11 @@ async function loadOne(file: VarsFile, host: HostState, batch: BatchContext): Pr
       return err(templateFailure(outcome.error));
     }
     const name = toText(outcome.value);
-    const path = variablesFile(play, name);
-    if (path === undefined) {
+    const read = files(name);
+    if (read === undefined) {
       tried.push(name);
       continue;
     }
-    const read = readVariables(path, 'vars-file', `vars_files ${name}`, batch.play.run.options);
     return read.ok ? read : err(refused(read.error, file.at));
   }
   return err(
