@@ -12,14 +12,17 @@ const lifecycle = [
   'test/lab/killed.test.ts',
   'test/lab/faults.test.ts',
 ];
-const onLabHosts = { testTimeout: 300_000, hookTimeout: 600_000, fileParallelism: false, retry: 1 };
+/** Each file gets its own process, whose end releases the locks on its labs. */
+const onLabHosts = { testTimeout: 300_000, hookTimeout: 600_000, fileParallelism: false, retry: 1, isolate: true };
 
 /**
  * Each kind of test is a project, so that `vitest run --project unit` is fast. Tests that start real programs are retried
  * once: they sometimes time out on two cores shared with eight hosts, while a bug fails both times.
+ *
+ * The files of a project share their processes: loading src again for each file took longer than most tests do.
  */
 const project = (name: string, include: string[], rest: object = {}) => ({
-  test: { name, include, testTimeout: 60_000, hookTimeout: 120_000, ...rest },
+  test: { name, include, testTimeout: 60_000, hookTimeout: 120_000, isolate: false, ...rest },
 });
 
 export default defineConfig({

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import type { Failure } from '../../../src/core/failure.ts';
 import { err, ok, type Result } from '../../../src/core/result.ts';
@@ -160,6 +160,7 @@ describe('a play', () => {
     const warnings: string[] = [];
     const hear = (warning: Error): void => void warnings.push(warning.message);
     process.on('warning', hear);
+    onTestFinished(() => void process.off('warning', hear));
     const { transport } = counting(
       (_, signal) =>
         new Promise((resolve) => {
@@ -169,7 +170,6 @@ describe('a play', () => {
     );
     await play(tasks('- file: {path: "{{ root }}/d", state: directory}'), { hosts: 12, forks: 12, transport });
     await realClock.sleep(1);
-    process.off('warning', hear);
     expect(warnings).toEqual([]);
   });
 
