@@ -4,6 +4,11 @@ import { manyHosts } from './many-tasks.ts';
 import { measured, type Usage } from './measure.ts';
 import { numbers } from './play.ts';
 
+/** A file of 500 variables. */
+export const manyVariables = numbers(500)
+  .map((index) => `name${index}: {id: ${index}, tags: [a, b]}\n`)
+  .join('');
+
 /** A task that reads only its own host: the baseline of the others. */
 export const ownHostTask = { set_fact: { address: '{{ ansible_host }}' } };
 
@@ -35,11 +40,6 @@ export function playOnFleet(task: object, count: number, dir: string, flags: rea
   const [playbook, inventory] = [join(dir, 'fleet.yml'), join(dir, 'fleet-hosts.yml')];
   writeFileSync(playbook, JSON.stringify([{ hosts: 'all', connection: 'local', gather_facts: false, tasks: [task] }]));
   writeFileSync(inventory, manyHosts(count));
-  writeFileSync(
-    join(dir, 'variables.yml'),
-    numbers(500)
-      .map((index) => `name${index}: {id: ${index}, tags: [a, b]}\n`)
-      .join(''),
-  );
+  writeFileSync(join(dir, 'variables.yml'), manyVariables);
   return measured([...flags, 'bin/hlb.js', 'play', playbook, '-i', inventory], dir);
 }

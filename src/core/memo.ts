@@ -1,3 +1,5 @@
+import type { Source } from './source.ts';
+
 /** Returns a function that computes a value at its first call. */
 export function once<T>(compute: () => T): () => T {
   let known: { readonly value: T } | undefined;
@@ -20,7 +22,7 @@ export function perKey<Key, T>(compute: (key: Key) => T): (key: Key) => T {
 }
 
 /** Returns the value that a map has for a key. If it has none, computes one and adds it. */
-export function kept<Key, T extends object>(map: Map<Key, T>, key: Key, compute: () => T): T {
+export function getOrAdd<Key, T extends object>(map: Map<Key, T>, key: Key, compute: () => T): T {
   const value = map.get(key) ?? compute();
   map.set(key, value);
   return value;
@@ -59,6 +61,18 @@ export function perObject<Key extends object, T extends object | string | boolea
     if (before !== undefined) return before;
     const result = compute(key);
     results.set(key, result);
+    return result;
+  };
+}
+
+/** Returns a function that computes its result for a file again only if the text has changed. */
+export function perText<T>(compute: (source: Source) => T): (source: Source) => T {
+  const last = new Map<string, { readonly text: string; readonly result: T }>();
+  return (source) => {
+    const before = last.get(source.path);
+    if (before?.text === source.text) return before.result;
+    const result = compute(source);
+    last.set(source.path, { text: source.text, result });
     return result;
   };
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { createMemo } from '../core/memo.ts';
 import type { DataObject } from '../core/value.ts';
 import { defineModule } from '../module/define.ts';
 import type { Need, VarsFolder } from '../module/need.ts';
@@ -42,8 +43,11 @@ function needOf(p: Params): Need & { kind: 'vars' } {
   return { kind: 'vars', src: p.dir, folder };
 }
 
-function named(p: Params, vars: DataObject): DataObject {
-  return p.name === undefined ? vars : { [p.name]: vars };
+const lastNamed = createMemo<DataObject>();
+
+/** Returns the same object for all hosts, so that the engine compiles its variables once. */
+function named({ name }: Params, vars: DataObject): DataObject {
+  return name === undefined ? vars : lastNamed(vars, [name], () => ({ [name]: vars }));
 }
 
 export default defineModule({

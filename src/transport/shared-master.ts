@@ -145,7 +145,7 @@ async function mayStart({ target, settings }: OpensshOptions, { path, starts }: 
   // The environment of the master would contain the password or passphrase, since ssh reads them from there.
   if (!starts || target.password !== undefined || target.passphrase !== undefined) return false;
   // The user's own ssh would later use this connection without a check of the host key.
-  // With a file of its own, hlb also accepts a new key that the user's file does not have, or contradicts.
+  // With `hlb_known_hosts_file`, hlb also accepts a new key that the user's file does not have, or contradicts.
   if (target.hostKey === 'off' || (target.knownHostsFile !== undefined && settings.hostKey !== 'strict')) return false;
   return access(dirname(path), constants.W_OK).then(
     () => true,

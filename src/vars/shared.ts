@@ -71,7 +71,7 @@ export function shared<Formula extends object>(
     const outcome = evaluate(formula, watched);
     const reads = outcome.kind === 'value' ? finish() : undefined;
     if (reads !== undefined) last.set(formula, { outcome, reads });
-    // The host comes back with its answers, which may be the same.
+    // Keep the last value: this evaluation is repeated once its lookups are answered.
     else if (outcome.kind !== 'needs') last.delete(formula);
     return outcome;
   };

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fleetTasks, ownHostTask, playOnFleet } from '../../bench/fleet.ts';
+import { fleetTasks, manyVariables, ownHostTask, playOnFleet } from '../../bench/fleet.ts';
 import { startManyHosts } from '../../bench/many-hosts.ts';
 import { manyHosts, manyTasks, oneRegister, parserAlone } from '../../bench/many-tasks.ts';
 import { measured, run, type Usage } from '../../bench/measure.ts';
@@ -64,10 +64,29 @@ describe('the processor time', { timeout: 600_000 }, () => {
         await least(() => playOnFleet(task, 1_000, dir)),
         await least(() => playOnFleet(ownHostTask, 1_000, dir)),
       ];
-      // The usual ratios are 1 to 1.5.
+      // The usual ratios are 1 to 1.9.
       expect(fleet / own).toBeLessThan(3);
     },
   );
+
+  it('of a large role that 100 batches include is at most 4 times that of one batch', async () => {
+    const role = join(dir, 'roles/large');
+    for (const folder of ['defaults', 'tasks']) mkdirSync(join(role, folder), { recursive: true });
+    writeFileSync(join(role, 'defaults/main.yml'), manyVariables);
+    writeFileSync(join(role, 'tasks/main.yml'), '- set_fact: {one: "{{ name1 }}"}');
+    const [playbook, inventory] = [join(dir, 'batches.yml'), join(dir, 'hundred')];
+    writeFileSync(inventory, 'host[1:100]\n');
+    const inBatchesOf = (serial: number): Promise<number> => {
+      const tasks = [{ include_role: { name: 'large' } }];
+      writeFileSync(
+        playbook,
+        JSON.stringify([{ hosts: 'all', connection: 'local', gather_facts: false, serial, tasks }]),
+      );
+      return least(() => measured(['bin/hlb.js', 'play', playbook, '-i', inventory], dir));
+    };
+    // The usual ratio is 1.9. Parsing the role again for each batch made it 7.6.
+    expect((await inBatchesOf(1)) / (await inBatchesOf(100))).toBeLessThan(4);
+  });
 
   it.skipIf(noSshd !== undefined || !isRoot)(
     'of 29 tasks on 50 hosts is less than half that of as many ssh',

@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { kept } from '../../core/memo.ts';
+import { getOrAdd } from '../../core/memo.ts';
 import { unreachable } from '../../core/result.ts';
 import type { Answer, Request } from '../../expr/api.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
@@ -91,8 +91,8 @@ export function sharedAnswererFor(play: Pick<PlayContext, 'play' | 'run'>, task:
       case 'glob':
       case 'path':
       case 'template': {
-        const ofTask = kept(inputs.answers, task, () => new Map<string, Promise<Answer>>());
-        return kept(ofTask, JSON.stringify(request), () => answer(request));
+        const ofTask = getOrAdd(inputs.recent.answers, task, () => new Map<string, Promise<Answer>>());
+        return getOrAdd(ofTask, JSON.stringify(request), () => answer(request));
       }
       // These may write a file that the next lookup reads.
       case 'pipe':

@@ -3,7 +3,7 @@ import { readFileSync, type Stats, statSync } from 'node:fs';
 import { lstat, open, readdir, readFile, readlink, stat } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { bytesOf } from '../../core/bytes.ts';
-import { createMemo, kept } from '../../core/memo.ts';
+import { createMemo, getOrAdd } from '../../core/memo.ts';
 import { err, ok, type Result, unreachable } from '../../core/result.ts';
 import type { Source } from '../../core/source.ts';
 import type { Answer, Environment, ExprError, FreeNames, Template } from '../../expr/api.ts';
@@ -41,11 +41,8 @@ export type InputError =
   | { readonly kind: 'missing'; readonly message: string }
   | { readonly kind: 'template'; readonly error: ExprError };
 
-/**
- * What the hosts of a run share of the controller's files. The first four maps hold what tasks have read since the last
- * call of `forget`, so that only the first host asks the file system. The others save work for contents that are unchanged.
- */
-export interface InputCache {
+/** What tasks have read since the last call of `forget`, so that only the first host asks the file system. */
+interface RecentReads {
   /** The files and folders that were found, by path. */
   readonly found: Map<string, FoundFile>;
   /** The path that each search has found, by the paths that it tried. */
@@ -54,6 +51,11 @@ export interface InputCache {
   readonly resolved: Map<string, Promise<Input>>;
   /** The answers to lookups of files, by task and request. */
   readonly answers: Map<object, Map<string, Promise<Answer>>>;
+}
+
+/** What the hosts of a run share of the controller's files. Each is parsed once unless it changes. */
+export interface InputCache {
+  readonly recent: RecentReads;
   /** Must be called whenever the files may have changed and the next task must see that. */
   readonly forget: () => void;
   readonly files: Map<string, Promise<FileInput>>;
@@ -78,11 +80,11 @@ interface CompiledFile {
 }
 
 export function createInputCache(options: Pick<RunOptions, 'readFile' | 'decrypt' | 'onSecret'>): InputCache {
-  const read = { found: new Map(), chosen: new Map(), resolved: new Map(), answers: new Map() };
+  const recent = { found: new Map(), chosen: new Map(), resolved: new Map(), answers: new Map() };
   return {
-    ...read,
+    recent,
     forget: () => {
-      for (const map of Object.values(read)) map.clear();
+      for (const map of Object.values(recent)) map.clear();
     },
     files: new Map(),
     templates: new Map(),
@@ -93,7 +95,7 @@ export function createInputCache(options: Pick<RunOptions, 'readFile' | 'decrypt
 }
 
 /** Finds a file once for all hosts of a group. Returns undefined if it does not exist; the next call then tries again. */
-function find({ found }: InputCache, path: string): FoundFile | undefined {
+function find({ recent: { found } }: InputCache, path: string): FoundFile | undefined {
   const before = found.get(path);
   if (before !== undefined) return before;
   const info = statSync(path, { throwIfNoEntry: false });
@@ -134,7 +136,7 @@ export async function resolveNeed(need: Need, setting: InputSetting): Promise<In
   }
   if (need.kind === 'template') return renderTemplate(need.src, path, need.options, setting);
   const { cache } = setting;
-  return kept(cache.resolved, `${path}\0${keyOfNeed(need)}`, () => readInput(need, path, cache));
+  return getOrAdd(cache.recent.resolved, `${path}\0${keyOfNeed(need)}`, () => readInput(need, path, cache));
 }
 
 async function readInput(need: Exclude<Need, { kind: 'template' }>, path: string, cache: InputCache): Promise<Input> {
@@ -153,8 +155,8 @@ async function readInput(need: Exclude<Need, { kind: 'template' }>, path: string
 /** Searches once for all hosts of a group. Synchronous, since an asynchronous call costs more than the check. */
 function firstExisting(cache: InputCache, paths: readonly string[]): string | undefined {
   const key = paths.join('\0');
-  const path = cache.chosen.get(key) ?? paths.find((one) => exists(cache, one));
-  if (path !== undefined) cache.chosen.set(key, path);
+  const path = cache.recent.chosen.get(key) ?? paths.find((one) => exists(cache, one));
+  if (path !== undefined) cache.recent.chosen.set(key, path);
   return path;
 }
 

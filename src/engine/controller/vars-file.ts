@@ -1,5 +1,5 @@
 import { formatDiagnostics } from '../../core/diagnostic-text.ts';
-import { perObject } from '../../core/memo.ts';
+import { perObject, perText } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { fromData, isDataObject, isList, isMapping, type DataObject, toData, type Value } from '../../core/value.ts';
 import { compileTemplate, hasTemplate } from '../../expr/compile.ts';
@@ -41,14 +41,10 @@ export type VarsReader = (path: string) => Result<DataObject, string>;
 
 /** Creates a reader that parses a file again only if its text has changed. */
 export function createVarsReader({ readFile, decrypt }: VarsSource): VarsReader {
-  const parsed = new Map<string, { readonly text: string; readonly vars: Result<DataObject, string> }>();
+  const parse = perText(({ path, text }) => parseVars(path, text, decrypt));
   return (path) => {
     const text = readFile(path);
-    if (text === undefined) return err(`Cannot read "${path}"`);
-    const before = parsed.get(path);
-    const vars = before?.text === text ? before.vars : parseVars(path, text, decrypt);
-    parsed.set(path, { text, vars });
-    return vars;
+    return text === undefined ? err(`Cannot read "${path}"`) : parse({ path, text });
   };
 }
 

@@ -36,7 +36,7 @@ export async function runGroup(
   const chosen = settings.once ? [firstHost] : hosts;
   const isLast = isLastGroup(tasks, batch.play);
   const limit = pLimit(Math.max(1, Math.min(options.forks, settings.throttle ?? options.forks)));
-  // Hosts that take turns may each use what the one before has left on the controller.
+  // Hosts that take turns may build on each other's work, also on the controller's files by way of SSH.
   const takesTurns = settings.throttle !== undefined || options.forks === 1;
   const ids = tasks.map(() => batch.play.run.nextId('task'));
   const begin = (index: number, names: readonly string[]): void => {
@@ -57,13 +57,16 @@ export async function runGroup(
           ordered.left(host.name);
           return;
         }
-        if (takesTurns) inputs.forget();
+        let changesController = false;
         const reporter = createResultReporter(ids, host, settings.once ? batch.hosts : [], batch, inside, ordered.add);
         const registerOn = settings.once ? hosts : [host];
         const heard: GroupListener = {
           item: reporter.item,
           retry: reporter.retry,
-          intend: reporter.intend,
+          intend: (changes, keywords) => {
+            changesController ||= keywords['connection'] === 'local';
+            return reporter.intend(changes, keywords);
+          },
           done: reporter.done,
           earlier: reporter.earlier,
           task: async (index, result) => {
@@ -85,6 +88,8 @@ export async function runGroup(
           },
         };
         await runGroupOnHost(tasks, host, batch, heard, registerOn).finally(() => ordered.left(host.name));
+        // The next host that waits for a fork must see the files as this one has left them.
+        if (takesTurns || changesController) inputs.forget();
         reporter.leave();
         if (isLast) await leaveHosts([host], batch.play.run);
       }),

@@ -56,7 +56,7 @@ export async function carryOut(
     case 'await-connection':
       return awaitConnection(effect, shell);
     case 'save-file':
-      return saveFile(effect, resolve(batch.play.play.baseDir, effect.localPath), shell);
+      return saveFile(effect, resolve(batch.play.play.baseDir, effect.localPath), shell).finally(run.inputs.forget);
     default:
       return unreachable(effect);
   }

@@ -12,7 +12,7 @@ export interface Reads {
   readonly hosts: boolean;
   /** True if it depends on files, environment variables, commands or the clock of the controller. */
   readonly lookups: boolean;
-  /** True if what an item of its loop reads may change while the items before it run. */
+  /** True if what an item of its loop reads may change while other items run. */
   readonly passing: boolean;
 }
 
@@ -45,10 +45,10 @@ export function createReads(
   templateNames: (task: Task) => FreeNames | undefined,
 ): (task: Task) => Reads {
   const known = new Map<Task, Reads>();
-  const collect = (task: Task, reads: readonly Read[]): Collector => {
+  const collect = (task: Task, reads: readonly Read[], withTemplate = true): Collector => {
     const into: Collector = { names: new Set(), anything: false, lookups: false, passing: false };
     for (const { formula } of reads) addNames(into, formula.names);
-    if (task.module.name === 'template') {
+    if (withTemplate && task.module.name === 'template') {
       const names = templateNames(task);
       if (names === undefined) into.anything = true;
       else addNames(into, names);
@@ -68,9 +68,10 @@ export function createReads(
     const reads = readsOfTask(task).filter(({ moment }) => moment !== 'after');
     const all = collect(task, reads);
     const ofItems = reads.filter(({ moment }) => moment === 'item');
+    const afterItems = task.loop === undefined ? [] : readsOfTask(task).filter(({ moment }) => moment === 'after');
     const found: Reads = {
       ...all,
-      passing: all.passing && collect(task, ofItems).passing,
+      passing: (all.passing && collect(task, ofItems).passing) || collect(task, afterItems, false).lookups,
       hosts: [...all.names].some((name) => hostLists.has(name)),
     };
     known.set(task, found);

@@ -1,6 +1,7 @@
+import { createMemo } from '../../core/memo.ts';
 import { isVariableName } from '../../vars/names.ts';
 import type { Level, Variables } from '../../vars/term.ts';
-import { variablesOfNode } from '../../vars/variables.ts';
+import { type CompiledVariables, variablesOfNode } from '../../vars/variables.ts';
 import type { YamlNode } from '../../yaml/node.ts';
 import type { Loading } from '../loading.ts';
 import { literalText } from './values.ts';
@@ -12,24 +13,20 @@ export function readVariables(loading: Loading, node: YamlNode, level: Level, or
   return variables;
 }
 
-const filesRead = new WeakMap<Loading, Map<string, Variables>>();
+const lastCompiled = createMemo<CompiledVariables>();
 
 /**
- * Reads the variables in a file. An empty file has none. Each file is read once per level and origin, because many
- * plays can use the same role.
+ * Reads the variables in a file. An empty file has none. They are compiled once, because many plays and includes can use
+ * the same role.
  */
 export function readVariablesFile(loading: Loading, path: string, level: Level, origin: string): Variables {
-  const known = filesRead.get(loading) ?? new Map<string, Variables>();
-  filesRead.set(loading, known);
-  const key = [path, level, origin].join('\0');
-  const found = known.get(key) ?? readFileOnce(loading, path, level, origin);
-  known.set(key, found);
-  return found;
-}
-
-function readFileOnce(loading: Loading, path: string, level: Level, origin: string): Variables {
-  const file = loading.yaml(path);
-  return file?.root === undefined ? new Map() : readVariables(loading, file.root, level, origin);
+  const root = loading.yaml(path)?.root;
+  if (root === undefined) return new Map();
+  const { decrypt } = loading.options;
+  const compile = (): CompiledVariables => variablesOfNode(root, level, origin, { decrypt });
+  const { variables, diagnostics } = lastCompiled(root, [level, origin, decrypt], compile);
+  loading.report.add(diagnostics);
+  return variables;
 }
 
 /** Reads the name of a variable that a keyword such as `register` sets. */

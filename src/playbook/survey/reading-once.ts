@@ -1,6 +1,6 @@
 import { normalize } from 'node:path';
-import type { Source } from '../../core/source.ts';
-import { type ParsedYaml, parseYaml } from '../../yaml/parse.ts';
+import { perText } from '../../core/memo.ts';
+import { parseYaml } from '../../yaml/parse.ts';
 import type { LoadOptions } from '../loading.ts';
 
 /**
@@ -8,21 +8,14 @@ import type { LoadOptions } from '../loading.ts';
  * read and parsed once. Compiled templates are cached by YAML node.
  */
 export function readingOnce(options: LoadOptions): LoadOptions {
-  const parsed = new Map<string, { readonly text: string; readonly result: ParsedYaml }>();
   return {
     ...options,
     readFile: once((path) => options.readFile(path)),
     exists: once((path) => options.exists(path)),
     list: once((path) => options.list(path)),
     templateFiles: new Map(),
-    parse: (source: Source) => {
-      const known = parsed.get(source.path);
-      // The generated playbook that wraps a single role has a different text under the same path each time.
-      if (known?.text === source.text) return known.result;
-      const result = parseYaml(source);
-      parsed.set(source.path, { text: source.text, result });
-      return result;
-    },
+    // The generated playbook that wraps a single role has a different text under the same path each time.
+    parse: perText(parseYaml),
   };
 }
 

@@ -83,3 +83,23 @@
         tasks:
           - include_vars: included.yml
           - debug: msg="{{ played }} {{ included }} {{ hostvars.h2.included }}"
+- name: the conditions of an item read a file as that item has left it
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - shell: printf {{ item }} > {{ playbook_dir }}/item.txt
+            loop: [a, b, c]
+            failed_when: lookup('file', playbook_dir ~ '/item.txt') != item
+- name: a host that waits for a fork sees what a host before it has written on the controller
+  args: [--forks, "2"]
+  files:
+    site.yml: |
+      - hosts: all
+        gather_facts: false
+        tasks:
+          # h2 keeps the second fork, and reads the same path as h3 without depending on it.
+          - shell: "{{ 'sleep 3' if inventory_hostname == 'h2' else 'touch ' ~ made }}"
+            when: made is not exists or inventory_hostname == 'h2'
+            vars: { made: "{{ playbook_dir }}/made" }
