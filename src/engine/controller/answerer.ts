@@ -9,7 +9,7 @@ import { globTest } from '../../python/glob.ts';
 import type { PlayContext } from '../context.ts';
 import type { Controller } from '../options.ts';
 import { compiledIfReadable } from './inputs.ts';
-import type { Answerer } from './ask.ts';
+import { type Answerer, mayWrite } from './ask.ts';
 import { lookAt } from './controller-path.ts';
 import type { Opener } from './opener.ts';
 import { candidates } from './search.ts';
@@ -79,6 +79,8 @@ export function answererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Pick<
   };
 }
 
+const aboutFiles = new Set<Request['kind']>(['file', 'glob', 'path', 'template']);
+
 /**
  * Creates the answerer for the preparation of a task. It reads a file once for all hosts, until `InputCache.forget`.
  */
@@ -86,25 +88,10 @@ export function sharedAnswererFor(play: Pick<PlayContext, 'play' | 'run'>, task:
   const { inputs } = play.run;
   const answer = answererFor(play, task);
   return (request) => {
-    switch (request.kind) {
-      case 'file':
-      case 'glob':
-      case 'path':
-      case 'template': {
-        const ofTask = getOrAdd(inputs.recent.answers, task, () => new Map<string, Promise<Answer>>());
-        return getOrAdd(ofTask, JSON.stringify(request), () => answer(request));
-      }
-      // These may write a file that the next lookup reads.
-      case 'pipe':
-      case 'password':
-        return answer(request).finally(inputs.forget);
-      case 'env':
-      case 'hosts':
-      case 'url':
-        return answer(request);
-      default:
-        return unreachable(request);
-    }
+    if (mayWrite(request)) return answer(request).finally(inputs.forget);
+    if (!aboutFiles.has(request.kind)) return answer(request);
+    const ofTask = getOrAdd(inputs.recent.answers, task, () => new Map<string, Promise<Answer>>());
+    return getOrAdd(ofTask, JSON.stringify(request), () => answer(request));
   };
 }
 

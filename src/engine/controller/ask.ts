@@ -9,16 +9,21 @@ export interface Answers {
   readonly fetch: (requests: readonly Request[]) => Promise<void>;
 }
 
+/** Returns whether answering a request may write a file that a later lookup reads. */
+export function mayWrite({ kind }: Request): boolean {
+  return kind === 'pipe' || kind === 'password';
+}
+
 export function createAnswers(answerer: Answerer): Answers {
   const answers = new Map<string, Answer>();
   return {
     known: (request) => answers.get(JSON.stringify(request)),
     fetch: async (requests) => {
-      await Promise.all(
-        requests.map(async (request) => {
-          answers.set(JSON.stringify(request), await answerer(request));
-        }),
-      );
+      const fetchOne = async (request: Request): Promise<void> => {
+        answers.set(JSON.stringify(request), await answerer(request));
+      };
+      if (requests.some(mayWrite)) for (const request of requests) await fetchOne(request);
+      else await Promise.all(requests.map(fetchOne));
     },
   };
 }

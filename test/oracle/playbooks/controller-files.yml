@@ -52,7 +52,7 @@
       - hosts: h1
         gather_facts: false
         tasks:
-          - debug: msg="{{ lookup('pipe', 'echo ' ~ item ~ ' > ' ~ path) }}{{ lookup('file', path) }}"
+          - debug: msg="{{ lookup('pipe', 'sleep 0.2; echo ' ~ item ~ ' > ' ~ path) }}{{ lookup('file', path) }}"
             vars: { path: "{{ playbook_dir }}/item.txt" }
             loop: [a, b]
 - name: a task sees the files that the task before it has written on the controller
