@@ -80,7 +80,7 @@ interface CompiledFile {
 }
 
 export function createInputCache(options: Pick<RunOptions, 'readFile' | 'decrypt' | 'onSecret'>): InputCache {
-  const recent = { found: new Map(), chosen: new Map(), resolved: new Map(), answers: new Map() };
+  const recent = { found: new Map(), chosen: new Map(), resolved: new Map(), answers: new Map() } satisfies RecentReads;
   return {
     recent,
     forget: () => {
