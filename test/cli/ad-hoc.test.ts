@@ -108,6 +108,11 @@ describe('hlb ping', () => {
     expect((await hlb(['ping', '-i', 'hosts', '--json'])).stdout).toContain('"ping":"pong"');
   });
 
+  it('takes the address from ansible_ssh_host too', async () => {
+    const { hlb } = await setupHlb({ hosts: 'gone ansible_ssh_host=127.0.0.1 ansible_port=1\n' });
+    expect((await hlb(['ping', '-i', 'hosts', '--timeout', '1'])).stdout).toContain('at 127.0.0.1:1');
+  });
+
   it('tells which hosts are not reached', async () => {
     const { hlb } = await setupHlb({
       hosts: 'gone ansible_host=127.0.0.1 ansible_port=1\nhere ansible_connection=local\n',

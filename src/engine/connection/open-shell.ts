@@ -122,13 +122,17 @@ export function hostShell(host: HostState, batch: BatchContext): Shell {
   };
 }
 
-/** Determines the connection to the host that a call works on. */
+/**
+ * Determines the connection to the host that a call works on. As in Ansible, a delegate has its own variables, and above
+ * them those of the task: `vars: {ansible_become: false}` keeps the inventory's sudo from localhost.
+ */
 export async function findReach(call: Call, host: HostState, batch: BatchContext): Promise<Result<Reach, Failure>> {
   const { options } = batch.play.run;
-  const { keywords } = call.task;
-  const { delegate } = call;
+  const { keywords, role } = call.task;
+  const { delegate, item } = call;
+  const setting = { keywords, role, ...(item === undefined ? {} : { extra: item.variables }) };
   const answers = delegate === undefined ? call.answers : createAnswers(answererFor(batch.play, call.task));
-  const env = delegate === undefined ? call.env : environmentOf(batch, batch.play.run.host(delegate), {}, answers);
+  const env = delegate === undefined ? call.env : environmentOf(batch, batch.play.run.host(delegate), setting, answers);
   const found = await reachOf(delegate ?? host.name, keywords, env, answers, options);
   return found.ok ? found : err(templateFailure(found.error));
 }

@@ -79,9 +79,11 @@ function reachedAs(
   delegate: string | undefined,
 ): Variables {
   const { run, play } = batch.play;
-  const addresses = delegate === undefined ? [] : hostLayers(run.inventory, delegate, play.baseDir);
+  const layers = hostLayers(run.inventory, delegate ?? host.name, play.baseDir);
+  const inInventory = (name: string): Variable | undefined => layers.findLast((layer) => layer.has(name))?.get(name);
   const address =
-    addresses.findLast((layer) => layer.has('ansible_host'))?.get('ansible_host') ??
+    inInventory('ansible_host') ??
+    inInventory('ansible_ssh_host') ??
     known(delegate ?? host.name, 'inventory-host', 'inventory_hostname');
   const user = remoteUser?.kind === 'constant' ? known(remoteUser.value, 'play', 'remote_user') : undefined;
   const own: Term = { kind: 'list', items: environment, at: nowhere };

@@ -156,6 +156,16 @@ describe('keywords', () => {
     expect(results('shown')[0]?.diffs).toHaveLength(1);
   });
 
+  it('apply the connection variables of a task to its delegate, with the item of the loop', async () => {
+    const yaml = tasks(
+      '- name: one\n  command: id -un\n  delegate_to: localhost\n  loop: [nobody]\n  vars: {ansible_become: true, ansible_become_user: "{{ item }}", ansible_become_exe: /bin/false}',
+    );
+    const { results } = await play(yaml);
+    expect(results('one')[0]?.result['results']).toMatchObject([
+      { msg: expect.stringContaining('did not become "nobody"') },
+    ]);
+  });
+
   it('work as the user that the task itself names, in whatever group it stands', async () => {
     const yaml = tasks(
       '- name: one\n  command: id -un\n- name: two\n  command: id -un\n  vars: {ansible_become: true, ansible_become_user: nobody, ansible_become_method: su}',
