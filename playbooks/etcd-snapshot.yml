@@ -36,13 +36,14 @@
           delegate_to: "{{ living_control_plane }}"
           register: snapshot
 
+        # The keyword "become" would not do on this machine: "ansible_become" of the inventory overrides it, as in Ansible.
         - name: Create a private directory on this machine
           file:
             path: "{{ snapshots }}"
             state: directory
             mode: "0700"
           delegate_to: localhost
-          become: false
+          vars: { ansible_become: false }
 
         - name: Fetch the snapshot
           fetch:
@@ -57,7 +58,7 @@
             path: "{{ fetched.dest }}"
             mode: "0600"
           delegate_to: localhost
-          become: false
+          vars: { ansible_become: false }
           when: not ansible_check_mode
       always:
         - name: Remove the snapshot from the host
@@ -71,7 +72,7 @@
         paths: "{{ snapshots }}"
         patterns: etcd-*.db
       delegate_to: localhost
-      become: false
+      vars: { ansible_become: false }
       run_once: true
       register: all_snapshots
 
@@ -81,7 +82,7 @@
         state: absent
       loop: "{{ (all_snapshots.files | map(attribute='path') | sort | reverse | list)[snapshots_kept | int:] }}"
       delegate_to: localhost
-      become: false
+      vars: { ansible_become: false }
       run_once: true
 
     - name: Show the saved snapshot

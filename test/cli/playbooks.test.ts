@@ -2,11 +2,26 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { z } from 'zod';
 import { setupHlb } from '../rig/hlb.ts';
 
 const shipped = join(import.meta.dirname, '..', '..', 'playbooks');
 const names = readdirSync(shipped).filter((name) => name.endsWith('.yml'));
 const inventory = 'control_plane: {hosts: {cp1: {}}}\nworkers: {hosts: {w1: {}}}\n';
+
+const Mapping = z.record(z.string(), z.unknown());
+
+/** The plays, blocks and tasks in a YAML value that run on the controller. */
+function onController(value: unknown): readonly z.output<typeof Mapping>[] {
+  if (Array.isArray(value)) return value.flatMap(onController);
+  const { data } = Mapping.safeParse(value);
+  if (data === undefined) return [];
+  const named = [data['delegate_to'], data['hosts']].some((host) =>
+    /localhost|127\.0\.0\.1/.test(JSON.stringify([host])),
+  );
+  return named || data['connection'] === 'local' || 'local_action' in data ? [data] : onController(Object.values(data));
+}
 
 describe('the playbooks that come with hlb', () => {
   it('are listed, each with what it does', async () => {
@@ -57,6 +72,27 @@ describe('the playbooks that come with hlb', () => {
     );
     const switches = /\b(kubernetes_packages|local_storage_isolation|restart_all|reboot_all|take_back)\b(?! \| bool)/;
     expect(conditions.filter((line) => switches.test(line))).toEqual([]);
+  });
+
+  it('need no sudo on the controller, although the inventory has ansible_become for all hosts', async () => {
+    const found = readdirSync(shipped, { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.yml'))
+      .flatMap((name) => onController(parse(readFileSync(join(shipped, name), 'utf8'))));
+    expect(found).not.toEqual([]);
+    const tasks = found.map(({ name, become, vars }) => ({
+      name,
+      become,
+      vars,
+      delegate_to: 'localhost',
+      command: 'id',
+    }));
+    const rig = await setupHlb({
+      // Root needs no sudo to become root, so the user is another one.
+      inventory: `all: {vars: {ansible_become: true, ansible_become_user: nobody, ansible_become_exe: /bin/false}}\n${inventory}`,
+      'site.yml': stringify([{ hosts: 'cp1', gather_facts: false, tasks }], { aliasDuplicateObjects: false }),
+    });
+    const { code, stdout, stderr } = await rig.hlb(['play', 'site.yml', '-i', 'inventory']);
+    expect(code, stdout + stderr).toBe(0);
   });
 
   const here = 'all: {vars: {ansible_connection: local, node_address: 127.0.0.1}}\n';
