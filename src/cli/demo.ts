@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Saw, startClients } from '../lab/clients.ts';
+import { type Saw, startClients } from '../lab/clients/steady.ts';
 import { labDown, labUp } from '../lab/lab.ts';
 import type { LabIo } from '../lab/options.ts';
 import { labRequirements } from '../lab/requirements.ts';

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startClients } from '../../src/lab/clients.ts';
+import { startClients } from '../../src/lab/clients/steady.ts';
 import { type Cluster, clusterOn, giveNetwork, until } from '../rig/cluster.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { k8sDir, labFor, labGone, noLabReason } from '../rig/lab.ts';

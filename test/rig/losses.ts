@@ -1,4 +1,4 @@
-import type { Saw } from '../../src/lab/clients.ts';
+import type { Saw } from '../../src/lab/clients/steady.ts';
 
 /** Something that the test broke, and until when losses may come of it. */
 export interface Fault {

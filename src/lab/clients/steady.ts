@@ -1,13 +1,6 @@
-import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { leaderOf } from './host.ts';
-import { inNetworkOf } from './nsenter.ts';
-import type { LabIo, LabName } from './options.ts';
-import { labFiles, labPlaces } from './places.ts';
-import { problem } from './problem.ts';
+import type { LabIo, LabName } from '../options.ts';
+import { endedEarly, runningLeader, startProgram } from './child.ts';
 
 const Lost = z.strictObject({
   type: z.literal('lost'),
@@ -63,8 +56,8 @@ export interface Clients {
 }
 
 /**
- * Starts a client in the network of each given host of an nspawn lab. It runs with this machine's Node, because hosts
- * have none. Clients have a high priority, so that they measure the balancers and not the load of the machine.
+ * Starts a client in the network of each given host of an nspawn lab. It needs no credentials, so it also works with the
+ * test doubles.
  */
 export function startClients(
   lab: Pick<LabName, 'name'>,
@@ -72,42 +65,26 @@ export function startClients(
   options: ClientOptions,
   io: LabIo,
 ): Clients {
-  const files = labFiles(labPlaces(io.env), lab.name);
-  const running = hosts.map((host) => {
-    const leader = leaderOf(files, host);
-    if (leader === undefined)
-      throw problem('lab/host-stopped', `Expected the lab host "${host}" to run, but it does not`);
-    return startClient(host, leader, options);
-  });
+  const running = hosts.map((host) => startClient(host, runningLeader(lab, host, io), options));
   return { stop: () => Promise.all(running.map((stop) => stop())) };
 }
 
 function startClient(host: string, leader: number, options: ClientOptions): () => Promise<Saw> {
   const { url, perSecond, tlsEvery = 1, serversUrl } = options;
   const rates = [String(perSecond), String(tlsEvery)];
-  const words = [program(), url, ...rates, ...(serversUrl === undefined ? [] : [serversUrl])];
-  const [command, ...args] = inNetworkOf(leader, ['nice', '-n', '-10', process.execPath, ...words]);
-  const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'] });
-  let text = '';
-  child.stdout.on('data', (chunk: Buffer) => (text += chunk.toString()));
-  const closed = new Promise<void>((resolve, reject) => {
-    child.on('error', reject);
-    child.on('close', () => resolve());
-  });
+  const lines: ClientLine[] = [];
+  const args = [url, ...rates, ...(serversUrl === undefined ? [] : [serversUrl])];
+  const child = startProgram('steady-program', leader, args, (line) => lines.push(ClientLine.parse(line)));
   return async () => {
     child.stdin.end();
-    await closed;
-    return sawOf(host, text);
+    await child.closed;
+    return sawOf(host, lines);
   };
 }
 
-function sawOf(host: string, text: string): Saw {
-  const lines = text
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => ClientLine.parse(JSON.parse(line)));
+function sawOf(host: string, lines: readonly ClientLine[]): Saw {
   const end = lines.find((line) => line.type === 'end');
-  if (end === undefined) throw problem('lab/command-failed', `The client on "${host}" ended before its time`);
+  if (end === undefined) throw endedEarly(host);
   const { from, until, asked, longestGapMs } = end;
   return {
     host,
@@ -118,13 +95,4 @@ function sawOf(host: string, text: string): Saw {
     lost: lines.filter((line) => line.type === 'lost'),
     servers: lines.filter((line) => line.type === 'servers'),
   };
-}
-
-/** Returns the path of the compiled client: beside this file if this file is compiled too, otherwise in dist. */
-function program(): string {
-  const here = dirname(fileURLToPath(import.meta.url));
-  const path = [join(here, 'steady-client.js'), join(here, '../../dist/lab/steady-client.js')].find(existsSync);
-  if (path === undefined)
-    throw problem('lab/not-built', 'Expected the compiled client of the lab', 'Run "npm run build" first');
-  return path;
 }

@@ -1,10 +1,11 @@
 import { get } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createSecureContext } from 'node:tls';
-import type { ClientLine } from './clients.ts';
+import { awakeClock, patienceMs } from './clock.ts';
+import type { ClientLine } from './steady.ts';
 
 /**
- * Usage: `node steady-client.js HTTPS_URL RATE TLS_EVERY [SERVERS_URL]`. Sends requests to an API at a steady rate,
+ * Usage: `node steady-program.js HTTPS_URL RATE TLS_EVERY [SERVERS_URL]`. Sends requests to an API at a steady rate,
  * each over a new connection.
  *
  * One of TLS_EVERY requests uses TLS. The others are plain, which costs a fifth of the processor time and makes no
@@ -17,11 +18,7 @@ const [url = '', rate = '', every = '', serversUrl] = process.argv.slice(2);
 const { hostname, port, pathname } = new URL(url);
 const perSecond = Number(rate);
 const tlsEvery = Number(every);
-/**
- * The time limit for a request in milliseconds. Without an answer by then it counts as lost. It is longer than the
- * seconds for which the test doubles of a whole lab can keep two processors busy.
- */
-const patienceMs = 15_000;
+const clock = awakeClock();
 /**
  * The maximum number of open requests. If answers are missing for long, the rate drops, so that the servers are not
  * overloaded.
@@ -76,19 +73,10 @@ function ask(): void {
   open++;
   let status: string | undefined;
   let why = 'closed without an answer';
-  let due = at + patienceMs;
-  // A client that had no processor time itself may not have read the answer yet: that time does not count.
-  const expire = (): void => {
-    const lateMs = Date.now() - due;
-    if (lateMs > tickMs * 10) {
-      due = Date.now() + lateMs;
-      patience = setTimeout(expire, lateMs);
-      return;
-    }
+  const cancelLimit = clock.after(patienceMs, () => {
     why = `no answer within ${patienceMs} ms`;
     socket.destroy();
-  };
-  let patience = setTimeout(expire, patienceMs);
+  });
   socket.once('data', (data: Buffer) => {
     status = data.toString('latin1', 9, 12);
     why = `status ${status}`;
@@ -98,7 +86,7 @@ function ask(): void {
     if (status === undefined) why = error.message;
   });
   socket.once('close', () => {
-    clearTimeout(patience);
+    cancelLimit();
     const until = Date.now();
     open--;
     if (status === '200' || (status === '400' && !withTls)) {

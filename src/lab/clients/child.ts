@@ -1,0 +1,64 @@
+import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Writable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { leaderOf } from '../host.ts';
+import { inNetworkOf } from '../nsenter.ts';
+import type { LabIo, LabName } from '../options.ts';
+import { labFiles, labPlaces } from '../places.ts';
+import { problem } from '../problem.ts';
+
+type Program = 'steady-program' | 'cluster-program';
+
+/** A running client program. It finishes when its stdin ends, which also happens when this process dies. */
+export interface Child {
+  readonly stdin: Writable;
+  readonly closed: Promise<void>;
+}
+
+/**
+ * Starts a client program in the network of the process `pid`, and passes on each line of JSON that it prints. It runs
+ * with this machine's Node, because hosts have none, and with a high priority, so that it measures the cluster and not
+ * the load of the machine.
+ */
+export function startProgram(
+  program: Program,
+  pid: number,
+  args: readonly string[],
+  onLine: (line: unknown) => void,
+): Child {
+  const [command, ...words] = inNetworkOf(pid, ['nice', '-n', '-10', process.execPath, pathOf(program), ...args]);
+  const child = spawn(command, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  // A program that has ended cannot be written to. The caller notices that its last line is missing.
+  child.stdin.on('error', () => undefined);
+  createInterface({ input: child.stdout }).on('line', (line) => onLine(JSON.parse(line)));
+  const closed = new Promise<void>((resolve, reject) => {
+    child.on('error', reject);
+    child.on('close', () => resolve());
+  });
+  return { stdin: child.stdin, closed };
+}
+
+/** Returns the first process of a host. Throws if the host does not run. */
+export function runningLeader(lab: Pick<LabName, 'name'>, host: string, io: LabIo): number {
+  const leader = leaderOf(labFiles(labPlaces(io.env), lab.name), host);
+  if (leader !== undefined) return leader;
+  throw problem('lab/host-stopped', `Expected the lab host "${host}" to run, but it does not`);
+}
+
+export function endedEarly(host: string): Error {
+  return problem('lab/command-failed', `Expected the clients on "${host}" to run until stopped, but they ended before`);
+}
+
+/** Returns the path of a compiled program: beside this file if this file is compiled too, otherwise in dist. */
+function pathOf(program: Program): string {
+  const here = dirname(fileURLToPath(import.meta.url));
+  const path = [here, join(here, '../../../dist/lab/clients')]
+    .map((dir) => join(dir, `${program}.js`))
+    .find(existsSync);
+  if (path === undefined)
+    throw problem('lab/not-built', 'Expected the compiled clients of the lab', 'Run "npm run build" first');
+  return path;
+}

@@ -1,0 +1,138 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { leaderOf } from '../host.ts';
+import type { LabIo, LabName } from '../options.ts';
+import { labFiles, labPlaces } from '../places.ts';
+import { problem } from '../problem.ts';
+import { identify, isAlive } from '../processes.ts';
+import { type Child, endedEarly, runningLeader, startProgram } from './child.ts';
+import { patienceMs } from './clock.ts';
+import { GroupLine, type GroupSpec } from './group.ts';
+import { type ClientReport, type ClientTotal, totalsByKind } from './report.ts';
+import { timed } from './tally.ts';
+import { accessTo, namespace, probeOf } from './workload.ts';
+
+export interface ClusterClientOptions {
+  /** The nodes on which clients run. The last one also has the clients `write` and `watch`. */
+  readonly hosts: readonly string[];
+  /** The port of each node's balancer. Default: 16443. */
+  readonly lbPort?: number;
+}
+
+export interface ClusterClients {
+  /** Waits for the open requests and returns a report for each client. A second call returns the same reports. */
+  readonly stop: () => Promise<readonly ClientReport[]>;
+}
+
+const pace = { everyMs: 250, slowMs: 1000, limitMs: patienceMs };
+const firstAnswerSeconds = 90;
+
+/**
+ * Starts the clients of docs/guide/lab-clients.md: two processes for each host, one in its own network and one in that of
+ * its probe pod. Needs `deployWorkload` first. Resolves once every client has had its first answer.
+ */
+export async function startClusterClients(
+  lab: Pick<LabName, 'name'>,
+  { hosts, lbPort = 16443 }: ClusterClientOptions,
+  io: LabIo,
+): Promise<ClusterClients> {
+  for (const host of hosts) runningLeader(lab, host, io);
+  const { ca, token, apiService, webService } = await accessTo(lab, io);
+  const common = { ...pace, ca, token, namespace };
+  const groups = hosts.flatMap((host) => {
+    const leader = (): number | undefined => leaderOf(labFiles(labPlaces(io.env), lab.name), host);
+    const probe = (): number | undefined => {
+      const pid = leader();
+      return pid === undefined ? undefined : probeOf(pid);
+    };
+    const writes = host === hosts.at(-1);
+    return [
+      keepGroup(
+        { host, name: `the host "${host}"`, owner: leader },
+        { ...common, via: 'balancer', apiOrigin: `https://127.0.0.1:${lbPort}`, writes },
+      ),
+      keepGroup(
+        { host, name: `the probe pod on "${host}"`, owner: probe },
+        { ...common, via: 'service', apiOrigin: apiService, workloadOrigin: webService, writes: false },
+      ),
+    ];
+  });
+  const stop = async (): Promise<readonly ClientReport[]> =>
+    (await Promise.all(groups.map((one) => one.stop()))).flat();
+
+  const due = Date.now() + firstAnswerSeconds * 1000;
+  const waiting = (): KeptGroup[] => groups.filter((one) => !one.answered());
+  while (waiting().length > 0 && Date.now() < due && !groups.some((one) => one.broken())) await sleep(100);
+  const silent = waiting().map((one) => one.name);
+  if (silent.length === 0) return { stop };
+  const seen = (await stop())
+    .filter((one) => one.requests === 0)
+    .map((one) => `${one.kind} on ${one.host}: ${one.examples.join(', ')}`);
+  throw problem(
+    'lab/command-failed',
+    `Expected an answer for every client within ${firstAnswerSeconds} s, found none in ${[silent.join(', '), ...seen].join('; ')}`,
+    `Check the pods with "kubectl get pods --namespace ${namespace} --output wide"`,
+  );
+}
+
+/** The network of a host or a pod. */
+interface Network {
+  readonly host: string;
+  readonly name: string;
+  /** Returns a process in that network, if there is one now. */
+  readonly owner: () => number | undefined;
+}
+
+interface KeptGroup extends ClusterClients {
+  readonly name: string;
+  readonly answered: () => boolean;
+  readonly broken: () => boolean;
+}
+
+/**
+ * Runs a group of clients in a network. When the network's owner ends, as a container does when an upgraded kubelet
+ * creates it again, the group ends too and starts again beside the next owner. Its examples tell of the gap.
+ */
+function keepGroup({ host, name, owner }: Network, spec: Omit<GroupSpec, 'owner' | 'warmUp'>): KeptGroup {
+  const totals: ClientTotal[] = [];
+  const gaps: string[] = [];
+  const stopping = new AbortController();
+  let answered = false;
+  let failure: { readonly error: unknown } | undefined;
+  let child: Child | undefined;
+
+  async function keep(): Promise<void> {
+    while (!stopping.signal.aborted) {
+      const pid = owner();
+      const id = pid === undefined ? undefined : identify(pid);
+      if (id === undefined) {
+        await sleep(1000);
+        continue;
+      }
+      if (answered) gaps.push(timed(`went on: ${name} runs again`));
+      const before = totals.length;
+      child = startProgram('cluster-program', id.pid, [], (json) => {
+        const line = GroupLine.parse(json);
+        if (line.type === 'answered') answered = true;
+        else totals.push(...line.totals);
+      });
+      child.stdin.write(`${JSON.stringify({ ...spec, owner: id, warmUp: !answered } satisfies GroupSpec)}\n`);
+      await child.closed;
+      if (!isAlive(id)) gaps.push(timed(`paused: ${name} ended`));
+      else if (!stopping.signal.aborted || totals.length === before) throw endedEarly(host);
+    }
+  }
+
+  const kept = keep().catch((error: unknown) => (failure = { error }));
+  return {
+    name,
+    answered: () => answered,
+    broken: () => failure !== undefined,
+    stop: async () => {
+      stopping.abort();
+      child?.stdin.end();
+      await kept;
+      if (failure !== undefined) throw failure.error;
+      return totalsByKind(totals).map((one) => ({ ...one, host, examples: [...one.examples, ...gaps] }));
+    },
+  };
+}
