@@ -5,23 +5,6 @@ import { createRequire } from 'node:module';
 import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
-import { fasterYaml, trimmed } from './tools/bundle/packages.mjs';
-import { linked, withFasterFlatMap, withFasterSpreads } from './tools/bundle/rewrite.mjs';
-
-/**
- * Loads some modules of Node when one of their exports is first used: most runs need none, and each takes up to 5 ms. esbuild
- * copies the own properties of a module when it is imported, but keeps its prototype.
- */
-const lazyBuiltins = {
-  name: 'lazy-builtins',
-  setup(on) {
-    const filter = /^node:(child_process|readline|module|fs\/promises|stream\/(consumers|promises))$/;
-    on.onResolve({ filter }, ({ path, namespace }) => (namespace === 'lazy' ? { path, external: true } : { path, namespace: 'lazy' }));
-    on.onLoad({ filter, namespace: 'lazy' }, ({ path }) => ({
-      contents: `module.exports = Object.create(new Proxy({}, { get: (_, key) => require(${JSON.stringify(path)})[key] }));`,
-    }));
-  },
-};
 
 const common = { bundle: true, platform: 'node', target: 'node20', legalComments: 'none', logLevel: 'warning' };
 
@@ -32,15 +15,16 @@ const commit = spawnSync('git', ['describe', '--always', '--abbrev=9', '--exclud
 const commandLine = {
   ...common,
   write: false,
-  // Large and rarely needed.
-  external: ['zx', 'listr2'],
-  // The build for Node reads an environment variable for every token, which takes a fifth of the time to parse.
-  alias: { yaml: './node_modules/yaml/browser/dist/index.js' },
+  format: 'cjs',
+  supported: { 'dynamic-import': false },
+  // ssh2 comes from the installed package, so that an update of it reaches hlb without a new release. node-ssh wraps it.
+  // zx and listr2 are large and rarely needed.
+  external: ['ssh2', 'node-ssh', 'zx', 'listr2'],
   minifyWhitespace: true,
   minifySyntax: true,
   define: { 'import.meta.url': 'bundleUrl', builtCommit: JSON.stringify((commit.stdout ?? '').trim()) },
+  banner: { js: `const bundleUrl = require('node:url').pathToFileURL(__filename).href;` },
 };
-const banner = `const bundleUrl = require('node:url').pathToFileURL(__filename).href;`;
 
 /** The modules that work.cjs exports by their paths: those below, and all that commands import dynamically. */
 const parts = new Set([
@@ -48,7 +32,6 @@ const parts = new Set([
   'dist/core/source.js',
   'dist/module/api.js',
   'dist/testing/api.js',
-  'dist/yaml/parse.js',
   'node_modules/zod/index.js',
 ]);
 /** Redirects dynamic imports of main.cjs to work.cjs. */
@@ -95,7 +78,7 @@ const deferred = {
         const whole = () => {
           // A proxy without traps is faster.
           for (const trap of Object.keys(traps)) delete traps[trap];
-          return Object.assign(known, $load(${JSON.stringify(relative('.', path))}).default);
+          return Object.assign(known, workExports[${JSON.stringify(relative('.', path))}]().default);
         };
         const traps = {
           get: (_, key) => known[key] ?? whole()[key],
@@ -113,8 +96,6 @@ const deferred = {
 const ascii = (code) =>
   code.replace(/[^\x00-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-const finished = (code) => ascii(withFasterFlatMap(withFasterSpreads(code)));
-
 /**
  * The command line consists of two files, whose compiled code bin/code-cache.js caches: loading some 500 small modules would
  * take 0.25 s at every start. main.cjs is enough for help and version; work.cjs has the code of all commands.
@@ -122,26 +103,22 @@ const finished = (code) => ascii(withFasterFlatMap(withFasterSpreads(code)));
 const { outputFiles: [start] } = await build({
   ...commandLine,
   entryPoints: ['dist/cli/main.js'],
-  format: 'cjs',
-  supported: { 'dynamic-import': false },
-  banner: { js: banner },
-  plugins: [trimmed, dynamicImports],
+  plugins: [dynamicImports],
 });
-const main = finished(start.text);
-const zodCore = 'node_modules/zod/v4/core/core.js';
-const { outputFiles } = await build({
+const main = ascii(start.text);
+const loaders = [...parts, ...builtIn].map((part) => `${JSON.stringify(part)}: () => require(${JSON.stringify(`./${part}`)})`);
+/** work.cjs runs the code of a part when it is first needed, and lists those parts for bin/code-cache.js. */
+const entry = `
+  const loaded = new Set();
+  for (const [part, load] of Object.entries({ ${loaders.join()} })) exports[part] = () => (loaded.add(part), load());
+  exports.loadedParts = () => [...loaded];`;
+const { outputFiles: [rest] } = await build({
   ...commandLine,
-  entryPoints: [...parts, ...builtIn, zodCore],
-  format: 'esm',
-  splitting: true,
-  outbase: '.',
-  outdir: 'chunks',
-  plugins: [trimmed, lazyBuiltins, fasterYaml, deferred],
+  stdin: { contents: entry, resolveDir: '.' },
+  banner: { js: `${commandLine.banner.js}const workExports = exports;` },
+  plugins: [deferred],
 });
-const chunks = outputFiles.map(({ path, text }) => [relative('chunks', path), text]);
-// Most schemas parse only a few values in a run, so compiling a parser for each, as zod does by default, costs more than it saves.
-const interpreted = `$load(${JSON.stringify(zodCore)}).config({ jitless: true });\n`;
-const work = finished(banner + linked(chunks, [...parts]) + interpreted);
+const work = ascii(rest.text);
 const sum = createHash('sha256').update(main).update(work).digest('hex');
 
 await rm('dist/bundle', { recursive: true, force: true });
@@ -151,12 +128,11 @@ await mkdir('dist/bundle', { recursive: true });
 await writeFile('dist/bundle/main.cjs', `${main}//${sum}\n`);
 await writeFile('dist/bundle/work.cjs', `${work}//${sum}\n`);
 
-await build({
-  ...common,
-  entryPoints: { 'own-module-hooks': 'dist/cli/own-modules/hooks.js' },
-  outdir: 'dist/bundle',
-  format: 'esm',
-});
+/** Code that runs in a process or thread of its own. Each entry becomes dist/bundle/NAME.js, with all that it imports. */
+const programs = {
+  'own-module-hooks': 'dist/cli/own-modules/hooks.js',
+};
+await build({ ...common, entryPoints: programs, outdir: 'dist/bundle', format: 'esm' });
 
 /**
  * Returns a module that exports a part of work.cjs to modules beside a playbook. They must use the same instance of zod as the

@@ -22,9 +22,9 @@ module.exports = { loadCached };
 /**
  * Loads a CommonJS file, and the files beside it that it requires, with the compiled code that an earlier run of the same
  * command has cached. This halves the time to start. Node's own compile cache needs Node 22, and is in a folder where other
- * users can write. `withDefaultFlags` comes from v8-flags.js.
+ * users can write.
  */
-function loadCached(file, command, withDefaultFlags) {
+function loadCached(file, command) {
   const known = require.cache[file];
   if (known !== undefined) return known.exports;
   const source = readAsFunction(file);
@@ -38,36 +38,31 @@ function loadCached(file, command, withDefaultFlags) {
   const loaded = { exports: {} };
   // Modules beside a playbook import the same instance from there.
   require.cache[file] = loaded;
-  const builtins = new Map();
+  const required = new Set();
   const requireBeside = (path) => {
-    if (path.startsWith('./')) return loadCached(join(dirname(file), path), command, withDefaultFlags);
-    // Only Node's own modules have no search path. Loading node:module for `isBuiltin` would take 3 ms.
-    if (require.resolve.paths(path) !== null) return require(path);
-    if (!builtins.has(path))
-      builtins.set(
-        path,
-        withDefaultFlags(() => require(path)),
-      );
-    return builtins.get(path);
+    if (path.startsWith('./')) return loadCached(join(dirname(file), path), command);
+    required.add(path);
+    return require(path);
   };
   script.runInThisContext()(loaded.exports, requireBeside, loaded, file, dirname(file));
   if (dir !== undefined) {
     const accepted = script.cachedDataRejected ? undefined : cached;
-    process.once('exit', () => extend(dir, name, accepted, script, loaded.exports.loadedChunks?.() ?? []));
+    const parts = () => [...required, ...(loaded.exports.loadedParts?.() ?? [])];
+    process.once('exit', () => extend(dir, name, accepted, script, parts()));
   }
   return loaded.exports;
 }
 
 /**
  * Caches the compiled code of a script, with all functions that this run has called, if there is no cache yet or the run
- * has loaded a new chunk. Earlier runs may have had `--syntax-check`, or used other modules.
+ * has loaded a new part: a module of hlb, or a package such as ssh2. Earlier runs may have had `--syntax-check`.
  */
-function extend(dir, name, cached, script, loadedChunks) {
-  const chunks = [...new Set([...(cached?.chunks ?? []), ...loadedChunks])];
-  if (chunks.length === cached?.chunks.length) return;
+function extend(dir, name, cached, script, loadedParts) {
+  const parts = [...new Set([...(cached?.parts ?? []), ...loadedParts])];
+  if (parts.length === cached?.parts.length) return;
   const code = script.createCachedData();
   // In a long run, V8 discards the code of functions that are not called any more, such as those of the start.
-  if (code.length > (cached?.code.length ?? 0)) save(dir, name, { code, chunks });
+  if (code.length > (cached?.code.length ?? 0)) save(dir, name, { code, parts });
 }
 
 const [head, tail] = ['(function (exports, require, module, __filename, __dirname) {', '})'];
@@ -117,7 +112,7 @@ function isOwn(stat, isKind) {
 }
 
 /**
- * Returns cached `code` and the names of its `chunks` if no other user can have written them and their checksum is correct: V8
+ * Returns cached `code` and the names of its `parts` if no other user can have written them and their checksum is correct: V8
  * runs the code unchecked, and crashes if it is damaged. The file has the checksum, the code, a line break, and the names as JSON.
  */
 function readCached(path) {
@@ -126,7 +121,7 @@ function readCached(path) {
     const bytes = readFileSync(path);
     if (!sumOf(bytes.subarray(sumLength)).equals(bytes.subarray(0, sumLength))) return undefined;
     const end = bytes.lastIndexOf('\n');
-    return { code: bytes.subarray(sumLength, end), chunks: JSON.parse(bytes.toString('utf8', end)) };
+    return { code: bytes.subarray(sumLength, end), parts: JSON.parse(bytes.toString('utf8', end)) };
   } catch {
     return undefined;
   }
@@ -139,8 +134,8 @@ function sumOf(bytes) {
 }
 
 /** Saves compiled code. Ignores errors, after which the next run compiles again. */
-function save(dir, name, { code, chunks }) {
-  const bytes = Buffer.concat([code, Buffer.from(`\n${JSON.stringify(chunks)}`)]);
+function save(dir, name, { code, parts }) {
+  const bytes = Buffer.concat([code, Buffer.from(`\n${JSON.stringify(parts)}`)]);
   const writing = join(dir, `${name}.${process.pid}`);
   try {
     rmSync(writing, { force: true });

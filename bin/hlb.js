@@ -2,12 +2,11 @@
 const { existsSync } = require('node:fs');
 const { join } = require('node:path');
 const { loadCached } = require('./code-cache.js');
-const { setFlags } = require('./v8-flags.js');
 
 const bundle = join(__dirname, '../dist/bundle/main.cjs');
 if (existsSync(bundle)) {
   const [, , command = ''] = process.argv;
-  const { main } = loadCached(bundle, command, setFlags(command));
+  const { main } = loadCached(bundle, command);
   main(process, (url) => import(url));
 } else {
   process.stderr.write(`hlb is not built yet: run "npm ci && npm run build" in ${join(__dirname, '..')}\n`);

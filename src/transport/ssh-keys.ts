@@ -1,4 +1,3 @@
-import { createPrivateKey, sign } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { ParsedKey } from 'ssh2';
@@ -36,7 +35,7 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
       if (parsed instanceof Error) return err(`Cannot use the key "${path}": ${parsed.message}`);
       const key = Array.isArray(parsed) ? parsed[0] : parsed;
       if (key === undefined || !key.isPrivateKey()) return err(`"${path}" holds no private key`);
-      return ok(readOnce(key));
+      return ok(key);
     };
     const first = parse(passphrase);
     if (first.ok || passphrase !== undefined || !/encrypted|passphrase/i.test(first.error)) return first;
@@ -58,16 +57,6 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
         }
       }),
   };
-}
-
-/**
- * Makes an Ed25519 key sign with a key object of Node. ssh2 gives OpenSSL the text of the key for each signature, and
- * reading it takes ten times as long as signing.
- */
-function readOnce(key: ParsedKey): ParsedKey {
-  if (key.type !== 'ssh-ed25519') return key;
-  const object = createPrivateKey(key.getPrivatePEM());
-  return Object.assign(key, { sign: (data: Buffer) => sign(null, data, object) });
 }
 
 function remember<T>(into: Map<string, Promise<T>>, key: string, make: () => Promise<T>): Promise<T> {

@@ -63,7 +63,7 @@ describe('the compiled code of a command', () => {
     };
   }
 
-  it('grows when a run loads a new chunk, and only then', async () => {
+  it('grows when a run loads a new part, and only then', async () => {
     const check = await setupCheck();
     const first = await check('apt: { name: haproxy }');
     const second = await check('user: { name: ann }');

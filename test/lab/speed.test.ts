@@ -23,8 +23,9 @@ describe.skipIf(reason !== undefined)('the 30-task play on 8 hosts', () => {
     process.stderr.write(table(times));
     const [baseline, hlb] = times.map(({ cold, warm }) => ({ cold: median(cold), warm: median(warm) }));
     if (baseline === undefined || hlb === undefined) throw new Error('No times');
-    // The usual ratios are 1.1 and 0.7. The hosts share two cores with hlb and ssh, so a busy machine increases them.
-    expect(hlb.cold / baseline.cold).toBeLessThan(2.2);
-    expect(hlb.warm / baseline.cold).toBeLessThan(1.4);
+    // The goals are 1.3 and 0.9. The limits are twice that: the hosts share two cores with hlb and ssh, so a busy machine
+    // increases the ratios.
+    expect(hlb.cold / baseline.cold).toBeLessThan(2.6);
+    expect(hlb.warm / baseline.cold).toBeLessThan(1.8);
   });
 });

@@ -24,7 +24,7 @@ export interface Field {
 /** Returns true if a module accepts parameters with any name, as set_fact does. */
 export function isOpen(module: Parameterized): boolean {
   const { catchall } = module.params.def;
-  return catchall !== undefined && catchall._zod.def.type !== 'never';
+  return catchall !== undefined && !(catchall instanceof z.ZodNever);
 }
 
 /** Checks one literal argument against its schema. Returns true if there is a problem. */
