@@ -17,7 +17,8 @@ const onLabHosts = { testTimeout: 300_000, hookTimeout: 600_000, fileParallelism
 
 /**
  * Each kind of test is a project, so that `vitest run --project unit` is fast. Tests that start real programs are retried
- * once: they sometimes time out on two cores shared with eight hosts, while a bug fails both times.
+ * once: they sometimes time out on two cores shared with eight hosts, while a bug fails both times. Unit and property
+ * tests are not: a second try draws other inputs, and would hide the counterexample.
  *
  * The files of a project share their processes: loading src again for each file took longer than most tests do.
  */
@@ -29,8 +30,8 @@ export default defineConfig({
   test: {
     maxWorkers: 2,
     projects: [
-      project('unit', ['test/*.test.ts', 'test/unit/**/*.test.ts', 'test/golden/**/*.test.ts'], { retry: 1 }),
-      project('property', ['test/property/**/*.test.ts'], { testTimeout: 300_000, retry: 1 }),
+      project('unit', ['test/*.test.ts', 'test/unit/**/*.test.ts', 'test/golden/**/*.test.ts']),
+      project('property', ['test/property/**/*.test.ts'], { testTimeout: 300_000 }),
       project('oracle', ['test/oracle/**/*.test.ts'], { testTimeout: 120_000, hookTimeout: 300_000 }),
       project('ssh', ['test/ssh/**/*.test.ts'], { testTimeout: 120_000, retry: 1 }),
       project('cli', ['test/cli/**/*.test.ts'], { testTimeout: 120_000, retry: 1 }),
