@@ -23,7 +23,7 @@ export interface ClusterClients {
   readonly stop: () => Promise<readonly ClientReport[]>;
 }
 
-const pace = { everyMs: 250, slowMs: 1000, limitMs: patienceMs };
+const pace = { everyMs: 500, slowMs: 1000, limitMs: patienceMs };
 const firstAnswerSeconds = 90;
 
 /**

@@ -22,7 +22,7 @@ export const GroupSpec = z.strictObject({
   /** The process in whose network the clients run. */
   owner: z.strictObject({ pid: z.int(), started: z.int() }),
   warmUp: z.boolean(),
-  /** The time between two requests of a client. Writes are four times as far apart. */
+  /** The time between two requests of a client. Writes are twice as far apart. */
   everyMs: z.int(),
   slowMs: z.int(),
   limitMs: z.int(),
@@ -70,7 +70,7 @@ export function startGroup(spec: GroupSpec): Group {
   }
   if (spec.writes)
     stops.push(
-      startWrites({ target, collection, pauseMs: 4 * everyMs, watch: tallyOf('watch'), write: tallyOf('write') }),
+      startWrites({ target, collection, pauseMs: 2 * everyMs, watch: tallyOf('watch'), write: tallyOf('write') }),
     );
 
   return {
