@@ -48,6 +48,11 @@ all:
 
     kubernetes_version: v1.34.9
     # pod_subnet: 10.244.0.0/16
-    # Without a network plugin no node becomes ready: the URL of its manifest, or a file beside this one.
-    # network_plugin: calico.yaml
+    # The pod network (docs/guide/network.md):
+    #   bridge        the standard CNI plugins and routes; all nodes must be on one network
+    #   calico.yaml   the manifest of another plugin: a URL, or a file beside this one
+    #   none          you install one yourself
+    network_plugin: bridge
     # network_plugin_images: [calico.tar]
+    # Only if the plugin replaces kube-proxy:
+    # kube_proxy: false

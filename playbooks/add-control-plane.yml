@@ -22,6 +22,11 @@
     - role: joining
       joining_group: control_plane
   tasks:
+    - name: Check the pod network
+      import_role:
+        name: network
+        tasks_from: check
+
     # kubeadm adds a member only if all others are healthy.
     - name: Check that all members of etcd are healthy
       assert:
@@ -50,6 +55,11 @@
       join_as_control_plane: true
     - verify
   tasks:
+    - name: Give the node its pod network
+      import_role:
+        name: network
+        tasks_from: node
+
     - name: Wait until the new control plane is healthy
       import_role:
         name: maintenance

@@ -14,6 +14,11 @@
     - membership
     - role: joining
       joining_group: workers
+  tasks:
+    - name: Check the pod network
+      import_role:
+        name: network
+        tasks_from: check
 
 - name: Join the new workers and verify them
   hosts: joining
@@ -26,6 +31,11 @@
     - join
     - verify
   tasks:
+    - name: Give the node its pod network
+      import_role:
+        name: network
+        tasks_from: node
+
     # A host receives the CA of the cluster when it joins.
     - name: Make the balancer verify the certificates of API servers
       import_role:

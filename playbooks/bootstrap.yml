@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Creates a cluster with several control planes, in which every node can reach all API servers.
+# It ends with a proof that pods start, reach each other and the API, and resolve names.
 #
 #   hlb play playbooks/bootstrap.yml -i inventory/lab.yml
 #
@@ -14,6 +15,11 @@
   roles:
     - cluster
     - membership
+  tasks:
+    - name: Check the pod network
+      import_role:
+        name: network
+        tasks_from: check
 
 - name: Prepare every node
   hosts: control_plane:workers
@@ -91,7 +97,7 @@
     - cluster
     - verify
 
-- name: Install the network plugin
+- name: Install the pod network and prove it
   hosts: control_plane:workers
   gather_facts: false
   roles:

@@ -244,6 +244,14 @@
       run_once: true
       when: cluster_exists and endpoint_changes.results[2] is changed
 
+    # Its pods are replaced one after the other, which takes longer in a large cluster than the next play waits.
+    - name: Wait until kube-proxy has restarted on every node
+      command: kubectl --kubeconfig=/etc/kubernetes/admin.conf rollout status daemonset kube-proxy --namespace=kube-system --timeout=30m
+      delegate_to: "{{ living_control_plane }}"
+      run_once: true
+      changed_when: false
+      when: cluster_exists and endpoint_changes.results[2] is changed
+
 - name: Wait until nothing uses the old port
   hosts: control_plane:workers
   gather_facts: false

@@ -36,6 +36,11 @@
     - role: joining
       joining_group: control_plane
   tasks:
+    - name: Check the pod network
+      import_role:
+        name: network
+        tasks_from: check
+
     # With an even number of members, the new one has already joined in an interrupted run.
     - name: Compare the members of etcd with the inventory
       assert:

@@ -54,6 +54,8 @@ import lineinfile from './lineinfile.ts';
 import meta from './meta.ts';
 import modprobe from './modprobe.ts';
 import mount from './mount.ts';
+import network_proof from './network_proof.ts';
+import node_network from './node_network.ts';
 import openssh_keypair from './openssh_keypair.ts';
 import package_ from './package.ts';
 import package_facts from './package_facts.ts';
@@ -61,6 +63,7 @@ import pam_limits from './pam_limits.ts';
 import pamd from './pamd.ts';
 import pause from './pause.ts';
 import ping from './ping.ts';
+import pod_network from './pod_network.ts';
 import raw from './raw.ts';
 import reboot from './reboot.ts';
 import replace from './replace.ts';
@@ -147,6 +150,8 @@ export const builtinModules: readonly Module[] = [
   meta,
   modprobe,
   mount,
+  network_proof,
+  node_network,
   openssh_keypair,
   package_,
   package_facts,
@@ -154,6 +159,7 @@ export const builtinModules: readonly Module[] = [
   pamd,
   pause,
   ping,
+  pod_network,
   raw,
   reboot,
   replace,

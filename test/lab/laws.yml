@@ -113,6 +113,12 @@
   law: reads
 - cluster_membership: {control_planes: [cp1], hosts: {cp1: {belongs: true, joined: true, control_plane: true, api_ready: true, problem: "", ca: [], endpoint_answers: true, endpoint: "127.0.0.1:16443", api_port: 6443, version: v1.34.9, cgroup_driver: systemd, balancer: static_pod }}, endpoint: "127.0.0.1:16443"}
   law: reads
+- node_network: {node_name: w1, node_address: 192.0.2.21}
+  law: reads
+- pod_network: {plugin: none, hosts: [], cluster_exists: false}
+  law: reads
+- network_proof: {}
+  skip: it needs real Kubernetes, where every run of bootstrap.yml ends with it
 - due: {reason: its certificates expire in 41 days, playbook: renew-certificates.yml}
   law: reads
 - crictl_wait: {}

@@ -29,6 +29,8 @@ const unread = {
   pod_subnet: '10.99.0.0/16',
   service_subnet: '10.98.0.0/16',
   node_ips: '10.97.0.1',
+  kube_proxy: 'false',
+  kube_proxy_config: '{mode: nftables}',
   kubeadm_skip_phases: '[]',
   ignore_preflight_errors: '[Swap]',
   local_storage_isolation: 'true',

@@ -16,9 +16,9 @@ api_port: 6443
 # The node's own address, which the other nodes use.
 node_address: "{{ ansible_host | default(inventory_hostname) }}"
 
-# The addresses of the Node, such as "10.0.0.11,fd00::11" in a cluster with IPv4 and IPv6. If empty, kubelet uses the address of
-# the default route, and prefers IPv4.
-node_ips: "{{ node_address if ':' in node_address else '' }}"
+# The addresses of the Node, such as "10.0.0.11,fd00::11" in a cluster with IPv4 and IPv6. If empty, it is "node_address" if
+# the host has that IP address; otherwise kubelet uses the address of the default route.
+node_ips: ""
 
 # The name of the Node.
 node_name: "{{ inventory_hostname | lower }}"
@@ -76,7 +76,11 @@ service_subnet: "{{ 'fd00:10:96::/112' if ':' in address_words else '10.96.0.0/1
 cgroup_driver: systemd
 # Off where the root file system is an overlay, as in the lab.
 local_storage_isolation: true
-kubeadm_skip_phases: [addon/kube-proxy]
+# Turn it off only if the network plugin replaces kube-proxy, as Cilium can.
+kube_proxy: true
+# Fields of a KubeProxyConfiguration, such as {mode: nftables}: https://kubernetes.io/docs/reference/config-api/kube-proxy-config.v1alpha1/
+kube_proxy_config: {}
+kubeadm_skip_phases: []
 # By name; "all" is refused.
 ignore_preflight_errors: []
 # The encryption configuration that rotate-encryption-key.yml writes. Its directory must contain no other files.

@@ -19,6 +19,8 @@ pod_subnet: { type: str, pattern: '([\da-fA-F.:]+/\d+(,[\da-fA-F.:]+/\d+)?)?', d
 service_subnet: { type: str, pattern: '[\da-fA-F.:]+/\d+(,[\da-fA-F.:]+/\d+)?', description: A range such as 10.96.0.0/12 }
 cgroup_driver: { type: str, choices: [systemd, cgroupfs] }
 local_storage_isolation: { type: bool }
+kube_proxy: { type: bool, description: Whether a new cluster gets kube-proxy }
+kube_proxy_config: { type: dict, description: Fields of a KubeProxyConfiguration }
 kubeadm_skip_phases: { type: list, elements: str }
 ignore_preflight_errors: { type: list, elements: str }
 encryption_file: { type: path }

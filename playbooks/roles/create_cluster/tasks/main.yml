@@ -23,7 +23,7 @@
     config: /etc/kubernetes/kubeadm-config.yaml
     advertise_address: "{{ node_address }}"
     api_port: "{{ api_port }}"
-    skip_phases: "{{ kubeadm_skip_phases }}"
+    skip_phases: "{{ kubeadm_skip_phases | union([] if kube_proxy | bool else ['addon/kube-proxy']) }}"
     ignore_preflight_errors: "{{ ignore_preflight_errors }}"
 
 - name: Record that the host has joined

@@ -4,6 +4,11 @@
     check_quorum: false
     cni: true
 
+- name: Remove the pod network
+  import_role:
+    name: network
+    tasks_from: remove
+
 - name: Remove the shared address
   import_role:
     name: kube_vip

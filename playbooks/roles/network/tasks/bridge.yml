@@ -1,0 +1,45 @@
+- name: Allow the nodes to list each other
+  kube_apply:
+    src: read-nodes.yaml
+  delegate_to: "{{ membership.contact }}"
+  run_once: true
+  when: membership.exists or not ansible_check_mode
+
+- name: Install the script that keeps the routes to the pods of other nodes
+  copy:
+    src: hlb-pod-network
+    dest: /usr/local/sbin/hlb-pod-network
+    mode: "0755"
+  notify: Restart hlb-pod-network
+
+- name: Write the service of the pod network
+  systemd_unit:
+    name: hlb-pod-network.service
+    sections:
+      Unit:
+        Description: Bridge and routes for the pods of Kubernetes
+        After: network.target
+      Service:
+        ExecStart: /usr/local/sbin/hlb-pod-network follow {{ pod_network.pod_subnet }}
+        Restart: always
+        RestartSec: 2
+        RuntimeDirectory: hlb-pod-network
+      Install:
+        WantedBy: multi-user.target
+  notify: Restart hlb-pod-network
+
+- name: Start and enable the service of the pod network
+  systemd:
+    name: hlb-pod-network
+    state: started
+    enabled: true
+
+- name: Wait until hlb-pod-network has configured the bridge
+  wait_for:
+    path: /etc/cni/net.d/10-hlb-bridge.conflist
+    timeout: 120
+    msg: The node has no range for its pods. See "journalctl -u hlb-pod-network" there, and "podCIDRs" of its Node
+  when: not ansible_check_mode
+
+- name: Wait until the node is ready
+  import_tasks: ready.yml

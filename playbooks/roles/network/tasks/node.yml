@@ -1,0 +1,25 @@
+# What each node needs for the pod network. Needs check.yml.
+- name: Create a directory for images
+  file:
+    path: /var/lib/hlb/images
+    state: directory
+    mode: "0755"
+  when: network_plugin_images | length > 0
+
+- name: Copy the images of the network plugin to every node
+  copy:
+    src: "{{ item if item is abs else inventory_dir ~ '/' ~ item }}"
+    dest: "/var/lib/hlb/images/{{ item | basename }}"
+    mode: "0644"
+  loop: "{{ network_plugin_images }}"
+  register: network_images
+
+- name: Import the images into containerd
+  command: ctr --namespace=k8s.io images import {{ item.dest }}
+  loop: "{{ network_images.results | selectattr('changed') | list }}"
+  loop_control:
+    label: "{{ item.dest }}"
+
+- name: Install the pod network "bridge"
+  import_tasks: bridge.yml
+  when: pod_network.install == 'bridge'

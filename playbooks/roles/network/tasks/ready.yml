@@ -1,0 +1,8 @@
+# Only the hosts of the play: one that --limit leaves out may be switched off.
+- name: Wait until the node is ready
+  kube_wait:
+    kind: node
+    name: "{{ node_name }}"
+    timeout: "{{ network_seconds }}"
+  delegate_to: "{{ membership.contact }}"
+  when: membership.exists or not ansible_check_mode
