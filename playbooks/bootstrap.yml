@@ -2,7 +2,7 @@
 # Creates a cluster with several control planes, in which every node can reach all API servers.
 # It ends with a proof that pods start, reach each other and the API, and resolve names.
 #
-#   hlb play playbooks/bootstrap.yml -i inventory/lab.yml
+#   hlb play playbooks/bootstrap.yml -i inventory/lab
 #
 # A second run changes nothing. After an interrupted run, run it again.
 # If any host of the inventory belongs to a cluster, the others join it, regardless of their order. A reinstalled control

@@ -20,7 +20,7 @@ const below: Readonly<Record<string, readonly string[]>> = {
   modules: ['core', 'python', 'host', 'module', 'ha'],
   guards: ['core', 'host', 'module', 'ha'],
   testing: ['core', 'host', 'module'],
-  lab: ['core', 'host', 'yaml'],
+  lab: ['core', 'host', 'yaml', 'inventory'],
   cli: ['*'],
 };
 

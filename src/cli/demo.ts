@@ -34,7 +34,7 @@ async function demo(): Promise<number> {
     process.stderr.write(
       `The demo makes its hosts with systemd-nspawn and needs ${linux ? 'root' : 'Linux and root'} for it.\n` +
         'Without that, make the hosts with Vagrant and run the same playbooks:\n' +
-        '  hlb lab up --provider vagrant\n  hlb play playbooks/bootstrap.yml -i inventory/lab.yml\n',
+        '  hlb lab up --provider vagrant\n  hlb play playbooks/bootstrap.yml -i inventory/lab\n',
     );
     return 1;
   }

@@ -1,3 +1,5 @@
+import type { DebianRelease } from '../lab/recipe.ts';
+
 /** The options of `hlb lab up`. */
 export interface LabUpArguments {
   readonly name: string;
@@ -5,5 +7,10 @@ export interface LabUpArguments {
   readonly controlPlanes: number;
   readonly workers: number;
   readonly balancers: number;
-  readonly k8sDir?: string;
+  readonly doubles?: boolean;
+  readonly k8sVersion?: readonly string[];
+  readonly k8sDir?: readonly string[];
+  readonly debian?: `${DebianRelease}`;
+  readonly secondInterface?: boolean;
+  readonly proxy?: boolean;
 }

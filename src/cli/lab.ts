@@ -1,27 +1,30 @@
 import { spawn } from 'node:child_process';
+import { dirname } from 'node:path';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { labDown, labExec, labSsh, labStatus, labUp } from '../lab/lab.ts';
-import type { LabIo } from '../lab/options.ts';
+import type { LabIo, LabUpOptions } from '../lab/options.ts';
 import { writeDiagnostics } from './diagnostics.ts';
 import type { LabUpArguments } from './lab-options.ts';
 import type { System } from './system.ts';
 
 export async function up(given: LabUpArguments, system: System): Promise<number> {
-  const { name, provider, controlPlanes, workers, balancers, k8sDir } = given;
-  const options = {
-    name,
-    provider,
+  const { controlPlanes, workers, balancers, k8sVersion = [], k8sDir = [], debian, ...rest } = given;
+  const options: LabUpOptions = {
+    ...rest,
     project: system.cwd,
     shape: { controlPlanes, workers, balancers },
-    ...(k8sDir === undefined ? {} : { k8sDir }),
+    k8sVersions: k8sVersion,
+    k8sDirs: k8sDir,
+    ...(debian === undefined ? {} : { debian: debian === '13' ? 13 : 12 }),
   };
   const done = await labUp(options, ioOf(system));
   if (!done.ok) return refused(done.error, system);
-  const { hosts, started, inventory } = done.value;
+  const { hosts, started, inventory, vars, kubectl } = done.value;
   for (const host of hosts) system.out.write(`${host.name.padEnd(6)} ${host.address.padEnd(15)} ${host.group}\n`);
   if (started.length === 0) system.out.write('No change\n');
-  system.out.write(`Inventory: ${inventory}\n`);
+  system.out.write(`Inventory: ${dirname(inventory)}\nVariables of the lab: ${vars}\n`);
+  if (kubectl !== undefined) system.out.write(`kubectl: ${kubectl}\n`);
   return exitCodes.ok;
 }
 
@@ -30,8 +33,7 @@ export async function status(name: string | undefined, system: System): Promise<
   if (!labs.ok) return refused(labs.error, system);
   if (labs.value.length === 0) system.out.write('No lab\n');
   for (const lab of labs.value) {
-    const kubernetes = lab.doubles ? 'test doubles of Kubernetes' : 'real Kubernetes';
-    system.out.write(`${lab.name} (${lab.provider}, ${kubernetes}), inventory ${lab.inventory}\n`);
+    system.out.write(`${lab.name} (${lab.provider}, ${lab.kubernetes}), inventory ${dirname(lab.inventory)}\n`);
     for (const host of lab.hosts) {
       const ssh = host.ssh ? 'ssh answers' : 'no ssh';
       system.out.write(

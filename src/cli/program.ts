@@ -96,7 +96,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
       'First steps:',
       '  hlb init                                      a new project for your own hosts',
       '  hlb lab up                                    five Linux hosts on this machine',
-      '  hlb play bootstrap.yml -i inventory/lab.yml   make them a cluster',
+      '  hlb play bootstrap.yml -i inventory/lab   make them a cluster',
     ].join('\n'),
   );
 }

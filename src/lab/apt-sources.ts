@@ -10,23 +10,17 @@ function aptFiles(): readonly string[] {
 }
 
 /**
- * Returns the machine's apt files that name `suite`, as mirrors for mmdebstrap. A mirror or snapshot configured on the
- * machine is then also used for its labs. Returns an empty list if the machine has another suite; mmdebstrap's default
- * applies then.
+ * Returns the mirrors of a Debian suite for mmdebstrap, so that a mirror or snapshot of the machine also serves its labs: the
+ * machine's apt files that name the suite, or else its Debian archive. Without either, the list is empty and mmdebstrap's
+ * default applies.
  */
 export function sourcesFor(suite: string): readonly string[] {
   const naming = new RegExp(`(^|\\s)${suite}(\\s|$)`, 'm');
-  return aptFiles().filter((file) => naming.test(withoutComments(file)));
-}
-
-/**
- * Returns an apt line for another suite from the machine's own Debian archive. Returns `undefined` if the machine has
- * no Debian archive.
- */
-export function mirrorLine(suite: string): string | undefined {
+  const own = aptFiles().filter((file) => naming.test(withoutComments(file)));
+  if (own.length > 0) return own;
   for (const file of aptFiles()) {
     const uri = /(?:^URIs:\s*|^deb\s+(?:\[[^\]]*\]\s+)?)(\S+\/debian\/?)(?:\s|$)/m.exec(withoutComments(file))?.[1];
-    if (uri !== undefined) return `deb ${uri} ${suite} main`;
+    if (uri !== undefined) return [`deb ${uri} ${suite} main`];
   }
-  return undefined;
+  return [];
 }

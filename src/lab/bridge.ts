@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from './run.ts';
 import { labNetwork } from './shape.ts';
@@ -32,6 +32,8 @@ export async function ensureBridge(lab: string, index: number): Promise<void> {
   const bridge = bridgeName(index);
   if (!bridgeExists(index)) await must('ip', ['link', 'add', bridge, 'type', 'bridge']);
   await must('ip', ['link', 'set', bridge, 'alias', aliasOf(lab)]);
+  // The default route of the hosts leads here. What they send to other networks must not leave the machine.
+  writeFileSync(`/proc/sys/net/ipv4/conf/${bridge}/forwarding`, '0');
   await must('ip', ['addr', 'replace', `${labNetwork(index).gateway}/24`, 'dev', bridge]);
   await must('ip', ['link', 'set', bridge, 'up']);
 }

@@ -57,7 +57,27 @@ export const labCodes: CodeTable = {
   'lab/bad-k8s-dir': {
     title: 'The folder of Kubernetes binaries is not complete',
     explanation:
-      'With --k8s-dir the hosts run what lies there: bin/ needs kubelet, kubeadm, kubectl and crictl, images/ the tars of the control plane. Without it they get test doubles.',
+      'With --k8s-dir the hosts run what lies there: bin/ needs kubelet, kubeadm and kubectl, and may have crictl; images/ has the images as tar files. The lab downloads the images that kubeadm names and that are not there.',
+  },
+  'lab/bad-options': {
+    title: 'The options of the lab do not fit together',
+    explanation:
+      'A version of Kubernetes has three numbers. Test doubles have no version to choose and download nothing. The kinds of hosts are options of the provider "nspawn"; for "vagrant", HLB_VAGRANT_BOX chooses the system.',
+  },
+  'lab/other-hosts': {
+    title: 'The lab exists with other hosts',
+    explanation:
+      '"hlb lab up" adds hosts and versions of Kubernetes to a lab, and never replaces a host. Remove the lab, or create a second one with another name.',
+  },
+  'lab/no-kubernetes': {
+    title: 'A version of Kubernetes is not to be had',
+    explanation:
+      'The lab takes Kubernetes from --k8s-dir, else from conda-forge if micromamba, mamba or conda is installed, else from the official downloads and the official registry. The message says why each source failed.',
+  },
+  'lab/bad-checksum': {
+    title: 'A download does not have its published checksum',
+    explanation:
+      'The lab compares each program that it downloads with the SHA-256 that is published beside it, and keeps none that differs. A proxy or mirror may have replaced or cut the file.',
   },
   'lab/not-built': {
     title: 'The test doubles are not compiled',
@@ -66,7 +86,7 @@ export const labCodes: CodeTable = {
   'lab/no-doubles': {
     title: 'An installed package has no test doubles',
     explanation:
-      'The doubles that stand in for Kubernetes belong to the tests of hlb. An installed hlb runs its lab with the real binaries, given with --k8s-dir.',
+      'The doubles that stand in for Kubernetes belong to the tests of hlb. An installed hlb runs its lab with the real programs alone, crictl included.',
   },
   'lab/no-vagrant': {
     title: 'Vagrant is not installed',

@@ -1,41 +1,34 @@
-import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { mirrorLine, sourcesFor } from './apt-sources.ts';
-import { run } from './run.ts';
+import { sourcesFor } from './apt-sources.ts';
+import { cached } from './cache.ts';
+import type { LabPlaces } from './places.ts';
+import { must } from './run.ts';
 
-/**
- * Unpacks packages of a Debian suite and their dependencies without running their scripts. Calls `use` with the
- * directory and removes it afterwards. Returns `undefined` if the suite cannot be reached.
- */
-export async function withDebianTree<T>(
-  cache: string,
-  suite: string,
-  packages: readonly string[],
-  use: (root: string) => Promise<T>,
-): Promise<T | undefined> {
-  const root = mkdtempSync(join(cache, `${suite}.`));
-  try {
-    const own = sourcesFor(suite);
-    const line = mirrorLine(suite);
-    const mirrors = own.length > 0 ? own : line === undefined ? [] : [line];
+/** The suite whose programs go into the lab's container images. */
+export const treeSuite = 'trixie';
+
+const packages = [
+  'busybox',
+  'containernetworking-plugins',
+  'dash',
+  'etcd-client',
+  'etcd-server',
+  'haproxy',
+  'iptables',
+  'nftables',
+];
+
+/** Returns a folder with those packages and their dependencies, unpacked without running their scripts. */
+export function debianTree(places: LabPlaces): Promise<string> {
+  const sources = sourcesFor(treeSuite);
+  return cached(places, 'debian', [treeSuite, packages, sources], async (root) => {
     const include = `--include=${packages.join(',')}`;
-    const unpacked = await run('mmdebstrap', [
-      '--variant=extract',
-      '--mode=root',
-      '--quiet',
-      include,
-      suite,
-      root,
-      ...mirrors,
-    ]);
-    if (unpacked.code !== 0) return undefined;
+    await must('mmdebstrap', ['--variant=extract', '--mode=root', '--quiet', include, treeSuite, root, ...sources]);
     // These links of merged /usr are normally created by a package script, which did not run.
     for (const name of ['bin', 'sbin', 'lib', 'lib64']) {
       if (!existsSync(join(root, name)) && existsSync(join(root, 'usr', name)))
         symlinkSync(`usr/${name}`, join(root, name));
     }
-    return await use(root);
-  } finally {
-    rmSync(root, { recursive: true, force: true });
-  }
+  });
 }

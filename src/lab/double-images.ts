@@ -4,41 +4,33 @@ import { doubleLabel, imageVersions, runtimeDir, versionVariable } from './doubl
 import { copyProgram, loaderOf } from './libraries.ts';
 import type { ImageSpec } from './oci.ts';
 
-export interface DoubleImage {
-  readonly file: string;
-  readonly image: Omit<ImageSpec, 'root'>;
-  readonly fill: (root: string, base: string) => Promise<void>;
-}
-
 /**
  * Describes an image that contains almost nothing. Its program is a script for the runtime mounted at /opt/hlb-doubles.
  * The loader is linked to its usual path, and LD_LIBRARY_PATH points to the libraries.
  */
 function doubleOf(
+  base: string,
   name: string,
   reference: string,
   env: Readonly<Record<string, string>>,
-  more: (root: string, base: string) => Promise<void> = async () => {},
-): DoubleImage {
+  more: ImageSpec['fill'] = async () => {},
+): ImageSpec {
   const all = {
     PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
     LD_LIBRARY_PATH: `${runtimeDir}/lib`,
     ...env,
   };
   return {
-    file: `${reference.replaceAll(/[/:]/g, '-')}.tar`,
-    image: {
-      references: [reference],
-      config: {
-        Env: Object.entries(all).map(([key, value]) => `${key}=${value}`),
-        Entrypoint: [`/usr/local/bin/${name}`],
-        WorkingDir: '/',
-        Labels: { [doubleLabel]: name },
-      },
-      createdBy: `hlb lab: test double of ${name}`,
+    references: [reference],
+    config: {
+      Env: Object.entries(all).map(([key, value]) => `${key}=${value}`),
+      Entrypoint: [`/usr/local/bin/${name}`],
+      WorkingDir: '/',
+      Labels: { [doubleLabel]: name },
     },
-    fill: async (root, base) => {
-      await more(root, base);
+    createdBy: `hlb lab: test double of ${name}`,
+    fill: async (root) => {
+      await more(root);
       const program = join(root, 'usr/local/bin', name);
       mkdirSync(dirname(program), { recursive: true });
       mkdirSync(join(root, runtimeDir), { recursive: true });
@@ -54,11 +46,14 @@ function doubleOf(
 
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
-export const doubleImages: readonly DoubleImage[] = [
+/** Describes the images of the doubles, for hosts with the root file system `base`. */
+export const doubleImages = (base: string): readonly ImageSpec[] => [
   ...imageVersions.flatMap((version) =>
-    components.map((name) => doubleOf(name, `registry.k8s.io/${name}:${version}`, { [versionVariable]: version })),
+    components.map((name) =>
+      doubleOf(base, name, `registry.k8s.io/${name}:${version}`, { [versionVariable]: version }),
+    ),
   ),
-  doubleOf('kube-vip', 'ghcr.io/kube-vip/kube-vip:v1.0.2', {}, async (root, base) => {
+  doubleOf(base, 'kube-vip', 'ghcr.io/kube-vip/kube-vip:v1.0.2', {}, async (root) => {
     // The tools have their own root, because they need the libraries of the host image. Those of the runtime may be
     // newer.
     for (const tool of ['/usr/bin/ip', '/usr/bin/arping']) await copyProgram(base, tool, join(root, 'tools'));

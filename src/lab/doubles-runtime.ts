@@ -8,23 +8,20 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
-  renameSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { cached } from './cache.ts';
 import { crictlSocket, runtimeDir } from './double-names.ts';
+import { packageRoot } from './files.ts';
 import { librariesOf } from './libraries.ts';
-import { withLock } from './lock.ts';
 import type { LabPlaces } from './places.ts';
 import { problem } from './problem.ts';
-import { pruneCache } from './prune.ts';
 
 /** The doubles that are commands on a host. Those of the control plane are images. */
-export const doubleCommands = ['kubelet', 'kubeadm', 'kubectl', 'crictl'] as const;
+const doubleCommands = ['kubelet', 'kubeadm', 'kubectl', 'crictl'] as const;
 
 function newest(dir: string): number {
   return Math.max(0, ...readdirSync(dir).map((name) => statSync(join(dir, name)).mtimeMs));
@@ -32,14 +29,14 @@ function newest(dir: string): number {
 
 /** Returns the folder with the compiled doubles of a checkout. An installed package has none. */
 function compiledDoubles(): string {
-  const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
+  const root = packageRoot();
   const built = join(root, 'dist/kubernetes-doubles');
   const source = join(root, 'test/kubernetes-doubles');
   if (!existsSync(source)) {
     throw problem(
       'lab/no-doubles',
       'An installed hlb has no test doubles of Kubernetes',
-      'Pass the real binaries and images with --k8s-dir, or run the lab from a checkout of hlb',
+      'Run the lab from a checkout of hlb, or give it the real programs with --k8s-dir',
     );
   }
   if (existsSync(join(built, 'kubelet.js')) && newest(built) >= newest(source)) return built;
@@ -62,12 +59,7 @@ export async function doublesRuntime(places: LabPlaces): Promise<string> {
   const hash = createHash('sha256').update(`${process.version} ${node} ${statSync(node).mtimeMs} ${yaml}`);
   hash.update(crictlScript(''));
   for (const name of names) hash.update(name).update(readFileSync(join(scripts, name)));
-  const runtime = join(places.cache, `doubles-${hash.digest('hex').slice(0, 16)}`);
-  if (existsSync(runtime)) return runtime;
-  return withLock(`${runtime}.lock`, async () => {
-    if (existsSync(runtime)) return runtime;
-    const building = `${runtime}.building`;
-    rmSync(building, { recursive: true, force: true });
+  return cached(places, 'doubles', hash.digest('hex'), async (building) => {
     for (const dir of ['bin', 'lib', 'js/node_modules']) mkdirSync(join(building, dir), { recursive: true });
     copyFileSync(node, join(building, 'bin/node'));
     const libraries = await librariesOf('/', node);
@@ -83,10 +75,6 @@ export async function doublesRuntime(places: LabPlaces): Promise<string> {
         command === 'crictl' ? crictlScript(start) : `#!/bin/sh\n# hlb test double of ${command}\nexec ${start} "$@"\n`;
       writeFileSync(join(building, 'bin', command), script, { mode: 0o755 });
     }
-    renameSync(building, runtime);
-    // Labs have hard links to the files, so the folder is only needed while a lab creates them. An hour is enough.
-    pruneCache(places.cache, 'doubles-', runtime, 3_600_000);
-    return runtime;
   });
 }
 

@@ -1,41 +1,77 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bridgeName } from './bridge.ts';
-import { type Cgroups, makeHostCgroups } from './cgroups.ts';
+import { machineCgroups } from './cgroups.ts';
+import { runtimeDir } from './double-names.ts';
+import { put } from './files.ts';
 import { ensureKey, publicPart } from './keys.ts';
-import { installKubernetes, kubernetesDir } from './kubernetes.ts';
+import { installDoubles } from './kubernetes/preinstalled.ts';
+import { mirrorAuthority } from './mirror/certificates.ts';
+import { proxyPort } from './mirror/settings.ts';
 import { mountRoot } from './mounts.ts';
 import type { HostFiles, LabFiles } from './places.ts';
-import { childrenOf, commandLine, type ProcessId, startedAt } from './processes.ts';
+import { childrenOf, commandLine, type ProcessId } from './processes.ts';
 import { must } from './run.ts';
-import { type LabHost, labNetwork } from './shape.ts';
+import { type LabHost, labHosts, labNetwork, natNetwork } from './shape.ts';
 import type { LabState } from './state.ts';
-import { superviseScript } from './supervise.ts';
+import { supervise } from './supervise.ts';
 
-/** Creates the files of a host. Does nothing if the host already exists. */
-export async function makeHost(
-  state: LabState,
-  files: LabFiles,
-  host: LabHost,
-  all: readonly LabHost[],
-): Promise<void> {
+/**
+ * Creates the files of a host. Does nothing if the host already exists.
+ *
+ * @param store the container store of a host with test doubles; other hosts pull their images from the mirror
+ */
+export async function makeHost(state: LabState, files: LabFiles, host: LabHost, store?: string): Promise<void> {
   const place = files.host(host.name);
   const made = join(place.home, 'made');
   if (!existsSync(made)) {
     rmSync(place.upper, { recursive: true, force: true });
     rmSync(place.containerd, { recursive: true, force: true });
     for (const dir of [place.home, place.kubelet, place.etcd]) mkdirSync(dir, { recursive: true, mode: 0o755 });
-    await copyStore(state.store, place.containerd);
+    if (store === undefined) mkdirSync(place.containerd, { mode: 0o711 });
+    else await copyStore(store, place.containerd);
   }
   await mountRoot(state.image, place);
   if (!existsSync(made)) {
     await writeIdentity(state, files, host, place);
-    installKubernetes(place.root, state.kubernetes.kind);
+    if (store === undefined) await useMirror(state, files, place);
+    else installDoubles(place.root);
+    if (!mayProtectFromOomKiller()) put(place.root, 'usr/local/sbin/runc', runcWithoutProtection, 0o755);
     writeFileSync(made, '');
   }
-  nameHosts(place.root, all);
+  nameHosts(place.root, labHosts(state.shape, state.index));
 }
+
+/** Makes a host ask the mirror for names and trust its certificates, or send its requests to the proxy. */
+async function useMirror(state: LabState, files: LabFiles, { root }: HostFiles): Promise<void> {
+  const { mirror } = labNetwork(state.index);
+  const authority = readFileSync(await mirrorAuthority(files), 'utf8');
+  put(root, 'etc/resolv.conf', `nameserver ${mirror}\n`);
+  put(root, 'usr/local/share/ca-certificates/hlb-lab.crt', authority);
+  appendFileSync(join(root, 'etc/ssl/certs/ca-certificates.crt'), authority);
+  if (!state.proxy) return;
+  const proxy = `http://${mirror}:${proxyPort}`;
+  put(root, 'etc/environment', `http_proxy=${proxy}\nhttps_proxy=${proxy}\nno_proxy=localhost,127.0.0.1\n`);
+  put(root, 'etc/apt/apt.conf.d/90proxy', `Acquire::http::Proxy "${proxy}";\nAcquire::https::Proxy "${proxy}";\n`);
+}
+
+/** Returns true if this process has CAP_SYS_RESOURCE (bit 24), which a negative `oom_score_adj` needs. */
+function mayProtectFromOomKiller(): boolean {
+  const [, capabilities = '0'] = /^CapEff:\s*(\w+)/m.exec(readFileSync('/proc/self/status', 'utf8')) ?? [];
+  return ((BigInt(`0x${capabilities}`) >> 24n) & 1n) === 1n;
+}
+
+/**
+ * Without that capability, runc cannot start a pod. containerd has a setting for such machines, but its configuration belongs
+ * to the playbooks, so this script comes before runc in PATH.
+ */
+const runcWithoutProtection = `#!/bin/sh
+for word; do
+  [ "$before" != --bundle ] || sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/' "$word/config.json"
+  before=$word
+done
+exec /usr/sbin/runc "$@"
+`;
 
 /**
  * Copies a container store. Content and snapshots are never modified in place, so they are shared by hard links.
@@ -53,12 +89,14 @@ async function copyStore(store: string, to: string): Promise<void> {
 }
 
 async function writeIdentity(state: LabState, files: LabFiles, host: LabHost, { root }: HostFiles): Promise<void> {
-  const { gateway } = labNetwork(state.index);
+  const route = state.secondInterface
+    ? `NAT_ADDRESS=${natNetwork.address}\nGATEWAY=${natNetwork.gateway}`
+    : `GATEWAY=${labNetwork(state.index).gateway}`;
   writeFileSync(join(root, 'etc/hostname'), `${host.name}\n`);
   writeFileSync(join(root, 'etc/machine-id'), `${machineId()}\n`, { mode: 0o444 });
   writeFileSync(join(root, 'etc/resolv.conf'), '# hlb lab: no DNS\n');
   writeFileSync(join(root, 'etc/hosts'), '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n');
-  writeFileSync(join(root, 'etc/hlb-lab/network'), `ADDRESS=${host.address}/24\nGATEWAY=${gateway}\n`);
+  writeFileSync(join(root, 'etc/hlb-lab/network'), `ADDRESS=${host.address}/24\n${route}\n`);
   const login = await ensureKey(files.key, `hlb-lab-${state.name}`);
   for (const [home, owner] of [
     ['root', 0],
@@ -90,55 +128,35 @@ export function knownHost(files: LabFiles, host: LabHost): string {
 }
 
 /** Starts the supervisor of a host as a detached process. */
-export function startHost(state: LabState, files: LabFiles, host: LabHost, cgroups: Cgroups): ProcessId {
+export function startHost(state: LabState, files: LabFiles, host: LabHost): ProcessId {
   const place = files.host(host.name);
-  const script = join(files.home, 'supervise.sh');
-  // Another host's shell may be reading the script, so it is written once and never modified in place.
-  if (!existsSync(script)) {
-    writeFileSync(`${script}.new`, superviseScript, { mode: 0o755 });
-    renameSync(`${script}.new`, script);
-  }
-  rmSync(place.pid, { force: true });
-  // The interface of a removed host with the same name may still exist.
-  spawnSync('ip', ['link', 'delete', `vb-${machineName(state.index, host.name)}`], { stdio: 'ignore' });
+  const machine = machineName(state.index, host.name);
   const bind = (from: string, to: string): string => `--bind=${from}:${to}`;
-  const log = openSync(place.console, 'a');
-  const child = spawn(
-    '/bin/sh',
-    [
-      script,
-      place.pid,
-      ...makeHostCgroups(cgroups, state.name, host.name),
-      '--',
-      'systemd-nspawn',
-      `--directory=${place.root}`,
-      '--boot',
-      '--quiet',
-      '--register=no',
-      '--keep-unit',
-      `--network-bridge=${bridgeName(state.index)}`,
-      `--machine=${machineName(state.index, host.name)}`,
-      `--hostname=${host.name}`,
-      '--capability=all',
-      '--system-call-filter=@keyring bpf',
-      '--resolv-conf=off',
-      '--timezone=off',
-      '--link-journal=no',
-      bind(place.containerd, '/var/lib/containerd'),
-      bind(place.kubelet, '/var/lib/kubelet'),
-      bind(place.etcd, '/var/lib/etcd'),
-      bind('/dev/kmsg', '/dev/kmsg'),
-      `--bind-ro=${state.kubernetes.folder}:${kubernetesDir(state.kubernetes.kind)}`,
-    ],
-    {
-      detached: true,
-      stdio: ['ignore', log, log],
-      env: { PATH: process.env['PATH'] ?? '/usr/sbin:/usr/bin:/sbin:/bin', SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'yes' },
-    },
-  );
-  closeSync(log);
-  child.unref();
-  return { pid: child.pid ?? 0, started: startedAt(child.pid ?? 0) ?? 0 };
+  return supervise(files, host.name, `vb-${machine}`, [
+    'systemd-nspawn',
+    `--directory=${place.root}`,
+    '--boot',
+    '--quiet',
+    '--register=no',
+    '--keep-unit',
+    `--network-bridge=${bridgeName(state.index)}`,
+    `--machine=${machine}`,
+    `--hostname=${host.name}`,
+    '--capability=all',
+    '--system-call-filter=@keyring bpf',
+    '--resolv-conf=off',
+    '--timezone=off',
+    '--link-journal=no',
+    bind(place.containerd, '/var/lib/containerd'),
+    bind(place.kubelet, '/var/lib/kubelet'),
+    bind(place.etcd, '/var/lib/etcd'),
+    bind('/dev/kmsg', '/dev/kmsg'),
+    ...(existsSync(files.doubles) ? [`--bind-ro=${files.doubles}:${runtimeDir}`] : []),
+    // systemd 256 and 257 boot on cgroup version 1 only with these arguments.
+    ...(machineCgroups().version === 1
+      ? ['systemd.unified_cgroup_hierarchy=0', 'SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1']
+      : []),
+  ]);
 }
 
 /**

@@ -1,45 +1,22 @@
-import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdtempSync, rmSync, utimesSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { sourcesFor } from './apt-sources.ts';
-import { withLock } from './lock.ts';
+import { cached } from './cache.ts';
+import { put } from './files.ts';
 import type { LabPlaces } from './places.ts';
-import { pruneCache } from './prune.ts';
-import { hostPackages, hostSuite, imageFiles, imageScript, recipeHash } from './recipe.ts';
+import type { Recipe } from './recipe.ts';
 import { must } from './run.ts';
 import type { Say } from './say.ts';
 
-/** The root file system that all hosts of all labs share below their overlays. */
-export interface BaseImage {
-  readonly path: string;
-  /** Resolves when the image is complete. */
-  readonly built: Promise<void>;
-}
-
-/**
- * Returns the image of the recipe. It is built once in a temporary directory and then renamed, so that an interrupted
- * build is never used.
- */
-export function baseImage(places: LabPlaces, say: Say): BaseImage {
-  const mirrors = sourcesFor(hostSuite);
-  const path = join(places.cache, `base-${recipeHash(mirrors.join(' '))}`);
-  return { path, built: buildOnce(path, mirrors, places, say) };
-}
-
-async function buildOnce(image: string, mirrors: readonly string[], places: LabPlaces, say: Say): Promise<void> {
-  if (existsSync(image)) return;
-  await withLock(`${image}.lock`, async () => {
-    if (existsSync(image)) return;
-    say(`Building the host image from ${hostPackages.length} Debian packages and what they need (about 45 s, once)`);
-    const building = `${image}.building`;
-    const files = `${image}.files`;
-    rmSync(building, { recursive: true, force: true });
-    rmSync(files, { recursive: true, force: true });
-    for (const { path, mode, text } of imageFiles) {
-      mkdirSync(dirname(join(files, path)), { recursive: true });
-      writeFileSync(join(files, path), text);
-      chmodSync(join(files, path), mode);
-    }
-    writeFileSync(`${files}.sh`, imageScript);
+/** Returns the root file system that hosts of this recipe share below their overlays. */
+export function hostImage(places: LabPlaces, recipe: Recipe, say: Say): Promise<string> {
+  const sources = sourcesFor(recipe.suite);
+  return cached(places, 'base', [recipe, sources], async (image) => {
+    say(`Building the host image from Debian ${recipe.suite} (about 45 s, once)`);
+    const work = mkdtempSync(join(tmpdir(), 'hlb-image-'));
+    for (const { path, mode, text } of recipe.files) put(join(work, 'files'), path, text, mode);
+    put(work, 'setup.sh', recipe.script);
     await must('mmdebstrap', [
       '--variant=apt',
       '--mode=root',
@@ -49,16 +26,15 @@ async function buildOnce(image: string, mirrors: readonly string[], places: LabP
       '--dpkgopt=path-exclude=/usr/share/doc/*',
       '--dpkgopt=path-exclude=/usr/share/man/*',
       '--dpkgopt=path-exclude=/usr/share/locale/*',
-      `--include=${hostPackages.join(',')}`,
-      `--customize-hook=sync-in ${files} /`,
-      `--customize-hook=chroot "$1" /bin/sh -c "$(cat ${files}.sh)"`,
-      hostSuite,
-      building,
-      ...mirrors,
-    ]);
-    rmSync(files, { recursive: true });
-    rmSync(`${files}.sh`);
-    renameSync(building, image);
-    pruneCache(places.cache, 'base-', image);
+      `--include=${recipe.packages.join(',')}`,
+      `--customize-hook=sync-in ${work}/files /`,
+      `--customize-hook=chroot "$1" /bin/sh -c "$(cat ${work}/setup.sh)"`,
+      recipe.suite,
+      image,
+      ...sources,
+    ]).finally(() => rmSync(work, { recursive: true }));
+    // The index of packages is empty, and must not look as if it had just been updated.
+    for (const dir of ['var/lib/apt/lists', 'var/lib/apt/lists/partial', 'var/cache/apt'])
+      utimesSync(join(image, dir), 0, 0);
   });
 }

@@ -1,25 +1,26 @@
-import {
-  chownSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join } from 'node:path';
-import { withDebianTree } from './debian-tree.ts';
-import { doubleImages } from './double-images.ts';
-import { imageVersions } from './double-names.ts';
-import type { BaseImage } from './image.ts';
+import { chmodSync, chownSync, mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { doubleLabel } from './double-names.ts';
+import { put } from './files.ts';
 import { copyProgram } from './libraries.ts';
-import { type ImageSpec, writeImage } from './oci.ts';
+import type { ImageSpec } from './oci.ts';
 import { must } from './run.ts';
-import type { Say } from './say.ts';
 
-/** The suite for newer versions of haproxy and etcd, if it can be reached. */
-const newerSuite = 'trixie';
+// Container images from the programs of a Debian tree, under the names of the official ones.
+
+/** Increase this number whenever an image that the lab builds changes. */
+export const imagesVersion = 8;
+
+export const imagePath = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+function makeTmp(root: string): void {
+  mkdirSync(join(root, 'tmp'));
+  chmodSync(join(root, 'tmp'), 0o1777);
+}
+
+/** Adds /bin/busybox, which runs the scripts of an image that has no shell. */
+export const addBusybox = (tree: string, root: string): Promise<void> =>
+  copyProgram(tree, '/usr/bin/busybox', root, '/bin/busybox');
 
 /**
  * The entrypoint of the official image. It starts haproxy in master-worker mode in the foreground, before any flags of
@@ -35,82 +36,68 @@ fi
 exec "$@"
 `;
 
-const path = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-
-function put(root: string, file: string, text: string, mode = 0o644): void {
-  mkdirSync(dirname(join(root, file)), { recursive: true });
-  writeFileSync(join(root, file), text, { mode });
-}
-
-/** Builds one image from a temporary root that `fill` creates. */
-async function build(
-  out: string,
-  file: string,
-  image: Omit<ImageSpec, 'root'>,
-  fill: (root: string) => Promise<void>,
-): Promise<void> {
-  const root = mkdtempSync(join(out, 'root.'));
-  await must('chmod', ['0755', root]);
-  await fill(root);
-  await writeImage(join(out, file), { ...image, root });
-  rmSync(root, { recursive: true });
-}
-
-async function haproxyVersion(tree: string): Promise<string> {
-  const said = await must('chroot', [tree, '/usr/sbin/haproxy', '-v']);
-  return /version (\d+\.\d+\.\d+)/.exec(said)?.[1] ?? 'unknown';
-}
-
 /**
- * Builds an image like docker.io/library/haproxy: user haproxy (99), StopSignal SIGUSR1, a shell, and the configuration
- * at the same path.
+ * Describes an image like docker.io/library/haproxy: user haproxy (99), StopSignal SIGUSR1, a shell, and the configuration at
+ * the same path. Its tags are its minor version, its full version and `tags`.
  */
-async function buildHaproxy(out: string, tree: string, suite: string, tags: readonly string[]): Promise<void> {
-  const version = await haproxyVersion(tree);
-  const minor = version.split('.').slice(0, 2).join('.');
-  const image = {
-    references: [minor, version, ...tags].map((tag) => `docker.io/library/haproxy:${tag}`),
+export async function haproxyImage(tree: string, tags: readonly string[]): Promise<ImageSpec> {
+  const said = await must('chroot', [tree, '/usr/sbin/haproxy', '-v']);
+  const [, version = 'unknown', minor = 'unknown'] = /version ((\d+\.\d+)\.\d+)/.exec(said) ?? [];
+  const named = (tag: string): string => `docker.io/library/haproxy:${tag}`;
+  return {
+    references: [named(minor), ...[version, ...tags].map(named)],
     config: {
       User: 'haproxy',
-      Env: [path, `HAPROXY_VERSION=${version}`],
+      Env: [imagePath, `HAPROXY_VERSION=${version}`],
       Entrypoint: ['docker-entrypoint.sh'],
       Cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
       WorkingDir: '/var/lib/haproxy',
       StopSignal: 'SIGUSR1',
     },
-    createdBy: `hlb lab: haproxy ${version} of Debian ${suite}`,
+    createdBy: `hlb lab: haproxy ${version} of Debian`,
+    fill: async (root) => {
+      await copyProgram(tree, '/usr/sbin/haproxy', root, '/usr/local/sbin/haproxy');
+      await copyProgram(tree, '/usr/bin/dash', root, '/bin/sh');
+      await addBusybox(tree, root);
+      for (const name of ['cat', 'ls', 'stat', 'id']) symlinkSync('busybox', join(root, 'bin', name));
+      put(root, 'usr/local/bin/docker-entrypoint.sh', haproxyEntrypoint, 0o755);
+      put(root, 'etc/passwd', 'root:x:0:0:root:/root:/bin/sh\nhaproxy:x:99:99::/var/lib/haproxy:/bin/false\n');
+      put(root, 'etc/group', 'root:x:0:\nhaproxy:x:99:\n');
+      for (const dir of ['usr/local/etc/haproxy', 'var/lib/haproxy', 'run'])
+        mkdirSync(join(root, dir), { recursive: true });
+      chownSync(join(root, 'var/lib/haproxy'), 99, 99);
+      makeTmp(root);
+    },
   };
-  await build(out, `haproxy-${minor}.tar`, image, async (root) => {
-    await copyProgram(tree, '/usr/sbin/haproxy', root, '/usr/local/sbin/haproxy');
-    await copyProgram(tree, '/usr/bin/dash', root, '/bin/sh');
-    await copyProgram(tree, '/usr/bin/busybox', root, '/bin/busybox');
-    for (const name of ['cat', 'ls', 'stat', 'id']) symlinkSync('busybox', join(root, 'bin', name));
-    put(root, 'usr/local/bin/docker-entrypoint.sh', haproxyEntrypoint, 0o755);
-    put(root, 'etc/passwd', 'root:x:0:0:root:/root:/bin/sh\nhaproxy:x:99:99::/var/lib/haproxy:/bin/false\n');
-    put(root, 'etc/group', 'root:x:0:\nhaproxy:x:99:\n');
-    for (const dir of ['usr/local/etc/haproxy', 'var/lib/haproxy', 'run', 'tmp'])
-      mkdirSync(join(root, dir), { recursive: true });
-    chownSync(join(root, 'var/lib/haproxy'), 99, 99);
-    await must('chmod', ['1777', join(root, 'tmp')]);
-  });
 }
 
-/**
- * Builds an image of Debian's etcd under the name in kubeadm's manifest, so that labs have real members and a real
- * quorum. Like the official image it has no shell.
- */
-async function buildEtcd(out: string, tree: string, suite: string): Promise<void> {
-  const programs = ['etcd', 'etcdctl', 'etcdutl'].filter((name) => existsSync(join(tree, 'usr/bin', name)));
-  const image = {
-    references: ['registry.k8s.io/etcd:3.6.5-0'],
-    config: { Env: [path], Entrypoint: [], WorkingDir: '/', Labels: { 'hlb.test-double': `etcd of Debian ${suite}` } },
-    createdBy: `hlb lab: etcd of Debian ${suite}`,
-  };
-  await build(out, 'etcd.tar', image, async (root) => {
-    for (const name of programs) await copyProgram(tree, `/usr/bin/${name}`, root, `/usr/local/bin/${name}`);
-    mkdirSync(join(root, 'tmp'));
-  });
-}
+/** kubeadm passes flags of etcd 3.6, two of which have other names in Debian's etcd 3.5. */
+const etcdScript = `#!/bin/busybox sh
+for flag; do
+  shift
+  case $flag in
+    --feature-gates=InitialCorruptCheck=true) flag=--experimental-initial-corrupt-check=true ;;
+    --watch-progress-notify-interval=*) flag=--experimental-\${flag#--} ;;
+  esac
+  set -- "$@" "$flag"
+done
+exec /usr/local/lib/etcd "$@"
+`;
+
+/** Describes Debian's etcd under the name in kubeadm's manifest. Like the official image, it has no /bin/sh. */
+export const etcdImage = (tree: string, reference: string): ImageSpec => ({
+  references: [reference],
+  config: { Env: [imagePath], Entrypoint: [], WorkingDir: '/', Labels: { [doubleLabel]: 'etcd of Debian' } },
+  createdBy: 'hlb lab: etcd of Debian',
+  fill: async (root) => {
+    for (const name of ['etcdctl', 'etcdutl'])
+      await copyProgram(tree, `/usr/bin/${name}`, root, `/usr/local/bin/${name}`);
+    await copyProgram(tree, '/usr/bin/etcd', root, '/usr/local/lib/etcd');
+    await addBusybox(tree, root);
+    put(root, 'usr/local/bin/etcd', etcdScript, 0o755);
+    makeTmp(root);
+  },
+});
 
 /**
  * Sleeps until SIGTERM. Without this handler, the first process of a pod would ignore the signal, and a reboot would wait
@@ -123,55 +110,36 @@ trap 'exit 0' TERM INT
 wait
 `;
 
-/** Images that kubeadm expects on a node, although no pod of a lab with doubles uses them. */
-const idle = ['coredns/coredns:v1.12.1', ...imageVersions.map((version) => `kube-proxy:${version}`)];
-
-async function buildPause(out: string, base: string, withDoubles: boolean): Promise<void> {
-  const names = ['pause:3.6', 'pause:3.10', 'pause:3.10.1', ...(withDoubles ? idle : [])];
-  const image = {
-    references: names.map((name) => `registry.k8s.io/${name}`),
-    config: { Env: [path], Entrypoint: ['/pause'], WorkingDir: '/' },
-    createdBy: "hlb lab: Debian's busybox asleep",
-  };
-  await build(out, 'pause.tar', image, async (root) => {
-    await copyProgram(base, '/usr/bin/busybox', root, '/bin/busybox');
+/** Describes the pause image, with the tags that containerd 1.6, 1.7 and kubeadm name, and these further references. */
+export const pauseImage = (tree: string, more: readonly string[] = []): ImageSpec => ({
+  references: [
+    'registry.k8s.io/pause:3.6',
+    ...['3.8', '3.10', '3.10.1'].map((tag) => `registry.k8s.io/pause:${tag}`),
+    ...more,
+  ],
+  config: { Env: [imagePath], Entrypoint: ['/pause'], WorkingDir: '/' },
+  createdBy: "hlb lab: Debian's busybox asleep",
+  fill: async (root) => {
+    await addBusybox(tree, root);
     put(root, 'pause', pauseScript, 0o755);
-  });
-}
+  },
+});
 
-/**
- * Builds all images of a lab into `out`: pause and haproxy always, and doubles of the control plane unless real images
- * are given. Builds the images from the newer Debian suite while the base image is still being built. If that suite cannot
- * be reached, there is only one version of haproxy, and an older etcd.
- */
-export async function buildImages(
-  out: string,
-  { path: base, built }: BaseImage,
-  withDoubles: boolean,
-  say: Say,
-): Promise<readonly string[]> {
-  mkdirSync(out, { recursive: true });
-  const etcd = ['etcd-server', 'etcd-client'];
-  const newer = await withDebianTree(out, newerSuite, ['haproxy', 'dash', 'busybox-static', ...etcd], async (tree) => {
-    await buildHaproxy(out, tree, newerSuite, ['lts', 'latest']);
-    if (withDoubles) await buildEtcd(out, tree, newerSuite);
-    return true;
-  });
-  if (newer === undefined) {
-    say(`Debian ${newerSuite} cannot be reached: the lab has the older haproxy and etcd of its hosts' release alone`);
-    if (withDoubles) {
-      await withDebianTree(out, 'bookworm', etcd, (tree) => buildEtcd(out, tree, 'bookworm'));
-    }
-  }
-  await built;
-  await buildPause(out, base, withDoubles);
-  await buildHaproxy(out, base, 'bookworm', newer === undefined ? ['lts', 'latest'] : []);
-  if (withDoubles) {
-    for (const double of doubleImages) {
-      await build(out, double.file, double.image, async (root) => double.fill(root, base));
-    }
-  }
-  return readdirSync(out)
-    .filter((name) => name.endsWith('.tar'))
-    .map((name) => join(out, name));
-}
+/** Describes an image for workloads and for the proof of the pod network: busybox with all its commands. */
+export const busyboxImage = (tree: string): ImageSpec => ({
+  references: [
+    'docker.io/library/busybox:1.37',
+    'docker.io/library/busybox:latest',
+    'registry.k8s.io/e2e-test-images/busybox:1.36.1-1',
+  ],
+  config: { Env: [imagePath], Entrypoint: [], Cmd: ['sh'], WorkingDir: '/' },
+  createdBy: 'hlb lab: busybox of Debian',
+  fill: async (root) => {
+    await addBusybox(tree, root);
+    const commands = (await must('chroot', [root, '/bin/busybox', '--list'])).trim().split('\n');
+    for (const name of commands.filter((one) => one !== 'busybox')) symlinkSync('busybox', join(root, 'bin', name));
+    put(root, 'etc/passwd', 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n');
+    put(root, 'etc/nsswitch.conf', 'hosts: files dns\n');
+    makeTmp(root);
+  },
+});

@@ -1,69 +1,55 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { stringify } from 'yaml';
+import { inventoryText, loginAs, type NewHost } from '../inventory/new-inventory.ts';
+import { put } from './files.ts';
 import type { LabGroup, LabHost } from './shape.ts';
 
-/** Returns the path of a lab's inventory in the project. The lab named "lab" has the short name `lab.yml`. */
+/** Returns the path of a lab's inventory in the project. The lab named "lab" has the short folder `inventory/lab`. */
 export function inventoryPath(project: string, name: string): string {
-  return join(project, 'inventory', name === 'lab' ? 'lab.yml' : `lab-${name}.yml`);
+  return join(project, 'inventory', name === 'lab' ? 'lab' : `lab-${name}`, 'inventory.yml');
 }
+
+/** Returns the path of the file with the variables that only a lab needs. */
+export const varsPath = (inventory: string): string => join(dirname(inventory), 'group_vars/all/lab.yml');
 
 const head = (name: string): string => `# Written by "hlb lab up" for the lab "${name}"`;
 
-/** Returns true if the file was written by the lab and not replaced by the user. */
-export function isInventoryOf(path: string, name: string): boolean {
-  return existsSync(path) && readFileSync(path, 'utf8').startsWith(head(name));
-}
-
 export interface InventoryInput {
   readonly name: string;
-  readonly provider: 'nspawn' | 'vagrant';
   readonly hosts: readonly LabHost[];
   readonly user: string;
-  readonly key: (host: LabHost) => string;
-  readonly knownHosts: string;
-  readonly vip: string;
-  readonly port?: (host: LabHost) => number;
-  /** Returns the address for SSH, if it is not the host's own. */
-  readonly reach?: (host: LabHost) => string;
-  /** Variables of all hosts. */
-  readonly vars: Readonly<Record<string, string | number | boolean | readonly string[]>>;
+  /** Returns how SSH reaches a host, if not at its own address with the key in `vars`. */
+  readonly access?: (host: LabHost) => Omit<NewHost, 'name'>;
+  /** The variables that only a lab needs. */
+  readonly vars: object;
 }
 
-const groups: readonly LabGroup[] = ['control_plane', 'workers', 'balancers'];
+/**
+ * Writes the inventory as `hlb init` does, and one file with the lab's variables. An existing file of variables stays, since
+ * the user changes the version there after an upgrade.
+ */
+export function writeInventory(path: string, { name, hosts, user, access, vars }: InventoryInput): void {
+  const members = (group: LabGroup): readonly NewHost[] =>
+    hosts
+      .filter((host) => host.group === group)
+      .map((host) => ({ name: host.name, address: host.address, ...access?.(host) }));
+  const groups = {
+    controlPlanes: members('control_plane'),
+    workers: members('workers'),
+    balancers: members('balancers'),
+  };
+  put('', path, inventoryText({ ...groups, connection: loginAs(user) }));
+  if (existsSync(varsPath(path))) return;
+  const advice = '# To use these hosts in a project of "hlb init", copy this file to its group_vars/all/.';
+  put('', varsPath(path), `${head(name)}; "hlb lab down" removes it.\n${advice}\n${stringify(vars)}`);
+}
 
-const scalar = (value: string | number | boolean | readonly string[]): string =>
-  typeof value === 'number' || typeof value === 'boolean' ? String(value) : JSON.stringify(value);
-
-/** Returns the inventory in Ansible's YAML format. Groups without hosts are included. */
-export function inventoryText(input: InventoryInput): string {
-  const lines = [
-    `${head(input.name)} (${input.provider}); "hlb lab down" removes it.`,
-    'all:',
-    '  vars:',
-    ...Object.entries({
-      ansible_user: input.user,
-      ansible_ssh_common_args: `-o UserKnownHostsFile=${input.knownHosts}`,
-      lab_name: input.name,
-      lab_provider: input.provider,
-      lab_vip: input.vip,
-      ...input.vars,
-    }).map(([name, value]) => `    ${name}: ${scalar(value)}`),
-    '  children:',
-  ];
-  for (const group of groups) {
-    lines.push(`    ${group}:`);
-    const members = input.hosts.filter((host) => host.group === group);
-    lines.push(members.length === 0 ? '      hosts: {}' : '      hosts:');
-    for (const host of members) {
-      const vars: Record<string, string | number> = {
-        ansible_host: input.reach?.(host) ?? host.address,
-        ...(input.port === undefined ? {} : { ansible_port: input.port(host) }),
-        ansible_ssh_private_key_file: input.key(host),
-        node_address: host.address,
-      };
-      lines.push(`        ${host.name}:`);
-      for (const [name, value] of Object.entries(vars)) lines.push(`          ${name}: ${scalar(value)}`);
-    }
-  }
-  return `${lines.join('\n')}\n`;
+/** Removes the two files if the lab wrote them, and the folders that are empty then. Files of the user stay. */
+export function removeInventory(path: string, name: string): void {
+  const vars = varsPath(path);
+  if (!existsSync(vars) || !readFileSync(vars, 'utf8').startsWith(head(name))) return;
+  for (const file of [path, vars]) rmSync(file, { force: true });
+  for (const dir of [dirname(vars), dirname(dirname(vars)), dirname(path)])
+    if (readdirSync(dir).length === 0) rmdirSync(dir);
 }

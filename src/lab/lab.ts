@@ -25,9 +25,11 @@ export function labUp(options: LabUpOptions, io: LabIo): Promise<Result<LabUpDon
   return caught(async () => {
     checkName(options.name);
     checkShape(options);
-    if (options.provider === 'vagrant') return vagrantUp(options, io);
+    checkOptions(options);
+    const normal = { ...options, k8sVersions: (options.k8sVersions ?? []).map(fullVersion) };
+    if (options.provider === 'vagrant') return vagrantUp(normal, io);
     await ensureRequirements(io);
-    return nspawnUp(options, io);
+    return nspawnUp(normal, io);
   });
 }
 
@@ -154,4 +156,30 @@ function checkShape({ shape }: LabUpOptions): void {
     throw problem('lab/bad-shape', `Expected between 0 and ${most} ${what}, found ${count}`);
   }
   if (counts.every((one) => one.count === 0)) throw problem('lab/bad-shape', 'Expected at least one host, found none');
+}
+
+/** Returns a version with its "v", as Kubernetes writes it. */
+function fullVersion(version: string): string {
+  if (/^v?\d+\.\d+\.\d+$/.test(version)) return version.replace(/^v?/, 'v');
+  throw problem('lab/bad-options', `Expected a version of Kubernetes such as 1.34.3, found "${version}"`);
+}
+
+/** Refuses options that would have no effect. */
+function checkOptions(options: LabUpOptions): void {
+  const given = {
+    '--doubles': options.doubles === true,
+    '--k8s-version': (options.k8sVersions ?? []).length > 0,
+    '--k8s-dir': (options.k8sDirs ?? []).length > 0,
+    '--debian': options.debian !== undefined,
+    '--second-interface': options.secondInterface === true,
+    '--proxy': options.proxy === true,
+  };
+  const refuse = (other: string, excluded: readonly (keyof typeof given)[]): void => {
+    const found = excluded.filter((name) => given[name]);
+    if (found.length > 0)
+      throw problem('lab/bad-options', `${found.join(' and ')} cannot be used with ${other}`, 'Leave one of them out');
+  };
+  if (options.provider === 'vagrant')
+    refuse('--provider vagrant', ['--doubles', '--debian', '--second-interface', '--proxy']);
+  if (given['--doubles']) refuse('--doubles', ['--k8s-version', '--k8s-dir', '--proxy']);
 }

@@ -3,6 +3,9 @@ import { dirname, join } from 'node:path';
 import { problem } from './problem.ts';
 import { run } from './run.ts';
 
+/** The folder of Debian's libraries for this machine's architecture. */
+export const libraryFolder = `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu`;
+
 /** Returns the path of the dynamic loader in a root file system. */
 export function loaderOf(root: string): string {
   const names = ['/lib64/ld-linux-x86-64.so.2', '/lib/ld-linux-aarch64.so.1'];

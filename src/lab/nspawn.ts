@@ -1,27 +1,33 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { bridgesOf, ensureBridge, removeBridges } from './bridge.ts';
 import { labProcesses, machineCgroups, removeCgroups } from './cgroups.ts';
-import { containerStore } from './container-store.ts';
 import { knownHost, makeHost, startHost } from './host.ts';
-import { baseImage } from './image.ts';
-import { inventoryPath, inventoryText, isInventoryOf } from './inventory.ts';
-import { kubernetesFor, kubernetesVars } from './kubernetes.ts';
+import { inventoryPath, removeInventory, varsPath, writeInventory } from './inventory.ts';
 import { withLock } from './lock.ts';
+import { mirrorName, startMirror, waitForMirror } from './mirror/mirror.ts';
 import { mountsBelow, unmountBelow } from './mounts.ts';
 import type { LabIo, LabName, LabUpOptions } from './options.ts';
+import { addParts, gatherParts, type Parts } from './parts.ts';
 import { type LabFiles, type LabPlaces, labFiles, labPlaces } from './places.ts';
 import { problem } from './problem.ts';
-import { isAlive } from './processes.ts';
+import { isAlive, type ProcessId } from './processes.ts';
 import { sshAnswers, systemState, waitForHost } from './ready.ts';
-import { type LabHost, type LabShape, labHosts, labNetwork, unionShape } from './shape.ts';
-import { freeIndex, type LabState, readState, writeState } from './state.ts';
+import { type LabHost, type LabShape, labHosts, labNetwork, labSubnets, unionShape } from './shape.ts';
+import { freeIndex, hasDoubles, type LabState, readState, writeState } from './state.ts';
 
-/** The result of `up`. If no host was created or started, nothing changed. */
+/** The result of `up`. */
 export interface LabUpDone {
+  /** The path of the inventory, as `hlb init` writes it. */
   readonly inventory: string;
+  /** The path of the file with the variables that only a lab needs. */
+  readonly vars: string;
   readonly hosts: readonly LabHost[];
+  /** The hosts that were created or started. */
   readonly started: readonly string[];
+  readonly doubles: boolean;
+  /** The path of a kubectl for this machine, if the lab has one. */
+  readonly kubectl?: string;
 }
 
 /**
@@ -38,37 +44,64 @@ function raiseInotifyLimits(): void {
 }
 
 /** Brings a lab to the requested state. Creates missing hosts, starts stopped ones and leaves the others unchanged. */
-export async function nspawnUp(options: LabUpOptions, io: LabIo): Promise<LabUpDone> {
+export function nspawnUp(options: LabUpOptions, io: LabIo): Promise<LabUpDone> {
   const places = labPlaces(io.env);
   const files = labFiles(places, options.name);
-  const base = baseImage(places, io.say);
-  const [store] = await Promise.all([containerStore(places, base, options.k8sDir, io.say), base.built]);
-  const image = base.path;
   return withLock(join(places.labs, `${options.name}.lock`), async () => {
-    const known = readState(places, options.name)?.kubernetes;
-    const kubernetes = known?.kind === 'real' ? known : await kubernetesFor(places, files.home, options.k8sDir);
-    const state = await withLock(join(places.labs, '.lock'), async () =>
-      claim(places, options, { image, store, kubernetes }),
-    );
+    const before = readState(places, options.name);
+    if (before !== undefined) checkUnchanged(before, options);
+    const parts = await gatherParts(options, before, io);
+    const state = await withLock(join(places.labs, '.lock'), async () => claim(places, options, parts));
+    await addParts(files, parts);
+    // The mirror reads its list of images when it starts.
+    if (parts.releases.length > 0) await removeCgroups(machineCgroups(), state.name, mirrorName);
+    const versions = [...new Set([...state.versions, ...parts.releases.map(({ version }) => version)])];
     const hosts = labHosts(state.shape, state.index);
     raiseInotifyLimits();
     await ensureBridge(state.name, state.index);
-    const started = await startMissing(state, files, hosts, places);
+    const started = await startMissing({ ...state, versions }, files, parts, places);
     if (started.length > 0) io.say(`Started ${started.join(', ')}`);
-    await writeAccess(state, files, hosts);
-    return { inventory: state.inventory, hosts, started };
+    writeAccess(state, files, hosts);
+    const doubles = hasDoubles(state);
+    const { inventory } = state;
+    return {
+      inventory,
+      vars: varsPath(inventory),
+      hosts,
+      started,
+      doubles,
+      ...(doubles ? {} : { kubectl: files.kubectl }),
+    };
   });
 }
 
+/** Refuses options that ask for other hosts than the lab has. */
+function checkUnchanged(state: LabState, options: LabUpOptions): void {
+  const asksForKubernetes = [...(options.k8sVersions ?? []), ...(options.k8sDirs ?? [])].length > 0;
+  const found = [
+    options.doubles === true && !hasDoubles(state) && 'real Kubernetes',
+    asksForKubernetes && hasDoubles(state) && 'test doubles',
+    (options.debian ?? state.debian) !== state.debian && `Debian ${state.debian}`,
+    options.secondInterface === true && !state.secondInterface && 'no second interface',
+    options.proxy === true && !state.proxy && 'no proxy',
+  ].filter((one) => one !== false);
+  if (found.length === 0) return;
+  throw problem(
+    'lab/other-hosts',
+    `Expected the lab "${state.name}" to match the options, but it was created with ${found.join(' and ')}`,
+    `Run "hlb lab down --name ${state.name}" first, or create a second lab with another --name`,
+  );
+}
+
 /** Writes the state of the lab before any part of it is created. */
-function claim(
-  places: LabPlaces,
-  options: LabUpOptions,
-  made: Pick<LabState, 'image' | 'store' | 'kubernetes'>,
-): LabState {
+function claim(places: LabPlaces, options: LabUpOptions, parts: Parts): LabState {
   const before = readState(places, options.name);
   const state: LabState = {
-    ...made,
+    image: parts.image,
+    debian: options.debian ?? 12,
+    secondInterface: options.secondInterface ?? false,
+    proxy: options.proxy ?? false,
+    versions: parts.releases.map(({ version }) => version),
     supervisors: {},
     index: before?.index ?? freeIndex(places),
     ...before,
@@ -76,7 +109,6 @@ function claim(
     shape: unionShape(before?.shape ?? options.shape, options.shape),
     inventory: inventoryPath(options.project, options.name),
   };
-  if (!existsSync(state.store)) state.store = made.store;
   if (!existsSync(state.image)) {
     throw problem(
       'lab/image-gone',
@@ -88,65 +120,69 @@ function claim(
   return state;
 }
 
+/** Starts the mirror and the hosts that do not run, and waits until all answer. Returns the hosts that it started. */
 async function startMissing(
   state: LabState,
   files: LabFiles,
-  hosts: readonly LabHost[],
+  parts: Parts,
   places: LabPlaces,
 ): Promise<readonly string[]> {
-  const cgroups = machineCgroups();
+  const hosts = labHosts(state.shape, state.index);
   const supervisors = { ...state.supervisors };
-  const stopped = hosts.filter((host) => {
-    const supervisor = supervisors[host.name];
-    return supervisor === undefined || !isAlive(supervisor);
-  });
-  for (const host of hosts) await makeHost(state, files, host, hosts);
-  for (const host of stopped) {
-    if (labProcesses(cgroups, state.name, host.name).length > 0) await removeCgroups(cgroups, state.name, host.name);
-    supervisors[host.name] = startHost(state, files, host, cgroups);
+  const ensureRunning = async (name: string, start: () => ProcessId | Promise<ProcessId>): Promise<ProcessId> => {
+    const known = supervisors[name];
+    if (known !== undefined && isAlive(known)) return known;
+    await removeCgroups(machineCgroups(), state.name, name);
+    const supervisor = await start();
+    supervisors[name] = supervisor;
     writeState(places, { ...state, supervisors });
+    return supervisor;
+  };
+  const waits: (() => Promise<void>)[] = [];
+  if (!hasDoubles(state)) {
+    const mirror = await ensureRunning(mirrorName, () => startMirror(state, files));
+    waits.push(() => waitForMirror(state, files, mirror));
   }
-  await Promise.all(
-    hosts.map(async (host) => {
-      const supervisor = supervisors[host.name];
-      if (supervisor !== undefined) await waitForHost(files, host, supervisor);
-    }),
-  );
-  return stopped.map((host) => host.name);
+  for (const host of hosts) {
+    await makeHost(state, files, host, parts.store);
+    const supervisor = await ensureRunning(host.name, () => startHost(state, files, host));
+    waits.push(() => waitForHost(files, host, supervisor));
+  }
+  await Promise.all(waits.map((wait) => wait()));
+  return hosts.map(({ name }) => name).filter((name) => supervisors[name] !== state.supervisors[name]);
 }
 
-/** Writes the inventory and the host keys if they changed. */
-async function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]): Promise<void> {
-  writeIfNew(files.knownHosts, `${hosts.map((host) => knownHost(files, host)).join('\n')}\n`);
-  mkdirSync(dirname(state.inventory), { recursive: true });
-  writeIfNew(
-    state.inventory,
-    inventoryText({
-      name: state.name,
-      provider: 'nspawn',
-      hosts,
-      user: 'root',
-      key: () => files.key,
-      knownHosts: files.knownHosts,
-      vip: labNetwork(state.index).vip,
-      vars: {
-        ...(await kubernetesVars(state.kubernetes)),
-        lab_cgroup_version: machineCgroups().version,
-        // Variables of playbooks/roles/cluster. The image already contains every package.
-        kubernetes_packages: false,
-        cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
-        local_storage_isolation: false,
-        vip_address: labNetwork(state.index).vip,
-        vip_interface: 'host0',
-        // A container cannot load modules, so those of the machine's kernel are used.
-        node_kernel_modules: [],
-      },
-    }),
-  );
-}
-
-function writeIfNew(path: string, text: string): void {
-  if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
+/** Writes the host keys and the inventory. */
+function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]): void {
+  writeFileSync(files.knownHosts, `${hosts.map((host) => knownHost(files, host)).join('\n')}\n`);
+  const [version] = state.versions;
+  const kubernetes =
+    version === undefined
+      ? // The doubles are installed already, and run no pods.
+        { kubernetes_packages: false, network_plugin: 'none', kube_proxy: false }
+      : {
+          kubernetes_version: version,
+          pod_subnet: labSubnets.pods,
+          service_subnet: labSubnets.services,
+          // nf_conntrack_max belongs to the machine, and kube-proxy ends if it cannot raise it.
+          kube_proxy_config: { conntrack: { maxPerCore: 0 } },
+        };
+  writeInventory(state.inventory, {
+    name: state.name,
+    hosts,
+    user: hasDoubles(state) ? 'root' : 'ops',
+    vars: {
+      ansible_ssh_private_key_file: files.key,
+      ansible_ssh_common_args: `-o UserKnownHostsFile=${files.knownHosts}`,
+      ...kubernetes,
+      cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
+      local_storage_isolation: false,
+      // A container cannot load modules, so those of the machine's kernel are used.
+      node_kernel_modules: [],
+      vip_address: labNetwork(state.index).vip,
+      vip_interface: 'host0',
+    },
+  });
 }
 
 export interface LabHostStatus extends LabHost {
@@ -160,7 +196,8 @@ export interface LabStatus {
   readonly provider: 'nspawn' | 'vagrant';
   readonly shape: LabShape;
   readonly inventory: string;
-  readonly doubles: boolean;
+  /** What the hosts run, in words. */
+  readonly kubernetes: string;
   readonly hosts: readonly LabHostStatus[];
 }
 
@@ -176,14 +213,16 @@ export async function nspawnStatus(name: string, io: LabIo): Promise<LabStatus |
       ssh: await sshAnswers(host.address),
     })),
   );
-  const { shape, inventory, kubernetes } = state;
-  return { name, provider: 'nspawn', shape, inventory, doubles: kubernetes.kind === 'doubles', hosts };
+  const { shape, inventory, versions } = state;
+  const crictl = existsSync(files.doubles) ? ' with a test double of crictl' : '';
+  const kubernetes = hasDoubles(state) ? 'test doubles of Kubernetes' : `Kubernetes ${versions.join(' and ')}${crictl}`;
+  return { name, provider: 'nspawn', shape, inventory, kubernetes, hosts };
 }
 
 /**
  * Removes a lab in any state. Returns true if there was anything to remove. It does not rely on the state file:
- * processes are found by their cgroup, mounts by their path, the bridge by its alias and the inventory by its first
- * line.
+ * processes are found by their cgroup, mounts by their path, the bridge by its alias and the inventory by the first line of
+ * its variables.
  */
 export async function nspawnDown({ name, project }: LabName, io: LabIo): Promise<boolean> {
   const places = labPlaces(io.env);
@@ -202,7 +241,7 @@ export async function nspawnDown({ name, project }: LabName, io: LabIo): Promise
     }
     await removeBridges(name);
     for (const inventory of new Set([inventoryPath(project, name), inventoryOf(places, name)])) {
-      if (inventory !== undefined && isInventoryOf(inventory, name)) rmSync(inventory);
+      if (inventory !== undefined) removeInventory(inventory, name);
     }
     rmSync(files.home, { recursive: true, force: true });
     return existed;

@@ -1,6 +1,17 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import {
+  createReadStream,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
 import { must } from './run.ts';
 
 /**
@@ -19,11 +30,11 @@ export interface ImageConfig {
 
 export interface ImageSpec {
   /** Full references, such as `docker.io/library/haproxy:3.0`. */
-  readonly references: readonly string[];
+  readonly references: readonly [string, ...string[]];
   readonly config: ImageConfig;
-  /** The directory that becomes the image's only layer. Owners and modes are kept. */
-  readonly root: string;
   readonly createdBy: string;
+  /** Fills the empty directory that becomes the image's only layer. Owners and modes are kept. */
+  readonly fill: (root: string) => Promise<void>;
 }
 
 interface Blob {
@@ -36,7 +47,8 @@ export function architecture(): string {
   return process.arch === 'x64' ? 'amd64' : process.arch;
 }
 
-async function sha256(path: string): Promise<string> {
+/** Returns the SHA-256 of a file in hexadecimal. */
+export async function sha256(path: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const chunk of createReadStream(path)) hash.update(chunk);
   return hash.digest('hex');
@@ -56,17 +68,21 @@ async function addJson(layout: string, value: unknown): Promise<Blob> {
   return addBlob(layout, path);
 }
 
+/** Returns the folder of an image below `images`. */
+export const layoutOf = (images: string, reference: string): string =>
+  join(images, reference.replaceAll(/[/:@]/g, '-'));
+
 /**
- * Writes an image as a tar archive with an OCI layout, for `ctr images import`. The same content always gives the same
- * bytes.
+ * Builds an image as a folder below `images`, in the OCI layout. The same content always gives the same bytes. See
+ * https://github.com/opencontainers/image-spec/blob/main/image-layout.md
  */
-export async function writeImage(path: string, image: ImageSpec): Promise<void> {
-  mkdirSync(dirname(path), { recursive: true });
-  const layout = mkdtempSync(`${path}.`);
-  mkdirSync(join(layout, 'blobs/sha256'), { recursive: true });
-  const tar = join(layout, 'new');
-  const plain = ['--sort=name', '--mtime=@0', '--numeric-owner', '--format=gnu'];
-  await must('tar', [...plain, '-C', image.root, '-cf', tar, '.']);
+export async function buildImage(images: string, image: ImageSpec): Promise<void> {
+  const layout = layoutOf(images, image.references[0]);
+  const [root, tar] = [join(layout, 'root'), join(layout, 'new')];
+  for (const dir of [root, join(layout, 'blobs/sha256')]) mkdirSync(dir, { recursive: true, mode: 0o755 });
+  await image.fill(root);
+  await must('tar', ['--sort=name', '--mtime=@0', '--numeric-owner', '--format=gnu', '-C', root, '-cf', tar, '.']);
+  rmSync(root, { recursive: true });
   const layer = await addBlob(layout, tar);
   const config = await addJson(layout, {
     created: '1970-01-01T00:00:00Z',
@@ -95,7 +111,29 @@ export async function writeImage(path: string, image: ImageSpec): Promise<void> 
       })),
     }),
   );
-  await must('tar', [...plain, '-C', layout, '-cf', `${path}.new`, 'oci-layout', 'index.json', 'blobs']);
-  renameSync(`${path}.new`, path);
-  rmSync(layout, { recursive: true });
+}
+
+const Index = z.object({
+  manifests: z.array(z.object({ digest: z.string(), annotations: z.record(z.string(), z.string()).default({}) })),
+});
+
+/** An image of a folder in the OCI layout. */
+export interface StoredImage {
+  /** The full reference, such as `docker.io/library/haproxy:3.0`. */
+  readonly reference: string;
+  readonly layout: string;
+  /** The digest of its manifest, such as `sha256:…`. */
+  readonly digest: string;
+}
+
+/** Returns the named images of all layouts below `images`. */
+export function storedImages(images: string): readonly StoredImage[] {
+  return (existsSync(images) ? readdirSync(images).sort() : []).flatMap((name) => {
+    const layout = join(images, name);
+    const { manifests } = Index.parse(JSON.parse(readFileSync(join(layout, 'index.json'), 'utf8')));
+    return manifests.flatMap(({ digest, annotations }) => {
+      const reference = annotations['io.containerd.image.name'] ?? annotations['org.opencontainers.image.ref.name'];
+      return reference?.includes('/') === true ? [{ reference, layout, digest }] : [];
+    });
+  });
 }

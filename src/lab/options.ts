@@ -1,3 +1,4 @@
+import type { DebianRelease } from './recipe.ts';
 import type { Say } from './say.ts';
 import type { LabShape } from './shape.ts';
 
@@ -14,11 +15,18 @@ export interface LabName {
 export interface LabUpOptions extends LabName {
   readonly provider: LabProvider;
   readonly shape: LabShape;
-  /**
-   * A folder with the real Kubernetes: `bin/` (kubelet, kubeadm, kubectl, crictl) and `images/` (*.tar). If absent,
-   * hosts get test doubles.
-   */
-  readonly k8sDir?: string;
+  /** Runs the test doubles instead of Kubernetes. */
+  readonly doubles?: boolean;
+  /** Versions of Kubernetes, such as "1.33.4". The first is the cluster's, and the others are offered for upgrades. */
+  readonly k8sVersions?: readonly string[];
+  /** Folders with one version each, before those of `k8sVersions`: `bin/` with the programs, and `images/` with tar files. */
+  readonly k8sDirs?: readonly string[];
+  /** Default: 12. */
+  readonly debian?: DebianRelease;
+  /** Gives each host a second interface, which has the default route. */
+  readonly secondInterface?: boolean;
+  /** Lets hosts reach packages and images only through an HTTP proxy. */
+  readonly proxy?: boolean;
 }
 
 /** The output and the environment of a lab command. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 
 /** The directories for labs on this machine. */
 export interface LabPlaces {
-  /** Files that are built once and shared: images, container stores and the runtime of the doubles. */
+  /** Files that are built once and shared: images, releases of Kubernetes and the runtime of the doubles. */
   readonly cache: string;
   /** One directory per lab with its state and the file systems of its hosts. */
   readonly labs: string;
@@ -23,6 +23,12 @@ export interface LabFiles {
   readonly state: string;
   readonly key: string;
   readonly knownHosts: string;
+  /** The folder that hosts mount at /opt/hlb-doubles. */
+  readonly doubles: string;
+  /** The files of the mirror: packages, images, keys and certificates. */
+  readonly mirror: string;
+  /** A kubectl for this machine, if the lab runs real Kubernetes. */
+  readonly kubectl: string;
   /** Returns the files of one host. */
   readonly host: (name: string) => HostFiles;
 }
@@ -49,6 +55,9 @@ export function labFiles(places: LabPlaces, name: string): LabFiles {
     state: join(home, 'state.json'),
     key: join(home, 'id_ed25519'),
     knownHosts: join(home, 'known_hosts'),
+    doubles: join(home, 'doubles'),
+    mirror: join(home, 'mirror'),
+    kubectl: join(home, 'bin/kubectl'),
     host: (host) => {
       const dir = join(home, 'hosts', host);
       return {

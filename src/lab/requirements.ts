@@ -11,6 +11,12 @@ const needed: readonly { readonly has: string; readonly package: string }[] = [
   { has: 'ip', package: 'iproute2' },
   { has: 'ssh-keygen', package: 'openssh-client' },
   { has: 'nsenter', package: 'util-linux' },
+  { has: 'curl', package: 'curl' },
+  { has: 'openssl', package: 'openssl' },
+  { has: 'gpg', package: 'gpg' },
+  { has: 'gpg-agent', package: 'gpg-agent' },
+  { has: 'dpkg-deb', package: 'dpkg' },
+  { has: 'skopeo', package: 'skopeo' },
   { has: '/usr/share/keyrings/debian-archive-keyring.gpg', package: 'debian-archive-keyring' },
 ];
 
@@ -21,10 +27,15 @@ export interface LabRequirements {
   readonly missing: readonly string[];
 }
 
+/** Returns the path of a program, or `undefined` if it is not installed. */
+export function findProgram(name: string, { env }: Pick<LabIo, 'env'>): string | undefined {
+  const dirs = (env['PATH'] ?? '').split(delimiter).concat('/usr/sbin', '/sbin');
+  return dirs.map((dir) => join(dir, name)).find((path) => existsSync(path));
+}
+
 export function labRequirements(io: Pick<LabIo, 'env'>): LabRequirements {
-  const path = (io.env['PATH'] ?? '').split(delimiter).concat('/usr/sbin', '/sbin');
   const isThere = (what: string): boolean =>
-    what.startsWith('/') ? existsSync(what) : path.some((dir) => existsSync(join(dir, what)));
+    what.startsWith('/') ? existsSync(what) : findProgram(what, io) !== undefined;
   return {
     linux: process.platform === 'linux',
     root: process.getuid?.() === 0,

@@ -28,10 +28,16 @@ const kinds: readonly { group: LabGroup; prefix: string; first: number; count: (
  * Returns the addresses of lab number `index` (0 to 249), from the test network 198.18.0.0/15
  * (https://www.rfc-editor.org/rfc/rfc2544).
  */
-export function labNetwork(index: number): { readonly gateway: string; readonly cidr: string; readonly vip: string } {
+export function labNetwork(index: number): { readonly gateway: string; readonly mirror: string; readonly vip: string } {
   const base = `198.18.${index + 1}`;
-  return { gateway: `${base}.1`, cidr: `${base}.0/24`, vip: `${base}.250` };
+  return { gateway: `${base}.1`, mirror: `${base}.2`, vip: `${base}.250` };
 }
+
+/** The ranges of pods and services. All labs have the same, since only their hosts have routes to them. */
+export const labSubnets = { pods: '198.19.128.0/18', services: '198.19.192.0/20' } as const;
+
+/** The second interface. As behind Vagrant's NAT, every host has the same address there, and reaches no other host. */
+export const natNetwork = { address: '198.19.0.15/24', gateway: '198.19.0.2' } as const;
 
 /** Returns the hosts of a shape: cp1 …, w1 …, lb1 …. A host keeps its address when the shape grows. */
 export function labHosts(shape: LabShape, index: number): readonly LabHost[] {

@@ -15,16 +15,21 @@ const LabState = z.strictObject({
   /** The number of the lab's address block. */
   index: z.int(),
   shape: z.strictObject({ controlPlanes: z.int(), workers: z.int(), balancers: z.int() }),
-  /** The host image and the container store from which the hosts were created. */
+  /** The root file system that all hosts share. */
   image: z.string(),
-  store: z.string(),
-  kubernetes: z.strictObject({ kind: z.enum(['doubles', 'real']), folder: z.string() }),
+  debian: z.literal([12, 13]),
+  secondInterface: z.boolean(),
+  proxy: z.boolean(),
+  /** The versions of Kubernetes that the mirror offers, such as "v1.34.3", the cluster's first. None with test doubles. */
+  versions: z.array(z.string()),
   /** The path of the inventory, so that `down` can remove it. */
   inventory: z.string(),
-  /** The supervisor process of each host. */
+  /** The supervisor process of each host, and of the mirror. */
   supervisors: z.record(z.string(), ProcessId),
 });
 export type LabState = z.infer<typeof LabState>;
+
+export const hasDoubles = ({ versions }: Pick<LabState, 'versions'>): boolean => versions.length === 0;
 
 /** Returns the state of a lab, or `undefined` if it does not exist. */
 export function readState(places: LabPlaces, name: string): LabState | undefined {

@@ -1,3 +1,10 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { machineCgroups, makeHostCgroups } from './cgroups.ts';
+import type { LabFiles } from './places.ts';
+import { type ProcessId, startedAt } from './processes.ts';
+
 /**
  * The script that keeps one host running. It is started as a detached process, so that it outlives the command that
  * started the lab.
@@ -9,7 +16,7 @@
  * cgroup whose children have controllers. The inner cgroup is created again for each boot, because the kubelet would
  * treat leftover cgroups as running pods.
  */
-export const superviseScript = `#!/bin/sh
+const superviseScript = `#!/bin/sh
 # hlb lab: keeps one host running. Arguments: PID_FILE CGROUP... -- COMMAND...
 pid_file=$1; shift
 HLB_CGROUPS=
@@ -31,3 +38,32 @@ while :; do
   [ $code -eq 133 ] || exit $code
 done
 `;
+
+/**
+ * Runs the command of a host as a detached process, in the host's cgroup and with its console as output.
+ *
+ * @param link the interface that the command creates on the machine
+ */
+export function supervise(files: LabFiles, host: string, link: string, command: readonly string[]): ProcessId {
+  const place = files.host(host);
+  const script = join(files.home, 'supervise.sh');
+  // Another host's shell may be reading the script, so it is written once and never modified in place.
+  if (!existsSync(script)) {
+    writeFileSync(`${script}.new`, superviseScript, { mode: 0o755 });
+    renameSync(`${script}.new`, script);
+  }
+  mkdirSync(place.home, { recursive: true });
+  rmSync(place.pid, { force: true });
+  // The interface of a removed host with the same name may still exist.
+  spawnSync('ip', ['link', 'delete', link], { stdio: 'ignore' });
+  const log = openSync(place.console, 'a');
+  const cgroups = makeHostCgroups(machineCgroups(), files.lab, host);
+  const child = spawn('/bin/sh', [script, place.pid, ...cgroups, '--', ...command], {
+    detached: true,
+    stdio: ['ignore', log, log],
+    env: { PATH: `${process.env['PATH'] ?? '/usr/bin:/bin'}:/usr/sbin:/sbin`, SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'yes' },
+  });
+  closeSync(log);
+  child.unref();
+  return { pid: child.pid ?? 0, started: startedAt(child.pid ?? 0) ?? 0 };
+}

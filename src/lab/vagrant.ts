@@ -1,9 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { inventoryPath, inventoryText } from './inventory.ts';
-import { installScript, kubernetesDir, kubernetesFolder } from './kubernetes.ts';
+import { packageRoot } from './files.ts';
+import { inventoryPath, removeInventory, varsPath, writeInventory } from './inventory.ts';
+import { kubernetesFolder, versionIn } from './kubernetes/given-folder.ts';
+import { installScript, sharedFolder } from './kubernetes/preinstalled.ts';
 import type { LabStatus, LabUpDone } from './nspawn.ts';
 import type { LabIo, LabUpOptions } from './options.ts';
 import { problem } from './problem.ts';
@@ -61,13 +62,10 @@ function freeIndex(io: LabIo): number {
   throw problem('lab/too-many', 'Expected fewer than 8 labs of virtual machines', 'Run "hlb lab down --name NAME"');
 }
 
-/** The folder with the Vagrantfile. It is two levels up from the source, from dist and from the bundle. */
-const vagrantDir = join(dirname(fileURLToPath(import.meta.url)), '../../vagrant');
-
 function surroundings(name: string, io: LabIo): Readonly<Record<string, string>> {
   const dir = home(name, io);
   return {
-    VAGRANT_CWD: vagrantDir,
+    VAGRANT_CWD: join(packageRoot(), 'vagrant'),
     VAGRANT_DOTFILE_PATH: join(dir, '.vagrant'),
     HLB_VAGRANT_LAB: join(dir, 'lab.json'),
   };
@@ -102,7 +100,8 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
   const before = readVagrant(options.name, io);
   const index = before?.index ?? freeIndex(io);
   const shape = unionShape(before?.shape ?? options.shape, options.shape);
-  const folder = options.k8sDir === undefined ? undefined : kubernetesFolder(options.k8sDir);
+  const [given] = options.k8sDirs ?? [];
+  const folder = given === undefined ? undefined : kubernetesFolder(given, ['crictl']);
   const lab: VagrantLab = {
     name: options.name,
     index,
@@ -110,7 +109,7 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
     inventory: inventoryPath(options.project, options.name),
     hosts: addressed(labHosts(shape, index), index),
     ...(before?.kubernetes === undefined ? {} : { kubernetes: before.kubernetes }),
-    ...(folder === undefined ? {} : { kubernetes: { folder, at: kubernetesDir('real'), script: installScript() } }),
+    ...(folder === undefined ? {} : { kubernetes: { folder, at: sharedFolder, script: installScript() } }),
   };
   const dir = home(options.name, io);
   mkdirSync(dir, { recursive: true });
@@ -122,8 +121,16 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
     io.say(`Starting ${started.join(', ')} with Vagrant`);
     await must('vagrant', ['up', ...started], { env, onOutput: (text) => io.say(text.trimEnd()) });
   }
-  await writeAccess(lab, dir, env);
-  return { inventory: lab.inventory, hosts: lab.hosts, started };
+  await writeAccess(lab, dir, env, await kubernetesVars(lab, options));
+  return { inventory: lab.inventory, vars: varsPath(lab.inventory), hosts: lab.hosts, started, doubles: false };
+}
+
+/** Machines install Kubernetes from the official repository, unless they have got its programs from a folder. */
+async function kubernetesVars({ kubernetes }: VagrantLab, { k8sVersions = [] }: LabUpOptions): Promise<object> {
+  if (kubernetes !== undefined)
+    return { kubernetes_packages: false, kubernetes_version: await versionIn(kubernetes.folder) };
+  const [version] = k8sVersions;
+  return version === undefined ? {} : { kubernetes_version: version };
 }
 
 async function runningMachines(env: Readonly<Record<string, string>>): Promise<ReadonlySet<string>> {
@@ -131,7 +138,12 @@ async function runningMachines(env: Readonly<Record<string, string>>): Promise<R
   return new Set([...listed.stdout.matchAll(/^\d+,([^,]+),state,running$/gm)].map((match) => match[1] ?? ''));
 }
 
-async function writeAccess(lab: VagrantLab, dir: string, env: Readonly<Record<string, string>>): Promise<void> {
+async function writeAccess(
+  lab: VagrantLab,
+  dir: string,
+  env: Readonly<Record<string, string>>,
+  vars: object,
+): Promise<void> {
   const reach = parseSshConfig(await must('vagrant', ['ssh-config'], { env }));
   const of = (host: LabHost, key: string, otherwise: string): string => reach.get(host.name)?.get(key) ?? otherwise;
   const knownHosts = join(dir, 'known_hosts');
@@ -139,22 +151,20 @@ async function writeAccess(lab: VagrantLab, dir: string, env: Readonly<Record<st
     lab.hosts.map((host) => run('ssh-keyscan', ['-p', of(host, 'Port', '22'), of(host, 'HostName', host.address)])),
   );
   writeFileSync(knownHosts, scanned.map((one) => one.stdout).join(''));
-  mkdirSync(dirname(lab.inventory), { recursive: true });
-  writeFileSync(
-    lab.inventory,
-    inventoryText({
-      name: lab.name,
-      provider: 'vagrant',
-      hosts: lab.hosts,
-      user: of(lab.hosts[0] ?? { name: '', group: 'workers', address: '' }, 'User', 'vagrant'),
-      key: (host) => of(host, 'IdentityFile', ''),
-      knownHosts,
-      vip: `192.168.${56 + lab.index}.250`,
-      port: (host) => Number(of(host, 'Port', '22')),
-      reach: (host) => of(host, 'HostName', host.address),
-      vars: { ansible_become: true, k8s_doubles: false },
+  writeInventory(lab.inventory, {
+    name: lab.name,
+    hosts: lab.hosts,
+    user: [...reach.values()][0]?.get('User') ?? 'vagrant',
+    access: (host) => ({
+      address: of(host, 'HostName', host.address),
+      nodeAddress: host.address,
+      connection: {
+        ansible_port: Number(of(host, 'Port', '22')),
+        ansible_ssh_private_key_file: of(host, 'IdentityFile', ''),
+      },
     }),
-  );
+    vars: { ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}`, ...vars },
+  });
 }
 
 export async function vagrantStatus(lab: VagrantLab, io: LabIo): Promise<LabStatus> {
@@ -167,13 +177,20 @@ export async function vagrantStatus(lab: VagrantLab, io: LabIo): Promise<LabStat
       ssh: running.has(host.name) && (await sshAnswers(host.address)),
     })),
   );
-  return { name: lab.name, provider: 'vagrant', shape: lab.shape, inventory: lab.inventory, doubles: false, hosts };
+  return {
+    name: lab.name,
+    provider: 'vagrant',
+    shape: lab.shape,
+    inventory: lab.inventory,
+    kubernetes: 'real Kubernetes',
+    hosts,
+  };
 }
 
 export async function vagrantDown(lab: VagrantLab, io: LabIo): Promise<void> {
   await ensureVagrant();
   await must('vagrant', ['destroy', '--force'], { env: surroundings(lab.name, io) });
-  rmSync(lab.inventory, { force: true });
+  removeInventory(lab.inventory, lab.name);
   rmSync(home(lab.name, io), { recursive: true, force: true });
 }
 

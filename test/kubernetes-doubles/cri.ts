@@ -132,6 +132,7 @@ export interface Cri {
   readonly startContainer: (id: string) => Promise<void>;
   readonly stopContainer: (id: string, graceSeconds: number) => Promise<void>;
   readonly removeContainer: (id: string) => Promise<void>;
+  readonly pullImage: (name: string) => Promise<void>;
   readonly removeImage: (image: string) => Promise<void>;
   readonly exec: (id: string, argv: readonly string[], timeoutSeconds: number) => Promise<ExecResult>;
   readonly close: () => void;
@@ -316,6 +317,7 @@ export function criClient(socket = containerdSocket, readMs?: number): Cri {
       const answer = await image('ImageStatus', [pack.message(1, pack.text(1, name)), pack.flag(2, true)]);
       return answer.has(1) ? { image: imageOf(answer.message(1)), info: answer.map(2)['info'] ?? '{}' } : undefined;
     },
+    pullImage: (name) => nothing(image('PullImage', [pack.message(1, pack.text(1, name))])),
     runSandbox: async (config) => (await runtime('RunPodSandbox', [pack.message(1, ...packSandbox(config))])).text(1),
     stopSandbox: (id) => nothing(runtime('StopPodSandbox', [pack.text(1, id)])),
     removeSandbox: (id) => nothing(runtime('RemovePodSandbox', [pack.text(1, id)])),

@@ -315,9 +315,8 @@ const commands: Readonly<Record<string, Command>> = {
   },
   pull: async (cri, parsed) => {
     const [image = ''] = parsed.rest;
-    if ((await cri.imageStatus(image)) === undefined) {
-      throw fatal(`pulling image: failed to pull and unpack image ${JSON.stringify(image)}: the lab has no registry`);
-    }
+    // Hosts with the doubles reach no registry, and have their images already.
+    if ((await cri.imageStatus(image)) === undefined) await explained('pulling image', cri.pullImage(image));
     print(`Image is up to date for ${image}`);
   },
 };

@@ -2,13 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { LabShape } from '../../src/lab/shape.ts';
 import { clusterOn } from '../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../rig/hlb.ts';
-import { labFor, noKubeVipReason, noLabReason, type TestLab } from '../rig/lab.ts';
+import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { play, shipped } from '../rig/shipped.ts';
 
 const reason = noLabReason();
 if (reason !== undefined) process.stderr.write(`skipped: bootstrap on lab hosts, because ${reason}\n`);
-if (noKubeVipReason !== undefined) process.stderr.write(`skipped: a cluster with kube-vip: ${noKubeVipReason}\n`);
 
 /** Whether the API answers on every node where the node reaches it. */
 async function answers(lab: TestLab, endpoint: string): Promise<readonly string[]> {
@@ -98,39 +97,35 @@ describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
     await lab.down();
   });
 
-  it.skipIf(noKubeVipReason !== undefined)(
-    'makes a cluster whose control planes share an address by kube-vip',
-    async () => {
-      const lab = await bootstraps(
-        'kube_vip',
-        { controlPlanes: 3 },
-        (one) => `${one.hosts[0]?.address.replace(/\d+$/, '250')}:6443`,
-      );
-      const { stdout } = await lab.sh('cp1', 'grep -c super-admin /etc/kubernetes/manifests/kube-vip.yaml');
-      expect(stdout.trim()).toBe('0');
-      const placed = ['-e', 'lb_placement=kube_vip'];
-      const status = async (): Promise<string> => (await ranHlb(['status', '-i', lab.inventory, ...placed])).stdout;
-      await expect
-        .poll(status, { timeout: 30_000 })
-        .toMatch(/^address {3}\S+ on cp[123]; kube-vip runs on cp1, cp2, cp3$/m);
-      // The address leaves a control plane before its API server stops.
-      const address = lab.hosts[0]?.address.replace(/\d+$/, '250') ?? '';
-      await clusterOn(lab).quicken(0.1);
-      const work = async (): Promise<void> => {
-        for (const args of [
-          ['restart-control-plane.yml', '-e', 'restart_all=true', '--limit', 'cp1'],
-          ['remove-control-plane.yml', '-e', 'node=cp2'],
-        ]) {
-          const [name = '', ...more] = args;
-          const ran = await play(shipped(name), lab.inventory, [...placed, ...more]);
-          expect(ran, ran.text).toMatchObject({ code: 0 });
-        }
-      };
-      // The address moves up to twice, which ends the connections that are open then, as with the real kube-vip. An outage
-      // would cost 20 requests a second.
-      await losesNone(lab, ['w1'], work, { address, port: 6443, mayLose: 4 });
-      await lab.down();
-    },
-    600_000,
-  );
+  it('makes a cluster whose control planes share an address by kube-vip', async () => {
+    const lab = await bootstraps(
+      'kube_vip',
+      { controlPlanes: 3 },
+      (one) => `${one.hosts[0]?.address.replace(/\d+$/, '250')}:6443`,
+    );
+    const { stdout } = await lab.sh('cp1', 'grep -c super-admin /etc/kubernetes/manifests/kube-vip.yaml');
+    expect(stdout.trim()).toBe('0');
+    const placed = ['-e', 'lb_placement=kube_vip'];
+    const status = async (): Promise<string> => (await ranHlb(['status', '-i', lab.inventory, ...placed])).stdout;
+    await expect
+      .poll(status, { timeout: 30_000 })
+      .toMatch(/^address {3}\S+ on cp[123]; kube-vip runs on cp1, cp2, cp3$/m);
+    // The address leaves a control plane before its API server stops.
+    const address = lab.hosts[0]?.address.replace(/\d+$/, '250') ?? '';
+    await clusterOn(lab).quicken(0.1);
+    const work = async (): Promise<void> => {
+      for (const args of [
+        ['restart-control-plane.yml', '-e', 'restart_all=true', '--limit', 'cp1'],
+        ['remove-control-plane.yml', '-e', 'node=cp2'],
+      ]) {
+        const [name = '', ...more] = args;
+        const ran = await play(shipped(name), lab.inventory, [...placed, ...more]);
+        expect(ran, ran.text).toMatchObject({ code: 0 });
+      }
+    };
+    // The address moves up to twice, which ends the connections that are open then, as with the real kube-vip. An outage
+    // would cost 20 requests a second.
+    await losesNone(lab, ['w1'], work, { address, port: 6443, mayLose: 4 });
+    await lab.down();
+  }, 600_000);
 });

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Cluster, clusterOn, until } from '../rig/cluster.ts';
-import { labFor, labGone, noKubeVipReason, noLabReason } from '../rig/lab.ts';
+import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 
 // What was observed of kube-vip in ARP mode, compared with whatever the lab runs (see contract-kubelet.test.ts).
 
 const name = 'contract-v';
-const reason = noLabReason() ?? noKubeVipReason;
+const reason = noLabReason();
 if (reason !== undefined) process.stderr.write(`skipped: kube-vip's contract: ${reason}\n`);
 
 const manifestPath = '/etc/kubernetes/manifests/kube-vip.yaml';

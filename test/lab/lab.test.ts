@@ -62,11 +62,10 @@ describe.skipIf(reason !== undefined)('a lab', () => {
   });
 
   it('lets ssh in with its key and its known hosts alone', async () => {
-    const text = readFileSync((await labFor('self-a')).inventory, 'utf8');
-    expect(text).toContain('control_plane:');
+    const text = readFileSync((await labFor('self-a')).vars, 'utf8');
     const { key, knownHosts } = labFiles(places, 'self-a');
     expect((statSync(key).mode & 0o777).toString(8)).toBe('600');
-    expect(text).toContain(`ansible_ssh_private_key_file: "${key}"`);
+    expect(text).toContain(`ansible_ssh_private_key_file: ${key}`);
     expect(text).toContain(`UserKnownHostsFile=${knownHosts}`);
     expect(readFileSync(knownHosts, 'utf8').trim().split('\n')).toHaveLength(5);
   });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { ranHlb } from '../rig/hlb.ts';
+import { inventoryOf } from '../rig/inventory-of.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { readLaws } from '../rig/laws.ts';
 import { folder, type PlayOptions, type PlayRun, runPlay } from '../rig/run-play.ts';
@@ -66,7 +67,7 @@ describe.skipIf(reason !== undefined)('on a lab host', () => {
   const played = async (name: string, options: PlayOptions = {}): Promise<PlayRun> => {
     const files = folder({
       'site.yml': readFileSync(join(plays, `${name}.yml`), 'utf8'),
-      inventory: readFileSync(lab.inventory, 'utf8'),
+      inventory: inventoryOf(lab),
       'demo.conf.j2': 'port = {{ port }}\n',
     });
     try {
@@ -98,10 +99,7 @@ describe.skipIf(reason !== undefined)('on a lab host', () => {
 
   it('shows the servers of a balancer that binds its port twice', async () => {
     await played('a-balancer-with-two-bind-lines');
-    const inventory = readFileSync(lab.inventory, 'utf8').replace(/^( *)lab_name: .*$/m, '$&\n$1lb_placement: service');
-    const files = folder({ 'inventory.yml': inventory });
-    const { stdout } = await ranHlb(['status', '-i', join(files.dir, 'inventory.yml')]);
-    files.remove();
+    const { stdout } = await ranHlb(['status', '-i', lab.inventory, '-e', 'lb_placement=service']);
     expect(stdout).toMatch(/m1.*up/i);
   });
 
@@ -112,7 +110,7 @@ describe.skipIf(reason !== undefined)('on a lab host', () => {
     ];
     const files = folder({
       'site.yml': stringify(play),
-      inventory: readFileSync(lab.inventory, 'utf8'),
+      inventory: inventoryOf(lab),
       't.j2': 'rendered {{ inventory_hostname }}\n',
       'tree/a': 'a\n',
       'tree/sub/b': 'b\n',

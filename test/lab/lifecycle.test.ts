@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startClients } from '../../src/lab/clients/steady.ts';
 import { type Cluster, clusterOn, giveNetwork, until } from '../rig/cluster.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
-import { k8sDir, labFor, labGone, noLabReason } from '../rig/lab.ts';
+import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { lossesOf } from '../rig/losses.ts';
-import { nextPackages, nextVersion, noUpgradeReason } from '../rig/next-version.ts';
+import { nextPackages, nextVersion } from '../rig/next-version.ts';
 import { playShipped, type Recap } from '../rig/shipped.ts';
 
 // Maintenance of a running cluster, while a client on every node sends 50 requests a second through its balancer. The tests
@@ -15,7 +15,6 @@ import { playShipped, type Recap } from '../rig/shipped.ts';
 const name = 'lifecycle';
 const reason = noLabReason();
 if (reason !== undefined) process.stderr.write(`skipped: the playbooks for a running cluster: ${reason}\n`);
-else if (noUpgradeReason !== undefined) process.stderr.write(`skipped: the upgrade: ${noUpgradeReason}\n`);
 
 const nodes = ['cp1', 'cp2', 'cp3', 'w1'];
 
@@ -104,9 +103,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
 
   it('restores the old manifest if an API server does not start with the new one', async () => {
     const before = await started('kube-apiserver');
-    // A real one takes 30 s to stop.
-    const seconds = k8sDir === undefined ? 15 : 60;
-    const broken = JSON.stringify({ apiserver_flags: { 'etcd-cafile': '/nowhere' }, return_seconds: seconds });
+    const broken = JSON.stringify({ apiserver_flags: { 'etcd-cafile': '/nowhere' }, return_seconds: 15 });
     const refused = await playbook('configure-apiserver.yml', '-e', broken);
     expect(refused, refused.text).toMatchObject({ code: 2 });
     expect(await ready('cp1')).toBe(200);
@@ -269,31 +266,28 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     await until('the API server of cp3', 60_000, async () => (await ready('cp3')) === 200);
   });
 
-  it.skipIf(noUpgradeReason !== undefined)(
-    'is upgraded to the next minor version, the control planes first and the worker another day',
-    async () => {
-      const folder = nextPackages();
-      const args = [
-        '-e',
-        `kubernetes_version=${nextVersion}`,
-        '-e',
-        `package_folder=${folder}`,
-        '-e',
-        `snapshots=${folder}/snapshots`,
-      ];
-      try {
-        await losesNothing('upgrade.yml', [...args, '--limit', 'control_plane']);
-        await losesNothing('upgrade.yml', args);
-      } finally {
-        rmSync(folder, { recursive: true });
-      }
-      const { stdout } = await cluster.kubectl('get nodes --no-headers');
-      expect(
-        stdout
-          .trim()
-          .split('\n')
-          .map((line) => / (v\d+\.\d+\.\d+)/.exec(line)?.[1]),
-      ).toEqual(nodes.map(() => nextVersion));
-    },
-  );
+  it('is upgraded to the next minor version, the control planes first and the worker another day', async () => {
+    const folder = nextPackages();
+    const args = [
+      '-e',
+      `kubernetes_version=${nextVersion}`,
+      '-e',
+      `package_folder=${folder}`,
+      '-e',
+      `snapshots=${folder}/snapshots`,
+    ];
+    try {
+      await losesNothing('upgrade.yml', [...args, '--limit', 'control_plane']);
+      await losesNothing('upgrade.yml', args);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+    const { stdout } = await cluster.kubectl('get nodes --no-headers');
+    expect(
+      stdout
+        .trim()
+        .split('\n')
+        .map((line) => / (v\d+\.\d+\.\d+)/.exec(line)?.[1]),
+    ).toEqual(nodes.map(() => nextVersion));
+  });
 });

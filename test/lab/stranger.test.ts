@@ -9,7 +9,7 @@ import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { inBrowser, noBrowserReason } from '../rig/browser.ts';
 import { type Cluster, clusterOn, giveNetwork } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
-import { nextPackages, nextVersion, noUpgradeReason } from '../rig/next-version.ts';
+import { nextPackages, nextVersion } from '../rig/next-version.ts';
 
 // Follows the guides word for word, like a reader who has never used hlb: installs the package into an empty folder, then runs
 // their commands on one lab. Only replaces addresses, and downloads from the internet.
@@ -150,7 +150,7 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     expect(report).toMatch(/^Wrote run-\S+\.html$/m);
   });
 
-  it.skipIf(noUpgradeReason !== undefined)('upgrades it', async () => {
+  it('upgrades it', async () => {
     const [upgrade] = stepsOf('upgrading.md');
     expect(upgrade?.text).toContain(nextVersion);
     await follows(upgrade === undefined ? [] : [upgrade]);

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { installScript, kubernetesDir } from '../../src/lab/kubernetes.ts';
+import { installScript, sharedFolder } from '../../src/lab/kubernetes/preinstalled.ts';
 import { run } from '../../src/lab/run.ts';
 import { labHosts } from '../../src/lab/shape.ts';
 import { noLabReason } from '../rig/lab.ts';
@@ -52,7 +52,7 @@ describe.skipIf(reason !== undefined)('the Vagrantfile', () => {
   it('is valid for another box and for a lab that hlb describes, with real binaries', async () => {
     const lab = join(dir, 'lab.json');
     const hosts = labHosts({ controlPlanes: 1, workers: 0, balancers: 1 }, 0);
-    const kubernetes = { folder: dir, at: kubernetesDir('real'), script: installScript() };
+    const kubernetes = { folder: dir, at: sharedFolder, script: installScript() };
     writeFileSync(lab, JSON.stringify({ name: 'lab', hosts, kubernetes }));
     const valid = await vagrant(['validate', '--ignore-provider'], { HLB_VAGRANT_LAB: lab, HLB_VAGRANT_BOX: 'ubuntu' });
     expect(valid, valid.stderr).toMatchObject({ code: 0 });

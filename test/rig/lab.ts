@@ -1,31 +1,30 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { condaPrograms } from '../../src/lab/kubernetes/conda.ts';
 import { labDown, labExec, labStatus, labUp } from '../../src/lab/lab.ts';
 import { takeLock } from '../../src/lab/lock.ts';
-import type { LabIo } from '../../src/lab/options.ts';
+import type { LabIo, LabUpOptions } from '../../src/lab/options.ts';
 import { labPlaces } from '../../src/lab/places.ts';
-import { labRequirements } from '../../src/lab/requirements.ts';
+import { findProgram, labRequirements } from '../../src/lab/requirements.ts';
 import type { Ran, RunOptions } from '../../src/lab/run.ts';
 import { defaultShape, type LabHost, type LabShape } from '../../src/lab/shape.ts';
 
 /** The project root: its inventory/ gets the labs' inventories (ignored by git). */
 const project = join(import.meta.dirname, '..', '..');
 
-const io: LabIo = { say: (line) => process.stderr.write(`lab: ${line}\n`), env: process.env };
-
-/** The folder with the real Kubernetes, if labs run that instead of the test doubles: see tools/test-k8s.ts. */
-export const k8sDir = process.env['HLB_K8S_DIR'];
-
-/** Why labs have no kube-vip. Real Kubernetes may come without it, because no package registry has it. */
-export const noKubeVipReason =
-  k8sDir === undefined || readdirSync(join(k8sDir, 'images')).some((file) => file.includes('kube-vip'))
-    ? undefined
-    : `no file in ${k8sDir}/images has kube-vip in its name`;
+/** A port of this machine on which nothing listens: tests take Kubernetes from conda-forge, and never ask the internet. */
+const nowhere = 'http://127.0.0.1:9';
+const io: LabIo = {
+  say: (line) => process.stderr.write(`lab: ${line}\n`),
+  env: { HLB_K8S_DOWNLOADS: nowhere, HLB_CRICTL_DOWNLOADS: nowhere, ...process.env },
+};
 
 /** A lab that is up, for tests. */
 export interface TestLab {
   readonly name: string;
   readonly inventory: string;
+  /** The path of the file with the variables that only a lab needs. */
+  readonly vars: string;
   readonly hosts: readonly LabHost[];
   /** Runs `sh -c script` on a host as root; never throws for an exit code. */
   readonly sh: (host: string, script: string, options?: RunOptions) => Promise<Ran>;
@@ -41,7 +40,16 @@ export function noLabReason(): string | undefined {
   return missing.length > 0 && !installs ? `labs need the packages ${missing.join(', ')}` : undefined;
 }
 
-export interface LabForOptions {
+/** Why no lab with real Kubernetes can be made here; undefined where one can. */
+export function noKubernetesReason(): string | undefined {
+  const hasConda = condaPrograms.some((name) => findProgram(name, io) !== undefined);
+  return (
+    noLabReason() ?? (hasConda ? undefined : `Kubernetes comes from conda-forge, by one of ${condaPrograms.join(', ')}`)
+  );
+}
+
+/** Without `k8sVersions`, the lab has test doubles. */
+export interface LabForOptions extends Pick<LabUpOptions, 'k8sVersions' | 'debian' | 'secondInterface' | 'proxy'> {
   readonly shape?: Partial<LabShape>;
   /** Begins with new hosts, whatever an earlier test left, and keeps other runs away until this process ends. */
   readonly fresh?: boolean;
@@ -51,17 +59,18 @@ export interface LabForOptions {
  * A lab of that name and at least that shape, up. It stays up when the test ends, so that the next test with the same
  * name finds it: the last user, or `hlb lab down --name NAME`, takes it down.
  */
-export async function labFor(name: string, options: LabForOptions = {}): Promise<TestLab> {
-  if (options.fresh === true) {
+export async function labFor(name: string, { fresh, ...options }: LabForOptions = {}): Promise<TestLab> {
+  if (fresh === true) {
     await claim(name);
     await remove(name);
   }
   const shape = { ...defaultShape, ...options.shape };
-  const kubernetes = k8sDir === undefined ? {} : { k8sDir };
-  const up = value(await labUp({ provider: 'nspawn', name, project, shape, ...kubernetes }, io));
+  const doubles = options.k8sVersions === undefined;
+  const up = value(await labUp({ ...options, provider: 'nspawn', name, project, shape, doubles }, io));
   return {
     name,
     inventory: up.inventory,
+    vars: up.vars,
     hosts: up.hosts,
     sh: async (host, script, run) => value(await labExec({ name }, host, ['/bin/sh', '-c', script], io, run)),
     down: () => labGone(name),

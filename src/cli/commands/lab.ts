@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { End } from '../end.ts';
 import type { LabUpArguments } from '../lab-options.ts';
-import { integer } from '../option-values.ts';
+import { collect, collectList, integer } from '../option-values.ts';
 import type { System } from '../system.ts';
 
 const nameOption = ['--name <name>', 'which lab', 'lab'] as const;
@@ -10,10 +10,10 @@ export function addLab(program: Command, system: System, end: End): void {
   const lab = program
     .command('lab')
     .enablePositionalOptions()
-    .description('real Linux hosts on this machine, with systemd, sshd, containerd and haproxy');
+    .description('Linux hosts on this machine, on which playbooks make a real Kubernetes cluster');
   lab
     .command('up')
-    .description('create or start the hosts, and write inventory/lab.yml and an ssh key; a second run changes nothing')
+    .description('create or start the hosts, and write inventory/lab and an ssh key; a second run changes nothing')
     .option(...nameOption)
     .addOption(
       new Option('--provider <provider>', 'nspawn: containers, as root on Linux; vagrant: virtual machines')
@@ -23,7 +23,16 @@ export function addLab(program: Command, system: System, end: End): void {
     .option('--control-planes <count>', 'how many control planes', integer, 3)
     .option('--workers <count>', 'how many workers', integer, 2)
     .option('--balancers <count>', 'how many hosts for an external balancer', integer, 0)
-    .option('--k8s-dir <dir>', 'a folder with bin/ and images/ of real Kubernetes; without it, test doubles are used')
+    .option(
+      '--k8s-version <versions>',
+      'such as 1.33.4,1.34.3: that of the cluster, then those for upgrades',
+      collectList,
+    )
+    .option('--k8s-dir <dir>', 'a folder with bin/ and images/ of one version of Kubernetes; repeatable', collect)
+    .option('--doubles', 'test doubles instead of Kubernetes: quick and small, but they run no pods')
+    .addOption(new Option('--debian <release>', 'the system of the hosts; 12 by default').choices(['12', '13']))
+    .option('--second-interface', 'give each host a second interface, which has the default route, as in Vagrant')
+    .option('--proxy', 'let hosts reach packages and images only through an HTTP proxy')
     .action(async (options: LabUpArguments) => end(await (await import('../lab.ts')).up(options, system)));
   lab
     .command('status')

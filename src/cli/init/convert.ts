@@ -2,7 +2,7 @@ import type { JsonObject } from '../../core/value.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { limitHosts } from '../../inventory/patterns.ts';
 import { hostJson } from '../../inventory/print.ts';
-import type { NewHost, NewProject } from './project-text.ts';
+import type { NewHost, NewProject } from '../../inventory/new-inventory.ts';
 
 /** Names of these groups in Kubespray and other collections of playbooks, the newest first. */
 const controlPlaneGroups = ['kube_control_plane', 'kube-master', 'kube_master', 'masters', 'master'];

@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { loadInventory } from '../../inventory/load.ts';
+import { inventoryText, loginAs, type NewHost, type NewProject } from '../../inventory/new-inventory.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { type Ask, createAsk } from '../prompt.ts';
@@ -10,14 +11,7 @@ import { runProgram } from '../run-program.ts';
 import { projectFile } from '../settings/project-file.ts';
 import type { System } from '../system.ts';
 import { convertInventory } from './convert.ts';
-import {
-  firstPlaybook,
-  inventoryText,
-  type NewHost,
-  type NewProject,
-  readHosts,
-  settingsText,
-} from './project-text.ts';
+import { firstPlaybook, readHosts, settingsText } from './project-text.ts';
 
 /** The options of `hlb init`. */
 export interface InitOptions {
@@ -100,9 +94,7 @@ async function askForHosts(options: InitOptions, ask: Ask): Promise<NewProject |
   }
   const [controlPlanes = [], others = []] = groups;
   if (controlPlanes.length === 0) return badHost('');
-  const login = user.trim() === '' ? 'root' : user.trim();
-  const connection = { ansible_user: login, ...(login === 'root' ? {} : { ansible_become: true }) };
-  return { controlPlanes, workers: others, connection };
+  return { controlPlanes, workers: others, connection: loginAs(user.trim() === '' ? 'root' : user.trim()) };
 }
 
 function badHost(found: string): Refused {

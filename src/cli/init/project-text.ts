@@ -1,20 +1,5 @@
 import { stringify } from 'yaml';
-
-/** A host of the new project. */
-export interface NewHost {
-  readonly name: string;
-  /** Absent if ssh knows the host by its name. */
-  readonly address?: string;
-  /** The address for the other nodes, if it is another one. */
-  readonly nodeAddress?: string;
-}
-
-export interface NewProject {
-  readonly controlPlanes: readonly NewHost[];
-  readonly workers: readonly NewHost[];
-  /** Connection variables for all hosts, such as `ansible_user`. */
-  readonly connection: Readonly<Record<string, string | number | boolean>>;
-}
+import type { NewHost } from '../../inventory/new-inventory.ts';
 
 /** Parses `cp1=192.0.2.11, cp2` into hosts. Returns the first word that is not a host name. */
 export function readHosts(text: string): readonly NewHost[] | string {
@@ -26,30 +11,6 @@ export function readHosts(text: string): readonly NewHost[] | string {
     hosts.push({ name, ...(address === undefined ? {} : { address: address.replace(/[[\]]/g, '') }) });
   }
   return hosts;
-}
-
-/** Returns the text of `inventory.yml`. */
-export function inventoryText({ controlPlanes, workers, connection }: NewProject): string {
-  const group = (name: string, hosts: readonly NewHost[]): string =>
-    stringify({ [name]: { hosts: Object.fromEntries(hosts.map((host) => [host.name, hostVars(host)])) } });
-  return [
-    '# The hosts of the cluster. "hlb inventory --graph" shows what hlb reads here.\n',
-    group('control_plane', controlPlanes),
-    '\n',
-    group('workers', workers),
-    '\n',
-    stringify({ all: { vars: { ...connection, kubernetes_version: 'v1.34.9' } } }),
-    '    # Other settings, such as lb_placement and pod_subnet: "hlb playbooks copy bootstrap.yml" brings them with\n',
-    '    # their defaults in roles/cluster/defaults/main.yml.\n',
-  ].join('');
-}
-
-function hostVars({ address, nodeAddress }: NewHost): Record<string, string> | null {
-  const vars = {
-    ...(address === undefined ? {} : { ansible_host: address }),
-    ...(nodeAddress === undefined ? {} : { node_address: nodeAddress }),
-  };
-  return Object.keys(vars).length === 0 ? null : vars;
 }
 
 /** Returns the text of `hlb.yml`, which saves `-i` on every command. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { startClients } from '../../../src/lab/clients/steady.ts';
-import { kubernetesFolder } from '../../../src/lab/kubernetes.ts';
+import { kubernetesFolder } from '../../../src/lab/kubernetes/given-folder.ts';
 import { labExec, labStatus } from '../../../src/lab/lab.ts';
 import { labFiles } from '../../../src/lab/places.ts';
 import { LabProblem } from '../../../src/lab/problem.ts';
@@ -36,8 +36,10 @@ const state = (name: string, index: number): string =>
     index,
     shape: { controlPlanes: 1, workers: 0, balancers: 0 },
     image: '/nonexistent/image',
-    store: '/nonexistent/store',
-    kubernetes: { kind: 'doubles', folder: '/nonexistent/k8s' },
+    debian: 12,
+    secondInterface: false,
+    proxy: false,
+    versions: [],
     inventory: '/nonexistent/inventory.yml',
     supervisors: {},
   });
@@ -59,7 +61,7 @@ describe('What a lab stumbles over', () => {
     mkdirSync(join(dir, 'bin'));
     writeFileSync(join(dir, 'bin', 'kubelet'), '');
     expect(await problemOf(() => kubernetesFolder(dir))).toBe(
-      `lab/bad-k8s-dir: Expected "${dir}" to have bin/ with kubelet, kubeadm, kubectl, crictl, but kubeadm, kubectl, crictl are missing`,
+      `lab/bad-k8s-dir: Expected "${dir}" to have bin/ with kubelet, kubeadm, kubectl, but kubeadm, kubectl are missing`,
     );
   });
 

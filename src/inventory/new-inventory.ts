@@ -1,0 +1,53 @@
+import { stringify } from 'yaml';
+
+/** A host of the new project. */
+export interface NewHost {
+  readonly name: string;
+  /** Absent if ssh knows the host by its name. */
+  readonly address?: string;
+  /** The address for the other nodes, if it is another one. */
+  readonly nodeAddress?: string;
+  /** Connection variables of this host alone, such as `ansible_port`. */
+  readonly connection?: Readonly<Record<string, string | number>>;
+}
+
+export interface NewProject {
+  readonly controlPlanes: readonly NewHost[];
+  readonly workers: readonly NewHost[];
+  /** Hosts that run only a balancer. */
+  readonly balancers?: readonly NewHost[];
+  /** Connection variables for all hosts, such as `ansible_user`. */
+  readonly connection: Readonly<Record<string, string | number | boolean>>;
+}
+
+/** Returns the text of `inventory.yml`. */
+export function inventoryText({ controlPlanes, workers, balancers = [], connection }: NewProject): string {
+  const group = (name: string, hosts: readonly NewHost[]): string =>
+    stringify({ [name]: { hosts: Object.fromEntries(hosts.map((host) => [host.name, hostVars(host)])) } });
+  return [
+    '# The hosts of the cluster. "hlb inventory --graph" shows what hlb reads here.\n',
+    group('control_plane', controlPlanes),
+    '\n',
+    group('workers', workers),
+    '\n',
+    ...(balancers.length === 0 ? [] : [group('balancers', balancers), '\n']),
+    stringify({ all: { vars: { ...connection, kubernetes_version: 'v1.34.9' } } }),
+    '    # Other settings, such as lb_placement and pod_subnet: "hlb playbooks copy bootstrap.yml" brings them with\n',
+    '    # their defaults in roles/cluster/defaults/main.yml.\n',
+  ].join('');
+}
+
+function hostVars({ address, nodeAddress, connection }: NewHost): Record<string, string | number> | null {
+  const vars = {
+    ...(address === undefined ? {} : { ansible_host: address }),
+    ...(nodeAddress === undefined ? {} : { node_address: nodeAddress }),
+    ...connection,
+  };
+  return Object.keys(vars).length === 0 ? null : vars;
+}
+
+/** Returns the connection variables for logging in as a user. Any other user than root needs sudo. */
+export const loginAs = (user: string): NewProject['connection'] => ({
+  ansible_user: user,
+  ...(user === 'root' ? {} : { ansible_become: true }),
+});

@@ -1,0 +1,74 @@
+import { chmodSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { architecture, layoutOf, sha256, storedImages } from '../oci.ts';
+import type { LabIo } from '../options.ts';
+import { problem } from '../problem.ts';
+import { must } from '../run.ts';
+import { neededImages, programs } from './programs.ts';
+
+const officialRegistry = 'registry.k8s.io';
+
+/**
+ * Returns the places from which Kubernetes is downloaded (https://kubernetes.io/releases/download/). Three variables of the
+ * environment name mirrors with the same layout.
+ */
+export function officialSources({ env }: LabIo): { programs: string; crictl: string; registry: string } {
+  return {
+    programs: env['HLB_K8S_DOWNLOADS'] ?? 'https://dl.k8s.io/release',
+    crictl: env['HLB_CRICTL_DOWNLOADS'] ?? 'https://github.com/kubernetes-sigs/cri-tools/releases/download',
+    registry: env['HLB_K8S_REGISTRY'] ?? officialRegistry,
+  };
+}
+
+/** Fills `to` with the official programs and images of a version. */
+export async function downloadRelease(version: string, to: string, io: LabIo): Promise<void> {
+  mkdirSync(join(to, 'bin'));
+  for (const name of programs) {
+    await download(
+      `${officialSources(io).programs}/${version}/bin/linux/${architecture()}/${name}`,
+      join(to, 'bin', name),
+      io,
+    );
+    chmodSync(join(to, 'bin', name), 0o755);
+  }
+  await pullMissingImages(version, to, io);
+}
+
+/** Adds to a release the images that its kubeadm needs and that it lacks. skopeo compares each layer with its digest. */
+export async function pullMissingImages(version: string, release: string, io: LabIo): Promise<void> {
+  const images = join(release, 'images');
+  const present = new Set(storedImages(images).map(({ reference }) => reference));
+  mkdirSync(images, { recursive: true });
+  for (const reference of (await neededImages(release, version)).filter((one) => !present.has(one))) {
+    const source = `docker://${reference.replace(officialRegistry, officialSources(io).registry)}`;
+    const target = `oci:${layoutOf(images, reference)}:${reference}`;
+    await must('skopeo', ['copy', '--quiet', '--dest-oci-accept-uncompressed-layers', source, target], { env: io.env });
+  }
+}
+
+/** Puts the official crictl into `to`. */
+export async function downloadCrictl(version: string, to: string, io: LabIo): Promise<void> {
+  const archive = join(to, 'crictl.tar.gz');
+  await download(
+    `${officialSources(io).crictl}/${version}/crictl-${version}-linux-${architecture()}.tar.gz`,
+    archive,
+    io,
+  );
+  await must('tar', ['-C', to, '--no-same-owner', '-xzf', archive, 'crictl']);
+  rmSync(archive);
+}
+
+/** Downloads a file and compares it with the checksum that is published beside it. curl follows the user's proxy settings. */
+async function download(url: string, path: string, { env }: LabIo): Promise<void> {
+  // Gives up on a server that sends less than 1 kB a second for 30 s.
+  const curl = ['-fsSL', '--connect-timeout', '10', '--speed-limit', '1000', '--speed-time', '30'];
+  const [published = ''] = (await must('curl', [...curl, `${url}.sha256`], { env })).trim().split(/\s/);
+  await must('curl', [...curl, '-o', path, url], { env });
+  const found = await sha256(path);
+  if (found === published) return;
+  throw problem(
+    'lab/bad-checksum',
+    `Expected ${url} to have the SHA-256 "${published.slice(0, 64)}", found "${found}"`,
+    'Run "hlb lab up" again. If the checksum differs again, a proxy or mirror changes the file',
+  );
+}
