@@ -16,7 +16,15 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'maintenance',
     'etcd-snapshots',
   ],
-  'A running cluster': ['status', 'plan', 'network', 'running-settings', 'api-server-settings', 'encryption-at-rest'],
+  'A running cluster': [
+    'kubeconfig',
+    'status',
+    'plan',
+    'network',
+    'running-settings',
+    'api-server-settings',
+    'encryption-at-rest',
+  ],
   Playbooks: [
     'inventory',
     'types',

@@ -171,6 +171,31 @@ export const cliCodes = {
     explanation:
       'hlb vars knows what an inventory, the files of variables beside it and -e define; --playbook adds those of a playbook, its roles and the files beside it. Facts and results are known when a play runs.',
   },
+  'cli/user-name': {
+    title: 'A name does not suit a user of the cluster',
+    explanation:
+      'hlb kubeconfig takes your name on this machine, unless --name gives another. It has no colon, because Kubernetes keeps such names for its components.',
+  },
+  'cli/no-api-server': {
+    title: 'No API server answers',
+    explanation:
+      'hlb kubeconfig needs a control plane on which kubectl works with admin.conf, and an API server that this machine reaches. The message lists every attempt. If only ssh reaches the hosts, use --tunnel.',
+  },
+  'cli/no-certificate': {
+    title: 'The cluster issued no certificate that it accepts',
+    explanation:
+      'hlb kubeconfig creates and approves a CertificateSigningRequest, which kube-controller-manager signs. A cluster with an external CA cannot do that. Nothing was written.',
+  },
+  'cli/kubeconfig-file': {
+    title: 'A kubeconfig has content that hlb must not replace',
+    explanation:
+      'hlb kubeconfig replaces only the entries that it wrote itself, and with --merge only those of the same cluster. It never changes a file that it cannot parse.',
+  },
+  'cli/tunnel-port': {
+    title: 'The port of a tunnel cannot be opened',
+    explanation:
+      'Another program, such as an earlier tunnel, may listen there. Without a port, --tunnel takes a free one.',
+  },
   'cli/unknown-name': {
     title: 'The reference does not know a name',
     explanation: '"hlb doc" without a name lists all modules, keywords, filters, tests, lookups and functions.',

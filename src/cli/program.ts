@@ -10,6 +10,7 @@ import { addDoctor } from './commands/doctor.ts';
 import { addExplain } from './commands/explain.ts';
 import { addInit } from './commands/init.ts';
 import { addInventory } from './commands/inventory.ts';
+import { addKubeconfig } from './commands/kubeconfig.ts';
 import { addLab } from './commands/lab.ts';
 import { addLock } from './commands/lock.ts';
 import { addPlan } from './commands/plan.ts';
@@ -64,6 +65,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
     addPlan,
     addApply,
     addStatus,
+    addKubeconfig,
     addPlaybooks,
     addInit,
     addDoctor,

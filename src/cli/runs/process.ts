@@ -40,7 +40,7 @@ function startOf(pid: number): string | undefined {
 }
 
 /** Returns the user name, or the numeric id if it has no name, as is possible in a container. */
-function userName(): string {
+export function userName(): string {
   try {
     return userInfo().username;
   } catch {

@@ -1,0 +1,78 @@
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { End } from '../end.ts';
+import type { KubeconfigOptions } from '../kubeconfig/options.ts';
+import { addInputOptions, addOutputOptions, positiveInteger } from '../option-values.ts';
+import { addReachOptions } from '../reach-options.ts';
+import type { System } from '../system.ts';
+
+export function addKubeconfig(program: Command, system: System, end: End): void {
+  const command = program
+    .command('kubeconfig')
+    .description('print or save a kubeconfig that works from this machine, with a short-lived certificate for you');
+  addInputOptions(command)
+    .optionsGroup('Certificate:')
+    .addOption(new Option('--name <name>', 'your name in the cluster').default(undefined, 'your name on this machine'))
+    .addOption(
+      new Option('--group <name>', 'a group of the user; may be repeated')
+        .argParser(addGroup)
+        .default(undefined, 'hlb:admin:NAME, which hlb binds to cluster-admin'),
+    )
+    .addOption(
+      new Option('--valid-for <time>', 'when it expires, from 10m to 365d').argParser(seconds).default(8 * 3600, '8h'),
+    )
+    .optionsGroup('Server:')
+    .addOption(
+      new Option('--server <url>', 'the API as this machine reaches it')
+        .argParser(serverUrl)
+        .default(undefined, 'the shared endpoint, or a control plane that answers'),
+    )
+    .addOption(
+      new Option('--tunnel [port]', 'forward a port of 127.0.0.1 to the API over ssh, until Ctrl-C; for jump hosts')
+        .argParser(positiveInteger)
+        .conflicts('server'),
+    )
+    .optionsGroup('Output:')
+    .option('-o, --output <file>', 'write this file, with mode 0600')
+    .addOption(
+      new Option('--merge', 'add a context to $KUBECONFIG or ~/.kube/config, and switch to it').conflicts('output'),
+    )
+    .addOption(new Option('--context <name>', 'the name of the context').default(undefined, 'NAME@CLUSTER'));
+  addReachOptions(addOutputOptions(command))
+    .addHelpText(
+      'after',
+      [
+        '',
+        'Exit codes:',
+        '  0 the API accepted the kubeconfig     2 the cluster issued no certificate that works',
+        '  4 the cluster does not answer         5 bad input, or a file that hlb must not replace',
+        '',
+        'Examples:',
+        '  hlb kubeconfig -i inventory --merge',
+        '  hlb kubeconfig -i inventory --merge --tunnel',
+        '  hlb kubeconfig -i inventory --name ci --group deployers --valid-for 30m -o ci.conf',
+      ].join('\n'),
+    )
+    .action(async (options: KubeconfigOptions) => {
+      const { kubeconfig } = await import('../kubeconfig/kubeconfig.ts');
+      end(await kubeconfig(options, system));
+    });
+}
+
+function addGroup(group: string, before: readonly string[] | undefined): readonly string[] {
+  if (group === '' || group === 'system:masters')
+    throw new InvalidArgumentError('Expected a group other than system:masters, whose rights cannot be revoked.');
+  return [...(before ?? []), group];
+}
+
+/** Kubernetes signs for ten minutes at least, and by default for a year at most. */
+function seconds(text: string): number {
+  const [, count, unit] = /^(\d+)([mhd])$/.exec(text) ?? [];
+  const total = Number(count) * (unit === 'm' ? 60 : unit === 'h' ? 3600 : 86_400);
+  if (total >= 600 && total <= 365 * 86_400) return total;
+  throw new InvalidArgumentError('Expected a time from 10m to 365d, such as 30m, 8h or 7d.');
+}
+
+function serverUrl(text: string): string {
+  if (text.startsWith('https://') && URL.canParse(text)) return text.replace(/\/$/, '');
+  throw new InvalidArgumentError('Expected a URL such as https://api.example.org:6443.');
+}

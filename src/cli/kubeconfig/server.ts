@@ -1,0 +1,99 @@
+import { request } from 'node:https';
+import { hostOf } from '../../core/address.ts';
+import { err, messageOf, ok, type Result } from '../../core/result.ts';
+import { ofThisCluster } from '../../ha/certificate.ts';
+import { isLocalhost } from '../../inventory/address.ts';
+import { firstOk } from './first-ok.ts';
+
+/** The API as this machine reaches it. */
+export interface Server {
+  readonly url: string;
+  /** The name to expect in its certificate, if that lacks the host of the URL. */
+  readonly tlsName?: string;
+}
+
+/** A client certificate with its private key, as PEM. */
+export interface Credentials {
+  readonly cert: string;
+  readonly key: string;
+}
+
+export interface RequestOptions {
+  readonly ca: string;
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Returns the URLs that may work from this machine: first those that survive the loss of a control plane, then the
+ * control planes. An endpoint on the loopback is the balancer of each node, which only that node reaches.
+ */
+export function serverChoices(
+  { endpoint, vip }: { readonly endpoint: string; readonly vip: string | undefined },
+  apiServers: readonly string[],
+): readonly (readonly string[])[] {
+  const shared = [...new Set([endpoint, vip ?? endpoint])].filter((url) => !isLocalhost(hostOf(new URL(url))));
+  return [...shared.map((url) => [url]), apiServers.filter((url) => !shared.includes(url))];
+}
+
+/** Asks all URLs at once. Returns a ready API server of this cluster, from the first list that has one. */
+export async function findServer(
+  choices: readonly (readonly string[])[],
+  options: RequestOptions,
+): Promise<Result<Server, readonly string[]>> {
+  const found = new AbortController();
+  const signal = AbortSignal.any([options.signal, found.signal]);
+  const attempts = choices.map((urls) => firstOk(urls.map((url) => readyServer({ url }, { ...options, signal }))));
+  const errors: string[] = [];
+  for (const attempt of attempts) {
+    const server = await attempt;
+    if (server.ok) {
+      found.abort();
+      return server;
+    }
+    errors.push(...server.error);
+  }
+  return err(errors);
+}
+
+async function readyServer(server: Server, options: RequestOptions): Promise<Result<Server, string>> {
+  const status = await statusOf(server, '/readyz', options);
+  // A cluster without anonymous requests answers 401.
+  if (status.ok) return status.value < 500 ? ok(server) : err(`${server.url}: not ready (status ${status.value})`);
+  if (status.error.lacksName && server.tlsName === undefined)
+    return readyServer({ ...server, tlsName: ofThisCluster.serverName }, options);
+  return err(`${server.url}: ${status.error.message}`);
+}
+
+/** Returns why the server does not accept the credentials; undefined if it does. Every user but anonymous may read /api. */
+export async function whyRejected(
+  server: Server,
+  credentials: Credentials,
+  options: RequestOptions,
+): Promise<string | undefined> {
+  const status = await statusOf(server, '/api', options, credentials);
+  if (!status.ok) return status.error.message;
+  return status.value === 200 ? undefined : `expected status 200 for /api, found ${status.value}`;
+}
+
+function statusOf(
+  { url, tlsName }: Server,
+  path: string,
+  { ca, timeoutMs, signal }: RequestOptions,
+  credentials?: Credentials,
+): Promise<Result<number, { readonly message: string; readonly lacksName: boolean }>> {
+  return new Promise((resolve) => {
+    const name = tlsName === undefined ? {} : { servername: tlsName };
+    const options = { ca, ...credentials, ...name, agent: false, timeout: timeoutMs, signal };
+    const sent = request(`${url}${path}`, options, (response) => {
+      resolve(ok(response.statusCode ?? 0));
+      response.destroy();
+    });
+    sent.on('timeout', () => sent.destroy(new Error(`no answer within ${timeoutMs / 1000} s`)));
+    sent.on('error', (error: NodeJS.ErrnoException) => {
+      const message = messageOf(error) || (error.code ?? 'no connection');
+      resolve(err({ message, lacksName: error.code === 'ERR_TLS_CERT_ALTNAME_INVALID' }));
+    });
+    sent.end();
+  });
+}
