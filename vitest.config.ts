@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 /** Tests on lab hosts that compare times. They run alone (test/all.mjs). */
 const measured = ['test/lab/never-empty.test.ts', 'test/lab/speed.test.ts'];
 /**
- * Tests that change a running cluster, with a client on every node. They take more than half an hour, so `npm test` does not
+ * Tests that break and change a running cluster of doubles. They take long, so `npm test` does not
  * run them: use `npm run test:lifecycle` and `npm run test:faults`.
  */
 const lifecycle = [
@@ -37,6 +37,8 @@ export default defineConfig({
       project('cli', ['test/cli/**/*.test.ts'], { testTimeout: 120_000, retry: 1 }),
       project('lab', ['test/lab/**/*.test.ts'], { ...onLabHosts, exclude: [...measured, ...lifecycle] }),
       project('measured', measured, onLabHosts),
+      // A second try would hide a fault that shows only sometimes. A story may have to build the lab's images first.
+      project('k8s', ['test/k8s/**/*.test.ts'], { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
       project('lifecycle', lifecycle, { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
     ],
   },

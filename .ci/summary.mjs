@@ -43,7 +43,7 @@ function shortened(message) {
 
 const tests = [
   ...checks.map((check) => ({ name: `npm run ${check}`, status: 'failed' })),
-  ...['lab', 'rest', 'measured'].flatMap(testsOf),
+  ...['lab', 'k8s', 'rest', 'measured'].flatMap(testsOf),
 ];
 const passed = tests.filter(({ status }) => status === 'passed');
 const failed = tests.filter(({ status }) => status === 'failed');

@@ -1,53 +1,46 @@
-// Runs the contract suites and every playbook on real Kubernetes instead of the test doubles:
+// Runs the stories of test/k8s on real Kubernetes, and writes their rows to docs/track-record.md:
 //
-//   npm run test:k8s -- [--k8s-dir DIR [--next-dir NEXT]] [-t NAME] [FILTER...]
+//   npm run test:k8s -- [--keep] [NAME...]
+//   npm run test:k8s -- --rows FILE
 //
-// DIR contains bin/ with kubeadm, kubelet, kubectl and crictl, and images/ with the images of the control plane as tar files.
-// NEXT contains bin/ of the version to upgrade to, whose images must be in DIR too. Without DIR, micromamba installs Kubernetes
-// from conda-forge. FILTER is the beginning of a file name, such as "membership"; without one, all suites run. NAME is a part of
-// the title of a test.
+// NAME is a playbook, such as "reboot-nodes"; without one, all stories run. --keep uses the lab of an earlier run, and leaves it.
+// --rows runs nothing, and takes the rows that `HLB_TRACK_RECORD=FILE npm test` has written.
 import { spawnSync } from 'node:child_process';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { kubernetesFolderOf } from './kubernetes-folder.ts';
+import { readRows, saveRows, shippedPlaybooks, trackRecordPage } from '../test/k8s/track-record.ts';
 
-const suites = [
-  'contract-',
-  'bootstrap',
-  'running-cluster',
-  'migrate-balancers',
-  'membership',
-  'lifecycle',
-  'cluster-modules',
-];
 const { values, positionals } = parseArgs({
-  options: { 'k8s-dir': { type: 'string' }, 'next-dir': { type: 'string' }, name: { type: 'string', short: 't' } },
+  options: { keep: { type: 'boolean' }, rows: { type: 'string' } },
   allowPositionals: true,
 });
+const project = process.cwd();
+const rowsFile = join(project, 'docs', 'track-record.json');
+const playbooks = shippedPlaybooks(project);
 
-/** Returns the folders for a suite, as the tests get them (test/rig/lab.ts). */
-async function foldersFor(suite: string): Promise<Readonly<Record<string, string>>> {
-  const { 'k8s-dir': dir, 'next-dir': next } = values;
-  if (dir !== undefined)
-    return { HLB_K8S_DIR: resolve(dir), ...(next === undefined ? {} : { HLB_K8S_NEXT_DIR: resolve(next) }) };
-  // The contract suites compare with recordings of 1.34.
-  if (suite.startsWith('contract')) return { HLB_K8S_DIR: await kubernetesFolderOf('1.34.3') };
-  return { HLB_K8S_DIR: await kubernetesFolderOf('1.33.4'), HLB_K8S_NEXT_DIR: await kubernetesFolderOf('1.34.3') };
+function runStories(): number {
+  const nameOf = (playbook: string): string => playbook.replace(/\.yml$/, '');
+  const known = playbooks.map(nameOf);
+  const names = positionals.length > 0 ? positionals.map(nameOf) : known;
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    process.stderr.write(`Expected one of the playbooks ${known.join(', ')}, found "${unknown}"\n`);
+    return 5;
+  }
+  const env = {
+    ...process.env,
+    HLB_STORIES: names.join(','),
+    HLB_TRACK_RECORD: rowsFile,
+    HLB_REQUIRE_K8S: '1',
+    ...(values.keep === true ? { HLB_KEEP_LAB: '1' } : {}),
+  };
+  const args = [join(project, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project=k8s', '--reporter=verbose'];
+  // Ctrl-C ends vitest. This process goes on, so that the page gets the stories that have finished.
+  process.on('SIGINT', () => undefined);
+  return spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1;
 }
 
-if (values['k8s-dir'] === undefined && spawnSync('micromamba', ['--version']).status !== 0) {
-  process.stderr.write(
-    'Expected micromamba, which installs Kubernetes from conda-forge, or --k8s-dir with its programs\n',
-  );
-  process.exit(5);
-}
-const vitest = join(import.meta.dirname, '..', '..', 'node_modules', 'vitest', 'vitest.mjs');
-const named = values.name === undefined ? [] : ['-t', values.name];
-for (const suite of positionals.length > 0 ? positionals : suites) {
-  const args = [vitest, 'run', '--project=lab', '--project=lifecycle', ...named, `test/lab/${suite}`];
-  const { status } = spawnSync(process.execPath, args, {
-    stdio: 'inherit',
-    env: { ...process.env, ...(await foldersFor(suite)) },
-  });
-  if (status !== 0) process.exitCode = 1;
-}
+if (values.rows === undefined) process.exitCode = runStories();
+else saveRows(rowsFile, readRows(values.rows));
+writeFileSync(join(project, 'docs', 'track-record.md'), trackRecordPage(playbooks, readRows(rowsFile)));

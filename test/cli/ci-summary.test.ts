@@ -32,13 +32,14 @@ it('ends the log of CI with everything that failed, and its reason', () => {
   writeFileSync(join(cwd, 'measured.json'), '{"testRes');
 
   const { status, stdout } = node('.ci/summary.mjs', '.', 'lint');
-  expect(stdout.trimEnd().split('\n').slice(-6)).toEqual([
+  expect(stdout.trimEnd().split('\n').slice(-7)).toEqual([
     'Passed only at the second try: lab.test.mjs: wavers',
     'Failed: npm run lint',
     'Failed: lab.test.mjs: breaks',
+    'Failed: the run "k8s" left no result',
     'Failed: rest.test.mjs: an import or a hook',
     'Failed: the run "measured" left no result',
-    '2 passed, 4 failed, 2 skipped',
+    '2 passed, 5 failed, 2 skipped',
   ]);
   expect(stdout.slice(-4000)).toMatch(/the command.*the reason.*no hosts/s);
   expect(status).toBe(1);

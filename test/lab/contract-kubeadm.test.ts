@@ -3,7 +3,7 @@ import type { Ran } from '../../src/lab/run.ts';
 import { type Cluster, clusterOn, identity, until } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 
-// What was observed of a real kubeadm 1.34, compared with whatever the lab runs (see contract-kubelet.test.ts). The tests
+// What was observed of a real kubeadm 1.34, compared with the doubles (see contract-kubelet.test.ts). The tests
 // are one story: a cluster is made, joined, interrupted, reset and joined again, in this order.
 
 const name = 'contract-a';

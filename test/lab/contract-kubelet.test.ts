@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { balancerManifest, type Cluster, clusterOn, identity, until } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 
-// What was observed of a real kubelet and a real balancer, compared with whatever the lab runs: the doubles, or with
-// HLB_K8S_DIR the real binaries. The numbers are those of the list in the recordings' notes.
+// What was observed of a real kubelet and a real balancer, compared with the doubles.
+// The numbers are those of the list in the recordings' notes.
 
 const name = 'contract-k';
 const reason = noLabReason();

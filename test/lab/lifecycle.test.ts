@@ -1,15 +1,13 @@
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startClients } from '../../src/lab/clients/steady.ts';
 import { type Cluster, clusterOn, giveNetwork, until } from '../rig/cluster.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { lossesOf } from '../rig/losses.ts';
 import { nextPackages, nextVersion } from '../rig/next-version.ts';
 import { playShipped, type Recap } from '../rig/shipped.ts';
 
-// Maintenance of a running cluster, while a client on every node sends 50 requests a second through its balancer. The tests
+// Maintenance of a cluster of doubles, in the cases that test/k8s does not run: refusals, repairs and `hlb plan`. The tests
 // use one lab, and each needs the state that the one before it leaves.
 
 const name = 'lifecycle';
@@ -20,32 +18,18 @@ const nodes = ['cp1', 'cp2', 'cp3', 'w1'];
 
 describe.skipIf(reason !== undefined)('a running cluster', () => {
   let cluster: Cluster;
-  const table: string[] = [];
 
   const playbook = (file: string, ...args: readonly string[]): Promise<Recap> =>
     playShipped(file, cluster.lab.inventory, ...args);
 
-  /** Runs a playbook while clients send requests. Returns the run with the lost requests. */
-  async function underClients(file: string, args: readonly string[] = [], hosts = nodes) {
-    const asked = { url: 'https://127.0.0.1:16443/readyz', perSecond: 50, tlsEvery: 5 };
-    const clients = startClients(cluster.lab, hosts, asked, { say: () => undefined, env: process.env });
-    const from = Date.now();
-    const ran = await playbook(file, ...args);
-    const run = { from, until: Date.now() };
-    const saw = await clients.stop();
-    const losses = lossesOf(saw, run, []);
-    const requests = saw.reduce((sum, one) => sum + one.asked, 0);
-    table.push(
-      `${[file, ...args].join(' ')}: ${requests} requests, ${losses.run} lost, ${Math.round((run.until - from) / 1000)} s`,
-    );
-    expect(ran, ran.text).toMatchObject({ code: 0 });
-    expect(ran.changed, ran.text).toBeGreaterThan(0);
-    return losses;
-  }
-
   /** Runs a playbook, expects that it changes something and loses no request, then that a second run changes nothing. */
   async function losesNothing(file: string, args: readonly string[] = [], hosts = nodes): Promise<void> {
-    expect(await underClients(file, args, hosts)).toEqual({ fault: 0, run: 0, nobody: 0, examples: [] });
+    const changes = async (): Promise<void> => {
+      const first = await playbook(file, ...args);
+      expect(first, first.text).toMatchObject({ code: 0 });
+      expect(first.changed, first.text).toBeGreaterThan(0);
+    };
+    await losesNone(cluster.lab, hosts, changes, { perSecond: 50 });
     const second = await playbook(file, ...args);
     expect(second, second.text).toMatchObject({ code: 0, changed: 0 });
   }
@@ -66,27 +50,13 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     const made = await playbook('bootstrap.yml');
     expect(made, made.text).toMatchObject({ code: 0 });
   });
-  afterAll(async () => {
-    process.stdout.write(`\n${table.join('\n')}\n`);
-    await labGone(name);
-  });
+  afterAll(() => labGone(name));
 
   it('restarts components that are older than their certificates', async () => {
     const [untouched] = await started('kube-apiserver');
     await cluster.ok('cp2', 'touch /etc/kubernetes/pki/apiserver.crt');
     await losesNothing('restart-control-plane.yml');
     expect((await started('kube-apiserver'))[0]).toBe(untouched);
-  });
-
-  it('restarts everything without a lost request, since each API server is drained in all balancers first', async () => {
-    // Only for the comparison in the table: the number of lost requests depends on luck.
-    await underClients('restart-control-plane.yml', ['-e', JSON.stringify({ restart_all: true, balancer_hosts: [] })]);
-    expect(await underClients('restart-control-plane.yml', ['-e', 'restart_all=true'])).toEqual({
-      fault: 0,
-      run: 0,
-      nobody: 0,
-      examples: [],
-    });
   });
 
   it('gives the API servers another name and another flag', async () => {
@@ -127,12 +97,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     expect((await cluster.kubectl('get secret old')).code).toBe(0);
   });
 
-  it('reboots the nodes that require it', async () => {
-    for (const host of ['cp1', 'w1']) await cluster.ok(host, 'touch /run/reboot-required');
-    await losesNothing('reboot-nodes.yml', [], ['cp2', 'cp3']);
-  });
-
-  it('drains a node and uncordons it', async () => {
+  it('drains only named nodes, and takes nodes back while the first control plane is unreachable', async () => {
     const unnamed = await playbook('drain-node.yml');
     expect(unnamed).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('--limit worker1') });
     const schedulable = async (): Promise<boolean> =>
@@ -210,8 +175,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
       const text = applied.stdout + applied.stderr;
       expect(applied, text).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing is due.') });
     };
-    const asked = await losesNone(cluster.lab, ['cp1', 'cp2', 'cp3'], apply, { perSecond: 50 });
-    table.push(`hlb apply of five playbooks: ${asked} requests, 0 lost`);
+    await losesNone(cluster.lab, ['cp1', 'cp2', 'cp3'], apply, { perSecond: 50 });
   });
 
   it('has its broken parts in hlb plan, with the playbooks that repair them', async () => {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Cluster, clusterOn, reinstall, until } from '../rig/cluster.ts';
+import { type Cluster, clusterOn, until } from '../rig/cluster.ts';
 import { ranHlb } from '../rig/hlb.ts';
 import { type Hosts, inventoryOf } from '../rig/inventory-of.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
@@ -10,8 +10,8 @@ import { losesNone } from '../rig/lose-none.ts';
 import { detectionMs } from '../rig/losses.ts';
 import { playShipped, type Recap } from '../rig/shipped.ts';
 
-// The playbooks that add and remove nodes. The tests use one lab, and each needs the state that the one before it leaves: a
-// host that one test removes joins again in the next.
+// The playbooks that add and remove nodes on doubles, in the cases that test/k8s does not run. The tests use one lab, and each
+// needs the state that the one before it leaves.
 
 const name = 'membership';
 const reason = noLabReason();
@@ -21,11 +21,14 @@ describe.skipIf(reason !== undefined)('the playbooks that change membership', ()
   const dir = mkdtempSync(join(tmpdir(), 'hlb-membership-'));
   let cluster: Cluster;
 
-  async function play(hosts: Hosts, file: string, ...args: readonly string[]): Promise<Recap> {
+  function inventoryWith(hosts: Hosts): string {
     const inventory = join(dir, 'hosts.yml');
     writeFileSync(inventory, inventoryOf(cluster.lab, hosts));
-    return playShipped(file, inventory, ...args);
+    return inventory;
   }
+
+  const play = (hosts: Hosts, file: string, ...args: readonly string[]): Promise<Recap> =>
+    playShipped(file, inventoryWith(hosts), ...args);
 
   /** Runs a playbook while these hosts send 50 requests a second, and expects that a second run changes nothing. */
   async function converges(clients: readonly string[], hosts: Hosts, file: string, ...args: readonly string[]) {
@@ -34,8 +37,7 @@ describe.skipIf(reason !== undefined)('the playbooks that change membership', ()
       expect(first, first.text).toMatchObject({ code: 0 });
       expect(first.changed, first.text).toBeGreaterThan(0);
     };
-    const asked = await losesNone(cluster.lab, clients, changes, { perSecond: 50 });
-    process.stdout.write(`${file}: ${asked} requests, 0 lost\n`);
+    await losesNone(cluster.lab, clients, changes, { perSecond: 50 });
     const second = await play(hosts, file, ...args);
     expect(second, second.text).toMatchObject({ code: 0, changed: 0 });
   }
@@ -61,21 +63,12 @@ describe.skipIf(reason !== undefined)('the playbooks that change membership', ()
   beforeAll(async () => {
     cluster = clusterOn(await labFor(name, { shape: { controlPlanes: 4, workers: 1 }, fresh: true }));
     await cluster.quicken(0.1);
-    const made = await play({ control: ['cp1', 'cp2'], workers: ['w1'] }, 'bootstrap.yml');
+    const made = await play({ control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] }, 'bootstrap.yml');
     expect(made, made.text).toMatchObject({ code: 0 });
   });
   afterAll(async () => {
     rmSync(dir, { recursive: true });
     await labGone(name);
-  });
-
-  it('add-control-plane.yml joins one, and never restarts the others', async () => {
-    const hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
-    const started = 'crictl ps -q --name "^(etcd|kube-apiserver)$"';
-    const before = await cluster.ok('cp1', started);
-    await converges(['cp1', 'cp2', 'w1'], hosts, 'add-control-plane.yml');
-    await consistsOf(hosts);
-    expect(await cluster.ok('cp1', started)).toBe(before);
   });
 
   it('refuse before the first change if etcd would lose its quorum, or a host does not answer', async () => {
@@ -98,7 +91,6 @@ describe.skipIf(reason !== undefined)('the playbooks that change membership', ()
     await cluster.ok('cp1', 'mv /root/etcd.yaml /etc/kubernetes/manifests/');
     await until(
       'the member',
-      // A real kubelet waits before it starts the container again.
       180_000,
       async () => (await cluster.etcdctl('cp2', 'endpoint health --cluster')).code === 0,
     );
@@ -109,79 +101,28 @@ describe.skipIf(reason !== undefined)('the playbooks that change membership', ()
     await refuses(['w1 answers, so it is not gone'], hosts, 'remove-worker.yml', '-e', 'node=w1', '-e', 'gone=true');
   });
 
-  it('replace-control-plane.yml replaces the first control plane, whose machine is dead', async () => {
-    await cluster.ok('cp1', 'ip link set host0 down');
-    // Until then, the balancers take the dead server for live, and requests are lost because of the test.
-    await new Promise((resolve) => setTimeout(resolve, detectionMs));
-    const hosts = { control: ['cp1', 'cp2', 'cp3', 'cp4'], workers: ['w1'] };
-    await converges(['cp2', 'cp3', 'w1'], hosts, 'replace-control-plane.yml', '-e', 'node=cp1', '-e', 'gone=true');
-    await consistsOf({ control: ['cp2', 'cp3', 'cp4'], workers: ['w1'] });
-    await cluster.ok('cp1', `${reinstall}\nip link set host0 up`);
+  it('etcd-restore.yml and reset.yml refuse the name of another cluster', async () => {
+    const hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
+    await refuses(['"hosts", not "other"'], hosts, 'etcd-restore.yml', '-e', 'snapshot=etcd.db', '-e', 'confirm=other');
+    await refuses(['"hosts", not "other"'], hosts, 'reset.yml', '-e', 'confirm=other');
   });
 
   it('replace-control-plane.yml replaces the first control plane, whose machine is alive', async () => {
-    const hosts = { control: ['cp2', 'cp3', 'cp4', 'cp1'], workers: ['w1'] };
-    await converges(['cp3', 'cp4', 'w1'], hosts, 'replace-control-plane.yml', '-e', 'node=cp2');
-    await consistsOf({ control: ['cp1', 'cp3', 'cp4'], workers: ['w1'] });
+    const hosts = { control: ['cp1', 'cp2', 'cp3', 'cp4'], workers: ['w1'] };
+    await converges(['cp2', 'cp3', 'w1'], hosts, 'replace-control-plane.yml', '-e', 'node=cp1');
+    await consistsOf({ control: ['cp2', 'cp3', 'cp4'], workers: ['w1'] });
   });
 
-  it('etcd-restore.yml restores every member from one snapshot, after a confirmation', async () => {
-    const hosts = { control: ['cp3', 'cp4', 'cp1'], workers: ['w1'] };
-    const make = async (configMap: string): Promise<void> => {
-      const metadata = { name: configMap, namespace: 'default' };
-      await cluster.write('cp4', '/root/map.json', JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata }));
-      expect((await cluster.kubectl('apply -f /root/map.json', 'cp4')).code).toBe(0);
-    };
-    const configMaps = async (): Promise<string> =>
-      (await cluster.kubectl('get configmaps -n default -o name', 'cp4')).stdout;
-    await make('before');
-    const saved = await play(hosts, 'etcd-snapshot.yml');
-    expect(saved, saved.text).toMatchObject({ code: 0 });
-    const snapshot = ['-e', `snapshot=${readdirSync(join(dir, 'snapshots', 'hosts'))[0]}`];
-    await make('after');
-    expect(await configMaps()).toContain('configmap/after');
-
-    const restore = ['etcd-restore.yml', ...snapshot, '-e'] as const;
-    await refuses(['"hosts", not "other"'], hosts, ...restore, 'confirm=other');
-    const restored = await play(hosts, ...restore, 'confirm=hosts');
-    expect(restored, restored.text).toMatchObject({ code: 0 });
-    expect(await configMaps()).toContain('configmap/before');
-    expect(await configMaps()).not.toContain('configmap/after');
-    await consistsOf(hosts);
-  });
-
-  it('remove-control-plane.yml removes the first control plane', async () => {
-    const hosts = { control: ['cp3', 'cp4', 'cp1'], workers: ['w1'] };
-    // Somebody has begun to, and "hlb plan" finds it.
+  it('remove-control-plane.yml finishes a removal that somebody has begun, which hlb plan finds', async () => {
+    const hosts = { control: ['cp2', 'cp3', 'cp4'], workers: ['w1'] };
     const members = (await cluster.etcdctl('cp4', 'member list')).stdout.split('\n');
-    const id = members.find((line) => line.includes(' cp3,'))?.split(',')[0];
+    const id = members.find((line) => line.includes(' cp2,'))?.split(',')[0];
     expect(await cluster.etcdctl('cp4', `member remove ${id}`)).toMatchObject({ code: 0 });
     await new Promise((resolve) => setTimeout(resolve, detectionMs));
-    const plan = await ranHlb(['plan', '-i', join(dir, 'hosts.yml')]);
+    const plan = await ranHlb(['plan', '-i', inventoryWith(hosts)]);
     expect(plan, plan.stderr).toMatchObject({ code: 3 });
-    expect(plan.stdout).toContain('remove-control-plane.yml: cp3: its member has left etcd');
-    await converges(['cp4', 'cp1', 'w1'], hosts, 'remove-control-plane.yml', '-e', 'node=cp3');
-    await consistsOf({ control: ['cp4', 'cp1'], workers: ['w1'] });
-  });
-
-  it('add-worker.yml and remove-worker.yml add and remove a worker', async () => {
-    const hosts = { control: ['cp4', 'cp1'], workers: ['w1', 'cp2'] };
-    await converges(['cp4', 'cp1', 'w1'], hosts, 'add-worker.yml');
-    await consistsOf(hosts);
-    await converges(['cp4', 'cp1', 'w1'], hosts, 'remove-worker.yml', '-e', 'node=cp2');
-    await consistsOf({ ...hosts, workers: ['w1'] });
-  });
-
-  it('reset.yml deletes the cluster, after a confirmation', async () => {
-    const hosts = { control: ['cp4', 'cp1'], workers: ['w1'] };
-    await refuses(['"hosts", not "other"'], hosts, 'reset.yml', '-e', 'confirm=other');
-    const first = await play(hosts, 'reset.yml', '-e', 'confirm=hosts');
-    expect(first, first.text).toMatchObject({ code: 0 });
-    for (const host of ['cp4', 'cp1', 'w1'])
-      expect(await cluster.ok(host, `find /etc/kubernetes/manifests /var/lib/etcd -type f; crictl ps -q`), host).toBe(
-        '',
-      );
-    const second = await play(hosts, 'reset.yml', '-e', 'confirm=hosts');
-    expect(second, second.text).toMatchObject({ code: 0, changed: 0 });
+    expect(plan.stdout).toContain('remove-control-plane.yml: cp2: its member has left etcd');
+    await converges(['cp3', 'cp4', 'w1'], hosts, 'remove-control-plane.yml', '-e', 'node=cp2');
+    await consistsOf({ control: ['cp3', 'cp4'], workers: ['w1'] });
   });
 });

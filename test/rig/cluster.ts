@@ -95,7 +95,7 @@ export interface Cluster {
   /** The code that an API server, or what stands before it, answers on a path. */
   readonly status: (host: string, url: string) => Promise<number>;
   readonly address: (host: string) => string;
-  /** Makes doubles take this share of the observed times; real binaries do not know of it. */
+  /** Makes doubles take this share of the observed times. */
   readonly quicken: (scale: number) => Promise<void>;
 }
 

@@ -1,0 +1,111 @@
+import { spawn } from 'node:child_process';
+import { appendFileSync, copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { expect } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { z } from 'zod';
+import type { LabIo } from '../../src/lab/options.ts';
+import { labFiles, labPlaces } from '../../src/lab/places.ts';
+import { bin, type Ran } from '../rig/hlb.ts';
+import type { Hosts } from '../rig/inventory-of.ts';
+import type { TestLab } from '../rig/lab.ts';
+import { play, type Recap, shipped } from '../rig/shipped.ts';
+
+export const labName = 'stories';
+export const clusterName = 'stories';
+
+/** The operator's project. It lies in the lab's folder, so that it lasts exactly as long as the cluster. */
+export const projectFolder = join(labFiles(labPlaces(process.env), labName).home, 'project');
+export const inventory = join(projectFolder, 'inventory.yml');
+export const snapshotFolder = join(projectFolder, 'snapshots', clusterName);
+const settingsFile = join(projectFolder, 'group_vars', 'all', 'settings.yml');
+
+/** Has every line that hlb has printed, with its time. It outlasts the lab. */
+export const logFile = join(labPlaces(process.env).labs, `${labName}.log`);
+
+export function log(line: string): void {
+  mkdirSync(labPlaces(process.env).labs, { recursive: true });
+  appendFileSync(logFile, `${new Date().toISOString().slice(11, 21)} ${line}\n`);
+}
+
+export const io: LabIo = { say: log, env: process.env };
+
+/** No playbook takes this long, even on a slow machine. */
+const hangsAfterMs = 40 * 60_000;
+
+/** Runs the built hlb in the project, on a controller whose sudo always fails. */
+export function hlb(args: readonly string[]): Promise<Ran> {
+  log(`$ hlb ${args.join(' ')}`);
+  const child = spawn(process.execPath, [bin, ...args], {
+    cwd: projectFolder,
+    // With a home of its own, hlb finds no journal of an earlier cluster.
+    env: { PATH: `${join(projectFolder, 'bin')}:${process.env['PATH']}`, HOME: projectFolder, LANG: 'C.UTF-8' },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: hangsAfterMs,
+  });
+  const printed = { stdout: '', stderr: '' };
+  for (const stream of ['stdout', 'stderr'] as const) {
+    createInterface({ input: child[stream] }).on('line', (line) => {
+      printed[stream] += `${line}\n`;
+      log(`  ${line}`);
+    });
+  }
+  return new Promise((resolve, reject) => {
+    child.on('error', reject);
+    child.on('close', (code) => {
+      log(`exit code ${code}`);
+      resolve({ code, ...printed });
+    });
+  });
+}
+
+/** Makes the project for a new lab: the lab's one file, and a sudo like that of a laptop, which wants a password. */
+export function makeProject(lab: TestLab, version: string): void {
+  for (const folder of ['bin', 'group_vars/all']) mkdirSync(join(projectFolder, folder), { recursive: true });
+  const sudo = '#!/bin/sh\necho "sudo: a password is required" >&2\nexit 1\n';
+  writeFileSync(join(projectFolder, 'bin', 'sudo'), sudo, { mode: 0o755 });
+  copyFileSync(lab.vars, join(projectFolder, 'group_vars', 'all', 'lab.yml'));
+  writeFileSync(settingsFile, stringify({ cluster_name: clusterName, kubernetes_version: version }));
+}
+
+export const hasProject = (): boolean => existsSync(settingsFile);
+
+/** Lets `hlb init` write an inventory with these hosts. */
+export async function listHosts(lab: TestLab, { control, workers }: Hosts): Promise<void> {
+  for (const file of ['hlb.yml', 'inventory.yml', 'first.yml']) rmSync(join(projectFolder, file), { force: true });
+  const list = (names: readonly string[]): string =>
+    names.map((name) => `${name}=${lab.hosts.find((host) => host.name === name)?.address}`).join(',');
+  const ran = await hlb(['init', '.', '--control-plane', list(control), '--workers', list(workers), '-u', 'ops']);
+  expect(ran.code, ran.stdout + ran.stderr).toBe(0);
+}
+
+const Settings = z.looseObject({ kubernetes_version: z.string(), lb_image: z.string().optional() });
+type Settings = z.infer<typeof Settings>;
+
+/** Returns the variables that the stories have set in the inventory. */
+export const settings = (): Settings => Settings.parse(parse(readFileSync(settingsFile, 'utf8')));
+
+export function set(changed: Partial<Settings>): void {
+  writeFileSync(settingsFile, stringify({ ...settings(), ...changed }));
+}
+
+const endOf = ({ text }: Recap): string => `${text.split('\n').slice(-300).join('\n')}\nAll lines: ${logFile}`;
+
+/** Runs a shipped playbook, and expects that it succeeds. */
+export async function succeeds(playbook: string, ...args: readonly string[]): Promise<Recap> {
+  const ran = await play(shipped(playbook), inventory, ['--verbose', ...args], { hlb });
+  expect(ran.code, endOf(ran)).toBe(0);
+  return ran;
+}
+
+export async function changes(playbook: string, ...args: readonly string[]): Promise<Recap> {
+  const ran = await succeeds(playbook, ...args);
+  expect(ran.changed, endOf(ran)).toBeGreaterThan(0);
+  return ran;
+}
+
+export async function changesNothing(playbook: string, ...args: readonly string[]): Promise<void> {
+  const ran = await succeeds(playbook, ...args);
+  expect(ran.changed, endOf(ran)).toBe(0);
+}

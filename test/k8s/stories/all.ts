@@ -1,0 +1,7 @@
+import type { Story } from '../story.ts';
+import { essentials } from './essentials.ts';
+import { maintenance } from './maintenance.ts';
+import { membership } from './membership.ts';
+
+/** In this order, one cluster serves all of them. */
+export const stories: readonly Story[] = [...essentials, ...maintenance, ...membership];

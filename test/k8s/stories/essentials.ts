@@ -1,0 +1,131 @@
+import { appendFileSync, existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, vi } from 'vitest';
+import { z } from 'zod';
+import { deployWorkload } from '../../../src/lab/clients/workload.ts';
+import type { Recap } from '../../rig/shipped.ts';
+import { kubectl, releaseOf } from '../objects.ts';
+import {
+  changes,
+  changesNothing,
+  clusterName,
+  inventory,
+  io,
+  listHosts,
+  set,
+  snapshotFolder,
+  succeeds,
+} from '../operator.ts';
+import { type Story, standard, versions } from '../story.ts';
+import type { Figures } from '../track-record.ts';
+
+/** A slow machine makes requests slow or lets them fail. It closes no listener, and drops no event of a watch. */
+function expectNoGap(figures: readonly Figures[]): void {
+  const of = (kind: Figures['kind']): Figures | undefined => figures.find((one) => one.kind === kind);
+  for (const kind of ['balancer', 'balancer-http2'] as const) expect(of(kind), kind).toMatchObject({ refused: 0 });
+  expect(of('watch'), 'watch').toMatchObject({ missed: 0 });
+}
+
+/** The fewest live API servers that the guards have seen behind the balancer of any node. */
+const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
+
+const snapshots = (): readonly string[] =>
+  existsSync(snapshotFolder) ? readdirSync(snapshotFolder).filter((name) => name.endsWith('.db')) : [];
+
+/** Returns the names of the snapshots that the work has saved. */
+async function savedBy(work: () => Promise<unknown>): Promise<readonly string[]> {
+  const before = snapshots();
+  await work();
+  return snapshots().filter((name) => !before.includes(name));
+}
+
+const bootstrap: Story = {
+  playbook: 'bootstrap',
+  does: 'makes a cluster of new hosts; the clients run during a second run, which changes nothing',
+  from: 'new hosts',
+  run: async ({ cluster, timed, underClients }) => {
+    await timed(() => changes('bootstrap.yml'));
+    await deployWorkload(cluster.lab, io);
+    expectNoGap(await underClients(() => changesNothing('bootstrap.yml')));
+  },
+};
+
+const updateBackends: Story = {
+  playbook: 'update-backends',
+  does: 'takes cp1 out of every balancer, and puts it back in a second run',
+  run: async ({ cluster, measured }) => {
+    const expectServers = async (names: readonly string[]): Promise<void> => {
+      for (const host of [...standard.control, ...standard.workers]) {
+        const listed = async (): Promise<void> => {
+          const servers = await cluster.ok(host, 'curl -sf -m5 http://127.0.0.1:16444/hlb-servers');
+          expect(servers.match(/\bcp\d\b/g)?.toSorted(), host).toEqual(names);
+        };
+        await vi.waitFor(listed, { timeout: 60_000, interval: 1000 });
+      }
+    };
+    const figures = await measured(async () => {
+      appendFileSync(inventory, '\nretiring: {hosts: {cp1: null}}\n');
+      expect(lowestMargin(await changes('update-backends.yml'))).toBeGreaterThan(0);
+      await expectServers(['cp2', 'cp3']);
+      await listHosts(cluster.lab, standard);
+      expect(lowestMargin(await changes('update-backends.yml'))).toBeGreaterThan(0);
+    });
+    await expectServers(standard.control);
+    await changesNothing('update-backends.yml');
+    expectNoGap(figures);
+  },
+};
+
+const upgrade: Story = {
+  playbook: 'upgrade',
+  does: 'upgrades all nodes to the next minor version',
+  upgrades: true,
+  run: async ({ cluster, measured }) => {
+    const figures = await measured(async () => {
+      const saved = await savedBy(async () => {
+        const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
+        set({ kubernetes_version: versions.newer });
+        expect(lowestMargin(ran)).toBeGreaterThan(0);
+      });
+      expect(saved).toHaveLength(1);
+    });
+    for (const host of standard.control) {
+      const answer = await kubectl(cluster, host, `--server=https://${cluster.address(host)}:6443 get --raw=/version`);
+      const { gitVersion } = z.object({ gitVersion: z.string() }).parse(JSON.parse(answer));
+      expect(releaseOf(gitVersion), `the API server of ${host}`).toBe(versions.newer);
+    }
+    expectNoGap(figures);
+  },
+};
+
+const snapshot: Story = {
+  playbook: 'etcd-snapshot',
+  does: 'saves a snapshot on a controller without sudo',
+  run: async ({ cluster, measured }) => {
+    const saved = await savedBy(async () => expectNoGap(await measured(() => changes('etcd-snapshot.yml'))));
+    expect(saved.map((name) => statSync(join(snapshotFolder, name)).mode & 0o777)).toEqual([0o600]);
+    for (const host of standard.control)
+      expect(await cluster.run(host, 'test -e /var/lib/hlb/etcd-snapshot.db'), host).toMatchObject({ code: 1 });
+  },
+};
+
+const restore: Story = {
+  playbook: 'etcd-restore',
+  does: 'restores all members from a snapshot; the API stops meanwhile, and later writes are discarded',
+  discardsWrites: true,
+  run: async ({ cluster, measured }) => {
+    await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
+    await kubectl(cluster, 'cp1', 'create configmap before');
+    const [file] = await savedBy(() => succeeds('etcd-snapshot.yml'));
+    await kubectl(cluster, 'cp1', 'delete configmap before');
+    await kubectl(cluster, 'cp1', 'create configmap after');
+    await measured(() => changes('etcd-restore.yml', '-e', `snapshot=${file}`, '-e', `confirm=${clusterName}`));
+    for (const host of standard.control) {
+      const words = `--server=https://${cluster.address(host)}:6443 get configmap before after --ignore-not-found -o name`;
+      expect(await kubectl(cluster, host, words), host).toBe('configmap/before\n');
+    }
+  },
+};
+
+/** The life of a cluster in short. `npm test` runs these. */
+export const essentials: readonly Story[] = [bootstrap, updateBackends, upgrade, snapshot, restore];

@@ -1,0 +1,199 @@
+import { expect } from 'vitest';
+import type { Cluster } from '../../rig/cluster.ts';
+import type { Ran } from '../../rig/hlb.ts';
+import { namesOf } from '../final-state.ts';
+import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
+import { changes, changesNothing, hlb, set, settings } from '../operator.ts';
+import { type Story, standard } from '../story.ts';
+
+const textOf = ({ stdout, stderr }: Ran): string => stdout + stderr;
+
+/** Leaves cp1 as a run does whose controller was lost: cordoned by hlb, and drained in every balancer. */
+async function leaveOutOfService(cluster: Cluster): Promise<void> {
+  await kubectl(cluster, 'cp2', 'annotate node cp1 hlb/cordoned=true');
+  await kubectl(cluster, 'cp2', 'cordon cp1');
+  for (const host of namesOf(standard))
+    await cluster.ok(
+      host,
+      "echo 'set server apiservers/cp1 state drain' | socat - /run/haproxy-apiserver-lb/admin.sock",
+    );
+}
+
+const doctor: Story = {
+  playbook: 'doctor',
+  does: 'finds nothing missing, as `hlb doctor`',
+  run: async ({ measured }) => {
+    // The hosts share the disk of this machine, which may be almost full.
+    const args = ['doctor', '-e', 'doctor_free_percent=0'];
+    await measured(async () => {
+      const ran = await hlb(args);
+      expect(ran, textOf(ran)).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing is missing.') });
+    });
+    const small = await hlb([...args, '-e', 'doctor_processors=10000']);
+    expect(small, textOf(small)).toMatchObject({ code: 2, stdout: expect.stringContaining('kubeadm asks for 10000') });
+  },
+};
+
+const due: Story = {
+  playbook: 'due',
+  does: 'finds a node that needs a reboot, as `hlb plan`',
+  run: async ({ cluster, measured }) => {
+    await cluster.ok('cp1', 'touch /run/reboot-required');
+    try {
+      await measured(async () => {
+        const ran = await hlb(['plan']);
+        expect(ran.stdout, textOf(ran)).toMatch(/reboot-nodes\.yml: cp1: its packages ask for a reboot/);
+      });
+    } finally {
+      await cluster.ok('cp1', 'rm /run/reboot-required');
+    }
+  },
+};
+
+const takeBack: Story = {
+  playbook: 'take-back',
+  does: 'puts cp1 back into service, which was left cordoned and drained',
+  run: async ({ cluster, measured }) => {
+    await leaveOutOfService(cluster);
+    await measured(() => changes('take-back.yml'));
+    await changesNothing('take-back.yml');
+  },
+};
+
+const drain: Story = {
+  playbook: 'drain-node',
+  does: 'drains a node and uncordons it, while cp1 refuses SSH',
+  run: async ({ cluster, measured }) => {
+    const evictable = async (): Promise<readonly (string | undefined)[]> =>
+      (await podsOf(cluster, 'cp2')).filter(({ owner }) => owner === 'ReplicaSet').map(({ node }) => node);
+    // An earlier story may have moved all pods away from the worker.
+    const occupied = await evictable();
+    const node = ['w1', 'cp3', 'cp2'].find((name) => occupied.includes(name));
+    if (node === undefined) throw new Error('Expected a pod of a Deployment on another node than cp1, found none');
+    await cluster.ok('cp1', 'systemctl stop ssh');
+    try {
+      await measured(async () => {
+        await changes('drain-node.yml', '--limit', node);
+        expect(await evictable()).not.toContain(node);
+        expect((await nodesOf(cluster, 'cp2')).filter(({ cordoned }) => cordoned)).toMatchObject([{ name: node }]);
+        await changes('drain-node.yml', '--limit', node, '-e', 'take_back=true');
+      });
+    } finally {
+      await cluster.ok('cp1', 'systemctl start ssh');
+    }
+  },
+};
+
+const restart: Story = {
+  playbook: 'restart-control-plane',
+  does: 'restarts every component of all three control planes',
+  run: async ({ cluster, measured }) => {
+    const parts = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+    const running = async (): Promise<readonly string[]> =>
+      (await Promise.all(standard.control.map((host) => containersOf(cluster, host, parts)))).flat();
+    const before = await running();
+    await measured(() => changes('restart-control-plane.yml', '-e', 'restart_all=true'));
+    expect((await running()).filter((id) => before.includes(id))).toEqual([]);
+  },
+};
+
+const renew: Story = {
+  playbook: 'renew-certificates',
+  does: 'renews a certificate of cp1 that expires in 40 days, and restarts its API server',
+  run: async ({ cluster, measured }) => {
+    await cluster.ok(
+      'cp1',
+      `cd /etc/kubernetes/pki &&
+       openssl x509 -x509toreq -in apiserver.crt -signkey apiserver.key -copy_extensions copyall -out /root/csr &&
+       openssl x509 -req -in /root/csr -CA ca.crt -CAkey ca.key -days 40 -copy_extensions copyall -out /root/crt &&
+       mv /root/crt apiserver.crt`,
+    );
+    const untouched = await containersOf(cluster, 'cp2', ['etcd', 'kube-apiserver']);
+    await measured(() => changes('renew-certificates.yml'));
+    const served = `echo | openssl s_client -connect ${cluster.address('cp1')}:6443 2>/dev/null`;
+    await cluster.ok('cp1', `${served} | openssl x509 -noout -checkend ${300 * 86_400}`);
+    expect(await containersOf(cluster, 'cp2', ['etcd', 'kube-apiserver'])).toEqual(untouched);
+  },
+};
+
+const configure: Story = {
+  playbook: 'configure-apiserver',
+  does: 'gives all three API servers another flag',
+  run: async ({ cluster, measured }) => {
+    const valueOn = async (host: string): Promise<number> => {
+      const running = await cluster.ok(host, 'crictl inspect $(crictl ps -q --name "^kube-apiserver$")');
+      return Number(/--audit-log-maxage=(\d+)/.exec(running)?.[1] ?? 0);
+    };
+    // A kept lab has the value of the last run.
+    const days = (await valueOn('cp1')) + 30;
+    const args = ['-e', JSON.stringify({ apiserver_flags: { 'audit-log-maxage': days } })];
+    await measured(() => changes('configure-apiserver.yml', ...args));
+    expect(await Promise.all(standard.control.map(valueOn))).toEqual([days, days, days]);
+    await changesNothing('configure-apiserver.yml', ...args);
+  },
+};
+
+const rotate: Story = {
+  playbook: 'rotate-encryption-key',
+  does: 'encrypts the Secrets with a new key',
+  run: async ({ cluster, measured }) => {
+    const key = async (): Promise<string | undefined> => {
+      const { stdout } = await cluster.etcdctl('cp1', 'get /registry/secrets/default/old --print-value-only');
+      return /^k8s:enc:secretbox:v1:(hlb-\w+):/.exec(stdout)?.[1];
+    };
+    await kubectl(cluster, 'cp1', 'delete secret old --ignore-not-found');
+    await kubectl(cluster, 'cp1', 'create secret generic old --from-literal=word=kept');
+    const before = await key();
+    await measured(() => changes('rotate-encryption-key.yml', '-e', 'rotate_after=0'));
+    expect([undefined, before]).not.toContain(await key());
+    for (const host of standard.control) {
+      const words = `--server=https://${cluster.address(host)}:6443 get secret old --output=jsonpath={.data.word}`;
+      expect(atob(await kubectl(cluster, host, words)), host).toBe('kept');
+    }
+    await changesNothing('rotate-encryption-key.yml');
+  },
+};
+
+const migrate: Story = {
+  playbook: 'migrate-balancers',
+  does: 'replaces the image of every balancer',
+  run: async ({ cluster, measured }) => {
+    // A kept lab has the image of the last run.
+    const image = `docker.io/library/haproxy:${settings().lb_image?.endsWith(':3.0') === true ? 'lts' : '3.0'}`;
+    const running = async (): Promise<readonly string[]> =>
+      (await Promise.all(namesOf(standard).map((host) => containersOf(cluster, host, ['haproxy'])))).flat();
+    const before = await running();
+    set({ lb_image: image });
+    await measured(() => changes('migrate-balancers.yml'));
+    expect((await running()).filter((id) => before.includes(id))).toEqual([]);
+    for (const host of namesOf(standard))
+      expect(await cluster.ok(host, 'cat /etc/kubernetes/manifests/haproxy-apiserver-lb.yaml'), host).toContain(image);
+  },
+};
+
+const reboot: Story = {
+  playbook: 'reboot-nodes',
+  does: 'reboots cp1 and the worker',
+  run: async ({ cluster, measured }) => {
+    // A reboot empties /run.
+    for (const host of ['cp1', 'w1']) await cluster.ok(host, 'touch /run/reboot-required');
+    for (const host of namesOf(standard)) await cluster.ok(host, 'touch /run/same-boot');
+    await measured(() => changes('reboot-nodes.yml'), ['cp2', 'cp3']);
+    const boots = namesOf(standard).map((host) => cluster.ok(host, 'test -e /run/same-boot && echo same || echo new'));
+    expect((await Promise.all(boots)).map((boot) => boot.trim())).toEqual(['new', 'same', 'same', 'new']);
+  },
+};
+
+/** Each starts from the standard cluster and leaves it. */
+export const maintenance: readonly Story[] = [
+  doctor,
+  due,
+  takeBack,
+  drain,
+  restart,
+  renew,
+  configure,
+  rotate,
+  migrate,
+  reboot,
+];

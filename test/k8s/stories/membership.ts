@@ -1,0 +1,107 @@
+import { expect, vi } from 'vitest';
+import { type Cluster, reinstall } from '../../rig/cluster.ts';
+import type { Hosts } from '../../rig/inventory-of.ts';
+import { namesOf } from '../final-state.ts';
+import { containersOf, nodesOf } from '../objects.ts';
+import { changes, changesNothing, clusterName, listHosts } from '../operator.ts';
+import { type Story, standard } from '../story.ts';
+
+const withTwoWorkers: Hosts = { ...standard, workers: ['w1', 'w2'] };
+const withoutFirst: Hosts = { ...standard, control: ['cp2', 'cp3'] };
+const replaced: Hosts = { ...standard, control: ['cp2', 'cp3', 'cp4'] };
+
+async function expectReset(cluster: Cluster, host: string): Promise<void> {
+  const left = 'find /etc/kubernetes/manifests /etc/kubernetes/pki /var/lib/etcd -type f 2>/dev/null; crictl ps -q';
+  expect(await cluster.ok(host, left), host).toBe('');
+}
+
+const addWorker: Story = {
+  playbook: 'add-worker',
+  does: 'joins a second worker',
+  to: withTwoWorkers,
+  run: async ({ cluster, measured }) => {
+    await listHosts(cluster.lab, withTwoWorkers);
+    await measured(() => changes('add-worker.yml'));
+    await changesNothing('add-worker.yml');
+  },
+};
+
+const removeWorker: Story = {
+  playbook: 'remove-worker',
+  does: 'removes the second worker',
+  from: withTwoWorkers,
+  run: async ({ cluster, measured }) => {
+    await measured(() => changes('remove-worker.yml', '-e', 'node=w2'), namesOf(standard));
+    await expectReset(cluster, 'w2');
+    await changesNothing('remove-worker.yml', '-e', 'node=w2');
+  },
+};
+
+const removeControlPlane: Story = {
+  playbook: 'remove-control-plane',
+  does: 'removes cp1',
+  to: withoutFirst,
+  run: async ({ cluster, measured }) => {
+    await measured(() => changes('remove-control-plane.yml', '-e', 'node=cp1'), namesOf(withoutFirst));
+    await expectReset(cluster, 'cp1');
+    await changesNothing('remove-control-plane.yml', '-e', 'node=cp1');
+  },
+};
+
+const addControlPlane: Story = {
+  playbook: 'add-control-plane',
+  does: 'joins cp1 to two control planes, and restarts neither',
+  from: withoutFirst,
+  run: async ({ cluster, measured }) => {
+    const running = (): Promise<unknown> =>
+      Promise.all(withoutFirst.control.map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
+    const before = await running();
+    await listHosts(cluster.lab, standard);
+    await measured(() => changes('add-control-plane.yml'));
+    expect(await running()).toEqual(before);
+    await changesNothing('add-control-plane.yml');
+  },
+};
+
+const replaceControlPlane: Story = {
+  playbook: 'replace-control-plane',
+  does: 'replaces cp1, whose machine is dead',
+  to: replaced,
+  run: async ({ cluster, measured }) => {
+    try {
+      await cluster.ok('cp1', `ip link set host0 down\n${reinstall}`);
+      // Until then, Services send requests to the dead machine, and the clients would not measure the playbook.
+      const noticed = async (): Promise<void> =>
+        expect(await nodesOf(cluster, 'cp2')).toContainEqual(expect.objectContaining({ name: 'cp1', ready: false }));
+      await vi.waitFor(noticed, { timeout: 300_000, interval: 2000 });
+      await listHosts(cluster.lab, { ...standard, control: [...standard.control, 'cp4'] });
+      const args = ['-e', 'node=cp1', '-e', 'gone=true'];
+      await measured(() => changes('replace-control-plane.yml', ...args), namesOf(withoutFirst));
+    } finally {
+      // A kept lab only starts if all its hosts answer.
+      await cluster.ok('cp1', 'ip link set host0 up');
+    }
+  },
+};
+
+const reset: Story = {
+  playbook: 'reset',
+  does: 'deletes the cluster; no clients run',
+  from: replaced,
+  to: 'no cluster',
+  run: async ({ cluster, timed }) => {
+    await timed(() => changes('reset.yml', '-e', `confirm=${clusterName}`));
+    for (const host of namesOf(replaced)) await expectReset(cluster, host);
+    await changesNothing('reset.yml', '-e', `confirm=${clusterName}`);
+  },
+};
+
+/** Each starts from the cluster that the one before it leaves. */
+export const membership: readonly Story[] = [
+  addWorker,
+  removeWorker,
+  removeControlPlane,
+  addControlPlane,
+  replaceControlPlane,
+  reset,
+];

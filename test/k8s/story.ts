@@ -1,0 +1,36 @@
+import type { Cluster } from '../rig/cluster.ts';
+import type { Hosts } from '../rig/inventory-of.ts';
+import type { Figures } from './track-record.ts';
+
+/** The versions of Kubernetes in the lab's repository. */
+export const versions = { older: 'v1.33.4', newer: 'v1.34.3' } as const;
+
+export const standard: Hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
+
+/** What a story works with. The inventory lists the hosts that the story starts from. */
+export interface Stage {
+  readonly cluster: Cluster;
+  /** Records the duration of the work. */
+  readonly timed: (work: () => Promise<unknown>) => Promise<void>;
+  /** Runs all clients during the work, on these nodes or on all, and records their figures even if the work fails. */
+  readonly underClients: (work: () => Promise<unknown>, nodes?: readonly string[]) => Promise<readonly Figures[]>;
+  /** Both of the above. */
+  readonly measured: Stage['underClients'];
+}
+
+/** One playbook, run to its end on real Kubernetes. */
+export interface Story {
+  /** The file name without ".yml". */
+  readonly playbook: string;
+  /** Continues a sentence that begins with the playbook. docs/track-record.md shows it. */
+  readonly does: string;
+  /** The cluster before the story, with its workload. Default: the standard one. */
+  readonly from?: Hosts | 'new hosts';
+  /** The cluster after the story, which is checked. Default: the standard one. */
+  readonly to?: Hosts | 'no cluster';
+  /** Whether the cluster must have the older version before. */
+  readonly upgrades?: true;
+  /** Whether the playbook discards acknowledged writes by design. */
+  readonly discardsWrites?: true;
+  readonly run: (stage: Stage) => Promise<void>;
+}
