@@ -42,11 +42,13 @@ function imageOf(reference: string, bin: string, tree: string): ImageSpec {
     config: { Env: [imagePath], Entrypoint: name === 'coredns' ? ['/coredns'] : [] },
     createdBy: `hlb lab: ${name} of conda-forge`,
     fill: async (root) => {
-      await copyProgram('/', join(bin, name), root, `/usr/local/bin/${name}`);
       if (name === 'kube-proxy') await addPacketFilters(tree, root);
-      if (name !== 'coredns') return;
-      await addBusybox(tree, root);
-      put(root, 'coredns', corednsScript, 0o755);
+      if (name === 'coredns') {
+        await addBusybox(tree, root);
+        put(root, 'coredns', corednsScript, 0o755);
+      }
+      // Last, so that it keeps the loader of the tree: that of this machine may not work with the libc of the tree.
+      await copyProgram('/', join(bin, name), root, `/usr/local/bin/${name}`);
     },
   };
 }
