@@ -3,7 +3,7 @@ import { command } from '../host/ask.ts';
 import type { Change } from '../host/change.ts';
 import { quoteAll } from '../host/quote.ts';
 import { runShell } from '../module/change.ts';
-import { defineModule, type Plan, type Seen, type Stage } from '../module/define.ts';
+import { defineModule, type Seen, type Stage } from '../module/define.ts';
 import { filledText, int, required, withDefault } from '../module/params.ts';
 import { plan, refuse, staged } from '../module/plan.ts';
 import { nodesOf, nodesQuery } from './lib/kube-nodes.ts';
@@ -70,12 +70,11 @@ function nextQuery(p: Params, pods: readonly Pod[]) {
   ]);
 }
 
-function problemOf(p: Params, count: number, seen: Seen): Problem | undefined {
+function problemOf(p: Params, seen: Seen): Problem | undefined {
   const list = kubectlObject(seen(podsQuery(p)), podList);
   if (!list.ok) return { message: `kubectl did not list the pods of the proof: ${list.error}`, help: seeStatus };
   const pods = list.value?.items ?? [];
-  if (pods.length !== count)
-    return { message: `Expected ${count} pods of the proof, found ${pods.length}`, help: 'Run the play again' };
+  if (pods.length < 2) return { message: 'Something else deleted the pods of the proof', help: 'Run the play again' };
   const { stdout } = seen(nextQuery(p, pods));
   const waiting = waitingIn(pods);
   if (waiting === undefined) return probeProblem(pods, stdout);
@@ -85,19 +84,15 @@ function problemOf(p: Params, count: number, seen: Seen): Problem | undefined {
   };
 }
 
-function probing(p: Params, count: number): Stage {
+function probing(p: Params): Stage {
   return {
     observe: (seen) => {
       const fact = seen.maybe(podsQuery(p));
       const list = fact === undefined ? undefined : kubectlObject(fact, podList);
       const pods = list?.ok === true ? (list.value?.items ?? []) : [];
-      return [podsQuery(p), ...(pods.length === count ? [nextQuery(p, pods)] : [])];
+      return [podsQuery(p), ...(pods.length < 2 ? [] : [nextQuery(p, pods)])];
     },
-    plan: (seen): Plan => {
-      const problem = problemOf(p, count, seen);
-      if (problem === undefined) return plan([removal(p)]);
-      return staged([removal(p)], { observe: () => [], plan: () => refuse(problem.message, { help: problem.help }) });
-    },
+    plan: () => plan([removal(p)]),
   };
 }
 
@@ -117,9 +112,12 @@ export default defineModule({
     const chosen = chosenNodes(nodes.value);
     if (chosen.length === 0)
       return refuse('No node is ready, so no pod can start', { help: 'See "kubectl describe nodes"' });
-    return staged(start(p, chosen), probing(p, chosen.length));
+    return staged(start(p, chosen), probing(p));
   },
-  result: () => ({}),
+  result: (p, seen) => {
+    const problem = seen.maybe(podsQuery(p)) === undefined ? undefined : problemOf(p, seen);
+    return problem === undefined ? {} : { failed: true, msg: `${problem.message}\n${problem.help}` };
+  },
   disrupts: () => ['nothing'],
   mayDisrupt: () => ['nothing'],
 });

@@ -36,4 +36,8 @@ later:
             {"metadata": {"name": "p2", "uid": "2"}, "spec": {"nodeName": "cp1"}, "status": {"phase": "Pending"}}]}
       - { ask: { kind: command }, fact: { stdout: "Failed to pull image" } }
     changes: [*removal]
-  - refuse: "A pod did not start on cp1 within 90 s: Failed to pull image"
+result:
+  failed: true
+  msg: |-
+    A pod did not start on cp1 within 90 s: Failed to pull image
+    Look at "journalctl -u kubelet" there. If the node cannot pull busybox, name a copy of it ("network_proof_image" in bootstrap.yml)
