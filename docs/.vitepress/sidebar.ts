@@ -40,7 +40,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'transports',
   ],
   'Is hlb for you?': ['when-not-hlb', 'from-kubespray', 'coming-from-ansible'],
-  Tools: ['editor', 'lab', 'writing-a-module', 'library'],
+  Tools: ['editor', 'lab', 'lab-clients', 'writing-a-module', 'library'],
 };
 
 /** Titles in the sidebar, for pages whose own title does not name the reader's task. */
