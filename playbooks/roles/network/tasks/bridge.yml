@@ -10,7 +10,7 @@
     src: hlb-pod-network
     dest: /usr/local/sbin/hlb-pod-network
     mode: "0755"
-  notify: Restart hlb-pod-network
+  register: network_script
 
 - name: Write the service of the pod network
   systemd_unit:
@@ -26,12 +26,13 @@
         RuntimeDirectory: hlb-pod-network
       Install:
         WantedBy: multi-user.target
-  notify: Restart hlb-pod-network
+  register: network_unit
 
+# Routes and rules stay while it restarts. A handler would run only after the proof.
 - name: Start and enable the service of the pod network
   systemd:
     name: hlb-pod-network
-    state: started
+    state: "{{ 'restarted' if network_script is changed or network_unit is changed else 'started' }}"
     enabled: true
 
 - name: Wait until hlb-pod-network has configured the bridge
