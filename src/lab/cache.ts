@@ -26,7 +26,10 @@ export async function cached(
     const building = `${folder}.building`;
     rmSync(building, { recursive: true, force: true });
     mkdirSync(building, { recursive: true, mode: 0o755 });
-    await build(building);
+    await build(building).catch((error: unknown) => {
+      rmSync(building, { recursive: true, force: true });
+      throw error;
+    });
     renameSync(building, folder);
     removeUnused(cache, kind, folder);
   });

@@ -69,6 +69,11 @@ export const labCodes: CodeTable = {
     explanation:
       '"hlb lab up" adds hosts and versions of Kubernetes to a lab, and never replaces a host. Remove the lab, or create a second one with another name.',
   },
+  'lab/inventory-taken': {
+    title: "The place of the lab's inventory holds other files",
+    explanation:
+      'A lab writes inventory.yml and group_vars/all/lab.yml into its folder below inventory/, and knows them by the first line of the latter. It never writes over files that it does not know.',
+  },
   'lab/no-kubernetes': {
     title: 'A version of Kubernetes is not to be had',
     explanation:

@@ -31,6 +31,16 @@ export async function copyProgram(from: string, program: string, to: string, as 
   }
 }
 
+/**
+ * Copies the C library with its loader, for programs that need no other library. All its files must come from one system,
+ * since they use each other's private symbols.
+ */
+export function copyLibc(from: string, to: string): void {
+  const libraries = ['libc.so.6', 'libdl.so.2', 'libm.so.6', 'libpthread.so.0', 'libresolv.so.2'];
+  for (const path of [loaderOf(from), ...libraries.map((name) => join(libraryFolder, name))])
+    copyInto(join(from, path), join(to, path), 0o755);
+}
+
 function copyInto(from: string, to: string, mode: number): void {
   mkdirSync(dirname(to), { recursive: true });
   copyFileSync(realpathSync(from), to);

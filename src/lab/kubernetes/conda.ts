@@ -1,8 +1,8 @@
 import { cpSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { put } from '../files.ts';
+import { link, put } from '../files.ts';
 import { addBusybox, etcdImage, imagePath } from '../images.ts';
-import { copyProgram, libraryFolder } from '../libraries.ts';
+import { copyLibc, copyProgram, libraryFolder } from '../libraries.ts';
 import { buildImage, type ImageSpec } from '../oci.ts';
 import type { LabIo } from '../options.ts';
 import { must } from '../run.ts';
@@ -42,13 +42,13 @@ function imageOf(reference: string, bin: string, tree: string): ImageSpec {
     config: { Env: [imagePath], Entrypoint: name === 'coredns' ? ['/coredns'] : [] },
     createdBy: `hlb lab: ${name} of conda-forge`,
     fill: async (root) => {
+      await link(join(bin, name), join(root, 'usr/local/bin', name));
+      copyLibc(tree, root);
       if (name === 'kube-proxy') await addPacketFilters(tree, root);
       if (name === 'coredns') {
         await addBusybox(tree, root);
         put(root, 'coredns', corednsScript, 0o755);
       }
-      // Last, so that it keeps the loader of the tree: that of this machine may not work with the libc of the tree.
-      await copyProgram('/', join(bin, name), root, `/usr/local/bin/${name}`);
     },
   };
 }
@@ -65,10 +65,7 @@ async function addPacketFilters(tree: string, root: string): Promise<void> {
   for (const family of ['iptables', 'ip6tables'])
     for (const verb of ['', '-save', '-restore'])
       symlinkSync('xtables-nft-multi', join(root, 'usr/sbin', family + verb));
-  // iptables loads its extensions when it needs them, and some of them need libm.
-  for (const name of ['xtables', 'libm.so.6'])
-    cpSync(join(tree, libraryFolder, name), join(root, libraryFolder, name), {
-      recursive: true,
-      verbatimSymlinks: true,
-    });
+  // iptables loads its extensions when it needs them.
+  const extensions = join(libraryFolder, 'xtables');
+  cpSync(join(tree, extensions), join(root, extensions), { recursive: true, verbatimSymlinks: true });
 }

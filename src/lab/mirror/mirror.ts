@@ -35,12 +35,13 @@ export const offerPackages = (files: LabFiles, version: string, folder: string):
 
 /**
  * Connects a new network namespace to the lab's bridge, then runs a command there. The parent of the shell is the supervisor,
- * which is in the machine's namespace. Arguments: LINK BRIDGE ADDRESS COMMAND...
+ * which is in the machine's namespace. The hardware address is fixed, since hosts remember it when the mirror restarts.
+ * Arguments: LINK BRIDGE ADDRESS COMMAND...
  */
 const connectScript = `set -e
 nsenter --target $PPID --net ip link add "$1" master "$2" up type veth peer name host0 netns $$
 ip addr add "$3/24" dev host0
-ip link set host0 up
+ip link set host0 address 02:00:00:00:00:02 up
 shift 3
 exec "$@"`;
 

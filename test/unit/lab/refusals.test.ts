@@ -36,6 +36,16 @@ describe('a lab that cannot be', () => {
     expect(await refusal(labUp({ ...options, shape: shape(1, 1.5) }, io))).toContain('found 1.5');
   });
 
+  it('is refused for options that would have no effect, and for a version without its three numbers', async () => {
+    expect(await refusal(labUp({ ...options, doubles: true, proxy: true }, io))).toBe(
+      'lab/bad-options: --proxy cannot be used with --doubles',
+    );
+    expect(await refusal(labUp({ ...options, provider: 'vagrant', debian: 13 }, io))).toContain(
+      '--debian cannot be used',
+    );
+    expect(await refusal(labUp({ ...options, k8sVersions: ['1.34'] }, io))).toContain('such as 1.34.3, found "1.34"');
+  });
+
   it('is not there for who asks after it', async () => {
     expect(await refusal(labStatus('nosuch', io))).toMatch(/^lab\/unknown-lab: /);
     expect(await refusal(labExec({ name: 'nosuch' }, 'cp1', ['true'], io))).toMatch(/^lab\/unknown-lab: /);
