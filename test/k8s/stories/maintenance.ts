@@ -2,8 +2,9 @@ import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
 import type { Ran } from '../../rig/hlb.ts';
 import { namesOf } from '../final-state.ts';
+import { expectKubeconfigWorks } from '../kubeconfig.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
-import { changes, changesNothing, hlb, set, settings } from '../operator.ts';
+import { changes, changesNothing, hlb, inventory, set, settings } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 
 const textOf = ({ stdout, stderr }: Ran): string => stdout + stderr;
@@ -21,8 +22,8 @@ async function leaveOutOfService(cluster: Cluster): Promise<void> {
 
 const doctor: Story = {
   playbook: 'doctor',
-  does: 'finds nothing missing, as `hlb doctor`',
-  run: async ({ measured }) => {
+  does: 'finds nothing missing, as `hlb doctor`; the story also checks `hlb kubeconfig`',
+  run: async ({ cluster, measured }) => {
     // The hosts share the disk of this machine, which may be almost full.
     const args = ['doctor', '-e', 'doctor_free_percent=0'];
     await measured(async () => {
@@ -31,6 +32,7 @@ const doctor: Story = {
     });
     const small = await hlb([...args, '-e', 'doctor_processors=10000']);
     expect(small, textOf(small)).toMatchObject({ code: 2, stdout: expect.stringContaining('kubeadm asks for 10000') });
+    await expectKubeconfigWorks({ ...cluster.lab, inventory });
   },
 };
 
