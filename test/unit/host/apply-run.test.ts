@@ -276,15 +276,15 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect([readFileSync(at('f'), 'utf8'), existsSync(at('old'))]).toEqual(['new', false]);
     const slow = {
       ...transaction('f', back),
-      do: [{ ...argv('sleep', '9'), timeoutMs: 100 }],
+      // Longer than the time limit of the test.
+      do: [{ ...argv('sleep', '90'), timeoutMs: 100 }],
       undo: [argv('touch', at('swept'))],
     };
-    const started = Date.now();
     expect(await one({ ...slow, kind: 'transaction', verify: [], summary: '' })).toMatchObject({
       status: 'failed',
       code: expect.any(Number),
     });
-    expect([Date.now() - started < 5000, existsSync(at('swept'))]).toEqual([true, true]);
+    expect(existsSync(at('swept'))).toBe(true);
     expect(compileChange(transaction('f', back), { id: 'run-1' }).step.detach).toEqual({ id: 'run-1' });
     const twice = await one(transaction('never', argv('false')));
     expect(twice.status === 'failed' && twice.stderr).toMatch(/Undoing failed too \(exit code 1\)\n$/);
