@@ -16,6 +16,7 @@ type Program = 'steady-program' | 'cluster-program';
 export interface Child {
   readonly stdin: Writable;
   readonly closed: Promise<void>;
+  readonly kill: () => void;
 }
 
 /**
@@ -38,7 +39,7 @@ export function startProgram(
     child.on('error', reject);
     child.on('close', () => resolve());
   });
-  return { stdin: child.stdin, closed };
+  return { stdin: child.stdin, closed, kill: () => void child.kill() };
 }
 
 /** Returns the first process of a host. Throws if the host does not run. */

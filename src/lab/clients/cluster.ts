@@ -108,12 +108,16 @@ function keepGroup({ host, name, owner }: Network, spec: Omit<GroupSpec, 'owner'
         await sleep(1000);
         continue;
       }
-      if (answered) gaps.push(timed(`went on: ${name} runs again`));
       const before = totals.length;
       child = startProgram('cluster-program', id.pid, [], (json) => {
         const line = GroupLine.parse(json);
-        if (line.type === 'answered') answered = true;
-        else totals.push(...line.totals);
+        if (line.type === 'answered') {
+          if (answered) gaps.push(timed(`went on: ${name} runs again`));
+          answered = true;
+        } else {
+          totals.push(...line.totals);
+          child?.kill();
+        }
       });
       child.stdin.write(`${JSON.stringify({ ...spec, owner: id, warmUp: !answered } satisfies GroupSpec)}\n`);
       await child.closed;

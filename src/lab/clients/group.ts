@@ -76,7 +76,9 @@ export function startGroup(spec: GroupSpec): Group {
   return {
     answered: Promise.all(tallies.map((one) => one.answered)),
     stop: async () => {
-      await Promise.all(stops.map((stop) => stop()));
+      const stopped = Promise.all(stops.map((stop) => stop()));
+      // Without a network, open requests would only wait for their time limit, and delay the clients of the next pod.
+      if (isAlive(spec.owner)) await stopped;
       lasting.close();
       return tallies.map((one) => one.total());
     },

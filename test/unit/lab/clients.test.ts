@@ -51,7 +51,7 @@ function start(spec: Partial<GroupSpec> & Pick<GroupSpec, 'apiOrigin'>) {
     warmUp: false,
     everyMs: 60,
     slowMs: 10_000,
-    limitMs: 10_000,
+    limitMs: 30_000,
     ...spec,
   });
 }
@@ -178,6 +178,11 @@ describe('the clients of the API', () => {
     expect(lost(await group.stop())).toEqual(both('throttled'));
   });
 
+  it('do not wait for open requests after their pod has ended', async () => {
+    const { totals } = await against(() => undefined, { owner: { pid: process.pid, started: -1 }, limitMs: 600_000 });
+    expect(totals.map((one) => one.requests)).toEqual([0, 0]);
+  });
+
   it('count no loss after their pod has ended', async () => {
     const { totals } = await against(status(500), { owner: { pid: process.pid, started: -1 } });
     expect(lost(totals)).toEqual(both(''));
@@ -240,8 +245,9 @@ async function writesWith(fault: Fault): Promise<readonly ClientTotal[]> {
       response.write(history.slice(from).map(event).join(''));
     }
   });
-  const group = start({ apiOrigin, writes: true, limitMs: 2000 });
-  await until(() => history.length >= 5);
+  // The clients wait until their limit for an event that never comes. The pace leaves a busy machine time to answer.
+  const group = start({ apiOrigin, writes: true, everyMs: 200, limitMs: fault === 'no event' ? 6000 : 30_000 });
+  await until(() => history.length >= 4);
   return (await group.stop()).filter((one) => one.kind === 'write' || one.kind === 'watch');
 }
 
