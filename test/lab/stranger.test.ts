@@ -4,20 +4,20 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { inBrowser, noBrowserReason } from '../rig/browser.ts';
-import { type Cluster, clusterOn, giveNetwork } from '../rig/cluster.ts';
-import { labFor, labGone, noLabReason } from '../rig/lab.ts';
-import { nextPackages, nextVersion } from '../rig/next-version.ts';
+import { type Cluster, clusterOn } from '../rig/cluster.ts';
+import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
 
 // Follows the guides word for word, like a reader who has never used hlb: installs the package into an empty folder, then runs
-// their commands on one lab. Only replaces addresses, and downloads from the internet.
+// their commands on a lab with real Kubernetes. Only replaces addresses, the user and the version.
 
 const name = 'stranger';
+const [firstVersion, nextVersion] = ['1.33.4', '1.34.3'];
 const root = join(import.meta.dirname, '..', '..');
 const execute = promisify(execFile);
-const reason = noLabReason();
+const reason = noKubernetesReason();
 if (reason !== undefined) process.stderr.write(`skipped: a stranger's first cluster: ${reason}\n`);
 else if (noBrowserReason !== undefined) process.stderr.write(`skipped: the report in a browser: ${noBrowserReason}\n`);
 
@@ -33,23 +33,15 @@ const ofDebian = `version = 2
     path = "/var/lib/containerd/opt"
 `;
 
-interface Step {
-  readonly language: string;
-  readonly text: string;
-  /** The name under which the reader saves the text. Absent for commands. */
-  readonly file: string | undefined;
-}
-
-/** Returns the commands and files of a guide, in their order. */
-function stepsOf(page: string): readonly Step[] {
+/** Returns the blocks of commands of a guide, in their order. */
+function stepsOf(page: string): readonly string[] {
   const text = readFileSync(join(root, 'docs/guide', page), 'utf8');
-  const fences = text.matchAll(/(?:Save this as `([^`]+)`[^\n]*\n\n)?```(\w+)[^\n]*\n(.*?)```/gs);
-  return Array.from(fences, ([, file, language = '', code = '']) => ({ language, text: code, file }));
+  return Array.from(text.matchAll(/```sh\n(.*?)```/gs), ([, code = '']) => code);
 }
 
 describe.skipIf(reason !== undefined)('a stranger', () => {
   const home = mkdtempSync(join(tmpdir(), 'hlb-stranger-'));
-  const packages = nextPackages();
+  const labPrograms = dirname(labFiles(labPlaces(process.env), name).kubectl);
   let cluster: Cluster;
   /** The folder that the shell of the reader is in. */
   let folder = home;
@@ -57,13 +49,13 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
   function asHere(text: string): string {
     const addresses = Object.entries({ cp1: '192.0.2.11', cp2: '192.0.2.12', cp3: '192.0.2.13', w1: '192.0.2.21' });
     const moved = addresses.reduce((all, [host, address]) => all.replaceAll(address, cluster.address(host)), text);
-    return moved.replace(/https:\S+\/kube-flannel\.yml/, 'network.yml');
+    return moved.replace('-u admin', '-u ops').replace(/(kubernetes_version=v)\S+/, `$1${nextVersion}`);
   }
 
   /** Runs commands in a shell. Returns their output, and fails if one of them fails. */
   async function types(text: string): Promise<string> {
     const { PATH } = process.env;
-    const env = { PATH: `${join(home, 'node_modules/.bin')}:${PATH}`, HOME: home, LANG: 'C.UTF-8' };
+    const env = { PATH: `${join(home, 'node_modules/.bin')}:${labPrograms}:${PATH}`, HOME: home, LANG: 'C.UTF-8' };
     const script = `exec 2>&1\nset -e\n${text}\npwd > "$HOME/.folder"`;
     const { stdout } = await execute('sh', ['-c', script], { cwd: folder, env, maxBuffer: 1e8 }).catch(
       ({ stdout: shown }: { stdout?: string }) => Promise.reject(new Error(`${text}\n${shown}`)),
@@ -73,12 +65,9 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
   }
 
   /** Follows the steps of a guide. Returns the output of each block of commands. */
-  async function follows(steps: readonly Step[]): Promise<readonly string[]> {
+  async function follows(steps: readonly string[]): Promise<readonly string[]> {
     const shown: string[] = [];
-    for (const { language, text, file } of steps) {
-      if (language === 'sh') shown.push(await types(asHere(text)));
-      if (file !== undefined) save(file, asHere(text));
-    }
+    for (const step of steps) shown.push(await types(asHere(step)));
     return shown;
   }
 
@@ -87,38 +76,13 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     writeFileSync(join(folder, file), text);
   }
 
-  /** What the hosts of a lab need that real ones do not, and where their keys are, as ssh itself reads no other home. */
-  function settleInLab(): void {
-    const { all } = parse(readFileSync(cluster.lab.inventory, 'utf8'));
-    const { key } = labFiles(labPlaces(process.env), name);
-    const vars = {
-      ...all.vars,
-      ansible_user: 'admin',
-      ansible_ssh_private_key_file: key,
-      package_folder: packages,
-      doctor_free_percent: 0,
-      drain_seconds: 0,
-    };
-    for (const group of ['control_plane', 'workers']) save(`group_vars/${group}.yml`, stringify(vars));
-    save('network.yml', stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'network' } }));
-  }
-
   beforeAll(async () => {
-    cluster = clusterOn(await labFor(name, { shape: { controlPlanes: 3, workers: 1 }, fresh: true }));
-    await cluster.quicken(0.01);
-    await giveNetwork(cluster);
-    // The reader may log in as "admin", and the hosts reach the internet, as far as hlb looks.
-    for (const { name: host } of cluster.lab.hosts) {
-      await cluster.ok(
-        host,
-        `useradd --create-home --shell /bin/bash admin && cp -a /home/ops/.ssh /home/admin && chown -R admin: /home/admin/.ssh &&
-         echo 'admin ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/admin && echo '127.0.0.1 docker.io' >> /etc/hosts`,
-      );
-    }
+    const shape = { controlPlanes: 3, workers: 1 };
+    cluster = clusterOn(await labFor(name, { shape, fresh: true, k8sVersions: [firstVersion, nextVersion] }));
   });
   afterAll(async () => {
     await labGone(name);
-    for (const path of [home, packages]) rmSync(path, { recursive: true, force: true });
+    rmSync(home, { recursive: true, force: true });
   });
 
   it('installs the package into an empty folder', async () => {
@@ -139,23 +103,18 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     expect(await types('hlb --version')).toMatch(/^\d+\.\d+\.\d+/);
   });
 
-  it('has a cluster after "Your first cluster"', async () => {
-    const [init, ...others] = stepsOf('first-cluster.md');
-    expect(await follows(init === undefined ? [] : [init])).toEqual([expect.stringContaining('hlb doctor')]);
-    settleInLab();
-    const [look, made, nodes, report] = await follows(others);
+  it('has a Service that answers after "Your first cluster"', { timeout: 900_000, retry: 0 }, async () => {
+    const [init = '', ...others] = stepsOf('first-cluster.md');
+    expect(await follows([init])).toEqual([expect.stringContaining('hlb doctor')]);
+    save('group_vars/all/lab.yml', readFileSync(cluster.lab.vars, 'utf8'));
+    // Lab hosts have the disk of this machine, however full it is.
+    save('group_vars/all/disk.yml', 'doctor_free_percent: 0\n');
+    const [look, made, nodes, answer, report] = await follows(others);
     expect(look).toContain('Nothing is missing.');
     expect(made).toMatch(/^margin +.*3/m);
     expect(nodes?.match(/ Ready /g)).toHaveLength(4);
+    expect(answer).toMatch(/^Hello from hello-/m);
     expect(report).toMatch(/^Wrote run-\S+\.html$/m);
-  });
-
-  it('upgrades it', async () => {
-    const [upgrade] = stepsOf('upgrading.md');
-    expect(upgrade?.text).toContain(nextVersion);
-    await follows(upgrade === undefined ? [] : [upgrade]);
-    const { stdout } = await cluster.kubectl('get nodes --no-headers');
-    expect(stdout.match(/ v\d+\.\d+\.\d+/g)).toEqual(Array.from({ length: 4 }, () => ` ${nextVersion}`));
   });
 
   it.skipIf(noBrowserReason !== undefined)(
@@ -163,7 +122,7 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     async () => {
       const [, file = ''] = /^Wrote (\S+)$/m.exec(await types('hlb runs report')) ?? [];
       await inBrowser(`file://${join(folder, file)}`, async ({ evaluate, send, errors }) => {
-        expect(await evaluate('document.querySelector("h1").textContent')).toBe('upgrade.yml: passed');
+        expect(await evaluate('document.querySelector("h1").textContent')).toBe('bootstrap.yml: passed');
         const shown = '[...document.querySelectorAll("details")].filter((one) => one.checkVisibility()).length';
         const all = Number(await evaluate(shown));
         for (const text of ['/', 'k', 'u', 'b', 'e', 'a', 'd', 'm']) {
@@ -190,6 +149,13 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
       });
     },
   );
+
+  // The upgrade itself takes several minutes, and is a story of test/k8s.
+  it('checks an upgrade', async () => {
+    const [check = ''] = stepsOf('upgrading.md').flatMap((step) => step.split('\n'));
+    expect(check).toContain('--check');
+    expect((await follows([check])).join('')).toContain(nextVersion);
+  });
 
   // Last, since containers of a lab do not start with containerd's own defaults.
   it('has containerd configured for Kubernetes, where its Debian package has not', async () => {
