@@ -8,7 +8,7 @@ import { evaluateExpression, evaluateTemplate } from '../../src/expr/evaluate.ts
 import { repr } from '../../src/expr/runtime/text.ts';
 import { loadJson } from '../../src/python/json-load.ts';
 import { environment, placeIn } from '../rig/expr-environment.ts';
-import { askPython, type Case, corpus, type Engine, type Verdict } from '../rig/oracle.ts';
+import { ansibleVerdicts, askPython, type Case, corpus, type Engine, type Verdict } from '../rig/oracle.ts';
 
 const cases = [...corpus(join(import.meta.dirname, 'expressions')), ...corpus(join(import.meta.dirname, 'templates'))];
 const differences = readDifferences();
@@ -30,18 +30,21 @@ describe('the corpus', () => {
   });
 });
 
-for (const engine of ['jinja2', 'ansible'] as const) {
-  const asked = cases.filter((one) => one.engines.includes(engine));
-  const verdicts = await askPython(engine, asked).catch((error: unknown) => String(error));
-  if (typeof verdicts === 'string') describe.skip(`agrees with ${engine} (${verdicts})`, () => it('skipped'));
-  else
-    describe(`agrees with ${engine}`, () => {
-      for (const [at, one] of asked.entries()) {
-        const theirs = verdicts[at];
-        it(`${one.file} ${one.kind} ${JSON.stringify(one.text)}`, () => compare(one, theirs, engine));
-      }
-    });
-}
+const casesOf = (engine: Engine): readonly Case[] => cases.filter((one) => one.engines.includes(engine));
+const titleOf = (one: Case): string => `${one.file} ${one.kind} ${JSON.stringify(one.text)}`;
+
+// jinja2 answers all its cases within seconds, so it needs no recordings.
+const verdicts = await askPython('jinja2', casesOf('jinja2')).catch((error: unknown) => String(error));
+if (typeof verdicts === 'string') describe.skip(`agrees with jinja2 (${verdicts})`, () => it('skipped'));
+else
+  describe('agrees with jinja2', () => {
+    for (const [at, one] of casesOf('jinja2').entries()) it(titleOf(one), () => compare(one, verdicts[at], 'jinja2'));
+  });
+
+describe('agrees with ansible', async () => {
+  const answerTo = await ansibleVerdicts('expressions', casesOf('ansible'));
+  for (const one of casesOf('ansible')) it(titleOf(one), (test) => compare(one, answerTo(one, test), 'ansible'));
+});
 
 function compare(one: Case, theirs: Verdict | undefined, engine: Engine): void {
   const ours = evaluate(one, engine);

@@ -1,11 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../src/core/value.ts';
 import { system } from '../../src/host/ask.ts';
 import { factOf } from '../../src/host/facts.ts';
 import { runCommand } from '../rig/ansible.ts';
+import { noAnsibleCoreReason } from '../rig/ansible-core.ts';
 import { observe } from '../rig/apply.ts';
 import { type Shell, shellRig } from '../rig/shells.ts';
 
@@ -78,7 +79,11 @@ let theirs: JsonObject = {};
 /** The facts that hlb finds through each shell before Ansible runs. */
 const before = new Map<Shell, JsonObject>();
 
+// Facts describe the machine, so they are never recorded.
+const missing = await noAnsibleCoreReason();
+
 beforeAll(async () => {
+  if (missing !== undefined) return;
   for (const shell of rig.shells) before.set(shell, await ours(shell));
   await runCommand('ansible', ['localhost', '-c', 'local', '-m', 'setup', '-t', home], home);
   const written: unknown = JSON.parse(readFileSync(join(home, 'localhost'), 'utf8'));
@@ -101,6 +106,8 @@ async function ours(shell: Shell): Promise<JsonObject> {
 }
 
 describe('facts beside those of ansible setup', () => {
+  beforeEach(({ skip }) => skip(missing !== undefined, missing));
+
   it.each(rig.shells)('are the same through $name', async (shell) => {
     const [one, other] = [await ours(shell), before.get(shell) ?? {}];
     // The labs of other tests add and remove interfaces. Facts that changed while Ansible ran are not compared.

@@ -2,10 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { loadInventory } from '../../src/inventory/load.ts';
 import { orderHosts } from '../../src/inventory/order.ts';
 import { limitHosts, matchHosts } from '../../src/inventory/patterns.ts';
-import { type Answer, askAnsible } from './inventory-driver.ts';
+import { ansibleAnswers } from '../rig/recordings.ts';
+import { askAnsible } from './inventory-driver.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hlb-patterns-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -75,48 +77,57 @@ interface Question {
 }
 const questions: readonly Question[] = [
   ...patterns.map((pattern) => ({ pattern })),
-  ...limits.flatMap((limit) =>
-    ['all', 'cluster', 'web:db', 'eu'].map((pattern) => ({
-      pattern,
-      limit: limit === '@limit' ? `@${root}/limit` : limit,
-    })),
-  ),
+  ...limits.flatMap((limit) => ['all', 'cluster', 'web:db', 'eu'].map((pattern) => ({ pattern, limit }))),
   ...orders.map((order) => ({ pattern: 'cluster', order })),
 ];
 
+const limitFile = 'web1\n\n  db2  \nalone\n';
+const inRoot = (limit: string | undefined): string | undefined => limit?.replace(/^@/, `@${root}/`);
 writeFileSync(join(root, 'hosts'), hosts);
-writeFileSync(join(root, 'limit'), 'web1\n\n  db2  \nalone\n');
+writeFileSync(join(root, 'limit'), limitFile);
 const { inventory } = await loadInventory({
   sources: [join(root, 'hosts')],
   playbookDirs: [],
   runProgram: () => Promise.reject(new Error('there is no program')),
 });
-const asked = await askAnsible([{ sources: [join(root, 'hosts')], patterns: questions }], root);
-/** Of each question several, since Ansible leaves the order of groups below groups to chance. */
-const answers = (typeof asked === 'string' ? [] : (asked[0] ?? [])).slice(2).map(listed);
 
-/** The answers to all questions at once. */
-function listed(answer: Answer): readonly Answer[] {
-  if (typeof answer !== 'string' && !('error' in answer)) return answer;
-  throw new Error(`Expected a list, found ${JSON.stringify(answer)}`);
-}
+const Found = z.union([z.array(z.string()), z.object({ error: z.string() })]);
+const Answer = z.union([z.object({ hosts: z.array(z.string()), ordered: z.boolean() }), z.literal('refused')]);
 
-describe.skipIf(typeof asked === 'string')(`a host pattern${typeof asked === 'string' ? ` (${asked})` : ''}`, () => {
-  it.each(questions.map((question, index) => ({ ...question, index, limited: question.limit ?? '-' })))(
-    'finds what Ansible finds: $pattern, limit $limited',
-    ({ pattern, limit, order = 'inventory', index }) => {
-      const matched = matchHosts(pattern, inventory);
-      const limited = limit === undefined ? undefined : new Set(limitHosts(limit, inventory).hosts);
-      const left = matched.hosts.filter((host) => limited?.has(host) ?? true);
-      const [expected] = answers.map((all) => all[index]);
-      if (expected === undefined || typeof expected === 'string' || 'error' in expected) {
-        expect(matched.diagnostics.map((one) => one.severity)).toContain('error');
+const answerTo = await ansibleAnswers({
+  name: 'patterns',
+  cases: questions,
+  question: (one) => ({ title: Object.values(one).join(' ¦ '), input: [hosts, limitFile, one] }),
+  Answer,
+  ask: async (cases): Promise<readonly z.output<typeof Answer>[]> => {
+    const asked = cases.map((one) => ({ ...one, limit: inRoot(one.limit) }));
+    const told = await askAnsible([{ sources: [join(root, 'hosts')], patterns: asked }], root);
+    // Several rounds of all questions, since Ansible leaves the order of groups below groups to chance.
+    const [[_list, _graph, first, ...others]] = z
+      .tuple([z.tuple([z.unknown(), z.unknown(), z.array(Found)], z.array(Found))])
+      .parse(told);
+    return first.map((found, at) => {
+      if ('error' in found) return 'refused';
+      return { hosts: found, ordered: others.every((round) => JSON.stringify(round[at]) === JSON.stringify(found)) };
+    });
+  },
+});
+
+describe('a host pattern', () => {
+  for (const one of questions) {
+    it(`finds what Ansible finds: ${JSON.stringify(one)}`, (test) => {
+      const expected = answerTo(one, test);
+      const matched = matchHosts(one.pattern, inventory);
+      if (expected === 'refused') {
+        expect(matched.diagnostics.map(({ severity }) => severity)).toContain('error');
         return;
       }
-      const found = orderHosts(left, order, () => 0);
-      const decided = answers.every((all) => JSON.stringify(all[index]) === JSON.stringify(expected));
-      if (decided) expect(found).toEqual(expected);
-      else expect([...found].sort()).toEqual([...expected].sort());
-    },
-  );
+      const limit = inRoot(one.limit);
+      const limited = limit === undefined ? undefined : new Set(limitHosts(limit, inventory).hosts);
+      const left = matched.hosts.filter((host) => limited?.has(host) ?? true);
+      const found = orderHosts(left, one.order ?? 'inventory', () => 0);
+      if (expected.ordered) expect(found).toEqual(expected.hosts);
+      else expect(found.toSorted()).toEqual(expected.hosts.toSorted());
+    });
+  }
 });

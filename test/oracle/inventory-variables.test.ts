@@ -7,7 +7,7 @@ import { createScope } from '../../src/vars/scope.ts';
 import { variablesOfNode } from '../../src/vars/variables.ts';
 import { parseYaml } from '../../src/yaml/parse.ts';
 import { toValue } from '../../src/yaml/value.ts';
-import { askPython, type Case } from '../rig/oracle.ts';
+import { ansibleVerdicts, type Case } from '../rig/oracle.ts';
 
 /** Variables that read variables, and what is asked of them. */
 const questions: readonly { readonly vars: string; readonly ask: readonly string[] }[] = [
@@ -114,16 +114,10 @@ function ours({ text, vars }: { readonly text: string; readonly vars: string }):
   return outcome?.kind === 'value' ? repr(outcome.value) : 'fails';
 }
 
-const verdicts = await askPython('ansible', cases).catch((error: unknown) => String(error));
-const title = 'variables that read variables';
-if (typeof verdicts === 'string') describe.skip(`${title} (${verdicts})`, () => it('skipped'));
-else
-  describe(title, () => {
-    it.each(cases.map((one, index) => ({ ...one, index })))(
-      'are what ansible-core makes of $text with $vars',
-      (one) => {
-        const theirs = verdicts[one.index];
-        expect(ours(one)).toBe(theirs !== undefined && 'repr' in theirs ? theirs.repr : 'fails');
-      },
-    );
+const answerTo = await ansibleVerdicts('variables', cases);
+describe('variables that read variables', () => {
+  it.for(cases)('are what ansible-core makes of $text with $vars', (one, test) => {
+    const theirs = answerTo(one, test);
+    expect(ours(one)).toBe('repr' in theirs ? theirs.repr : 'fails');
   });
+});

@@ -3,11 +3,13 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { loadInventory } from '../../src/inventory/load.ts';
 import { hostJson, inventoryGraph, inventoryJson } from '../../src/inventory/print.ts';
 import type { RunProgram } from '../../src/inventory/program.ts';
+import { ansibleAnswers } from '../rig/recordings.ts';
 import { type InventoryCase, inventoryCases, refusedCases } from './inventory-cases.ts';
-import { type Answer, askAnsible } from './inventory-driver.ts';
+import { askAnsible } from './inventory-driver.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hlb-inventory-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -17,8 +19,8 @@ const runProgram: RunProgram = (path, args) =>
     execFile(path, [...args], (error, stdout, stderr) => resolve({ code: error === null ? 0 : 1, stdout, stderr }));
   });
 
-function write(one: InventoryCase, index: number) {
-  const folder = join(root, String(index));
+function write(one: InventoryCase) {
+  const folder = mkdtempSync(join(root, 'case-'));
   for (const [name, text] of Object.entries(one.files)) {
     const path = join(folder, name.replace(/!$/, ''));
     mkdirSync(dirname(path), { recursive: true });
@@ -33,44 +35,54 @@ function write(one: InventoryCase, index: number) {
   };
 }
 
-const written = [...inventoryCases, ...refusedCases].map(write);
+const Refusal = z.object({ error: z.string() });
 /** What `--list`, `--graph` and `--host` of each host printed. */
-const asked = await askAnsible(written, root);
-const answers = typeof asked === 'string' ? [] : asked;
+const Printed = z.array(z.union([z.string(), Refusal]));
+const Answer = z.union([
+  z.object({ list: z.unknown(), graph: z.string(), hosts: z.array(z.unknown()) }),
+  z.literal('refused'),
+]);
 
-const load = async (index: number) => {
-  const { sources = [], playbookDir } = written[index] ?? {};
-  return loadInventory({ sources, playbookDirs: playbookDir === undefined ? [] : [playbookDir], runProgram });
-};
+function answerOf(printed: z.output<typeof Printed>): z.output<typeof Answer> {
+  if (typeof printed[0] === 'object') return 'refused';
+  const [list = '', graph = '', ...hosts] = z.array(z.string()).parse(printed);
+  return { list: withoutProfile(JSON.parse(list)), graph, hosts: hosts.map((text): unknown => JSON.parse(text)) };
+}
 
-describe.skipIf(typeof asked === 'string')(`an inventory${typeof asked === 'string' ? ` (${asked})` : ''}`, () => {
-  it.each(inventoryCases.map((one, index) => ({ name: one.name, index })))(
-    'is what ansible-inventory makes of it: $name',
-    async ({ index }) => {
-      const { inventory, diagnostics } = await load(index);
-      expect(diagnostics.filter((one) => one.severity === 'error')).toEqual([]);
-      const [list, graph, ...hosts] = (answers[index] ?? []).map(printed);
-      expect(inventoryJson(inventory)).toEqual(withoutProfile(JSON.parse(list ?? '')));
-      expect(`${inventoryGraph(inventory)}\n`).toEqual(graph);
-      const named = written[index]?.hosts ?? [];
-      expect(named.map((host) => hostJson(inventory, host))).toEqual(hosts.map((text): unknown => JSON.parse(text)));
-    },
-  );
-
-  it.each(refusedCases.map((one, index) => ({ name: one.name, index: inventoryCases.length + index })))(
-    'is refused where Ansible refuses it: $name',
-    async ({ index }) => {
-      expect(answers[index]?.[0]).toMatchObject({ error: expect.any(String) });
-      const { diagnostics } = await load(index);
-      expect(diagnostics.filter((one) => one.severity === 'error').length).toBeGreaterThan(0);
-    },
-  );
+const answerTo = await ansibleAnswers({
+  name: 'inventories',
+  cases: [...inventoryCases, ...refusedCases],
+  question: ({ name, ...input }) => ({ title: name, input }),
+  Answer,
+  ask: async (cases) =>
+    z
+      .array(Printed)
+      .parse(await askAnsible(cases.map(write), root))
+      .map(answerOf),
 });
 
-function printed(answer: Answer): string {
-  if (typeof answer === 'string') return answer;
-  throw new Error(`Ansible refuses it: ${JSON.stringify(answer)}`);
+function load(one: InventoryCase) {
+  const { sources, playbookDir } = write(one);
+  return loadInventory({ sources, playbookDirs: playbookDir === undefined ? [] : [playbookDir], runProgram });
 }
+
+describe('an inventory', () => {
+  it.for(inventoryCases)('is what ansible-inventory makes of it: $name', async (one, test) => {
+    const { inventory, diagnostics } = await load(one);
+    expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+    expect({
+      list: inventoryJson(inventory),
+      graph: `${inventoryGraph(inventory)}\n`,
+      hosts: (one.hosts ?? []).map((host) => hostJson(inventory, host)),
+    }).toEqual(answerTo(one, test));
+  });
+
+  it.for(refusedCases)('is refused where Ansible refuses it: $name', async (one, test) => {
+    expect(answerTo(one, test)).toBe('refused');
+    const { diagnostics } = await load(one);
+    expect(diagnostics.filter(({ severity }) => severity === 'error').length).toBeGreaterThan(0);
+  });
+});
 
 /** Since 2.19 Ansible says how it serialized the variables, which matters to Ansible alone. */
 function withoutProfile(list: { readonly _meta: { readonly hostvars: unknown } }) {

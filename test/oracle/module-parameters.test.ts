@@ -1,44 +1,44 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { aliasesOf } from '../../src/module/arguments.ts';
 import type { Module } from '../../src/module/define.ts';
 import { parametersOf } from '../../src/module/params-schema.ts';
 import { refusedParametersOf } from '../../src/module/refused-parameters.ts';
 import { builtinModules } from '../../src/modules/registry.ts';
-import { ansibleCore } from '../rig/ansible-core.ts';
+import { runCommand } from '../rig/ansible.ts';
+import { ansibleAnswers } from '../rig/recordings.ts';
 
 /** Parameters of the modules that bear a name of ansible-core's or ansible.posix's, compared with what ansible-doc says of them. */
 
-const Option = z.looseObject({
-  aliases: z.array(z.string()).default([]),
-  choices: z.union([z.array(z.unknown()), z.record(z.string(), z.unknown())]).optional(),
+const Option = z.object({
+  aliases: z.array(z.string()).optional(),
+  choices: z.union([z.array(z.unknown()), z.record(z.string(), z.unknown()).transform(Object.keys)]).optional(),
   default: z.unknown().optional(),
-  required: z.boolean().default(false),
+  required: z.boolean().optional(),
   type: z.string().optional(),
   elements: z.string().optional(),
 });
-const Docs = z.record(
-  z.string(),
-  z.looseObject({ doc: z.looseObject({ options: z.record(z.string(), Option).default({}) }) }),
-);
+const Options = z.record(z.string(), Option);
+const Docs = z.record(z.string(), z.object({ doc: z.object({ options: Options.default({}) }) }));
 
-const run = promisify(execFile);
 const modules = builtinModules.flatMap((module) => {
   const name = module.aliases?.find((alias) => /^ansible\.(builtin|posix)\./.test(alias));
   return name === undefined ? [] : [{ module, name }];
 });
 
-let docs: z.output<typeof Docs>;
-beforeAll(async () => {
-  const core = await ansibleCore();
-  const { stdout } = await run(core.python, [core.bin('ansible-doc'), '-j', ...modules.map(({ name }) => name)], {
-    env: { ...process.env, ...core.env },
-    maxBuffer: 64 * 1024 * 1024,
-  });
-  docs = Docs.parse(JSON.parse(stdout));
-}, 120_000);
+const optionsOf = await ansibleAnswers({
+  name: 'module-parameters',
+  cases: modules.map(({ name }) => name),
+  question: (name) => ({ title: name, input: name }),
+  Answer: Options,
+  ask: async (names) => {
+    const docs = Docs.parse(JSON.parse(await runCommand('ansible-doc', ['-j', ...names], import.meta.dirname)));
+    return names.map((name) => {
+      if (docs[name] === undefined) throw new Error(`ansible-doc does not know ${name}`);
+      return docs[name].doc.options;
+    });
+  },
+});
 
 /** The free form of an action is not a parameter of it. */
 const freeForms = new Set(['free_form', 'free-form', 'key_value']);
@@ -104,27 +104,22 @@ function sameDefault(own: unknown, theirs: unknown): boolean {
 }
 
 describe('modules that bear a name of Ansible', () => {
-  it('are known to ansible-doc', () => {
-    const unknown = modules.filter(({ name }) => docs[name] === undefined).map(({ name }) => name);
-    expect(unknown).toEqual([]);
-  });
-
-  it.each(modules)('$name takes what Ansible takes, or a reason is written down', ({ module, name }) => {
+  it.for(modules)('$name takes what Ansible takes, or a reason is written down', ({ module, name }, test) => {
     const names = namesOf(module);
-    const options = docs[name]?.doc.options ?? {};
+    const options = optionsOf(name, test);
     const all = Object.entries(options).filter(([option]) => !freeForms.has(option));
     const missing = all.filter(([option]) => !names.has(option)).map(([option]) => option);
     expect(missing.sort()).toEqual([...refusedParametersOf(module.name)].sort());
-    const aliases = all.flatMap(([option, { aliases: theirs }]) =>
+    const aliases = all.flatMap(([option, { aliases: theirs = [] }]) =>
       theirs.filter((alias) => names.has(option) && names.get(alias) !== names.get(option)),
     );
     expect(aliases).toEqual([]);
   });
 
-  it.each(modules)('$name replaces ~ where Ansible does', ({ module, name }) => {
+  it.for(modules)('$name replaces ~ where Ansible does', ({ module, name }, test) => {
     const names = namesOf(module);
     const own = new Map(parametersOf(module).map((one) => [one.name, one]));
-    const texts = Object.entries(docs[name]?.doc.options ?? {}).flatMap(([option, { type, elements }]) => {
+    const texts = Object.entries(optionsOf(name, test)).flatMap(([option, { type, elements }]) => {
       const parameter = own.get(names.get(option) ?? '');
       const isPath = (type === 'path' || elements === 'path') && otherKinds[`${module.name}.${option}`] === undefined;
       return !isPath || parameter === undefined || parameter.type.includes('path')
@@ -134,27 +129,31 @@ describe('modules that bear a name of Ansible', () => {
     expect(texts).toEqual([]);
   });
 
-  it.each(modules)('$name has the defaults and choices of Ansible, or a reason is written down', ({ module, name }) => {
-    const names = namesOf(module);
-    const own = new Map(parametersOf(module).map((one) => [one.name, one]));
-    const differing = Object.entries(docs[name]?.doc.options ?? {}).flatMap(([option, theirs]) => {
-      const parameter = own.get(names.get(option) ?? '');
-      if (parameter === undefined || freeForms.has(option)) return [];
-      const key = `${module.name}.${option}`;
-      const isDefault = otherDefaults[key] === undefined && !theirs.required && !parameter.required;
-      const defaults = isDefault && !sameDefault(parameter.default, theirs.default);
-      const schema = JSON.stringify(parameter.schema);
-      const isClosed = schema.includes('"enum"');
-      const choices = Array.isArray(theirs.choices) ? theirs.choices : Object.keys(theirs.choices ?? {});
-      const lacking = choices.filter((choice) => {
-        const isExcused = otherChoices[key] !== undefined || otherChoices[`${key}: ${String(choice)}`] !== undefined;
-        return isClosed && !isExcused && !schema.includes(JSON.stringify(choice));
+  it.for(modules)(
+    '$name has the defaults and choices of Ansible, or a reason is written down',
+    ({ module, name }, test) => {
+      const names = namesOf(module);
+      const own = new Map(parametersOf(module).map((one) => [one.name, one]));
+      const differing = Object.entries(optionsOf(name, test)).flatMap(([option, theirs]) => {
+        const parameter = own.get(names.get(option) ?? '');
+        if (parameter === undefined || freeForms.has(option)) return [];
+        const key = `${module.name}.${option}`;
+        const isDefault = otherDefaults[key] === undefined && !theirs.required && !parameter.required;
+        const defaults = isDefault && !sameDefault(parameter.default, theirs.default);
+        const schema = JSON.stringify(parameter.schema);
+        const isClosed = schema.includes('"enum"');
+        const lacking = (theirs.choices ?? []).filter((choice) => {
+          const isExcused = otherChoices[key] !== undefined || otherChoices[`${key}: ${String(choice)}`] !== undefined;
+          return isClosed && !isExcused && !schema.includes(JSON.stringify(choice));
+        });
+        return [
+          ...(defaults
+            ? [`${key}: ${JSON.stringify(parameter.default)} is not ${JSON.stringify(theirs.default)}`]
+            : []),
+          ...lacking.map((choice) => `${key} lacks ${JSON.stringify(choice)}`),
+        ];
       });
-      return [
-        ...(defaults ? [`${key}: ${JSON.stringify(parameter.default)} is not ${JSON.stringify(theirs.default)}`] : []),
-        ...lacking.map((choice) => `${key} lacks ${JSON.stringify(choice)}`),
-      ];
-    });
-    expect(differing).toEqual([]);
-  });
+      expect(differing).toEqual([]);
+    },
+  );
 });

@@ -1,7 +1,8 @@
-import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { filesOf, type Prepared } from './playbook-compare.ts';
 import type { Playbook } from './playbook-driver.ts';
 import { precedenceCase } from './playbook-precedence.ts';
 
@@ -14,6 +15,7 @@ const PlaybookCase = z.strictObject({
   playbooks: z.array(z.string()).default(['site.yml']),
   exit: ExitClass.default('ok'),
   unordered: z.boolean().default(false),
+  live: z.string().optional(),
   differs: z
     .strictObject({
       why: z.string(),
@@ -40,10 +42,20 @@ export function playbookCases(): readonly (PlaybookCase & { readonly topic: stri
   return [...written, computed];
 }
 
-/** A case's own folder. Those of both programs have names of one length, so that nothing that counts characters differs. */
-export function prepare(root: string, one: PlaybookCase & { readonly index: number }): Playbook {
-  const dir = join(root, String(one.index));
-  const files = { ...one.files, inventory: inventoryOf(one.inventory, dir) };
+/** The files and the command line of a case that runs in `dir`. */
+export function inputOf(one: PlaybookCase, dir: string) {
+  const args = one.args.map((arg) => arg.replaceAll('DIR', dir));
+  const playbooks = one.playbooks.map((name) => join(dir, name));
+  return {
+    files: { ...one.files, inventory: inventoryOf(one.inventory, dir) },
+    args: ['-i', join(dir, 'inventory'), ...playbooks, ...args],
+  };
+}
+
+/** A new folder for a case. Its own name is always the same, since a playbook can read it. */
+export function prepare(root: string, one: PlaybookCase): Playbook & Prepared {
+  const dir = join(mkdtempSync(join(root, 'run-')), 'case');
+  const { files, args } = inputOf(one, dir);
   for (const host of ['h1', 'h2', 'h3']) mkdirSync(join(dir, 'hosts', host), { recursive: true });
   for (const [name, text] of Object.entries(files)) {
     const path = join(dir, name.replace(/!$/, ''));
@@ -51,9 +63,7 @@ export function prepare(root: string, one: PlaybookCase & { readonly index: numb
     writeFileSync(path, text);
     chmodSync(path, name.endsWith('!') ? 0o755 : 0o644);
   }
-  const args = one.args.map((arg) => arg.replaceAll('DIR', dir));
-  const playbooks = one.playbooks.map((name) => join(dir, name));
-  return { dir, args: ['-i', join(dir, 'inventory'), ...playbooks, ...args], log: `${dir}.log` };
+  return { dir, args, log: `${dir}.log`, before: filesOf(dir) };
 }
 
 function inventoryOf(text: string, dir: string): string {

@@ -1,6 +1,8 @@
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Answer, Step } from './playbook-driver.ts';
+import { z } from 'zod';
+import { type Answer, Step } from './playbook-driver.ts';
+import { portableFields } from './portable.ts';
 
 /** Differs between two runs, or tells of the program's own inside alone. */
 const volatile = new Set([
@@ -31,35 +33,41 @@ const whole = new Set(['debug', 'set_fact']);
 /** Their messages are the playbook's own words; those of other failures are each program's. */
 const ownWords = new Set(['fail', 'assert']);
 
-export interface Comparable {
-  /** `play | task: host outcome`, hosts sorted within a task where order counts; each host's own where it does not. */
-  readonly story: readonly string[];
-  readonly results: Readonly<Record<string, unknown>>;
-  readonly recap: Answer['recap'];
+const Row = Step.pick({ action: true, outcome: true }).extend({
+  /** `play | task: host outcome` */
+  line: z.string(),
+  result: z.unknown(),
+});
+type Row = z.output<typeof Row>;
+
+/** What is compared of a run, with nothing of the machine or the folder in which it ran. */
+export const Summary = z.object({
+  exit: z.string(),
+  /** Hosts sorted within a task where order counts; each host's own where it does not. */
+  rows: z.array(Row),
+  recap: z.record(z.string(), z.record(z.string(), z.number())),
+  files: z.record(z.string(), z.string().nullable()),
+});
+export type Summary = z.output<typeof Summary>;
+
+/** The folder of a case, and the files that it held before the run. */
+export interface Prepared {
+  readonly dir: string;
+  readonly before: Readonly<Record<string, string>>;
 }
 
-type Side = Answer & { readonly dir: string };
-
-/** What of two answers must be equal: theirs, then ours. */
-export function comparable(
-  theirs: Side,
-  ours: Side,
-  { ordered }: { readonly ordered: boolean },
-): readonly [Comparable, Comparable] {
-  const [want, got] = [rows(theirs, ordered), rows(ours, ordered)];
-  const pairs = want.map((row, index) => ({ name: `${index + 1} ${row.line}`, both: shared(row, got[index]) }));
-  const side = (rowsOf: readonly Row[], which: 0 | 1, of: Side): Comparable => ({
-    story: rowsOf.map(({ line }) => line),
-    results: Object.fromEntries(pairs.map(({ name, both }) => [name, both[which]])),
-    recap: recapOf(of),
-  });
-  return [side(want, 0, theirs), side(got, 1, ours)];
+export function summaryOf(answer: Answer, folder: Prepared, { unordered }: { readonly unordered: boolean }): Summary {
+  const steps = rows(answer, folder.dir, !unordered);
+  return { exit: exitClass(answer), rows: steps, recap: recapOf(answer), files: changedFiles(folder) };
 }
 
-interface Row {
-  readonly line: string;
-  readonly step: Step;
-  readonly result: unknown;
+type Results = Readonly<Record<string, unknown>>;
+
+/** What of the results of two runs must be equal: theirs, then ours. */
+export function comparableResults(theirs: Summary, ours: Summary): readonly [Results, Results] {
+  const pairs = theirs.rows.map((row, at) => ({ name: `${at + 1} ${row.line}`, both: shared(row, ours.rows[at]) }));
+  const side = (which: 0 | 1): Results => Object.fromEntries(pairs.map(({ name, both }) => [name, both[which]]));
+  return [side(0), side(1)];
 }
 
 /** The hosts of one task sorted: which of them answers first is chance. */
@@ -73,13 +81,14 @@ export function inOrder(steps: readonly Step[]): readonly Step[] {
   return groups.flatMap((group) => group.toSorted((a, b) => (a.host < b.host ? -1 : 1)));
 }
 
-function rows({ steps, dir }: Side, ordered: boolean): readonly Row[] {
+function rows({ steps }: Answer, dir: string, ordered: boolean): Row[] {
   const all = inOrder(steps);
   const sorted = ordered ? all : all.toSorted((a, b) => (a.host === b.host ? 0 : a.host < b.host ? -1 : 1));
   return sorted.map((step) => {
     const flag = step.ignored ? ' ignored' : '';
     const line = `${step.play} | ${step.task}: ${step.host} ${step.outcome}${flag}`.replaceAll(dir, 'DIR');
-    return { line, step, result: toldOf(step, dir) };
+    const row = { line, action: step.action, outcome: step.outcome, result: toldOf(step, dir) };
+    return { ...row, result: told(row) };
   });
 }
 
@@ -93,11 +102,12 @@ function toldOf({ kind, action, result }: Step, dir: string): unknown {
 /** What of two results is compared. Ansible's callbacks are not told that a task did not fail, nor whether it was skipped. */
 function shared(mine: Row, other: Row | undefined): readonly [unknown, unknown] {
   if (other === undefined) return [mine.result, undefined];
+  // Once more, since JSON has lost the fields that are compared even where they are undefined.
   const [a, b] = [told(mine), told(other)];
-  return whole.has(mine.step.action) && mine.step.outcome !== 'failed' ? [a, b] : [common(a, b), common(b, a)];
+  return whole.has(mine.action) && mine.outcome !== 'failed' ? [a, b] : [common(a, b), common(b, a)];
 }
 
-function told({ step, result }: Row): unknown {
+function told({ result, ...step }: Row): unknown {
   if (!isObject(result)) return result;
   const { msg, failed, skipped: _, ansible_facts: facts, ...all } = result;
   const rest = ownWords.has(step.action) ? all : withoutReasons(all, step.action);
@@ -141,7 +151,7 @@ function clean(value: unknown, dir: string): unknown {
     return all.every(hasPath) ? all.toSorted((a, b) => (a.path < b.path ? -1 : 1)) : all;
   }
   if (!isObject(value)) return value;
-  const entries = Object.entries(value).filter(
+  const entries = portableFields(value).filter(
     ([key, one]) => !volatile.has(key) && !key.startsWith('_ansible_') && !isTemporary(one),
   );
   return Object.fromEntries(entries.map(([key, one]) => [key.replaceAll(dir, 'DIR'), clean(one, dir)]));
@@ -172,18 +182,16 @@ const counts: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Without hosts that nothing was done on: Ansible tells of them in some plays only. */
-function recapOf({ recap }: Side): Answer['recap'] {
+function recapOf({ recap }: Answer): Answer['recap'] {
   const all = Object.entries(recap).map(([host, told]) => {
     const counted = Object.entries(counts).map(([name, keys]): [string, number] => [
       name,
       keys.map((key) => told[key]).find((count) => count !== undefined) ?? 0,
     ]);
-    return { host, counted };
+    return { host, counted: counted.filter(([, count]) => count > 0) };
   });
   return Object.fromEntries(
-    all
-      .filter(({ counted }) => counted.some(([, count]) => count > 0))
-      .map(({ host, counted }) => [host, Object.fromEntries(counted)]),
+    all.filter(({ counted }) => counted.length > 0).map(({ host, counted }) => [host, Object.fromEntries(counted)]),
   );
 }
 
@@ -199,16 +207,24 @@ export function exitClass({ code, error }: Answer): string {
   );
 }
 
-/** All files of a case with their modes, but for what a program keeps for itself. */
-export function filesOf(dir: string): unknown {
-  const tree = (path: string): unknown => {
+/** The mode and the text of each file of a case by its path, but for what a program keeps for itself. */
+export function filesOf(dir: string): Readonly<Record<string, string>> {
+  const list = (name: string): readonly (readonly [string, string])[] => {
+    const path = join(dir, name);
     const info = lstatSync(path);
-    if (info.isSymbolicLink()) return { link: readlinkSync(path).replaceAll(dir, 'DIR') };
+    if (info.isSymbolicLink()) return [[name, `link ${readlinkSync(path)}`]];
     const mode = (info.mode & 0o7777).toString(8);
-    if (!info.isDirectory()) return { mode, text: readFileSync(path, 'utf8').replaceAll(dir, 'DIR') };
+    if (!info.isDirectory()) return [[name, `${mode} ${readFileSync(path, 'utf8')}`]];
     // Ansible's own folder, and the journals of hlb (~/.local/state/hlb).
-    const names = readdirSync(path).filter((name) => name !== '.ansible' && name !== '.local');
-    return { mode, entries: Object.fromEntries(names.toSorted().map((name) => [name, tree(join(path, name))])) };
+    const names = readdirSync(path).filter((one) => one !== '.ansible' && one !== '.local');
+    return [[`${name}/`, mode], ...names.toSorted().flatMap((one) => list(join(name, one)))];
   };
-  return tree(dir);
+  return Object.fromEntries(list('.').map(([name, text]) => [name, text.replaceAll(dir, 'DIR')]));
+}
+
+/** The files that are not as they were; null for one that is gone. */
+function changedFiles({ dir, before }: Prepared): Summary['files'] {
+  const after = filesOf(dir);
+  const names = Object.keys({ ...before, ...after }).filter((name) => before[name] !== after[name]);
+  return Object.fromEntries(names.map((name) => [name, after[name] ?? null]));
 }

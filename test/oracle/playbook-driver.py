@@ -160,7 +160,6 @@ def fork(case, answer):
 def main():
     # An expression that never stops growing must not take the memory of the machine.
     resource.setrlimit(resource.RLIMIT_AS, (3 << 30, 3 << 30))
-    print(json.dumps("ready"), flush=True)
     running = {}
     load_plugins()
     look_less_often()

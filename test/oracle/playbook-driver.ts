@@ -1,8 +1,7 @@
 import { spawn } from 'node:child_process';
-import { EventEmitter, once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import { ansibleCore } from '../rig/ansible-core.ts';
 
@@ -22,7 +21,6 @@ export const Step = z.object({
 export type Step = z.output<typeof Step>;
 
 const Answer = z.object({
-  id: z.number(),
   code: z.number(),
   error: z.string().nullable(),
   steps: z.array(Step),
@@ -42,7 +40,7 @@ function elsewhere(home: string): Readonly<Record<string, string>> {
 }
 
 /** Nothing of the machine's own settings, and nothing that differs between two machines. */
-const settings = {
+export const settings = {
   // Where each host includes a file of its own, Ansible takes the files as their hosts' answers come in
   // (StrategyBase._process_pending_results): one worker makes that the order of the hosts, which hlb always has.
   ANSIBLE_FORKS: '1',
@@ -56,14 +54,8 @@ const settings = {
   TZ: 'UTC',
 };
 
-/**
- * Runs playbooks with ansible-core 2.19 in one long-lived process, two at a time, and gives the promise of each one's
- * answer in their order.
- */
-export async function startAnsible(
-  playbooks: readonly Playbook[],
-  home: string,
-): Promise<(index: number) => Promise<Answer>> {
+/** Runs playbooks with ansible-core 2.19 in one process, two at a time, and gives their answers in their order. */
+export async function runPlaybooks(playbooks: readonly Playbook[], home: string): Promise<readonly Answer[]> {
   const { python, env } = await ansibleCore();
   mkdirSync(home, { recursive: true });
   const child = spawn(python, [join(import.meta.dirname, 'playbook-driver.py')], {
@@ -78,33 +70,11 @@ export async function startAnsible(
     },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
-  let complaints = '';
-  child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
-    complaints += chunk;
-  });
-  const told = new Map<number, Answer>();
-  let isOver = false;
-  const news = new EventEmitter().setMaxListeners(0);
-  child.on('close', () => {
-    isOver = true;
-    news.emit('news');
-  });
-  createInterface({ input: child.stdout }).on('line', (line) => {
-    if (line === '"ready"') return;
-    const answer = Answer.parse(JSON.parse(line));
-    told.set(answer.id, answer);
-    news.emit('news');
-  });
-  for (const [id, one] of playbooks.entries()) child.stdin.write(`${JSON.stringify({ id, ...one })}\n`);
-  child.stdin.end();
-  return async (index) => {
-    for (;;) {
-      const answer = told.get(index);
-      if (answer !== undefined) return answer;
-      if (isOver) throw new Error(`The driver of ansible-playbook ended without an answer: ${complaints}`);
-      await once(news, 'news');
-    }
-  };
+  child.stdin.end(playbooks.map(({ dir, args, log }, id) => `${JSON.stringify({ id, dir, args, log })}\n`).join(''));
+  const [stdout, complaints] = await Promise.all([text(child.stdout), text(child.stderr)]);
+  const lines = stdout.split('\n').filter((line) => line !== '');
+  if (lines.length < playbooks.length) throw new Error(`The driver of ansible-playbook ended early: ${complaints}`);
+  return lines.map((line) => Answer.extend({ id: z.number() }).parse(JSON.parse(line))).toSorted((a, b) => a.id - b.id);
 }
 
 /** What Ansible printed, for who looks for the reason of a difference. */

@@ -25,9 +25,9 @@ export async function loadHlb(): Promise<void> {
 }
 
 /** Runs a playbook with the command line `hlb play --json` in this process. `says` is what it wrote for a person. */
-export async function runHlb(id: number, { dir, args }: Playbook): Promise<Answer & { readonly says: string }> {
+export async function runHlb({ dir, args }: Playbook): Promise<Answer & { readonly says: string }> {
   const { code, out, err: says } = await ranHere(dir, ['play', '--json', ...args]);
-  return { id, code, error: code === 5 ? says : null, says, ...storyOf(out) };
+  return { code, error: code === 5 ? says : null, says, ...storyOf(out) };
 }
 
 function storyOf(ndjson: string): Pick<Answer, 'steps' | 'recap'> {

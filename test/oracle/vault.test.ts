@@ -3,18 +3,18 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { type AnsibleCore, ansibleCore } from '../rig/ansible-core.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { ansibleCore, noAnsibleCoreReason } from '../rig/ansible-core.ts';
 import { type HlbRig, setupHlb } from '../rig/hlb.ts';
 
 /** What ansible-vault writes hlb opens, and what hlb writes ansible-vault opens. */
 
-let ansible: AnsibleCore;
-beforeAll(async () => {
-  ansible = await ansibleCore();
-});
+// Each file that hlb encrypts has a new random salt, so no recording could say that Ansible opens it.
+const missing = await noAnsibleCoreReason();
+beforeEach(({ skip }) => skip(missing !== undefined, missing));
 
 async function ansibleVault({ dir }: HlbRig, args: readonly string[]): Promise<string> {
+  const ansible = await ansibleCore();
   const { stdout } = await promisify(execFile)(ansible.python, [ansible.bin('ansible-vault'), ...args], {
     cwd: dir,
     env: { PATH: process.env['PATH'], HOME: dir, ...ansible.env, EDITOR: './editor' },

@@ -50,6 +50,11 @@ export async function ansibleCore(): Promise<AnsibleCore> {
   };
 }
 
+/** Why Ansible cannot run on this machine, if it cannot. */
+export function noAnsibleCoreReason(): Promise<string | undefined> {
+  return ansibleCore().then(() => undefined, reason);
+}
+
 /** Into a folder of its own, renamed when it is whole, so that two runs at once do not meet. */
 async function unpack(cache: string): Promise<void> {
   await mkdir(dirname(cache), { recursive: true });

@@ -3,11 +3,13 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { z } from 'zod';
 import { isList, isMapping, type Mapping, type Value } from '../../src/core/value.ts';
 import { dumpJson } from '../../src/python/json.ts';
 import { loadJson } from '../../src/python/json-load.ts';
 import { ansibleCore } from './ansible-core.ts';
 import { debianPython } from './python.ts';
+import { type Answers, ansibleAnswers } from './recordings.ts';
 
 export type Engine = 'jinja2' | 'ansible';
 
@@ -25,7 +27,8 @@ export interface Case {
   readonly engines: readonly Engine[];
 }
 
-export type Verdict = { readonly repr: string } | { readonly error: string };
+const Verdict = z.union([z.object({ repr: z.string() }), z.object({ error: z.string() })]);
+export type Verdict = z.output<typeof Verdict>;
 
 /**
  * The cases of a folder of JSON files, each `{engines, kind, variables, files, cases}`; a case is a text, or an object
@@ -83,19 +86,25 @@ export async function askPython(engine: Engine, cases: readonly Case[]): Promise
   for (const one of cases) child.stdin.write(`${line(one)}\n`);
   child.stdin.end();
   const verdicts: Verdict[] = [];
-  for await (const answer of { [Symbol.asyncIterator]: () => lines }) verdicts.push(verdictOf(JSON.parse(answer)));
+  for await (const answer of { [Symbol.asyncIterator]: () => lines }) verdicts.push(Verdict.parse(JSON.parse(answer)));
   if (child.exitCode === null) await once(child, 'exit');
   if (verdicts.length !== cases.length)
     throw new Error(`The ${engine} oracle answered ${verdicts.length} of ${cases.length} cases: ${complaints}`);
   return verdicts;
 }
 
-function verdictOf(answer: unknown): Verdict {
-  if (typeof answer === 'object' && answer !== null) {
-    if ('repr' in answer && typeof answer.repr === 'string') return { repr: answer.repr };
-    if ('error' in answer && typeof answer.error === 'string') return { error: answer.error };
-  }
-  throw new Error(`The oracle gave an answer that is none: ${JSON.stringify(answer)}`);
+/** What Ansible makes of the cases, from the recordings of that name. */
+export function ansibleVerdicts(name: string, cases: readonly Case[]): Promise<Answers<Case, Verdict>> {
+  // The words of a failure can name a temporary folder, and no test compares them.
+  const portable = (verdict: Verdict): Verdict =>
+    'error' in verdict ? { error: verdict.error.replace(/:.*/s, '') } : verdict;
+  return ansibleAnswers({
+    name,
+    cases,
+    question: (one) => ({ title: one.text, input: line(one) }),
+    Answer: Verdict,
+    ask: async (asked) => (await askPython('ansible', asked)).map(portable),
+  });
 }
 
 /** Floats keep their point, so that Python reads them as floats. */

@@ -17,6 +17,7 @@
     - cron: { name: MAILTO, env: true, user: root, cron_file: "{{ d }}/tab", state: absent }
     - cron: { name: made, user: root, cron_file: "{{ d }}/made", job: /bin/made }
 - name: authorized keys
+  live: only root can give a file to root
   files:
     keys: "# mine\nssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIG7Yv5Zf8PzqAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA one@x\nfrom=\"10.0.0.1\" ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgQDtwo two@x\n"
   tasks:

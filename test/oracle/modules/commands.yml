@@ -55,6 +55,8 @@
     - unarchive: { src: "{{ d }}/c.tgz", dest: "{{ d }}/o", remote_src: true, mode: "0755", extra_opts: [--strip-components=1] }
     - unarchive: { src: "{{ d }}/c.tgz", dest: "{{ d }}/o", remote_src: true, mode: "0755", extra_opts: [--strip-components=2] }
     - unarchive: { src: "{{ d }}/c.tgz", dest: "{{ d }}/o", remote_src: true, mode: "0755", extra_opts: [--strip-components=2] }
+    # Its bytes hold the name of the user.
+    - file: { path: "{{ d }}/c.tgz", state: absent }
 - name: archives on the host
   files: { src/a: A, src/sub/b: B, out/keep: k }
   tasks:
@@ -67,3 +69,5 @@
     - unarchive: { src: "{{ d }}/a.tgz", dest: "{{ d }}/none", remote_src: true }
     - unarchive: { src: "{{ d }}/b.tgz", dest: "{{ d }}/out", remote_src: true }
     - unarchive: { src: "{{ d }}/a.tgz", dest: "{{ d }}/out", remote_src: true, creates: "{{ d }}/out/keep" }
+    # Its bytes hold the name of the user.
+    - file: { path: "{{ d }}/a.tgz", state: absent }

@@ -104,6 +104,7 @@
                 module_defaults: { copy: { dest: "{{ scratch }}/four" } }
           - file: { path: "{{ scratch }}/dir", state: directory }
 - name: become without need, of a play, a block and a task
+  live: prints the name of the user
   files:
     site.yml: |
       - hosts: h1

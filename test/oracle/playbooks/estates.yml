@@ -675,6 +675,7 @@
             no_log: true
           - debug: { msg: "{{ (running.content | b64decode) is version(version, '>=') }} {{ lookup('file', hostvars['h1'].scratch ~ '/drained') | length }}" }
 - name: a base role by facts, hosts that are added and blocks that are rescued
+  live: reads the family of the operating system
   inventory: |
     [cp]
     h1

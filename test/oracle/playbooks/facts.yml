@@ -1,4 +1,5 @@
 - name: gather_subset of a play selects facts
+  live: a machine can lack some facts
   files:
     vars.yml: &one |
       one_of_each: [apparmor, cmdline, date_time, distribution, os_family, dns, env, fips, local, lsb, pkg_mgr, nodename,
@@ -22,6 +23,7 @@
         vars_files: [vars.yml]
         tasks: *show
 - name: gather_subset and filter of setup select facts
+  live: a machine can lack some facts
   files:
     vars.yml: *one
     site.yml: |

@@ -286,6 +286,7 @@
           - include_tasks: "{{ inventory_hostname }}.yml"
     h1.yml: "- debug: msg=here\n"
 - name: what nobody has is passed over where no condition leads to it
+  live: reads the family of the operating system
   files:
     roles/r/tasks/main.yml: |
       - include_tasks: redhat.yml

@@ -326,6 +326,7 @@
         tasks:
           - debug: msg=next
 - name: what a play says of itself may be computed from its variables, files and roles
+  live: prints the name of the operating system
   args: [-e, from_extra=true]
   exit: failed
   files:

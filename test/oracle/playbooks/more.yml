@@ -323,6 +323,7 @@
               - yes
               - inventory_hostname == 'h1'
 - name: facts that a module finds are there for the next task
+  live: reads the users and packages of the machine
   files:
     site.yml: |
       - hosts: h1

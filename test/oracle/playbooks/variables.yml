@@ -152,6 +152,7 @@
           - debug:
               msg: "{{ q('items', [1, 2], 3) }} {{ lookup('dict', {'k': 1}) }} {{ lookup('env', 'NO_SUCH_ENV') }}|"
 - name: facts that are injected and kept apart
+  live: prints the family of the operating system
   files:
     site.yml: |
       - hosts: h1
