@@ -34,9 +34,12 @@ export function sourcesOf(given: string, report: (diagnostic: Diagnostic) => voi
   return [];
 }
 
-/** Files that Ansible ignores in inventory folders, such as backups and notes. */
+/**
+ * Files that Ansible ignores in inventory folders, such as backups and notes. hlb also ignores `.db`: its playbooks save the
+ * snapshots of etcd beside the inventory, and an error would quote their Secrets.
+ */
 const ignored =
-  /^\.|^(?:host_vars|group_vars|vars_plugins)$|(?:\.pyc|\.pyo|\.swp|\.bak|~|\.rpm|\.md|\.txt|\.rst|\.orig|\.cfg|\.retry)$/;
+  /^\.|^(?:host_vars|group_vars|vars_plugins)$|(?:\.pyc|\.pyo|\.swp|\.bak|~|\.rpm|\.md|\.txt|\.rst|\.orig|\.cfg|\.retry|\.db)$/;
 
 function inFolder(path: string, report: (diagnostic: Diagnostic) => void): readonly InventorySource[] {
   return listFolder(path, report).flatMap((name) => {

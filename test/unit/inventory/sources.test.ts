@@ -28,6 +28,13 @@ describe('the sources of an inventory', () => {
     expect(diagnostics.map((one) => [one.code, one.severity])).toEqual([['inventory/no-hosts', 'warning']]);
   });
 
+  it('do not include the snapshots of etcd that playbooks save in their folder', async () => {
+    const files = { 'lab/inventory.yml': 'all: {hosts: {a: }}\n', 'lab/snapshots/inventory/etcd-1.db': "\0'secret" };
+    const { inventory, diagnostics } = await load(files, { sources: ['lab'] });
+    expect(diagnostics).toEqual([]);
+    expect([...inventory.hosts.keys()]).toEqual(['a']);
+  });
+
   it('that cannot be read say why', async () => {
     const folder = folderWith({ 'hosts.yml': 'all:\n' });
     symlinkSync('loop', join(folder, 'loop'));
