@@ -75,6 +75,9 @@ async function demo(): Promise<number> {
 async function show(): Promise<number> {
   print('hlb keeps one promise: none of its playbooks leaves a node without a live API backend.');
   step(1, 'Start three control planes and a worker', 'Debian in containers; their image is built once.');
+  const removed = await labDown({ name, project }, io);
+  if (!removed.ok) throw new LabProblem(removed.error);
+  if (removed.value) detail('Removed the hosts that an earlier demo had kept.');
   const up = await labUp({ provider: 'nspawn', name, project, shape }, io);
   if (!up.ok) throw new LabProblem(up.error);
   const { hosts, doubles, kubectl } = up.value;

@@ -36,7 +36,7 @@ function compiledDoubles(): string {
     throw problem(
       'lab/no-doubles',
       'An installed hlb has no test doubles of Kubernetes',
-      'Run the lab from a checkout of hlb, or give it the real programs with --k8s-dir',
+      'Run the lab from a checkout of hlb, or give it the real programs with --k8s-dir, crictl included',
     );
   }
   if (existsSync(join(built, 'kubelet.js')) && newest(built) >= newest(source)) return built;

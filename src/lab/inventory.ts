@@ -54,7 +54,11 @@ export function writeInventory(path: string, { name, hosts, user, access, vars }
         `Move "${dirname(path)}" away, then run "hlb lab up" again`,
       );
     const advice = '# To use these hosts in a project of "hlb init", copy this file to its group_vars/all/.';
-    put('', varsPath(path), `${head(name)}; "hlb lab down" removes it.\n${advice}\n${stringify(vars)}`);
+    put(
+      '',
+      varsPath(path),
+      `${head(name)}; "hlb lab down" removes it.\n${advice}\n${stringify(vars, { lineWidth: 0 })}`,
+    );
   }
   put('', path, inventoryText({ ...groups, connection: loginAs(user) }));
 }

@@ -28,8 +28,14 @@ export function labUp(options: LabUpOptions, io: LabIo): Promise<Result<LabUpDon
     checkOptions(options);
     const normal = { ...options, k8sVersions: (options.k8sVersions ?? []).map(fullVersion) };
     if (options.provider === 'vagrant') return vagrantUp(normal, io);
-    await ensureRequirements(io);
-    return nspawnUp(normal, io);
+    // The files of hosts, images and packages are for other users too, and dpkg-deb refuses a private folder.
+    const umask = process.umask(0o022);
+    try {
+      await ensureRequirements(io);
+      return await nspawnUp(normal, io);
+    } finally {
+      process.umask(umask);
+    }
   });
 }
 

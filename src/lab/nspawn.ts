@@ -49,7 +49,9 @@ export function nspawnUp(options: LabUpOptions, io: LabIo): Promise<LabUpDone> {
   const files = labFiles(places, options.name);
   return withLock(join(places.labs, `${options.name}.lock`), async () => {
     const before = readState(places, options.name);
-    if (before !== undefined) checkUnchanged(before, options);
+    // The variables that an earlier lab of this name has left would name its version and its addresses.
+    if (before === undefined) removeInventory(inventoryPath(options.project, options.name), options.name);
+    else checkUnchanged(before, options);
     const parts = await gatherParts(options, before, io);
     const state = await withLock(join(places.labs, '.lock'), async () => claim(places, options, parts));
     await addParts(files, parts);

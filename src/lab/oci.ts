@@ -133,7 +133,10 @@ export function storedImages(images: string): readonly StoredImage[] {
     const { manifests } = Index.parse(JSON.parse(readFileSync(join(layout, 'index.json'), 'utf8')));
     return manifests.flatMap(({ digest, annotations }) => {
       const reference = annotations['io.containerd.image.name'] ?? annotations['org.opencontainers.image.ref.name'];
-      return reference?.includes('/') === true ? [{ reference, layout, digest }] : [];
+      if (reference?.includes('/') !== true) return [];
+      // The archives of an official release name the processor, as in "kube-apiserver-amd64", and kubeadm does not.
+      const plain = reference.replace(new RegExp(`^(registry\\.k8s\\.io/kube-[a-z-]+)-${architecture()}:`), '$1:');
+      return [{ reference: plain, layout, digest }];
     });
   });
 }

@@ -62,7 +62,7 @@ async function kubernetesParts(
   // A lab without a supervisor was interrupted before it had got its releases.
   const offered = before !== undefined && Object.keys(before.supervisors).length > 0 ? before.versions : [];
   const chosen = k8sDirs.length + k8sVersions.length > 0;
-  const versions = chosen ? k8sVersions : (before?.versions ?? [defaultVersion]);
+  const versions = [...(before?.versions ?? (chosen ? [] : [defaultVersion])), ...k8sVersions];
   const found: Release[] = [];
   try {
     for (const dir of k8sDirs) found.push(await givenRelease(dir, io));

@@ -100,7 +100,9 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
   const before = readVagrant(options.name, io);
   const index = before?.index ?? freeIndex(io);
   const shape = unionShape(before?.shape ?? options.shape, options.shape);
-  const [given] = options.k8sDirs ?? [];
+  const [given, second] = options.k8sDirs ?? [];
+  if (second !== undefined)
+    throw problem('lab/bad-options', `Expected one --k8s-dir with --provider vagrant, found also "${second}"`);
   const folder = given === undefined ? undefined : kubernetesFolder(given, ['crictl']);
   const lab: VagrantLab = {
     name: options.name,
@@ -111,6 +113,7 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
     ...(before?.kubernetes === undefined ? {} : { kubernetes: before.kubernetes }),
     ...(folder === undefined ? {} : { kubernetes: { folder, at: sharedFolder, script: installScript() } }),
   };
+  if (before === undefined) removeInventory(lab.inventory, lab.name);
   const dir = home(options.name, io);
   mkdirSync(dir, { recursive: true });
   writeFileSync(join(dir, 'lab.json'), `${JSON.stringify(lab, undefined, 2)}\n`);

@@ -30,7 +30,9 @@ describe.skipIf(reason !== undefined)('a host for real Kubernetes', { timeout: 9
   afterAll(() => labGone(name));
 
   it('has a user with sudo, and neither containerd nor Kubernetes', async () => {
-    const { lab, run } = await host({ fresh: true });
+    // With this umask in its files, the user could not log in.
+    const umask = process.umask(0o077);
+    const { lab, run } = await host({ fresh: true }).finally(() => process.umask(umask));
     const ran = await ranHlb([
       'run',
       'cp1',

@@ -160,6 +160,23 @@ describe.skipIf(missing.length > 0)('Kubernetes from a folder', () => {
     expect(referencesIn(release.folder)).toEqual(images);
   });
 
+  it("has the images of an official release and Docker's short names under the names that nodes ask for", async () => {
+    const { io, files, given, layouts } = await givenFolder();
+    const official = `registry.k8s.io/kube-apiserver-${architecture()}:${version}`;
+    for (const [file, name] of Object.entries({ official, short: 'nginx:1' }))
+      execFileSync('skopeo', ['copy', '-q', `oci:${layouts[1]}`, `docker-archive:${given}/images/${file}.tar:${name}`]);
+    // skopeo completes the name, and docker does not.
+    const short = join(given, 'images/short.tar');
+    const unpacked = mkdtempSync(join(given, 'short-'));
+    execFileSync('tar', ['-C', unpacked, '-xf', short]);
+    const manifest = readFileSync(join(unpacked, 'manifest.json'), 'utf8');
+    rmSync(join(unpacked, 'manifest.json'));
+    put(unpacked, 'manifest.json', manifest.replace('docker.io/library/', ''));
+    execFileSync('tar', ['-C', unpacked, '-cf', short, ...readdirSync(unpacked)]);
+    forget(files, 'kube-apiserver');
+    expect(referencesIn((await givenRelease(given, io)).folder)).toEqual(['docker.io/library/nginx:1', ...images]);
+  });
+
   it('gets the images that it lacks from the registry', async () => {
     const { io, given } = await givenFolder();
     expect(referencesIn((await givenRelease(given, io)).folder)).toEqual(images);
