@@ -1,6 +1,7 @@
-// Runs all suites. Only one lab is busy at a time: the tests on doubles, then the story on real Kubernetes. The tests on doubles
-// mostly wait, so the suites without labs start beside them, at a lower priority. The suite "measured" runs alone at the end, since
-// other load would change its times. `--results DIR` writes the results of each run to DIR, in the format of vitest's reporter "json".
+// Runs all suites. Tests on doubles mostly wait, so the suites without labs run at the same time, at a lower priority. Real
+// Kubernetes needs both cores of a small machine and would starve them, so it comes afterwards. The suite "measured" runs alone at
+// the end, since other load would change its times. `--results DIR` writes the results of each run to DIR, in the format of vitest's
+// reporter "json".
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -26,7 +27,10 @@ function run(name, projects, before = []) {
   });
 }
 
-const rest = run('rest', ['cli', 'oracle', 'property', 'ssh', 'unit'], ['nice', '-n', '10']);
-const codes = [await run('lab', ['lab']), await run('k8s', ['k8s']), await rest];
+const codes = await Promise.all([
+  run('lab', ['lab']),
+  run('rest', ['cli', 'oracle', 'property', 'ssh', 'unit'], ['nice', '-n', '10']),
+]);
+codes.push(await run('k8s', ['k8s']));
 codes.push(await run('measured', ['measured']));
 process.exitCode = Math.max(...codes);

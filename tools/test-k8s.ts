@@ -35,7 +35,7 @@ function runStories(): number {
     HLB_REQUIRE_K8S: '1',
     ...(values.keep === true ? { HLB_KEEP_LAB: '1' } : {}),
   };
-  const args = [join(project, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project=k8s', '--reporter=verbose'];
+  const args = [join(project, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project=k8s', '--reporter=verbose', 'stories'];
   // Ctrl-C ends vitest. This process goes on, so that the page gets the stories that have finished.
   process.on('SIGINT', () => undefined);
   return spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1;

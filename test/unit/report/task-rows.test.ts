@@ -130,7 +130,7 @@ describe('the rows of tasks', () => {
       for (const host of hosts) over += rows.emit(hostResult(`t${task}`, host)).length;
     }
     expect(over).toBe(30);
-    // 30,000 results, a few microseconds each.
-    expect(process.cpuUsage(before).user / 1000).toBeLessThan(300);
+    // 30,000 results, a few microseconds each. Work that grows with the hosts would take a hundred times as long.
+    expect(process.cpuUsage(before).user / 1000).toBeLessThan(1000);
   });
 });

@@ -103,7 +103,7 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     expect(await types('hlb --version')).toMatch(/^\d+\.\d+\.\d+/);
   });
 
-  it('has a Service that answers after "Your first cluster"', { timeout: 900_000, retry: 0 }, async () => {
+  it('has a Service that answers after "Your first cluster"', async () => {
     const [init = '', ...others] = stepsOf('first-cluster.md');
     expect(await follows([init])).toEqual([expect.stringContaining('hlb doctor')]);
     save('group_vars/all/lab.yml', readFileSync(cluster.lab.vars, 'utf8'));
