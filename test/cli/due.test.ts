@@ -191,6 +191,7 @@ describe('hlb doctor', () => {
     const env = { PATH: `${join(dir, 'bin')}:${process.env['PATH']}` };
     const said = async (...more: readonly string[]): Promise<string> =>
       /it does not resolve (\S+),/.exec((await hlb(['doctor', '-i', 'hosts', ...more], env)).stdout)?.[1] ?? 'nothing';
+    expect(await said()).toBe('registry-1.docker.io');
     expect(await said('-e', 'lb_image=registry.example:5000/haproxy:3.2')).toBe('registry.example');
     expect(await said('-e', 'lb_placement=service')).toBe('nothing');
     await write('bin/crictl', '#!/bin/sh\n[ "$*" = "inspecti docker.io/library/haproxy:lts" ]\n', 0o755);

@@ -47,6 +47,7 @@
     cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" { sub(".*:", "", $2); printf "%s ", $2 }'; echo
     [ -e /etc/kubernetes/kubelet.conf ] && echo member || echo new
     registry={{ doctor_registry | quote }} name={{ doctor_registry | regex_replace(':[0-9]+$', '') | quote }}
+    [ "$name" != docker.io ] || name=registry-1.docker.io # containerd pulls from there.
     if [ -z "$registry" ] || getent hosts "$name" >/dev/null || crictl inspecti {{ doctor_image | quote }} >/dev/null 2>&1 ||
       ls "/etc/containerd/certs.d/$registry/hosts.toml" /etc/containerd/certs.d/_default/hosts.toml 2>/dev/null | grep -q . ||
       grep -qsE "registry\.mirrors.*[\"'](\*|$registry)[\"']" /etc/containerd/config.toml ||
