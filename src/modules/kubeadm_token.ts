@@ -58,16 +58,11 @@ export default defineModule({
   },
   result: (_params, _seen, _plan, done) => {
     const [only] = done;
-    if (only?.status !== 'done') return { token: '', ca_cert_hash: '', certificate_key: '' };
+    // In check mode, what is left out is unknown to later tasks.
+    if (only?.status !== 'done') return {};
     const [token = '', hash = '', key = ''] = only.stdout.split('\n');
     if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token) || !/^[0-9a-f]{64}$/.test(hash)) {
-      return {
-        failed: true,
-        msg: 'kubeadm or openssl gave no token or hash of the expected form',
-        token: '',
-        ca_cert_hash: '',
-        certificate_key: '',
-      };
+      return { failed: true, msg: 'kubeadm or openssl gave no token or hash of the expected form' };
     }
     return { token, ca_cert_hash: `sha256:${hash}`, certificate_key: key };
   },

@@ -3,7 +3,7 @@ import { type Cluster, reinstall } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { namesOf } from '../final-state.ts';
 import { containersOf, nodesOf } from '../objects.ts';
-import { changes, changesNothing, clusterName, listHosts } from '../operator.ts';
+import { changes, changesNothing, clusterName, listHosts, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 
 const withTwoWorkers: Hosts = { ...standard, workers: ['w1', 'w2'] };
@@ -21,6 +21,7 @@ const addWorker: Story = {
   to: withTwoWorkers,
   run: async ({ cluster, measured }) => {
     await listHosts(cluster.lab, withTwoWorkers);
+    await succeeds('add-worker.yml', '--check');
     await measured(() => changes('add-worker.yml'));
     await changesNothing('add-worker.yml');
   },
