@@ -160,8 +160,12 @@ function neighbourProblem(hosts: readonly NodeNetwork[], nodes: readonly Address
     }
     const own = host.joined ? [] : host.addresses;
     const twin = others.find((one) => own.some((address) => sameAddress(address, one.address)));
-    if (twin !== undefined)
-      return refused(`${host.node_name} and ${twin.name} would both be Nodes with the address ${twin.address}`, help);
+    if (twin !== undefined) {
+      return refused(
+        `${host.node_name} and ${twin.name} would both be Nodes with the address ${twin.address}`,
+        `Set "node_address" of each host to an address of its own. If ${twin.name} is gone, remove it first: docs/guide/membership.md#a-machine-that-will-not-come-back`,
+      );
+    }
   }
   return undefined;
 }
