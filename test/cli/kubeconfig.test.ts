@@ -15,6 +15,8 @@ describe('hlb kubeconfig', () => {
     ['--valid-for 8', 'from 10m to 365d'],
     ['--server http://192.0.2.1', 'Expected a URL'],
     ['--server https://192.0.2.1 --tunnel', 'cannot be used with'],
+    ['--output -', 'the kubeconfig is printed'],
+    ['--context=', 'not empty'],
     ['--merge --output file', 'cannot be used with'],
   ])('refuses %s', async (args, reason) => {
     const { hlb } = await setupHlb({ 'hosts.yml': inventory });

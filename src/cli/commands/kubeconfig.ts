@@ -32,11 +32,15 @@ export function addKubeconfig(program: Command, system: System, end: End): void 
         .conflicts('server'),
     )
     .optionsGroup('Output:')
-    .option('-o, --output <file>', 'write this file, with mode 0600')
+    .option('-o, --output <file>', 'write this file, with mode 0600', fileName)
     .addOption(
       new Option('--merge', 'add a context to $KUBECONFIG or ~/.kube/config, and switch to it').conflicts('output'),
     )
-    .addOption(new Option('--context <name>', 'the name of the context').default(undefined, 'NAME@CLUSTER'));
+    .addOption(
+      new Option('--context <name>', 'the name of the context')
+        .argParser(contextName)
+        .default(undefined, 'NAME@CLUSTER'),
+    );
   addReachOptions(addOutputOptions(command))
     .addHelpText(
       'after',
@@ -75,4 +79,16 @@ function seconds(text: string): number {
 function serverUrl(text: string): string {
   if (text.startsWith('https://') && URL.canParse(text)) return text.replace(/\/$/, '');
   throw new InvalidArgumentError('Expected a URL such as https://api.example.org:6443.');
+}
+
+/** Whoever writes "-" means stdout, and would not look for a private key in a file of that name. */
+function fileName(text: string): string {
+  if (text !== '-') return text;
+  throw new InvalidArgumentError('Expected a file. Without --output, the kubeconfig is printed.');
+}
+
+/** For kubectl, an empty current context means that there is none. */
+function contextName(text: string): string {
+  if (text !== '') return text;
+  throw new InvalidArgumentError('Expected a name that is not empty.');
 }
