@@ -9,8 +9,14 @@
   failed_when: false
   check_mode: false
 
+# The build of Debian 13 looks for network plugins in /usr/lib/cni, but kubernetes-cni and all others install to /opt/cni/bin.
 - name: Write the default configuration of containerd
-  shell: mkdir -p /etc/containerd && containerd config default > /etc/containerd/.config.toml && mv /etc/containerd/.config.toml /etc/containerd/config.toml
+  shell: |
+    set -e
+    mkdir -p /etc/containerd && cd /etc/containerd
+    containerd config default > .config.toml
+    sed -i 's|/usr/lib/cni|/opt/cni/bin|' .config.toml
+    mv .config.toml config.toml
   when: containerd_configured.rc != 0
   notify: Restart containerd
 
