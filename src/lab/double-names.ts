@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 export const runtimeDir = '/opt/hlb-doubles';
 export const settingsDir = '/etc/hlb-lab';
 
-/** Where the double of kubelet runs commands for that of crictl. */
+/** Where the double of crictl sends its commands to a process that runs already. */
 export const crictlSocket = '/run/hlb-crictl.sock';
 
 /**

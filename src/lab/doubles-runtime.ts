@@ -79,7 +79,7 @@ export async function doublesRuntime(places: LabPlaces): Promise<string> {
 }
 
 /**
- * Has a running double of kubelet do the work (test/kubernetes-doubles/crictl-server.ts). Starts Node only where none runs.
+ * Has a running server do the work (test/kubernetes-doubles/crictl-server.ts). Starts Node only where none runs.
  * Perl is on every Debian.
  */
 const crictlScript = (start: string): string => `#!/usr/bin/perl

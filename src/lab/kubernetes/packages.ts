@@ -20,6 +20,19 @@ interface Package {
 }
 
 /**
+ * The files of cri-tools with the test double. Its service runs the commands, since starting Node for each took two fifths of a
+ * lab's processor time during a rollout.
+ */
+const crictlDouble = [
+  { path: '/usr/bin/crictl', text: `#!/bin/sh\nexec ${runtimeDir}/bin/crictl "$@"\n`, mode: 0o755 },
+  {
+    path: '/usr/lib/systemd/system/hlb-crictl.service',
+    text: '[Service]\nExecStart=/usr/bin/crictl --serve\nRestart=always\n\n[Install]\nWantedBy=multi-user.target\n',
+  },
+  { path: '/DEBIAN/postinst', text: '#!/bin/sh\nexec systemctl enable --quiet --now hlb-crictl\n', mode: 0o755 },
+];
+
+/**
  * Describes packages with the names, dependencies and paths of the official ones, see
  * https://github.com/kubernetes/release/tree/master/cmd/krel/templates/latest
  */
@@ -30,7 +43,6 @@ function describePackages({ version: named, folder, crictl }: Release, tree: str
     version,
     copied: { [`usr/bin/${name}`]: join(folder, 'bin', name) },
   });
-  const double = { path: '/usr/bin/crictl', text: `#!/bin/sh\nexec ${runtimeDir}/bin/crictl "$@"\n`, mode: 0o755 };
   return [
     {
       ...program('kubelet'),
@@ -47,7 +59,7 @@ function describePackages({ version: named, folder, crictl }: Release, tree: str
     {
       name: 'cri-tools',
       version: version.replace(/\d+$/, '0'),
-      ...(crictl === undefined ? { written: [double] } : { copied: { 'usr/bin/crictl': crictl } }),
+      ...(crictl === undefined ? { written: crictlDouble } : { copied: { 'usr/bin/crictl': crictl } }),
     },
     { name: 'kubernetes-cni', version: '1.7.1', copied: { 'opt/cni/bin': join(tree, 'usr/lib/cni') } },
   ];
