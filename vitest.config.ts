@@ -14,6 +14,8 @@ const lifecycle = [
 ];
 /** Each file gets its own process, whose end releases the locks on its labs. */
 const onLabHosts = { testTimeout: 300_000, hookTimeout: 600_000, fileParallelism: false, retry: 1, isolate: true };
+/** A second try would hide a fault that shows only sometimes. A story may have to build the lab's images first. */
+const onKubernetes = { ...onLabHosts, testTimeout: 3_600_000, retry: 0 };
 
 /**
  * Each kind of test is a project, so that `vitest run --project unit` is fast. Tests that start real programs are retried
@@ -37,8 +39,8 @@ export default defineConfig({
       project('cli', ['test/cli/**/*.test.ts'], { testTimeout: 120_000, retry: 1 }),
       project('lab', ['test/lab/**/*.test.ts'], { ...onLabHosts, exclude: [...measured, ...lifecycle] }),
       project('measured', measured, onLabHosts),
-      // A second try would hide a fault that shows only sometimes. A story may have to build the lab's images first.
-      project('k8s', ['test/k8s/**/*.test.ts'], { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
+      project('k8s', ['test/k8s/stories.test.ts'], onKubernetes),
+      project('guide', ['test/k8s/stranger.test.ts'], onKubernetes),
       project('lifecycle', lifecycle, { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
     ],
   },

@@ -3,7 +3,8 @@
 //   npm run test:k8s -- [--keep] [NAME...]
 //   npm run test:k8s -- --rows FILE
 //
-// NAME is a playbook, such as "reboot-nodes"; without one, all stories run. --keep uses the lab of an earlier run, and leaves it.
+// NAME is a playbook, such as "reboot-nodes"; without one, all stories run, and the test that follows the first guide.
+// --keep uses the lab of an earlier run, and leaves it.
 // --rows runs nothing, and takes the rows that `HLB_TRACK_RECORD=FILE npm test` has written.
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -35,7 +36,8 @@ function runStories(): number {
     HLB_REQUIRE_K8S: '1',
     ...(values.keep === true ? { HLB_KEEP_LAB: '1' } : {}),
   };
-  const args = [join(project, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project=k8s', '--reporter=verbose', 'stories'];
+  const projects = ['--project=k8s', ...(positionals.length === 0 ? ['--project=guide'] : [])];
+  const args = [join(project, 'node_modules', 'vitest', 'vitest.mjs'), 'run', ...projects, '--maxWorkers=1', '--reporter=verbose'];
   // Ctrl-C ends vitest. This process goes on, so that the page gets the stories that have finished.
   process.on('SIGINT', () => undefined);
   return spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1;

@@ -12,8 +12,7 @@ import type { Hosts } from '../rig/inventory-of.ts';
 import type { TestLab } from '../rig/lab.ts';
 import { play, type Recap, shipped } from '../rig/shipped.ts';
 
-/** A machine with more cores can run stories side by side, from two checkouts and with two names. */
-export const labName = process.env['HLB_STORY_LAB'] ?? 'stories';
+export const labName = 'stories';
 export const clusterName = 'stories';
 
 /** The operator's project. It lies in the lab's folder, so that it lasts exactly as long as the cluster. */

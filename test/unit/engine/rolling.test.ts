@@ -240,7 +240,7 @@ describe('a guarded rollout', () => {
     const transport: Transport = {
       connect: async (to, signal) => {
         if (to.name !== 'h4') return real.connect(to, signal);
-        await realClock.sleep(1000, signal).catch(() => undefined);
+        await realClock.sleep(4000, signal).catch(() => undefined);
         return err({ reason: 'unreachable', message: 'Cannot reach h4', retry: 'transient' });
       },
     };
@@ -250,7 +250,8 @@ describe('a guarded rollout', () => {
     const from = Date.now();
     const run = await plays.play(text, { ...options, transport, clock });
     expect(batches(run)).toHaveLength(3);
-    expect(Date.now() - from).toBeLessThan(3000);
+    // Waiting for each of the three batches would take 12 s.
+    expect(Date.now() - from).toBeLessThan(12_000);
   });
 
   it('refuses settings and arguments of guards that differ from host to host', async () => {
