@@ -51,10 +51,14 @@ function runningNetwork(p: Params, seen: Seen): Result<RunningNetwork, string> {
   if (!daemons.ok) return daemons;
   if (daemons.value === undefined) return err('it printed nothing');
   const { items } = daemons.value;
+  const [config, binding] = [seen(asked.config).stdout, seen(asked.binding).stdout.trim()];
+  if (!/^networking:/m.test(config)) return err('the ConfigMap kubeadm-config has no section "networking"');
+  if (binding !== '' && !binding.endsWith('/hlb:pod-network'))
+    return err('it printed something else than the name of the binding hlb:pod-network');
   return ok({
     nodes: nodes.value,
-    podSubnet: /^\s*podSubnet: *["']?([^\s"']*)/m.exec(seen(asked.config).stdout)?.[1] ?? '',
-    hasBridge: seen(asked.binding).stdout.trim() !== '',
+    podSubnet: /^\s*podSubnet: *["']?([^\s"']*)/m.exec(config)?.[1] ?? '',
+    hasBridge: binding !== '',
     hasKubeProxy: items.some((one) => one.metadata.name === 'kube-proxy'),
     installers: items
       .filter((one) => one.spec.template.spec.volumes.some(({ hostPath }) => hostPath?.path.startsWith('/etc/cni')))
