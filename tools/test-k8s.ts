@@ -37,7 +37,13 @@ function runStories(): number {
     ...(values.keep === true ? { HLB_KEEP_LAB: '1' } : {}),
   };
   const projects = ['--project=k8s', ...(positionals.length === 0 ? ['--project=guide'] : [])];
-  const args = [join(project, 'node_modules', 'vitest', 'vitest.mjs'), 'run', ...projects, '--maxWorkers=1', '--reporter=verbose'];
+  const args = [
+    join(project, 'node_modules', 'vitest', 'vitest.mjs'),
+    'run',
+    ...projects,
+    '--maxWorkers=1',
+    '--reporter=verbose',
+  ];
   // Ctrl-C ends vitest. This process goes on, so that the page gets the stories that have finished.
   process.on('SIGINT', () => undefined);
   return spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1;

@@ -1,7 +1,11 @@
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
+import { createServer } from 'node:https';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { setupHlb } from '../rig/hlb.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { z } from 'zod';
+import { selfSigned } from '../rig/certificate.ts';
+import { type Ran, setupHlb } from '../rig/hlb.ts';
 
 // test/k8s/kubeconfig.ts has the cases that need a cluster.
 
@@ -34,7 +38,45 @@ describe('hlb kubeconfig', () => {
     const { hlb, dir } = await setupHlb({ 'hosts.yml': inventory });
     const { code, stdout, stderr } = await hlb(['kubeconfig', '-i', 'hosts.yml', '--merge', '--timeout', '1']);
     expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
-    expect(stderr).toMatch(/cp1: .*refused\n.*cp2: .*refused/);
+    expect(stderr).toMatch(/cli\/no-api-server[^]*cp1: .*refused\n.*cp2: .*refused/);
     expect(existsSync(join(dir, '.kube'))).toBe(false);
+  });
+});
+
+describe('hlb kubeconfig on a cluster that answers and refuses all changes', () => {
+  /** Makes this machine a control plane with such a kubectl, runs the command, and expects that it writes nothing. */
+  async function kubeconfig(args: (port: number) => readonly string[]): Promise<Ran> {
+    const tls = selfSigned();
+    const server = createServer(tls, (_, response) => void response.end('ok'));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+    const { port } = z.object({ port: z.int() }).parse(server.address());
+    const vars = { ansible_connection: 'local', node_address: '127.0.0.1', api_port: port };
+    const { hlb, write, dir } = await setupHlb({
+      'hosts.yml': JSON.stringify({ control_plane: { hosts: { cp1: vars } } }),
+    });
+    const kubectl = `#!/bin/sh
+case $* in
+  *'config view'*) printf 'https://127.0.0.1:${port} ${tls.cert.toString('base64')}' ;;
+  *readyz*) ;;
+  *) echo 'Error from server (Forbidden)' >&2; exit 1 ;;
+esac`;
+    await write('bin/kubectl', kubectl, 0o755);
+    const env = { PATH: `${join(dir, 'bin')}:${process.env['PATH']}` };
+    const ran = await hlb(['kubeconfig', '-i', 'hosts.yml', '--merge', ...args(port)], env);
+    expect(existsSync(join(dir, '.kube'))).toBe(false);
+    return ran;
+  }
+
+  it('quotes the refusal to sign', async () => {
+    const { code, stderr } = await kubeconfig(() => []);
+    expect(stderr).toMatch(/cli\/no-certificate[^]*cp1: Error from server \(Forbidden\)/);
+    expect(code).toBe(2);
+  });
+
+  it('refuses a port for the tunnel that is taken, before it asks for a certificate', async () => {
+    const { code, stderr } = await kubeconfig((port) => ['--tunnel', String(port)]);
+    expect(stderr).toMatch(/cli\/tunnel-port.*EADDRINUSE/);
+    expect(code).toBe(5);
   });
 });

@@ -76,7 +76,13 @@ describe.skipIf(reason !== undefined)('a host for real Kubernetes', { timeout: 9
   });
 
   it('is never replaced by one with other options', async () => {
-    await expect(host({ debian: 13, proxy: true })).rejects.toThrow('it was created with Debian 12 and no proxy');
+    const options = { provider: 'nspawn', name, project: tmpdir(), shape, debian: 13, proxy: true } as const;
+    expect(await labUp(options, { say: () => undefined, env: process.env })).toMatchObject({
+      error: {
+        code: 'lab/other-hosts',
+        message: expect.stringContaining('it was created with Debian 12 and no proxy'),
+      },
+    });
   });
 
   it('can have Debian 13, its default route on a second interface, and only a proxy to the repository', async () => {

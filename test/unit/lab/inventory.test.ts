@@ -56,7 +56,9 @@ describe("a lab's inventory", () => {
     const path = written();
     rmSync(varsPath(path));
     writeFileSync(path, 'mine: {}\n');
-    expect(() => write(path, 1)).toThrow('but a lab did not write it');
+    expect(() => write(path, 1)).toThrow(
+      expect.objectContaining({ diagnostic: expect.objectContaining({ code: 'lab/inventory-taken' }) }),
+    );
     removeInventory(path, 'lab');
     expect(readFileSync(path, 'utf8')).toBe('mine: {}\n');
   });
