@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
-import fc from 'fast-check';
+import { assert, property, uint8Array } from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { dnsAnswer } from '../../../src/lab/mirror/serve.ts';
 
@@ -20,8 +20,8 @@ describe("the mirror's name server", () => {
   });
 
   it('survives any message', () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 40, max: 8 }), (bytes) => {
+    assert(
+      property(uint8Array({ maxLength: 40, max: 8 }), (bytes) => {
         expect(() => dnsAnswer(Buffer.from(bytes), [], '198.18.1.2')).not.toThrow();
       }),
     );
