@@ -109,7 +109,8 @@ ${table(['playbook', 'result', 'what it does in the test', 'time', 'Kubernetes',
 ## What the clients saw
 
 [The lab's clients](guide/lab-clients.md) ran on the nodes that stayed up. That page explains each client and each count.
-A cell has the number of requests, then the counts that are not zero. The figures come from one run, and depend on the load of the machine.
+A cell has the number of requests, then the counts that are not zero. The figures come from one run.
+On two cores that also do other work, requests are slow, and a few run into their time limit.
 
 ${table(['playbook', ...kinds], seen)}
 
@@ -123,7 +124,7 @@ ${table(['what happened', 'the same operation with hlb'], outages)}
 
 \`\`\`sh
 npm ci
-npm run test:k8s                   # every playbook, about an hour
+npm run test:k8s                   # every playbook, 60 to 90 minutes on two cores
 npm run test:k8s -- reboot-nodes   # one playbook
 \`\`\`
 
