@@ -284,7 +284,7 @@ describe('values', () => {
         if (hasTags(given) || hasOddFloat(given)) return;
         expect(valueIn(compute(`x | ${filter} | from_yaml`, new Map([['x', given]])))).toEqual(given);
       }),
-      { numRuns: 1000 },
+      { numRuns: 1000, examples: [[new Map([['a', ['\u2028', 'b\u2029c']]]), 'to_yaml']] },
     );
   });
 

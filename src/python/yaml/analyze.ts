@@ -8,9 +8,11 @@ interface Analysis {
 
 /**
  * Returns true if libyaml prints a character without an escape. It escapes all characters beyond the Basic Multilingual
- * Plane.
+ * Plane. Unlike libyaml, hlb also escapes U+2028 and U+2029: they break the line in YAML 1.1 but not in 1.2, so a reader of 1.2,
+ * such as `from_yaml`, would take the indentation after them for text.
  */
 export function isPrintable(code: number): boolean {
+  if (code === 0x2028 || code === 0x2029) return false;
   if (code === 0x0a || (code >= 0x20 && code <= 0x7e)) return true;
   return code >= 0xa0 && code <= 0xfffd && !(code >= 0xd800 && code <= 0xdfff) && code !== 0xfeff;
 }
