@@ -12,6 +12,9 @@ const write = lines(
   '  roles: [cluster]',
   `  vars_files: [${roles}/kube_vip/defaults/main.yml, ${roles}/encryption/defaults/main.yml]`,
   '  tasks:',
+  // This machine does not have the address, so the module would not choose it by itself.
+  '    - node_network: {node_name: cp1, node_address: "{{ node_address }}", node_ips: "{{ node_address }}"}',
+  '      register: node_network',
   '    - copy: {dest: "{{ playbook_dir }}/etcdctl", content: "{{ encryption_etcdctl }}"}',
   ...[`${roles}/create_cluster/templates/kubeadm-config.yaml.j2`, `${roles}/kube_vip/templates/kube-vip.yaml.j2`].map(
     (path) =>
