@@ -77,6 +77,8 @@ async function transfer(
     });
   }
   const { code } = await pipe.ended;
+  // A short program may have ended before its streams were resumed. read() gives what waits in them to the listeners.
+  for (const stream of [pipe.stdout, pipe.stderr]) while (stream.read() !== null);
   signal?.removeEventListener('abort', pipe.destroy);
   if (isAborted(signal)) return aborted(host);
   if (code === undefined)
