@@ -166,8 +166,8 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
 
   it('does not show the text of the shell in the process list', async () => {
     const seen =
-      'cat /proc/[0-9]*/cmdline 2>/dev/null | tr "\\0" " " | grep -c "pass[w]ord-7"; env | grep -c "pass[w]ord-7"';
-    const text = `: password-7; ${seen}; exit 0`;
+      'cat /proc/[0-9]*/cmdline 2>/dev/null | tr "\\0" " " | grep -c "unse[e]n-7"; env | grep -c "unse[e]n-7"';
+    const text = `: unseen-7; ${seen}; exit 0`;
     expect(await one(script(text))).toMatchObject({ status: 'done', stdout: '0\n0\n' });
     const job = { kind: 'start-job', run: script(text), directory: folder, id: '1.2', limitMs: 60_000 } as const;
     await one({ ...job, known: { cmd: text } });
