@@ -55,7 +55,7 @@ const dynamicImports = {
 const builtIn = [];
 for (const folder of ['dist/modules', 'dist/guards']) {
   const list = await readFile(`${folder}/registry.js`, 'utf8');
-  for (const [, file] of list.matchAll(/from ['"]\.\/(\w+\.js)['"]/g)) builtIn.push(`${folder}/${file}`);
+  for (const [, file] of list.matchAll(/from ['"]\.\/([\w/]+\.js)['"]/g)) builtIn.push(`${folder}/${file}`);
 }
 
 /**
@@ -65,7 +65,7 @@ for (const folder of ['dist/modules', 'dist/guards']) {
 const deferred = {
   name: 'deferred',
   setup(on) {
-    on.onResolve({ filter: /^\.\/\w+\.js$/ }, ({ importer, path, resolveDir }) =>
+    on.onResolve({ filter: /^\.\/[\w/]+\.js$/ }, ({ importer, path, resolveDir }) =>
       /dist\/(modules|guards)\/registry\.js$/.test(importer)
         ? { path: resolve(resolveDir, path), namespace: 'deferred' }
         : undefined,

@@ -79,7 +79,7 @@ describe('the layers', () => {
   });
 
   it('keep modules and guards apart from each other', () => {
-    const entry = /^(modules|guards)\/[^/]+\.ts$/;
+    const entry = /^(modules\/(?!lib\/)[^/]+|guards)\/[^/]+\.ts$/;
     const wrong = files
       .filter((file) => entry.test(file) && !file.endsWith('/registry.ts'))
       .flatMap((file) =>

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromData, jsonFields, toData, type Value } from '../../src/core/value.ts';
-import addHost from '../../src/modules/add_host.ts';
-import debug from '../../src/modules/debug.ts';
-import setFact from '../../src/modules/set_fact.ts';
+import addHost from '../../src/modules/control/add_host.ts';
+import debug from '../../src/modules/control/debug.ts';
+import setFact from '../../src/modules/control/set_fact.ts';
 import { str } from '../../src/python/repr.ts';
 
 const scalar: fc.Arbitrary<Value> = fc.oneof(

@@ -5,7 +5,7 @@ import { lookups } from '../../expr/lookups/registry.ts';
 import { signatureText } from '../../expr/runtime/signature.ts';
 import { tests } from '../../expr/tests/registry.ts';
 import { builtinGuards } from '../../guards/registry.ts';
-import { builtinModules } from '../../modules/registry.ts';
+import { builtinModules, moduleGroups } from '../../modules/registry.ts';
 import { holderName, type Keyword, keywords } from '../../playbook/keywords.ts';
 import { explanations } from '../explanations.ts';
 import { guardPage, modulePage } from './module-page.ts';
@@ -29,7 +29,6 @@ export function referencePages(): ReadonlyMap<string, Page> {
 }
 
 function modulesPage(): Page {
-  const rows = builtinModules.map(({ name, summary }) => [`[${name}](modules/${name}.md)`, summary]);
   return {
     title: 'Modules',
     parts: [
@@ -37,7 +36,14 @@ function modulesPage(): Page {
         kind: 'text',
         text: 'Beside them, `include_tasks`, `import_tasks`, `include_role` and `import_role` name other files.',
       },
-      { kind: 'table', head: ['module', 'what it does'], rows },
+      ...Object.entries(moduleGroups).flatMap(([group, modules]): Page['parts'] => [
+        { kind: 'heading', text: group },
+        {
+          kind: 'table',
+          head: ['module', 'what it does'],
+          rows: modules.map(({ name, summary }) => [`[${name}](modules/${name}.md)`, summary]),
+        },
+      ]),
     ],
   };
 }

@@ -16,7 +16,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { compileChange } from '../../../src/host/apply.ts';
 import { lookScript, type Packing } from '../../../src/host/pack-script.ts';
-import { type Look, lookAt } from '../../../src/modules/archive/sources.ts';
+import { type Look, lookAt } from '../../../src/modules/files/archive/sources.ts';
 
 /** These tests use the programs of this machine, and need GNU's tar and zip. */
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterNode } from '../../../src/modules/lib/kube-nodes.ts';
 import type { NodeNetwork } from '../../../src/modules/lib/node-network.ts';
-import { chosenNodes, type Pod } from '../../../src/modules/network_proof/pods.ts';
-import { probeProblem } from '../../../src/modules/network_proof/probes.ts';
-import { decide, type NetworkSpec, type RunningNetwork } from '../../../src/modules/pod_network/decide.ts';
+import { chosenNodes, type Pod } from '../../../src/modules/kubernetes/network_proof/pods.ts';
+import { probeProblem } from '../../../src/modules/kubernetes/network_proof/probes.ts';
+import { decide, type NetworkSpec, type RunningNetwork } from '../../../src/modules/kubernetes/pod_network/decide.ts';
 
 const host = (name: string, address: string, more: Partial<NodeNetwork> = {}): NodeNetwork => ({
   node_name: name,

@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, utimesSync, w
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { leftOutBy } from '../../../src/module/tree-filter.ts';
-import { filterRule } from '../../../src/modules/synchronize/filter-rule.ts';
+import { filterRule } from '../../../src/modules/files/synchronize/filter-rule.ts';
 import { folder, localHosts, runPlay } from '../../rig/run-play.ts';
 
 describe('a pattern of what is left out', () => {

@@ -1,12 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { array, constantFrom, sample, tuple } from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { expandingLine, needsExpansion } from '../../../src/modules/command/expand.ts';
-import { extendedRegex } from '../../../src/modules/wait_for/extended-regex.ts';
+import { expandingLine, needsExpansion } from '../../../src/modules/commands/command/expand.ts';
+import { extendedRegex } from '../../../src/modules/net/wait_for/extended-regex.ts';
 import { matchesGlob } from '../../../src/python/glob.ts';
 import { modeProblem, modeText, parseMode, resolveMode } from '../../../src/module/mode.ts';
 import { durationText, linesOf, momentText } from '../../../src/module/output.ts';
-import { localTime } from '../../../src/modules/file/touch.ts';
+import { localTime } from '../../../src/modules/files/file/touch.ts';
 import { unitFileText } from '../../../src/modules/lib/unit-file.ts';
 import { regexOf } from '../../../src/python/regex.ts';
 import { wordsOf } from '../../../src/python/shell-words.ts';

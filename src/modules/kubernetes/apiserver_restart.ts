@@ -1,0 +1,239 @@
+import { z } from 'zod';
+import { containers, file, unit } from '../../host/ask.ts';
+import type { Change, Transaction, WaitUntil } from '../../host/change.ts';
+import { contentOf } from '../../host/content.ts';
+import { quote } from '../../host/quote.ts';
+import { removePath, runShell, writeFile } from '../../module/change.ts';
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { choice, int, list, optional, path, text, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import {
+  componentDisrupts,
+  components,
+  healthOf,
+  manifestQueryOf,
+  manifestText,
+  stoppedQueryOf,
+} from '../lib/control-plane.ts';
+
+const params = z
+  .strictObject({
+    component: withDefault(choice(components), 'kube-apiserver', 'Which static pod of the control plane'),
+    state: withDefault(
+      choice(['restarted', 'stopped', 'started', 'plan']),
+      'restarted',
+      '`stopped` leaves its manifest out of the folder of kubelet until `started` puts it back; `plan` only reports whether a restart is due',
+    ),
+    if_older_than: withDefault(
+      list(path()),
+      [],
+      'Restart only if one of these files, such as a renewed certificate, changed after the container was started',
+    ),
+    manifest: optional(
+      text(),
+      'Restart the component with this manifest if the present one differs; the present one is restored if the component does not become healthy',
+    ),
+    timeout: withDefault(int({ min: 1 }), 300, 'Seconds that it may take to stop, and again to be healthy'),
+  })
+  .refine((p) => ['restarted', 'plan'].includes(p.state) || p.if_older_than.length === 0, {
+    error: 'Only a restart can depend on the age of files',
+    path: ['if_older_than'],
+  })
+  .refine((p) => p.manifest === undefined || (p.state === 'restarted' && p.if_older_than.length === 0), {
+    error: 'Another manifest needs a restart, whatever the age of files',
+    path: ['manifest'],
+  });
+type Params = z.output<typeof params>;
+
+const kubelet = unit('kubelet.service');
+const manifest = (p: Params) => manifestQueryOf(p.component);
+const away = (p: Params) => stoppedQueryOf(p.component);
+const fileQuery = (one: string) => file(one, { follow: true, exact: true });
+
+const runningOf = (p: Params, seen: Seen) =>
+  seen(containers(p.component)).containers.find((one) => one.name === p.component && one.state === 'running');
+
+/** Succeeds only if crictl answers and lists no container. */
+const goneScript = 'c=$(crictl ps -q --name "^$1\\$") && [ -z "$c" ]';
+
+/**
+ * Stops the pod with one script on the host, which continues if the connection is lost. If the pod does not stop, its
+ * manifest is restored. `isOut` is true if an earlier script was killed and has left the manifest outside the
+ * directory.
+ */
+function stopping(p: Params, isOut: boolean): Transaction {
+  const [from, to] = [manifest(p).path, away(p).path];
+  return {
+    kind: 'transaction',
+    summary: `${p.state === 'stopped' ? 'stop' : 'restart'} ${p.component}`,
+    do: [...taking(p, isOut), ...(p.state === 'stopped' ? [] : [{ kind: 'rename', from: to, to: from } as const])],
+    verify: [],
+    undo: [runShell(`[ ! -e ${quote(to)} ] || mv -f ${quote(to)} ${quote(from)}`)],
+  };
+}
+
+/** Takes the manifest out of the directory and waits until the pod has stopped. */
+function taking(p: Params, isOut: boolean): readonly Change[] {
+  const gone: WaitUntil = {
+    kind: 'wait-until',
+    until: { kind: 'command', argv: ['sh', '-c', goneScript, 'sh', p.component], code: 0 },
+    timeoutMs: p.timeout * 1000,
+    intervalMs: 200,
+    summary: `${p.component} to stop`,
+    onTimeout: ['crictl', 'ps', '--name', p.component],
+  };
+  return [...(isOut ? [] : [{ kind: 'rename', from: manifest(p).path, to: away(p).path } as const]), gone];
+}
+
+/**
+ * Restarts the pod with another manifest. The former one is kept outside the directory until the pod is healthy, and
+ * comes back if it is not.
+ */
+function replacing(p: Params, seen: Seen, next: string, isOut: boolean): readonly Change[] {
+  const [from, to] = [manifest(p).path, away(p).path];
+  const former = manifestText(p.component, seen) ?? '';
+  return [
+    {
+      kind: 'transaction',
+      summary: `restart ${p.component} with another manifest`,
+      do: [...taking(p, isOut), writeFile(from, contentOf(next), { mode: 0o600 })],
+      verify: [healthy(p, next)],
+      undo: [runShell(`mv -f ${quote(to)} ${quote(from)}`), healthy(p, former)],
+    },
+    removePath(to),
+  ];
+}
+
+/**
+ * Waits until the component itself reports that it is healthy, without using a balancer. All old containers were gone
+ * before, so a running one is new.
+ */
+function healthy(p: Params, text: string): WaitUntil {
+  const answers = healthOf(p.component, text);
+  return {
+    kind: 'wait-until',
+    until: {
+      kind: 'all',
+      of: [
+        { kind: 'container', pod: p.component, container: p.component, stableMs: 1000 },
+        { kind: 'successive', times: 2, of: answers },
+      ],
+    },
+    timeoutMs: p.timeout * 1000,
+    intervalMs: 500,
+    summary: `${p.component} runs and ${answers.url} answers ${answers.statuses.join(' or ')}`,
+    onTimeout: [
+      'sh',
+      '-c',
+      'crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\\$" | head -n 1)" 2>&1',
+      'sh',
+      p.component,
+    ],
+  };
+}
+
+/** Returns the files that have changed since the container was started; a string with the path if one is missing. */
+function changedSince(p: Params, seen: Seen, startedAt: number): readonly string[] | string {
+  const facts = p.if_older_than.map((one) => ({ one, fact: seen(fileQuery(one)) }));
+  const missing = facts.find(({ fact }) => !fact.exists);
+  if (missing !== undefined) return missing.one;
+  return facts.filter(({ fact }) => fact.exists && fact.mtime * 1000 >= startedAt).map(({ one }) => one);
+}
+
+function restart(p: Params, seen: Seen, isOut: boolean): Plan {
+  const running = runningOf(p, seen);
+  const present = manifestText(p.component, seen) ?? '';
+  if (p.manifest !== undefined) {
+    if (p.manifest === present && running !== undefined && !isOut)
+      return plan([], { why: `${p.component} has this manifest` });
+    return plan(replacing(p, seen, p.manifest, isOut));
+  }
+  if (p.if_older_than.length > 0 && running !== undefined && !isOut) {
+    const changed = changedSince(p, seen, running.createdAt);
+    if (typeof changed === 'string')
+      return refuse(`There is no "${changed}" to compare the age of ${p.component} with`);
+    if (changed.length === 0) return plan([], { why: `${p.component} was started after these files changed` });
+  }
+  return plan([stopping(p, isOut), healthy(p, present)]);
+}
+
+/** Reports whether `restarted` would change something. */
+function isDue(p: Params, seen: Seen): boolean {
+  const running = runningOf(p, seen);
+  if (p.if_older_than.length === 0 || running === undefined || !seen(manifest(p)).exists) return true;
+  const changed = changedSince(p, seen, running.createdAt);
+  return typeof changed === 'string' || changed.length > 0;
+}
+
+const putBack = (p: Params): Change => ({ kind: 'rename', from: away(p).path, to: manifest(p).path });
+
+/** Restarts a static pod by removing its manifest and putting it back, because kubelet follows the manifest. */
+export default defineModule({
+  name: 'apiserver_restart',
+  summary: "Restarts, stops or starts this host's API server, etcd, controller manager or scheduler",
+  examples: [
+    'apiserver_restart: {}',
+    'apiserver_restart:\n  component: etcd\n  if_older_than: [/etc/kubernetes/pki/etcd/server.crt]',
+    'apiserver_restart:\n  component: etcd\n  state: stopped',
+    'apiserver_restart:\n  manifest: "{{ wanted.stdout }}"',
+  ],
+  params,
+  returns: z.object({
+    id: z.string().meta({ description: 'Id of the container that runs afterwards; empty for a stopped one' }),
+    previous_id: z.string().meta({ description: 'Id of the previous container; empty if there was none' }),
+    due: z.boolean().meta({ description: 'With `plan`: whether a restart is due' }),
+  }),
+  convergence: (p) => {
+    if (p.state === 'plan') return 'reads';
+    return p.state === 'restarted' && p.if_older_than.length === 0 && p.manifest === undefined ? 'always' : 'converges';
+  },
+  observe: (p) => [manifest(p), away(p), kubelet, containers(p.component), ...p.if_older_than.map(fileQuery)],
+  plan: (p, seen) => {
+    const isThere = seen(manifest(p)).exists;
+    // After an interrupted restart or a stop, the manifest is outside the directory.
+    const isOut = !isThere && seen(away(p)).exists;
+    if (!isThere && !isOut) {
+      return refuse(`This host has no "${manifest(p).path}": kubeadm has made no ${p.component} here`, {
+        help: 'Run this on a control plane',
+      });
+    }
+    if (p.state === 'plan')
+      return plan([], { why: `a restart of ${p.component} ${isDue(p, seen) ? 'is' : 'is not'} due` });
+    if (p.state === 'stopped' && isOut && runningOf(p, seen) === undefined)
+      return plan([], { why: `${p.component} is stopped` });
+    if (p.state === 'started' && isThere && runningOf(p, seen) !== undefined)
+      return plan([], { why: `${p.component} runs` });
+    if (seen(kubelet).activeState !== 'active') {
+      return refuse(`kubelet is ${seen(kubelet).activeState}: nothing would stop or start ${p.component}`, {
+        help: 'Start kubelet.service first, see "journalctl -u kubelet"',
+      });
+    }
+    if (p.state === 'restarted') return restart(p, seen, isOut);
+    if (p.state === 'started')
+      return plan([...(isOut ? [putBack(p)] : []), healthy(p, manifestText(p.component, seen) ?? '')]);
+    return plan([stopping(p, isOut)]);
+  },
+  result: (p, seen, _plan, done) => {
+    const before = runningOf(p, seen)?.id ?? '';
+    const reported = done.map((one) => ('stdout' in one ? one.stdout : '')).join('\n');
+    const now = /container ([0-9a-f]+) has run/.exec(reported)?.[1];
+    const id = now ?? (p.state === 'stopped' && done.length > 0 ? '' : before);
+    return { id, previous_id: before, due: p.state === 'plan' && isDue(p, seen) };
+  },
+  interim: ({ component, state, timeout }) =>
+    state === 'plan'
+      ? undefined
+      : {
+          state: `${component} stopped`,
+          ...(state === 'started' ? {} : { end: { component, state: 'started', timeout } }),
+          isOver: state !== 'stopped',
+        },
+  disrupts: (p, made) =>
+    made.kind === 'plan' && made.changes.length > 0 && p.state !== 'started'
+      ? componentDisrupts(p.component)
+      : ['nothing'],
+  mayDisrupt: (p) => {
+    if (p?.state === 'plan') return ['nothing'];
+    return p === undefined ? ['etcd', 'api_server'] : componentDisrupts(p.component);
+  },
+});

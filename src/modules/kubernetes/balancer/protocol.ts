@@ -1,0 +1,419 @@
+import { endpointText } from '../../../core/address.ts';
+import { caText, clusterCaQuery, ofThisCluster } from '../../../ha/certificate.ts';
+import { sameChecks } from '../../../ha/checks.ts';
+import {
+  type BalancerConfig,
+  configHash,
+  type HaproxyVersion,
+  isOlder,
+  oldestVersion,
+  renderConfig,
+  type Server,
+  sessionsScript,
+  supportFile,
+} from '../../../ha/config.ts';
+import {
+  candidateName,
+  configName,
+  layoutOf,
+  masterSocketName,
+  previousName,
+  socketName,
+  stateName,
+} from '../../../ha/layout.ts';
+import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
+import { parseProcesses } from '../../../ha/processes.ts';
+import { statesFor } from '../../../ha/servers-state.ts';
+import type { SupportFile } from '../../../ha/stale-sessions.ts';
+import { undoOf } from '../../../ha/transition.ts';
+import { command, containers, file, haproxy, http, unit } from '../../../host/ask.ts';
+import type { Change, Transaction, WaitUntil } from '../../../host/change.ts';
+import { contentOf } from '../../../host/content.ts';
+import type { ContainersFact, Observation } from '../../../host/observation.ts';
+import { run, writeFile } from '../../../module/change.ts';
+import type { Seen } from '../../../module/define.ts';
+import type { Params } from './params.ts';
+import { backendIn, loadedQueries } from './servers.ts';
+
+/** Returns the requested configuration. */
+export function configOf(p: Params): BalancerConfig {
+  const { inside, socketDirectory } = layoutOf(p.placement);
+  return {
+    servers: p.servers,
+    bind: p.bind,
+    port: p.port,
+    ...(p.formerBinds === undefined ? {} : { formerBinds: p.formerBinds }),
+    healthPort: p.health_port,
+    socket: `${socketDirectory}/${socketName}`,
+    stateFile: `${inside}/${stateName}`,
+    maxConnections: p.max_connections,
+    aliveStatuses: p.alive_statuses,
+    scriptFile: `${inside}/${sessionsScript.name}`,
+    ...caOf(p),
+  };
+}
+
+function caOf(p: Params): Pick<BalancerConfig, 'caFile'> {
+  if (!p.validate_certs) return {};
+  if (p.ca_file !== undefined) return { caFile: p.ca_file };
+  return p.ca === undefined ? {} : { caFile: inHaproxy(p, caFile(p.ca).name) };
+}
+
+const caFile = (pem: string): SupportFile => supportFile('ca', 'crt', pem);
+
+/**
+ * Adds the CA of the next configuration: the cluster's CA on the host if the task names none, otherwise the one in use.
+ */
+export function withCa(p: Params, seen: Seen, current: string | undefined): Params {
+  if (!p.validate_certs || p.ca !== undefined || p.ca_file !== undefined) return p;
+  const pem = caText(seen(clusterCaQuery));
+  if (pem !== '') return { ...p, ca: pem };
+  const [, used] = /^ {2}default-server .* ca-file (\S+)/m.exec(current ?? '') ?? [];
+  return used === undefined ? p : { ...p, ca_file: used };
+}
+
+/** Writes the files that the next configuration refers to, before haproxy validates it. */
+function supportFiles(p: Params): readonly Change[] {
+  const ca = p.validate_certs && p.ca_file === undefined && p.ca !== undefined ? [caFile(p.ca)] : [];
+  return [sessionsScript, ...ca].map(({ name, text }) =>
+    writeFile(onHost(p, name), contentOf(text), { mode: 0o644, quiet: true }),
+  );
+}
+
+const placeOf = ({ address, port }: Server): string => endpointText(address, port);
+
+/** Returns the path of a file in the balancer's directory, as the host sees it. */
+export const onHost = (p: Params, name: string): string => `${layoutOf(p.placement).directory}/${name}`;
+const inHaproxy = (p: Params, name: string): string => `${layoutOf(p.placement).inside}/${name}`;
+
+/** Asks for the current configuration file. */
+export const configQuery = (p: Params) => file(onHost(p, configName), { hashes: ['sha256'], contentLimit: 256 * 1024 });
+const stateQuery = (p: Params) =>
+  haproxy(`${layoutOf(p.placement).socketDirectory}/${socketName}`, ['show servers state']);
+const masterSocket = (p: Params) => `${layoutOf(p.placement).socketDirectory}/${masterSocketName}`;
+const masterQuery = (p: Params) => file(masterSocket(p));
+const processesQuery = (p: Params) => haproxy(masterSocket(p), ['show proc']);
+/** Asks for the hash of the configuration that the running process has loaded. */
+export const servedQuery = (p: Params) => http(`http://127.0.0.1:${p.health_port}/hlb-config`);
+
+export type Container = ContainersFact['containers'][number];
+
+function containerOf(p: Params, fact: ContainersFact | undefined): Container | undefined {
+  return fact?.containers.find((one) => one.name === p.container && one.state === 'running');
+}
+
+/**
+ * Runs a command in the balancer's container, so that the same binary as in use reports its version and validates the
+ * configuration.
+ */
+function inPlace(container: Container | undefined, argv: readonly string[]): readonly string[] {
+  return container === undefined ? argv : ['crictl', 'exec', container.id, ...argv];
+}
+
+/**
+ * The running balancer, which must be reloaded after a change; undefined if none runs. `container` is undefined for a
+ * service.
+ */
+export type Running = { readonly container: Container | undefined } | undefined;
+
+/** Returns the running balancer. */
+export function runningOf(p: Params, seen: Seen): Running {
+  if (p.placement === 'static_pod') {
+    const container = containerOf(p, seen(containers(p.pod)));
+    return container === undefined ? undefined : { container };
+  }
+  return seen(unit(p.unit)).activeState === 'active' ? { container: undefined } : undefined;
+}
+
+/** Returns the single configuration file that an older balancer pod mounts. */
+export function singleFile(p: Params, seen: Seen): string | undefined {
+  return p.placement === 'static_pod' ? mountedFile(seen.maybe(manifestQuery(p.pod))) : undefined;
+}
+
+/** Returns the observations that are needed before a change. */
+export function queries(p: Params, seen: Seen): readonly Observation[] {
+  const first = [
+    configQuery(p),
+    clusterCaQuery,
+    ...(p.placement === 'static_pod' ? [containers(p.pod), manifestQuery(p.pod)] : [unit(p.unit), masterQuery(p)]),
+  ];
+  if (p.placement === 'static_pod' && seen.maybe(containers(p.pod)) === undefined) return first;
+  if (p.placement !== 'static_pod' && seen.maybe(unit(p.unit)) === undefined) return first;
+  const running = runningOf(p, seen);
+  // A balancer may answer although no container or service of it was found.
+  if (running === undefined) return singleFile(p, seen) === undefined ? [...first, servedQuery(p)] : first;
+  // If the old pod has a stats socket, it is not at the path that the next pod uses.
+  if (singleFile(p, seen) !== undefined) return [...first, ...loadedQueries(p, seen)];
+  const master = p.placement !== 'static_pod' && seen(masterQuery(p)).exists ? [processesQuery(p)] : [];
+  return [
+    ...first,
+    servedQuery(p),
+    stateQuery(p),
+    versionQuery(running.container),
+    ...master,
+    ...loadedQueries(p, seen),
+  ];
+}
+
+/**
+ * Warns about failed reloads. The worker that starts after one cannot take over the listener, so a connection may be
+ * refused (observed with haproxy 2.6 to 3.2).
+ */
+export function reloadWarnings(p: Params, seen: Seen): readonly string[] {
+  if (p.placement === 'static_pod' || !seen(masterQuery(p)).exists) return [];
+  const [text = ''] = seen(processesQuery(p)).answers;
+  const failed = parseProcesses(text).find((one) => one.kind === 'master')?.failedReloads ?? 0;
+  if (failed === 0) return [];
+  return [
+    `The last ${failed === 1 ? 'reload' : `${failed} reloads`} of haproxy failed; a connection may be refused at this one`,
+  ];
+}
+
+/** Asks for the version of the binary that is in use. */
+export function versionQuery(container: Container | undefined) {
+  return command(inPlace(container, ['haproxy', '-v']), { answers: [{ code: 0, says: '^HA-?Proxy version ' }] });
+}
+
+function reload(p: Params, container: Container | undefined): Change {
+  if (container === undefined) return { kind: 'systemctl', verb: 'reload', unit: p.unit, scope: 'system' };
+  return run(['kill', '-USR2', String(container.pid)], {
+    summary: `reload haproxy (SIGUSR2 to ${container.pid})`,
+    touches: [`haproxy:${p.pod}`],
+  });
+}
+
+function waitFor(p: Params, summary: string, until: WaitUntil['until']): WaitUntil {
+  return { kind: 'wait-until', summary, until, timeoutMs: p.timeout * 1000, intervalMs: 200 };
+}
+
+function servesHash(p: Params, hash: string) {
+  return {
+    kind: 'http',
+    url: `http://127.0.0.1:${p.health_port}/hlb-config`,
+    statuses: [200],
+    body: hash,
+    verifyTls: false,
+    timeoutMs: 1000,
+  } as const;
+}
+
+/** Waits until the process reports that it has loaded this configuration, still in the same container. */
+function loaded(p: Params, hash: string, container: Container | undefined): WaitUntil {
+  const answers = servesHash(p, hash);
+  const same =
+    container === undefined ? [] : [{ kind: 'path', path: `/proc/${container.pid}`, present: true } as const];
+  return waitFor(p, `haproxy serves the configuration ${hash.slice(0, 12)}`, {
+    kind: 'all',
+    of: [...same, { kind: 'successive', times: 3, of: answers }],
+  });
+}
+
+function formerText(p: Params, seen: Seen): string | undefined {
+  const before = seen(configQuery(p));
+  return before.exists && before.content !== undefined ? new TextDecoder().decode(before.content) : undefined;
+}
+
+/** Reports whether the results of the former health checks are still valid for the next configuration. */
+function isFollowed(p: Params, former: string | undefined): boolean {
+  const found = former === undefined ? undefined : backendIn(p, former);
+  if (former === undefined || found?.ok !== true) return false;
+  const word = (server: Server): string => `${server.name} ${placeOf(server)}`;
+  const next = new Set(p.servers.map(word));
+  const stays = found.value.servers.some((one) => next.has(word(one)));
+  return stays && sameChecks(former, renderConfig(configOf(p)));
+}
+
+/**
+ * Returns how many checks in a row, 200 ms apart, must find the servers up. If the former results are not valid, the
+ * time is long enough for each health check to fail twice (inter 2 s, fastinter 500 ms).
+ */
+function looks(p: Params, former: string | undefined): number {
+  return isFollowed(p, former) ? 3 : 15;
+}
+
+/** Waits until at least `min_up` servers are up and the API answers through the balancer. */
+function alive(p: Params, times: number): readonly WaitUntil[] {
+  if (p.min_up === 0) return [];
+  const up = {
+    kind: 'http',
+    url: `http://127.0.0.1:${p.health_port}/hlb-servers`,
+    statuses: [200],
+    search: `^(${numbersFrom(p.min_up, p.servers.length)}) `,
+    verifyTls: false,
+    timeoutMs: 1000,
+  } as const;
+  const address = p.bind === '0.0.0.0' || p.bind === '*' ? '127.0.0.1' : p.bind === '::' ? '::1' : p.bind;
+  const endpoint = endpointText(address, p.port);
+  const through = isReady(p, endpoint, 2000);
+  return [
+    waitFor(p, `at least ${p.min_up} of ${p.servers.length} API servers are up`, {
+      kind: 'successive',
+      times,
+      of: up,
+    }),
+    waitFor(p, `the API answers through ${endpoint}`, { kind: 'successive', times: 3, of: through }),
+  ];
+}
+
+function numbersFrom(least: number, most: number): string {
+  return Array.from({ length: most - least + 1 }, (_, index) => String(least + index)).join('|');
+}
+
+/**
+ * Writes the next configuration under a name that haproxy does not load and validates it with the binary in use. An
+ * invalid configuration goes no further.
+ */
+export function examine(p: Params, container: Container | undefined): readonly Change[] {
+  return [
+    // A backup from an earlier change must not be restored for this one.
+    { kind: 'remove', path: onHost(p, previousName), recursive: false, quiet: true },
+    ...supportFiles(p),
+    writeFile(onHost(p, candidateName), contentOf(renderConfig(configOf(p))), { mode: 0o644, quiet: true }),
+    run(inPlace(container, ['haproxy', '-c', '-f', inHaproxy(p, candidateName)]), {
+      summary: 'haproxy looks at the next configuration',
+      touches: [],
+      quiet: true,
+    }),
+  ];
+}
+
+/**
+ * Checks the readiness of an API server with the status and the CA of haproxy's next checks. Before there is a CA, the
+ * certificate is not verified.
+ */
+function isReady(p: Params, endpoint: string, timeoutMs: number) {
+  const caFile = hostFileOf(p);
+  return {
+    kind: 'http',
+    url: `https://${endpoint}/readyz`,
+    statuses: [...p.alive_statuses],
+    ...(caFile === undefined ? { verifyTls: false } : { ...ofThisCluster, caFile }),
+    timeoutMs,
+  } as const;
+}
+
+/**
+ * Checks the next servers before the reload if the former health checks are not valid for them. Enough servers must
+ * pass from this node. Otherwise they would go down one by one after the reload.
+ */
+export function trial(p: Params, seen: Seen): readonly Change[] {
+  if (p.min_up === 0 || isFollowed(p, formerText(p, seen))) return [];
+  const passes = p.servers.map((server) => isReady(p, placeOf(server), 2000));
+  const summary = `at least ${p.min_up} of ${p.servers.length} API servers pass the checks of the next configuration`;
+  return [waitFor(p, summary, { kind: 'count', least: p.min_up, of: passes })];
+}
+
+/** Returns the path of the CA on the host; undefined if there is none or only the container sees it. */
+function hostFileOf(p: Params): string | undefined {
+  const { placement } = p;
+  const { inside, directory } = layoutOf(placement);
+  const { caFile: path } = caOf(p);
+  if (path === undefined || placement !== 'static_pod') return path;
+  return path.startsWith(`${inside}/`) ? directory + path.slice(inside.length) : undefined;
+}
+
+/**
+ * Replaces the configuration in a transaction: saves the servers' states, renames the file, reloads and verifies that
+ * it is served. If that fails, restores the former configuration and verifies it too.
+ */
+export function update(p: Params, seen: Seen, container: Container | undefined): Change {
+  const before = seen(configQuery(p));
+  const former = formerText(p, seen);
+  const [states = ''] = seen(stateQuery(p)).answers;
+  const served = seen(servedQuery(p));
+  const oldHash = served.status === 200 ? new TextDecoder().decode(served.body).trim() : undefined;
+  const keep: Change = {
+    kind: 'copy-path',
+    from: onHost(p, configName),
+    to: onHost(p, previousName),
+    recursive: false,
+    backup: false,
+  };
+  return {
+    kind: 'transaction',
+    summary: `balancer configuration ${configHash(configOf(p)).slice(0, 12)}: ${p.servers.map((one) => one.name).join(', ')}`,
+    do: [
+      ...(before.exists ? [keep] : []),
+      ...(states === ''
+        ? []
+        : [writeFile(onHost(p, stateName), contentOf(statesFor(states, p.servers)), { mode: 0o644 })]),
+      { kind: 'rename', from: onHost(p, candidateName), to: onHost(p, configName) },
+      reload(p, container),
+    ],
+    verify: [loaded(p, configHash(configOf(p)), container), ...alive(p, looks(p, former))],
+    undo: before.exists
+      ? [
+          // Copied, not renamed, so that it can be restored again.
+          { ...keep, from: onHost(p, previousName), to: onHost(p, configName) },
+          reload(p, container),
+          ...(oldHash === undefined ? [] : [loaded(p, oldHash, container)]),
+        ]
+      : [],
+    ...undoIf(p, former, oldHash),
+  };
+}
+
+/**
+ * Restores the former list only if that leaves the node enough live API servers (`undoOf`), which the node checks
+ * directly, or if the former configuration is still loaded because the reload failed.
+ */
+function undoIf(p: Params, text: string | undefined, oldHash: string | undefined): Pick<Transaction, 'undoIf'> {
+  const former = text === undefined ? undefined : backendIn(p, text);
+  if (p.min_up === 0 || former?.ok !== true) return {};
+  const { servers } = former.value;
+  const names = (list: readonly Server[]): readonly string[] => list.map((one) => one.name);
+  const { to } = undoOf({ phase: 'contract', node: p.bind, from: names(servers), to: names(p.servers) });
+  const ready = servers.filter((one) => to.includes(one.name)).map((server) => isReady(p, placeOf(server), 3000));
+  const alive = { kind: 'count', least: p.min_up, of: ready } as const;
+  const until =
+    oldHash === undefined ? alive : ({ kind: 'count', least: 1, of: [servesHash(p, oldHash), alive] } as const);
+  return {
+    undoIf: {
+      kind: 'wait-until',
+      summary: `at least ${p.min_up} of the former API servers ${names(servers).join(', ')} to answer`,
+      until,
+      timeoutMs: 10_000,
+      intervalMs: 500,
+    },
+  };
+}
+
+/** Returns why a version of haproxy is not supported; undefined if it is. */
+export function versionProblem(version: HaproxyVersion | undefined): string | undefined {
+  if (version === undefined || !isOlder(version, oldestVersion)) return undefined;
+  return `haproxy ${version.major}.${version.minor} is too old: ${oldestVersion.major}.${oldestVersion.minor} or later is needed, 2.8 or later is better`;
+}
+
+/** Passes the configuration as an argument, because the container does not mount the new directory. */
+const lookAtArgument = 'printf %s "$1" >/tmp/hlb.cfg && haproxy -c -f /tmp/hlb.cfg';
+
+/**
+ * Prepares the replacement of a pod that mounts a single file. Validates the next configuration with the binary in use
+ * and writes the files that the next manifest mounts.
+ */
+export function prepareMigration(p: Params, container: Container | undefined): readonly Change[] {
+  // The container does not see the files that the configuration refers to either.
+  const { scriptFile: _, caFile: __, ...config } = configOf(p);
+  const text = renderConfig(config);
+  const look: readonly Change[] =
+    container === undefined
+      ? []
+      : [
+          run(['crictl', 'exec', container.id, 'sh', '-c', lookAtArgument, 'sh', text], {
+            summary: 'haproxy looks at the next configuration',
+            touches: [],
+            quiet: true,
+          }),
+        ];
+  return [...look, ...firstFiles(p)];
+}
+
+/** Writes all files of a balancer that has not run with this directory yet. */
+export function firstFiles(p: Params): readonly Change[] {
+  return [
+    { kind: 'make-directory', path: layoutOf(p.placement).directory, parents: true },
+    writeFile(onHost(p, stateName), contentOf('1\n'), { mode: 0o644, quiet: true }),
+    ...supportFiles(p),
+    writeFile(onHost(p, configName), contentOf(renderConfig(configOf(p))), { mode: 0o644 }),
+  ];
+}

@@ -1,0 +1,117 @@
+import { sameAddress } from '../../../core/address.ts';
+import { placeText } from '../../../core/source.ts';
+import { findApiBackend } from '../../../ha/api-backend.ts';
+import { balancerStatus, balancerQueries } from '../../../ha/balancer-status.ts';
+import { type BalancerPlace, defaultPlace } from '../../../ha/balancer-place.ts';
+import { bindsIn, type Server, writtenHash } from '../../../ha/config.ts';
+import { configName, layoutOf } from '../../../ha/layout.ts';
+import type { LoadedBackend } from '../../../ha/loaded-backends.ts';
+import type { Facts } from '../../../host/facts.ts';
+import { keyOf } from '../../../host/key.ts';
+import type { Observation } from '../../../host/observation.ts';
+import type { Seen } from '../../../module/define.ts';
+import type { Params } from './params.ts';
+
+/** The servers of the next configuration, or the reason why they cannot be determined. */
+export type Servers =
+  | { readonly kind: 'servers'; readonly servers: readonly Server[] }
+  | { readonly kind: 'unknown'; readonly reason: string };
+
+function placeOf(p: Params): BalancerPlace {
+  return {
+    ...defaultPlace,
+    placement: p.placement,
+    port: p.port,
+    healthPort: p.health_port,
+    pod: p.pod,
+    container: p.container,
+    unit: p.unit,
+  };
+}
+
+/** Returns the observations that show which servers the running balancer has loaded. Empty without `keep_loaded`. */
+export function loadedQueries(p: Params, seen: Seen): readonly Observation[] {
+  if (!p.keep_loaded) return [];
+  const place = placeOf(p);
+  // A configuration that hlb did not write takes several rounds, each based on the answers of the one before.
+  let queries = balancerQueries(place, new Map());
+  for (let known = -1; known < queries.length; ) {
+    known = queries.length;
+    queries = balancerQueries(place, factsOf(seen, queries));
+  }
+  return queries;
+}
+
+/**
+ * Returns the requested servers and, with `keep_loaded`, those that the running balancer lists. If a listed server has
+ * the name of a requested one but another address, it gets a new name.
+ */
+export function serversOf(p: Params, seen: Seen, current: string | undefined): Servers {
+  if (!p.keep_loaded) return { kind: 'servers', servers: p.servers };
+  const place = placeOf(p);
+  const { running, backends, problem } = balancerStatus(place, factsOf(seen, loadedQueries(p, seen)));
+  if (!running) return { kind: 'servers', servers: p.servers };
+  if (backends === undefined)
+    return {
+      kind: 'unknown',
+      reason: `Which servers the balancer lists cannot be determined: ${problem ?? 'it does not say'}`,
+    };
+  const listed = current === undefined ? [] : listedIn(p, current);
+  const isAt = (one: Server) => (other: Server) => sameAddress(one.address, other.address) && one.port === other.port;
+  const servers: Server[] = [];
+  // Keeps the order of the running balancer, so that an unchanged list does not cause a reload.
+  for (const backend of backends) {
+    const found = addressOf(backend, listed);
+    if (found === undefined)
+      return { kind: 'unknown', reason: `The balancer lists "${backend.name}", and does not report its address` };
+    const wanted = p.servers.find(isAt(found));
+    const taken = wanted === undefined && p.servers.some((one) => one.name === found.name);
+    servers.push(wanted ?? (taken ? { ...found, name: `${found.name}-before` } : found));
+  }
+  servers.push(...p.servers.filter((one) => !servers.some(isAt(one))));
+  return { kind: 'servers', servers };
+}
+
+/** Finds the backend in the current configuration, which may listen on another port than the next one. */
+export function backendIn(p: Params, current: string): ReturnType<typeof findApiBackend> {
+  const [bind] = bindsIn(current);
+  const port = Number(bind?.slice(bind.lastIndexOf(':') + 1)) || p.port;
+  return findApiBackend({ path: configPath(p), text: current }, port);
+}
+
+function listedIn(p: Params, current: string): readonly Server[] {
+  const found = backendIn(p, current);
+  return found.ok ? found.value.servers : [];
+}
+
+/** Prefers the address in the file, which may be a host name. The process reports only resolved addresses. */
+function addressOf({ name, address, port }: LoadedBackend, listed: readonly Server[]): Server | undefined {
+  const line = listed.find((one) => one.name === name);
+  if (line !== undefined) return { name, address: line.address, port: line.port };
+  return address === undefined || port === undefined ? undefined : { name, address, port };
+}
+
+/**
+ * Returns why a configuration that hlb did not write must not be replaced: its servers cannot be determined. It may
+ * belong to a balancer for another service.
+ */
+export function foreignProblem(p: Params, current: string | undefined): string | undefined {
+  if (current === undefined || writtenHash(current) !== undefined) return undefined;
+  const found = backendIn(p, current);
+  if (found.ok) return undefined;
+  const { message, at } = found.error;
+  return `hlb did not write ${configPath(p)} and cannot determine which servers it has: ${message}${at === undefined ? '' : ` (${placeText(at)})`}`;
+}
+
+export function configPath(p: Params): string {
+  return `${layoutOf(p.placement).directory}/${configName}`;
+}
+
+function factsOf(seen: Seen, queries: readonly Observation[]): Facts {
+  return new Map(
+    queries.flatMap((observation) => {
+      const fact = seen.maybe(observation);
+      return fact === undefined ? [] : [[keyOf(observation), { observation, fact }] as const];
+    }),
+  );
+}

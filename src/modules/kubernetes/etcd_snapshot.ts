@@ -1,0 +1,255 @@
+import { posix } from 'node:path';
+import { z } from 'zod';
+import type { JsonObject } from '../../core/value.ts';
+import { clusterCa } from '../../ha/certificate.ts';
+import { etcdctlFunction } from '../../ha/etcdctl.ts';
+import { command, containers } from '../../host/ask.ts';
+import { parseGoJson } from '../../host/go-json.ts';
+import type { CommandQuery } from '../../host/observation.ts';
+import { quote, quoteAll } from '../../host/quote.ts';
+import { runShell } from '../../module/change.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { choice, dict, filledText, int, path, required, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import { flagIn, imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
+import { complaintOf } from '../lib/kubectl.ts';
+
+const params = z
+  .strictObject({
+    path: required(path(), 'Path of the snapshot on the host'),
+    state: withDefault(
+      choice(['saved', 'verified', 'restored']),
+      'saved',
+      "`saved`: a new one of the running etcd, which is read again before it counts; `verified`: only read; `restored`: the data of this host's member is made of it, while etcd is stopped on every host",
+    ),
+    initial_cluster: withDefault(
+      dict(filledText()),
+      {},
+      'With `restored`: the peer URL of every member by its name, the same on each host, such as "https://192.0.2.11:2380"',
+    ),
+    bump_revision: withDefault(
+      int({ min: 0 }),
+      1_000_000_000,
+      'With `restored`: how far revisions jump, so that no controller sees time run backwards; 0 leaves them',
+    ),
+    timeout: withDefault(int({ min: 1 }), 600, 'Seconds until it fails'),
+  })
+  .refine((p) => p.state !== 'restored' || Object.keys(p.initial_cluster).length > 0, {
+    error: 'Name every member of the restored cluster',
+    path: ['initial_cluster'],
+  });
+type Params = z.output<typeof params>;
+
+interface Etcd {
+  readonly image: string;
+  readonly name: string;
+  readonly peer: string;
+  readonly data: string;
+}
+
+/** Returns the settings of this host's member from kubeadm's manifest; undefined if there is none. */
+function etcdOf(seen: Seen): Etcd | undefined {
+  const manifest = manifestText('etcd', seen);
+  const image = manifest === undefined ? undefined : imageIn(manifest);
+  if (manifest === undefined || image === undefined) return undefined;
+  const flag = (name: string): string => flagIn(manifest, name) ?? '';
+  const data = flag('data-dir');
+  return { image, name: flag('name'), peer: flag('initial-advertise-peer-urls'), data: data || '/var/lib/etcd' };
+}
+
+/**
+ * Defines the shell function `u`, which runs etcdutl: the one on the host, or the one in etcd's image, which is
+ * available even if etcd is stopped. The image has no shell; the directories are mounted under their own paths.
+ */
+function etcdutlFunction(image: string, folders: readonly string[]): string {
+  const mounts = [...new Set(folders)].map((folder) => `type=bind,src=${folder},dst=${folder},options=rbind:rw`);
+  const words = ['ctr', '--namespace=k8s.io', 'run', '--rm', ...mounts.map((mount) => `--mount=${mount}`), image];
+  return `if command -v etcdutl >/dev/null; then u() { etcdutl "$@"; }
+elif command -v ctr >/dev/null; then u() { ${quoteAll(words)} "hlb-etcdutl-$$" etcdutl "$@"; }
+else echo 'Nothing here reads a snapshot: install etcdutl' >&2; exit 69; fi`;
+}
+
+/**
+ * Prints `own` if the snapshot holds the CA on this host: in base64 in the ConfigMap cluster-info, and as text in
+ * kube-root-ca.crt. Compares pieces with the serial number, because the beginning of all certificates is the same.
+ */
+const ownScript = (path: string): string =>
+  `grep -qaF -e "$(sed -n 2p ${clusterCa})" -e "$(base64 -w0 ${clusterCa} | cut -c 41-400)" ${quote(path)} && echo own`;
+
+const folderOf = (p: Params): string => posix.dirname(p.path);
+
+function statusQuery(p: Params, { image }: Etcd): CommandQuery {
+  const script = `[ -f ${quote(p.path)} ] || { echo ${quote(`There is no snapshot "${p.path}"`)} >&2; exit 1; }
+${etcdutlFunction(image, [folderOf(p)])}
+u snapshot status ${quote(p.path)} -w json || exit
+[ ! -f ${clusterCa} ] || { ${ownScript(p.path)}; }
+exit 0`;
+  return command(['/bin/sh', '-c', script], { timeoutMs: p.timeout * 1000, answers: 'any' });
+}
+
+const Status = z.looseObject({
+  hash: z.number(),
+  revision: z.int().min(1),
+  totalKey: z.int().min(1),
+  totalSize: z.int(),
+  version: z.string().default(''),
+});
+
+/**
+ * Parses etcdutl's JSON, which is on a line of its own. Returns undefined for any other output, such as that for an
+ * empty snapshot.
+ */
+function statusIn(stdout: string): z.output<typeof Status> | undefined {
+  const line = stdout.split('\n').find((one) => one.startsWith('{"hash"'));
+  return Status.safeParse(parseGoJson(line ?? '')).data;
+}
+
+const isOwn = (stdout: string): boolean => /^own$/m.test(stdout);
+
+/**
+ * Saves a snapshot. The container sees only etcd's data directory, so the snapshot is written there, moved, and
+ * verified before it gets its final name.
+ */
+function saving(p: Params, { image, data }: Etcd): string {
+  const made = `${data}/.hlb-snapshot.db`;
+  return `${etcdctlFunction()}
+umask 077
+trap ${quote(`rm -f -- ${quoteAll([made, `${made}.part`, `${p.path}.part`])}`)} EXIT
+mkdir -p -- ${quote(folderOf(p))} || exit
+${etcdutlFunction(image, [folderOf(p)])}
+e snapshot save ${quote(made)} >&2 || exit
+mv -f -- ${quote(made)} ${quote(`${p.path}.part`)} || exit
+u snapshot status ${quote(`${p.path}.part`)} -w json || exit
+mv -f -- ${quote(`${p.path}.part`)} ${quote(p.path)}`;
+}
+
+const keptPath = (data: string, { now }: Pick<Context, 'now'>): string => `${data}.before-${Math.floor(now)}`;
+
+/** Restores a snapshot next to the old data, which is moved away only after that succeeded. */
+function restoring(p: Params, { image, name, peer, data }: Etcd, context: Context): string {
+  const made = `${data}/.hlb-restored`;
+  const kept = keptPath(data, context);
+  const words = [
+    p.path,
+    `--data-dir=${made}`,
+    `--name=${name}`,
+    `--initial-advertise-peer-urls=${peer}`,
+    `--initial-cluster=${Object.entries(p.initial_cluster)
+      .map(([member, url]) => `${member}=${url}`)
+      .join(',')}`,
+    ...(p.bump_revision === 0 ? [] : [`--bump-revision=${p.bump_revision}`, '--mark-compacted']),
+  ];
+  return `umask 077
+mkdir -p -- ${quote(data)} || exit
+${etcdutlFunction(image, [folderOf(p), data])}
+c=$(crictl ps -q --name '^etcd$') || exit
+[ -z "$c" ] || { echo 'etcd runs here' >&2; exit 1; }
+rm -rf -- ${quote(made)}
+u snapshot restore ${quoteAll(words)} || exit
+if [ -e ${quote(`${data}/member`)} ]; then mkdir -p -- ${quote(kept)} && mv -- ${quote(`${data}/member`)} ${quote(kept)} || exit; fi
+mv -- ${quote(`${made}/member`)} ${quote(`${data}/member`)} && rmdir -- ${quote(made)}`;
+}
+
+function planFor(p: Params, seen: Seen, etcd: Etcd, context: Context): Plan {
+  const options = { detach: true, timeoutMs: p.timeout * 1000, touches: ['etcd', `file:${folderOf(p)}`] };
+  const runs = seen(containers('etcd')).containers.some((one) => one.name === 'etcd' && one.state === 'running');
+  if (p.state === 'saved') {
+    if (!runs)
+      return refuse('etcd does not run here', { help: 'Save the snapshot on a control plane whose etcd is healthy' });
+    return plan([runShell(saving(p, etcd), { ...options, summary: `save a snapshot of etcd to ${p.path}` })]);
+  }
+  if (runs) {
+    return refuse('etcd runs here: its data cannot be replaced under it', {
+      help: 'Stop the API servers and etcd of every control plane first, with "apiserver_restart" and "state: stopped"',
+    });
+  }
+  if (p.initial_cluster[etcd.name] !== etcd.peer) {
+    const wanted = p.initial_cluster[etcd.name] ?? 'not there';
+    return refuse(`The member of this host is ${etcd.name} at ${etcd.peer}, and in "initial_cluster" it is ${wanted}`);
+  }
+  const status = statusIn(seen(statusQuery(p, etcd)).stdout);
+  if (status === undefined) return refuse(`"${p.path}" is not a snapshot: ${complaintOf(seen(statusQuery(p, etcd)))}`);
+  if (!isOwn(seen(statusQuery(p, etcd)).stdout)) {
+    return refuse(
+      `"${p.path}" is a snapshot of another cluster: it does not hold the certificate authority of this one`,
+      {
+        help: 'Restore a snapshot that "etcd-snapshot.yml" has saved of this cluster',
+      },
+    );
+  }
+  const change = runShell(restoring(p, etcd, context), {
+    ...options,
+    summary: `restore the etcd member ${etcd.name} from ${p.path} (revision ${status.revision})`,
+  });
+  return plan([change]);
+}
+
+function shown(p: Params, stdout: string): JsonObject {
+  const status = statusIn(stdout);
+  if (status === undefined) return { path: p.path, hash: '', revision: 0, keys: 0, size: 0, version: '' };
+  const { hash, revision, totalKey, totalSize, version } = status;
+  return { path: p.path, hash: hash.toString(16), revision, keys: totalKey, size: totalSize, version };
+}
+
+/** Snapshots contain the data of the cluster, but not the key of the encryption at rest. */
+export default defineModule({
+  name: 'etcd_snapshot',
+  summary: 'Saves a snapshot of etcd, verifies one, or restores a stopped member from it',
+  examples: [
+    'etcd_snapshot:\n  path: /var/backups/etcd/today.db',
+    'etcd_snapshot:\n  path: /var/backups/etcd/today.db\n  state: verified',
+    'etcd_snapshot:\n  path: /root/snapshot.db\n  state: restored\n  initial_cluster:\n    cp1: https://192.0.2.11:2380\n    cp2: https://192.0.2.12:2380\n    cp3: https://192.0.2.13:2380',
+  ],
+  params,
+  returns: z.object({
+    path: z.string().meta({ description: 'Path of the snapshot' }),
+    hash: z.string().meta({ description: 'Hash of its content, as etcdutl shows it' }),
+    revision: z.int().meta({ description: 'Revision of the cluster that it holds' }),
+    keys: z.int().meta({ description: 'Number of its keys' }),
+    size: z.int().meta({ description: 'Bytes of its data' }),
+    version: z.string().meta({ description: 'Version of the storage; empty if the snapshot has none' }),
+    own: z
+      .boolean()
+      .optional()
+      .meta({ description: 'Whether it is a snapshot of the cluster of this host; not with `saved`' }),
+    member: z
+      .string()
+      .optional()
+      .meta({ description: "Name of this host's member, for `initial_cluster`; not with `saved`" }),
+    peer: z.string().optional().meta({ description: 'Its peer URL' }),
+    kept: z.string().optional().meta({ description: 'Folder with the data that a restore has replaced' }),
+  }),
+  convergence: (p) => (p.state === 'verified' ? 'reads' : 'always'),
+  observe: (p, seen) => {
+    const first = [manifestQueryOf('etcd'), stoppedQueryOf('etcd'), containers('etcd')] as const;
+    if (first.some((one) => seen.maybe(one) === undefined)) return first;
+    const etcd = etcdOf(seen);
+    return etcd === undefined || p.state === 'saved' ? first : [...first, statusQuery(p, etcd)];
+  },
+  plan: (p, seen, _inputs, context) => {
+    const etcd = etcdOf(seen);
+    if (etcd === undefined)
+      return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
+    if (p.state !== 'verified') return planFor(p, seen, etcd, context);
+    const fact = seen(statusQuery(p, etcd));
+    if (statusIn(fact.stdout) === undefined) return refuse(`"${p.path}" is not a snapshot: ${complaintOf(fact)}`);
+    return plan([], { why: 'a snapshot was only read' });
+  },
+  result: (p, seen, _plan, [done], _inputs, context) => {
+    const etcd = etcdOf(seen);
+    if (etcd === undefined) return {};
+    if (p.state !== 'saved') {
+      const kept = p.state === 'restored' && done?.status === 'done' ? { kept: keptPath(etcd.data, context) } : {};
+      const { stdout } = seen(statusQuery(p, etcd));
+      return { ...shown(p, stdout), own: isOwn(stdout), member: etcd.name, peer: etcd.peer, ...kept };
+    }
+    if (done?.status !== 'done') return shown(p, '');
+    const found = shown(p, done.stdout);
+    return statusIn(done.stdout) === undefined
+      ? { ...found, failed: true, msg: `etcdutl does not see a snapshot with keys in "${p.path}"` }
+      : found;
+  },
+  // Reading a snapshot disrupts nothing, and a restore requires that etcd is already stopped.
+  disrupts: () => ['nothing'],
+  mayDisrupt: () => ['nothing'],
+});

@@ -1,0 +1,196 @@
+import { z } from 'zod';
+import { endpointText } from '../../core/address.ts';
+import { bindsIn, configHash, parseVersion, renderConfig } from '../../ha/config.ts';
+import { configName } from '../../ha/layout.ts';
+import { listenersIn, listenersOf } from '../../ha/listeners.ts';
+import { port } from '../../host/ask.ts';
+import type { Observation } from '../../host/observation.ts';
+
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import { type Params, params } from './balancer/params.ts';
+import { usersQuery } from './balancer/users.ts';
+import {
+  configOf,
+  configQuery,
+  examine,
+  firstFiles,
+  onHost,
+  prepareMigration,
+  queries,
+  type Running,
+  reloadWarnings,
+  runningOf,
+  servedQuery,
+  singleFile,
+  trial,
+  update,
+  versionProblem,
+  versionQuery,
+  withCa,
+} from './balancer/protocol.ts';
+import { configPath, foreignProblem, serversOf } from './balancer/servers.ts';
+
+/** Returns the current text of the configuration file. */
+function currentText(p: Params, seen: Seen): string | undefined {
+  const fact = seen(configQuery(p));
+  return fact.exists && fact.content !== undefined ? new TextDecoder().decode(fact.content) : undefined;
+}
+
+/** Returns the parameters with the servers, the former ports and the CA of the next configuration. */
+function settled(p: Params, seen: Seen): Params {
+  const current = currentText(p, seen);
+  const found = serversOf(p, seen, current);
+  const complete = withCa(p, seen, current);
+  const formerBinds = keptBinds(p, current);
+  return {
+    ...complete,
+    ...(found.kind === 'servers' ? { servers: [...found.servers] } : {}),
+    ...(formerBinds.length === 0 ? {} : { formerBinds }),
+  };
+}
+
+/** Returns where the current configuration listens for clients on the same address, but on another port. */
+function otherPorts({ bind, port: wanted }: Params, current = ''): readonly string[] {
+  const onAddress = endpointText(bind, 0).replace(/0$/, '');
+  return bindsIn(current).filter((one) => one.startsWith(onAddress) && one !== endpointText(bind, wanted));
+}
+
+/** Returns the further addresses that the next configuration listens on. */
+function keptBinds(p: Params, current: string | undefined): readonly string[] {
+  const asked = p.other_ports.filter((other) => other !== p.port).map((other) => endpointText(p.bind, other));
+  return [...new Set([...(p.keep_loaded ? otherPorts(p, current) : []), ...asked])];
+}
+
+/** Returns the addresses that the current configuration listens on and the next one does not. */
+function closedBinds(p: Params, current: string | undefined): readonly string[] {
+  const kept = keptBinds(p, current);
+  return otherPorts(p, current).filter((one) => !kept.includes(one));
+}
+
+function planFor(p: Params, seen: Seen, running: Running): Plan {
+  const single = singleFile(p, seen);
+  if (single !== undefined) return planForSingleFile(p, seen, single, running);
+  return running === undefined ? planForStopped(p, seen) : planForRunning(p, seen, running);
+}
+
+const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
+
+/** Plans for a pod that mounts its configuration as a single file, which it never reads again. */
+function planForSingleFile(p: Params, seen: Seen, single: string, running: Running): Plan {
+  if (!p.migrate) {
+    return refuse(`Pod "${p.pod}" mounts the single file "${single}", so it never sees a change of its configuration`, {
+      help: 'Run playbooks/migrate-balancers.yml: node by node, the manifest is replaced by one that mounts the directory, and the node is without its balancer for some seconds',
+    });
+  }
+  if (isCurrent(p, seen)) return plan([], { why: 'the configuration waits for the manifest that mounts it' });
+  return plan(prepareMigration(p, running?.container));
+}
+
+function planForStopped(p: Params, seen: Seen): Plan {
+  if (seen(servedQuery(p)).status === 200) {
+    const what = p.placement === 'static_pod' ? `container "${p.container}" of pod "${p.pod}"` : `unit "${p.unit}"`;
+    return refuse(`A balancer answers on port ${p.health_port}, but the ${what} does not run`, {
+      help: 'Without it the balancer cannot be asked to load a configuration. One that runs in another way, such as under systemd, is moved by playbooks/migrate-balancers.yml; otherwise see which process holds the port',
+    });
+  }
+  if (isCurrent(p, seen)) return plan([], { why: 'the configuration is as it should be; the balancer does not run' });
+  const foreign = foreignProblem(p, currentText(p, seen));
+  return foreign === undefined ? plan(firstFiles(p)) : refuse(foreign, { help: foreignHelp });
+}
+
+function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Running>): Plan {
+  const problem = versionProblem(parseVersion(seen(versionQuery(container)).stdout));
+  if (problem !== undefined) return refuse(problem, { help: 'Install a newer haproxy, or use a newer image' });
+  const current = currentText(p, seen);
+  const foreign = foreignProblem(p, current);
+  if (foreign !== undefined) return refuse(foreign, { help: foreignHelp });
+  const closed = closedBinds(p, current);
+  const users = closed.length === 0 ? '' : seen(usersQuery(closed)).stdout.trim();
+  if (users !== '') {
+    return refuse(`${closed.join(', ')} would be closed, and is still in use: ${users.replaceAll('\n', ', ')}`, {
+      help: 'Run playbooks/migrate-balancers.yml: it serves both ports until nothing uses the old one',
+    });
+  }
+  const served = seen(servedQuery(p));
+  const serves = served.status === 200 && new TextDecoder().decode(served.body).trim() === configHash(configOf(p));
+  if (serves && isCurrent(p, seen)) return plan([], { why: 'the balancer serves this configuration' });
+  return plan([...examine(p, container), ...trial(p, seen), update(p, seen, container)], {
+    warnings: [...reloadWarnings(p, seen), ...(listensElsewhere(p, seen) ? [elsewhere(p)] : [])],
+  });
+}
+
+/**
+ * Reports whether the next configuration listens on an address that may not be available. haproxy then closes the old
+ * one for seconds, and the validation of the configuration does not detect that. A free port beside the current one is
+ * available.
+ */
+function listensElsewhere(p: Params, seen: Seen): boolean {
+  const text = currentText(p, seen);
+  const before = (text === undefined ? undefined : listenersIn({ path: configPath(p), text })) ?? [];
+  const { api, health } = listenersOf(configOf(p));
+  const isFree = otherPorts(p, text).length > 0 && p.port >= 1024 && seen.maybe(port(p.port))?.listeners.length === 0;
+  // The health port is free if nothing answers there.
+  return (!before.includes(api) && !isFree) || (!before.includes(health) && seen(servedQuery(p)).status !== 0);
+}
+
+/** Returns the queries for a change of the port. */
+function portQueries(p: Params, seen: Seen): readonly Observation[] {
+  if (seen.maybe(configQuery(p)) === undefined) return [];
+  const current = currentText(p, seen);
+  const closed = closedBinds(p, current);
+  return otherPorts(p, current).length === 0
+    ? []
+    : [port(p.port), ...(closed.length === 0 ? [] : [usersQuery(closed)])];
+}
+
+const elsewhere = (p: Params): string =>
+  `haproxy does not listen on ${listenersOf(configOf(p)).api} yet, and no process can hand this port over, so the node may be without its balancer for seconds`;
+
+const foreignHelp = 'Fix the file there, or move it away if it is not the balancer of the API';
+
+/**
+ * Changes the balancer's configuration on one node without losing connections and verifies that it is loaded. Never
+ * changes the manifest of the pod.
+ */
+export default defineModule({
+  name: 'haproxy_config',
+  summary: "Writes the configuration of a node's API balancer, and loads it without losing a connection",
+  examples: [
+    'haproxy_config:\n  servers:\n    - {name: cp1, address: 192.0.2.11}\n    - {name: cp2, address: 192.0.2.12}\n    - {name: cp3, address: 192.0.2.13}',
+    'haproxy_config:\n  placement: service\n  servers: "{{ backends }}"\n  min_up: 2',
+  ],
+  params,
+  returns: z.object({
+    path: z.string().meta({ description: 'Path of the configuration on the host' }),
+    hash: z.string().meta({ description: 'Answer of /hlb-config after the configuration is loaded' }),
+    servers: z.array(z.string()).meta({ description: 'Names of the servers' }),
+  }),
+  convergence: () => 'converges',
+  observe: (p, seen) => [...queries(p, seen), ...portQueries(p, seen)],
+  plan: (p, seen) => {
+    const found = serversOf(p, seen, currentText(p, seen));
+    if (found.kind === 'unknown') {
+      return refuse(found.reason, {
+        help: 'Repair the balancer of this node first, or give the whole list in "servers"',
+      });
+    }
+    return planFor(settled(p, seen), seen, runningOf(p, seen));
+  },
+  result: (p, seen) => {
+    const own = settled(p, seen);
+    return {
+      path: onHost(p, configName),
+      hash: configHash(configOf(own)),
+      servers: own.servers.map((one) => one.name),
+    };
+  },
+  // A reload hands the listener over, so it disrupts nothing.
+  disrupts: (p, made, seen) =>
+    made.kind === 'plan' && made.changes.some(({ kind }) => kind === 'transaction') && listensElsewhere(p, seen)
+      ? ['balancer']
+      : ['nothing'],
+  mayDisrupt: () => ['nothing'],
+  lists: (p, seen) => settled(p, seen).servers,
+  mayList: (p) => (p === undefined || p.keep_loaded ? 'unknown' : p.servers),
+});

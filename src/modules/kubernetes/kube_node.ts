@@ -1,0 +1,257 @@
+import { z } from 'zod';
+import type { JsonObject } from '../../core/value.ts';
+import type { Change, ChangeOutcome } from '../../host/change.ts';
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import {
+  bool,
+  choice,
+  dict,
+  filledText,
+  int,
+  list,
+  optional,
+  required,
+  text,
+  withDefault,
+} from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { type DrainView, drainView, PodList } from '../lib/pods-on-node.ts';
+
+const taintPattern = /^([^=:]+?)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)(-?)$/;
+
+const params = z.strictObject({
+  name: required(filledText(), 'Name of the Node object'),
+  state: withDefault(
+    choice(['present', 'cordoned', 'drained', 'uncordoned', 'absent']),
+    'present',
+    '`cordoned`: takes no new pods; `drained`: its pods have moved as well; `uncordoned`: takes pods; `absent`: the Node object is deleted',
+  ),
+  only_own: withDefault(
+    bool(),
+    false,
+    'With `uncordoned`: only if hlb has cordoned the node, in this run or in an earlier one that was interrupted',
+  ),
+  labels: withDefault(dict(text().nullable()), {}, 'Labels by name; null removes one'),
+  taints: withDefault(
+    list(
+      filledText().refine((taint) => taintPattern.test(taint), {
+        error:
+          'Expected "key=value:Effect", or "key:Effect-" to remove one; effects are NoSchedule, PreferNoSchedule and NoExecute',
+      }),
+    ),
+    [],
+    'Taints as kubectl writes them, such as "dedicated=db:NoSchedule"; "dedicated:NoSchedule-" removes one',
+  ),
+  ignore_daemonsets: withDefault(bool(), true, 'Drain although pods of daemon sets stay'),
+  delete_emptydir_data: withDefault(bool(), false, 'Drain even if pods lose their data in an emptyDir'),
+  force: withDefault(bool(), false, 'Drain even if pods without a controller are lost for good'),
+  disable_eviction: withDefault(bool(), false, 'Delete pods instead of evicting them, past disruption budgets'),
+  grace_period: optional(int({ min: 0 }), 'Seconds that each pod has to end; by default the value of the pod'),
+  pod_selector: optional(filledText(), 'Labels of the pods that leave; all of them when left out'),
+  timeout: withDefault(int({ min: 1 }), 300, 'Seconds until a drain fails; the node stays cordoned then'),
+  kubeconfig: kubeconfigParam,
+});
+type Params = z.output<typeof params>;
+
+/** Marks the nodes that hlb has cordoned, so that it never uncordons others. */
+const mark = 'hlb/cordoned';
+
+const Node = z.looseObject({
+  metadata: z.looseObject({
+    name: z.string(),
+    labels: z.record(z.string(), z.string()).default({}),
+    annotations: z.record(z.string(), z.string()).default({}),
+  }),
+  spec: z.looseObject({
+    unschedulable: z.boolean().default(false),
+    taints: z.array(z.looseObject({ key: z.string(), value: z.string().default(''), effect: z.string() })).default([]),
+  }),
+  status: z.looseObject({
+    conditions: z.array(z.looseObject({ type: z.string(), status: z.string() })).default([]),
+    nodeInfo: z.looseObject({ kubeletVersion: z.string().default('') }).default({ kubeletVersion: '' }),
+  }),
+});
+type Node = z.output<typeof Node>;
+
+const nodeQuery = (p: Params) =>
+  kubectlQuery(p.kubeconfig, ['get', 'node', p.name, '--ignore-not-found', '-o', 'json']);
+const podsQuery = (p: Params) =>
+  kubectlQuery(p.kubeconfig, [
+    'get',
+    'pods',
+    '--all-namespaces',
+    `--field-selector=spec.nodeName=${p.name}`,
+    '--output=json',
+    ...(p.pod_selector === undefined ? [] : [`--selector=${p.pod_selector}`]),
+  ]);
+
+const isOwn = (node: Node): boolean => node.metadata.annotations[mark] !== undefined;
+
+function labelWords(p: Params, node: Node): readonly string[] {
+  return Object.entries(p.labels).flatMap(([key, value]) => {
+    const now = node.metadata.labels[key];
+    if (value === null) return now === undefined ? [] : [`${key}-`];
+    return now === value ? [] : [`${key}=${value}`];
+  });
+}
+
+function taintWords(p: Params, node: Node): readonly string[] {
+  return p.taints.filter((taint) => {
+    const [, key, value = '', effect, minus] = taintPattern.exec(taint) ?? [];
+    const now = node.spec.taints.find((one) => one.key === key && one.effect === effect);
+    return minus === '-' ? now !== undefined : now?.value !== value;
+  });
+}
+
+/** Returns the changes to labels and taints, which all states except `absent` support. */
+function settings(p: Params, node: Node): readonly Change[] {
+  const labels = labelWords(p, node);
+  const taints = taintWords(p, node);
+  return [
+    ...(labels.length === 0 ? [] : [kubectlRun(p.kubeconfig, ['label', 'node', p.name, '--overwrite', ...labels])]),
+    ...(taints.length === 0 ? [] : [kubectlRun(p.kubeconfig, ['taint', 'node', p.name, '--overwrite', ...taints])]),
+  ];
+}
+
+/** Sets the mark first. If the run is interrupted between the two commands, the next run cordons the marked node. */
+function cordon(p: Params, node: Node): readonly Change[] {
+  if (node.spec.unschedulable) return [];
+  return [
+    kubectlRun(p.kubeconfig, ['annotate', 'node', p.name, '--overwrite', `${mark}=true`], { quiet: true }),
+    kubectlRun(p.kubeconfig, ['cordon', p.name], { summary: `cordon node ${p.name}` }),
+  ];
+}
+
+function uncordon(p: Params, node: Node): readonly Change[] {
+  if (p.only_own && !isOwn(node)) return [];
+  return [
+    ...(node.spec.unschedulable
+      ? [kubectlRun(p.kubeconfig, ['uncordon', p.name], { summary: `uncordon node ${p.name}` })]
+      : []),
+    ...(isOwn(node) ? [kubectlRun(p.kubeconfig, ['annotate', 'node', p.name, `${mark}-`], { quiet: true })] : []),
+  ];
+}
+
+/** Runs detached, so that the drain continues if the connection is lost. */
+function drain(p: Params): Change {
+  const flags = [
+    `--ignore-daemonsets=${p.ignore_daemonsets}`,
+    `--delete-emptydir-data=${p.delete_emptydir_data}`,
+    `--force=${p.force}`,
+    `--disable-eviction=${p.disable_eviction}`,
+    ...(p.grace_period === undefined ? [] : [`--grace-period=${p.grace_period}`]),
+    ...(p.pod_selector === undefined ? [] : [`--pod-selector=${p.pod_selector}`]),
+    `--timeout=${p.timeout}s`,
+  ];
+  return kubectlRun(p.kubeconfig, ['drain', p.name, ...flags], {
+    detach: true,
+    timeoutMs: (p.timeout + 30) * 1000,
+    summary: `drain node ${p.name}`,
+  });
+}
+
+function drained(p: Params, seen: Seen): DrainView {
+  const pods = kubectlObject(seen(podsQuery(p)), PodList);
+  return drainView(pods.ok ? (pods.value?.items ?? []) : [], p);
+}
+
+const planned = (changes: readonly Change[], why: string): Plan => plan(changes, changes.length === 0 ? { why } : {});
+
+function planFor(p: Params, node: Node, seen: Seen): Plan {
+  const own = settings(p, node);
+  if (p.state === 'present') return planned(own, `node ${p.name} is as it should be`);
+  if (p.state === 'uncordoned') {
+    const kept = p.only_own && node.spec.unschedulable && !isOwn(node);
+    const why = kept ? `somebody else has cordoned node ${p.name}` : `node ${p.name} takes pods`;
+    return planned([...own, ...uncordon(p, node)], why);
+  }
+  if (p.state === 'cordoned') return planned([...own, ...cordon(p, node)], `node ${p.name} is cordoned already`);
+  const pods = kubectlObject(seen(podsQuery(p)), PodList);
+  if (!pods.ok || pods.value === undefined) {
+    return refuse(`kubectl did not list the pods of node "${p.name}": ${pods.ok ? 'it printed nothing' : pods.error}`);
+  }
+  const { evicted, blocked } = drained(p, seen);
+  if (blocked.length > 0) {
+    return refuse(`kubectl would refuse to drain node "${p.name}": ${blocked.join(', ')}`, {
+      help: 'Move these pods, or allow it with the parameter in brackets',
+    });
+  }
+  const leaving = evicted.length === 0 ? [] : [drain(p)];
+  return planned([...own, ...cordon(p, node), ...leaving], `node ${p.name} is drained already`);
+}
+
+/** Reports whether this run cordoned the node, and not somebody else shortly before. */
+function hasCordoned(done: readonly ChangeOutcome[]): boolean {
+  return done.some((one) => one.status === 'done' && /^node\/\S+ cordoned$/m.test(one.stdout));
+}
+
+function resultOf(p: Params, node: Node | undefined, seen: Seen, done: readonly ChangeOutcome[]): JsonObject {
+  if (node === undefined)
+    return { exists: false, ready: false, unschedulable: false, cordoned: false, own: false, version: '', evicted: [] };
+  const cordoned = hasCordoned(done);
+  const isFreed = p.state === 'uncordoned' && (!p.only_own || isOwn(node));
+  const evicts = p.state === 'drained' && done.length > 0;
+  return {
+    exists: p.state !== 'absent' || done.length === 0,
+    ready: node.status.conditions.some((one) => one.type === 'Ready' && one.status === 'True'),
+    unschedulable: cordoned || (node.spec.unschedulable && !(isFreed && done.length > 0)),
+    cordoned,
+    own: cordoned || (isOwn(node) && !(isFreed && done.length > 0)),
+    version: node.status.nodeInfo.kubeletVersion,
+    evicted: evicts ? [...drained(p, seen).evicted] : [],
+  };
+}
+
+/** Static pods, such as API servers and balancers, keep running in every state. */
+export default defineModule({
+  name: 'kube_node',
+  summary: 'Cordons, drains, uncordons, labels, taints or deletes a node of the cluster',
+  examples: [
+    'kube_node:\n  name: worker1\n  state: drained\n  delete_emptydir_data: true\n  timeout: 600\ndelegate_to: cp1',
+    'kube_node:\n  name: worker1\n  state: uncordoned\n  only_own: true',
+    'kube_node:\n  name: worker1\n  labels: {disk: ssd, old: null}\n  taints: ["dedicated=db:NoSchedule"]',
+  ],
+  params,
+  returns: z.object({
+    exists: z.boolean().meta({ description: 'Whether the cluster has the node afterwards' }),
+    ready: z.boolean().meta({ description: 'Whether the node was ready before any change' }),
+    unschedulable: z.boolean().meta({ description: 'Whether it is cordoned afterwards' }),
+    cordoned: z.boolean().meta({ description: 'Whether this task has cordoned it' }),
+    own: z.boolean().meta({ description: 'Whether hlb has cordoned it, now or in an earlier run' }),
+    version: z.string().meta({ description: 'Version of its kubelet, such as "v1.34.9"' }),
+    evicted: z.array(z.string()).meta({ description: 'Pods that this task made leave, as namespace/name' }),
+  }),
+  convergence: () => 'converges',
+  observe: (p) => [nodeQuery(p), ...(p.state === 'drained' ? [podsQuery(p)] : [])],
+  plan: (p, seen) => {
+    const node = kubectlObject(seen(nodeQuery(p)), Node);
+    if (!node.ok) {
+      return refuse(`kubectl gave no answer about node "${p.name}": ${node.error}`, {
+        help: 'Delegate this task to a control plane whose API server is ready',
+      });
+    }
+    if (node.value !== undefined && p.state !== 'absent') return planFor(p, node.value, seen);
+    if (node.value !== undefined)
+      return plan([kubectlRun(p.kubeconfig, ['delete', 'node', p.name], { summary: `delete node ${p.name}` })]);
+    if (p.state === 'absent') return plan([], { why: `the cluster has no node ${p.name}` });
+    return refuse(`The cluster has no node "${p.name}"`, { help: 'See "kubectl get nodes" for their names' });
+  },
+  result: (p, seen, _plan, done) => {
+    const node = kubectlObject(seen(nodeQuery(p)), Node);
+    return resultOf(p, node.ok ? node.value : undefined, seen, done);
+  },
+  interim: ({ name, state, kubeconfig }) => {
+    if (state === 'present') return undefined;
+    const isOver = state === 'uncordoned' || state === 'absent';
+    return {
+      state: `node ${name} cordoned`,
+      ofCluster: true,
+      ...(isOver ? {} : { end: { name, state: 'uncordoned', only_own: true, kubeconfig } }),
+      isOver,
+    };
+  },
+  // A drain does not move API servers or balancers, because they are static pods.
+  disrupts: () => ['nothing'],
+  mayDisrupt: () => ['nothing'],
+});

@@ -1,0 +1,189 @@
+import { z } from 'zod';
+import type { JsonObject } from '../../core/value.ts';
+import { command } from '../../host/ask.ts';
+import { parseGoJson } from '../../host/go-json.ts';
+import { quote } from '../../host/quote.ts';
+import { runShell } from '../../module/change.ts';
+import { defineModule, type Plan } from '../../module/define.ts';
+import { bool, filledText, int, list, optional, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import { complaintOf } from '../lib/kubectl.ts';
+
+const params = z.strictObject({
+  renew_within: optional(
+    int({ min: 0 }),
+    'Renew the certificates that expire within this number of days; when left out, nothing is renewed',
+  ),
+  force: withDefault(bool(), false, 'Renew them however long they are valid'),
+  certificates: withDefault(
+    list(filledText()),
+    [],
+    'Names as kubeadm has them, such as "apiserver" or "admin.conf"; all when left out',
+  ),
+  timeout: withDefault(int({ min: 1 }), 120, 'Seconds until a renewal fails'),
+});
+type Params = z.output<typeof params>;
+
+const pki = '/etc/kubernetes/pki';
+/** The path of each certificate, and the static pod that must be restarted to use it. */
+const places: Readonly<Record<string, { readonly path: string; readonly component: string }>> = {
+  'admin.conf': { path: '/etc/kubernetes/admin.conf', component: '' },
+  'super-admin.conf': { path: '/etc/kubernetes/super-admin.conf', component: '' },
+  'controller-manager.conf': {
+    path: '/etc/kubernetes/controller-manager.conf',
+    component: 'kube-controller-manager',
+  },
+  'scheduler.conf': { path: '/etc/kubernetes/scheduler.conf', component: 'kube-scheduler' },
+  apiserver: { path: `${pki}/apiserver.crt`, component: 'kube-apiserver' },
+  'apiserver-etcd-client': { path: `${pki}/apiserver-etcd-client.crt`, component: 'kube-apiserver' },
+  'apiserver-kubelet-client': { path: `${pki}/apiserver-kubelet-client.crt`, component: 'kube-apiserver' },
+  'front-proxy-client': { path: `${pki}/front-proxy-client.crt`, component: 'kube-apiserver' },
+  'etcd-server': { path: `${pki}/etcd/server.crt`, component: 'etcd' },
+  'etcd-peer': { path: `${pki}/etcd/peer.crt`, component: 'etcd' },
+  'etcd-healthcheck-client': { path: `${pki}/etcd/healthcheck-client.crt`, component: '' },
+};
+
+const Certificate = z.looseObject({
+  name: z.string(),
+  expirationDate: z.string().optional(),
+  externallyManaged: z.boolean().default(false),
+  caName: z.string().default(''),
+  missing: z.boolean().default(false),
+});
+type Certificate = z.output<typeof Certificate>;
+const Expiration = z.looseObject({
+  certificates: z.array(Certificate).min(1),
+  certificateAuthorities: z.array(Certificate),
+});
+type Expiration = z.output<typeof Expiration>;
+
+const look = ['kubeadm', 'certs', 'check-expiration', '-o', 'json'];
+const query = command(look, { timeoutMs: 60_000, answers: 'any' });
+
+/** Parses kubeadm's JSON, which may follow other output. */
+function expirationIn(stdout: string): Expiration | undefined {
+  const begin = `\n${stdout}`.lastIndexOf('\n{');
+  return Expiration.safeParse(parseGoJson(stdout.slice(Math.max(begin, 0)))).data;
+}
+
+const dayOf = (one: Certificate): string => one.expirationDate?.slice(0, 10) ?? 'an unknown day';
+const daysLeft = (one: Certificate, now: number): number =>
+  Math.floor((Date.parse(one.expirationDate ?? '') / 1000 - now) / 86_400);
+
+function isDue(p: Params, one: Certificate, now: number): boolean {
+  if (one.missing || (p.certificates.length > 0 && !p.certificates.includes(one.name))) return false;
+  return p.force || (p.renew_within !== undefined && daysLeft(one, now) <= p.renew_within);
+}
+
+function planFor(p: Params, found: Expiration, now: number): Plan {
+  const unknown = p.certificates.filter((name) => !found.certificates.some((one) => one.name === name));
+  if (unknown.length > 0) {
+    const names = found.certificates.map((one) => one.name).join(', ');
+    return refuse(`kubeadm knows no certificate "${unknown.join('", "')}", but ${names}`);
+  }
+  const all = found.certificates.filter((one) => isDue(p, one, now));
+  const due = all.filter((one) => !one.externallyManaged);
+  const warnings = all
+    .filter((one) => one.externallyManaged)
+    .map(
+      (one) => `${one.name} expires on ${dayOf(one)}, and kubeadm cannot renew it: its CA's key is not on this host`,
+    );
+  if (due.length === 0) return plan([], { why: 'no certificate has to be renewed', warnings });
+  const authorities = found.certificateAuthorities.filter((ca) => due.some((one) => one.caName === ca.name));
+  const expired = authorities.find((ca) => daysLeft(ca, now) < 0);
+  if (expired !== undefined) {
+    return refuse(`The certificate authority "${expired.name}" has expired on ${dayOf(expired)}`, {
+      help: 'What it signs is not valid: replace the authority first, see https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/',
+    });
+  }
+  const ending = authorities
+    .filter((ca) => daysLeft(ca, now) < 365)
+    .map((ca) => `The certificate authority "${ca.name}" expires on ${dayOf(ca)}, and with it all that it has signed`);
+  const names = due.map((one) => one.name);
+  const each = `for n in ${names.map(quote).join(' ')}; do kubeadm certs renew "$n" || exit; done`;
+  return plan(
+    [
+      runShell(`${each}\n${look.join(' ')}`, {
+        summary: `renew ${names.join(', ')}`,
+        detach: true,
+        timeoutMs: p.timeout * 1000,
+        touches: ['file:/etc/kubernetes'],
+      }),
+    ],
+    { warnings: [...warnings, ...ending] },
+  );
+}
+
+function shown(one: Certificate, now: number): JsonObject {
+  const { path = '', component = '' } = places[one.name] ?? {};
+  return {
+    name: one.name,
+    expires: one.expirationDate ?? '',
+    days: one.missing ? 0 : daysLeft(one, now),
+    authority: one.caName,
+    missing: one.missing,
+    external: one.externallyManaged,
+    path,
+    component,
+  };
+}
+
+export default defineModule({
+  name: 'kubeadm_certs',
+  summary: 'Reports when the certificates of a control plane expire, and renews those that are due; restarts nothing',
+  examples: [
+    'kubeadm_certs: {}\nregister: certs',
+    'kubeadm_certs:\n  renew_within: 90',
+    'kubeadm_certs:\n  force: true\n  certificates: [apiserver]',
+  ],
+  params,
+  returns: z.object({
+    certificates: z.array(z.json()).meta({
+      description:
+        'Of each certificate `name`, `expires`, `days` left, `authority`, `missing`, `external`, its `path`, and the static pod (`component`) that uses it once restarted',
+    }),
+    authorities: z.array(z.json()).meta({ description: 'The same of the certificate authorities' }),
+    days: z.int().meta({ description: 'Days until the first one expires' }),
+    renewed: z.array(z.string()).meta({ description: 'Names of the renewed certificates' }),
+    components: z.array(z.string()).meta({
+      description: 'Static pods to restart with `apiserver_restart`, so that they use the renewed certificates',
+    }),
+  }),
+  convergence: (p) => (p.force ? 'always' : p.renew_within === undefined ? 'reads' : 'converges'),
+  observe: () => [query],
+  plan: (p, seen, _inputs, context) => {
+    const fact = seen(query);
+    const found = fact.code === 0 ? expirationIn(fact.stdout) : undefined;
+    if (found !== undefined) return planFor(p, found, context.now);
+    const why = fact.code === 0 ? 'it printed no JSON with certificates' : complaintOf(fact);
+    return refuse(`kubeadm did not say when the certificates expire: ${why}`, {
+      help: 'Run this on a control plane, with kubeadm 1.30 or later',
+    });
+  },
+  result: (p, seen, _plan, done, _inputs, context) => {
+    const before = expirationIn(seen(query).stdout);
+    if (before === undefined) return {};
+    const [only] = done;
+    const now = only?.status === 'done' ? expirationIn(only.stdout) : undefined;
+    const due = before.certificates.filter((one) => !one.externallyManaged && isDue(p, one, context.now));
+    const isRenewed = ({ name, expirationDate }: Certificate): boolean =>
+      now?.certificates.some((one) => one.name === name && one.expirationDate !== expirationDate) ?? false;
+    const renewed = due.filter(isRenewed).map((one) => one.name);
+    const { certificates, certificateAuthorities } = now ?? before;
+    const used = renewed.map((name) => places[name]?.component ?? '').filter((name) => name !== '');
+    const stale = only?.status === 'done' ? due.filter((one) => !isRenewed(one)).map((one) => one.name) : [];
+    return {
+      certificates: certificates.map((one) => shown(one, context.now)),
+      authorities: certificateAuthorities.map((one) => shown(one, context.now)),
+      days: Math.min(...certificates.filter((one) => !one.missing).map((one) => daysLeft(one, context.now))),
+      renewed,
+      components: [...new Set(used)],
+      ...(stale.length === 0
+        ? {}
+        : { failed: true, msg: `kubeadm says that it is done, but ${stale.join(', ')} did not change` }),
+    };
+  },
+  // The API server and etcd reload their certificates themselves.
+  disrupts: () => ['nothing'],
+  mayDisrupt: () => ['nothing'],
+});

@@ -1,0 +1,119 @@
+import { z } from 'zod';
+import { endpointText } from '../../core/address.ts';
+import { ofThisCluster } from '../../ha/certificate.ts';
+import { file } from '../../host/ask.ts';
+import { run } from '../../module/change.ts';
+import { defineModule, type Seen } from '../../module/define.ts';
+import {
+  adminKubeconfig,
+  kubeletConfig,
+  kubeletKubeconfig,
+  manifestsDirectory,
+  preflightFlag,
+  standaloneDropIn,
+} from '../../module/kubernetes.ts';
+import { bool, filledText, float, int, list, path, required, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+
+const params = z
+  .strictObject({
+    config: required(path(), 'Path on the host of the kubeadm configuration'),
+    advertise_address: required(filledText(), 'Address of the node, at which hlb checks /readyz afterwards'),
+    api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
+    upload_certs: withDefault(bool(), true, 'Keep the shared certificates in the cluster for the other control planes'),
+    skip_phases: withDefault(list(filledText()), [], 'Phases of kubeadm to leave out, such as "addon/kube-proxy"'),
+    ignore_preflight_errors: withDefault(
+      list(filledText()),
+      [],
+      'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
+    ),
+    timeout: withDefault(float(), 600, 'Seconds'),
+  })
+  .refine((p) => !p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all'), {
+    error: 'Name the preflight errors to ignore: "all" also hides real conflicts',
+    path: ['ignore_preflight_errors'],
+  });
+type Params = z.output<typeof params>;
+
+/** The files that `kubeadm init` writes, in its order. If only some exist, the init was interrupted. */
+const admin = file(adminKubeconfig);
+const kubelet = file(kubeletKubeconfig);
+const apiServer = file(`${manifestsDirectory}/kube-apiserver.yaml`);
+const etcd = file(`${manifestsDirectory}/etcd.yaml`);
+const dropIn = file(standaloneDropIn);
+const traces = [admin, kubelet, apiServer, etcd];
+
+function isDone(seen: Seen): boolean {
+  return traces.every((one) => seen(one).exists);
+}
+
+/** Runs kubeadm detached, so that it continues if the connection is lost and is not started twice. */
+export default defineModule({
+  name: 'kubeadm_init',
+  summary: 'Makes a host the first control plane of a cluster',
+  examples: ['kubeadm_init:\n  config: /etc/kubernetes/kubeadm-config.yaml\n  advertise_address: 192.0.2.11'],
+  params,
+  returns: z.object({
+    admin_conf: z.string().meta({ description: 'Path of the kubeconfig of the administrator' }),
+  }),
+  farReaching: true,
+  convergence: () => 'converges',
+  observe: () => [...traces, dropIn, file(kubeletConfig)],
+  plan: (p, seen) => {
+    if (isDone(seen)) return plan([], { why: 'the host is a control plane already' });
+    const found = traces.filter((one) => seen(one).exists).map((one) => one.path);
+    if (found.length > 0) {
+      return refuse(
+        `An earlier "kubeadm init" or "join" was cut: ${found.map((one) => `"${one}"`).join(', ')} is there, the rest is not`,
+        {
+          help: 'Look at "journalctl -u kubelet"; "kubeadm reset" removes what is left, the balancer\'s manifest too',
+        },
+      );
+    }
+    if (seen(dropIn).exists) {
+      return refuse(
+        `"${standaloneDropIn}" is still there: it overrides the kubelet's start, and kubeadm would wait for it in vain`,
+        {
+          help: 'Run "kubelet_standalone" with "state: down" first',
+        },
+      );
+    }
+    return plan([initialise(p), ready(p)]);
+  },
+  result: () => ({ admin_conf: adminKubeconfig }),
+  disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),
+});
+
+function initialise(p: Params): ReturnType<typeof run> {
+  const argv = ['kubeadm', 'init', '--config', p.config, ...(p.upload_certs ? ['--upload-certs'] : [])];
+  const skip = p.skip_phases.length === 0 ? [] : [`--skip-phases=${p.skip_phases.join(',')}`];
+  return run([...argv, ...skip, ...preflightFlag(p.ignore_preflight_errors)], {
+    detach: true,
+    timeoutMs: p.timeout * 1000,
+  });
+}
+
+/**
+ * Waits until the API server reports that it is ready, because kubeadm's exit code is not sufficient. The node may stay
+ * NotReady, because it has no CNI plugin yet.
+ */
+function ready(p: Params) {
+  return {
+    kind: 'wait-until',
+    until: {
+      kind: 'successive',
+      times: 2,
+      of: {
+        kind: 'http',
+        url: `https://${endpointText(p.advertise_address, p.api_port)}/readyz`,
+        statuses: [200],
+        ...ofThisCluster,
+        timeoutMs: 3000,
+      },
+    },
+    timeoutMs: 120_000,
+    intervalMs: 500,
+    summary: `API server ${endpointText(p.advertise_address, p.api_port)} answers 200 at /readyz`,
+    onTimeout: ['crictl', 'ps', '-a'],
+  } as const;
+}

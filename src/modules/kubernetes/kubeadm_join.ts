@@ -1,0 +1,204 @@
+import { z } from 'zod';
+import { endpointText } from '../../core/address.ts';
+import { clusterCa, ofThisCluster } from '../../ha/certificate.ts';
+import { command, file } from '../../host/ask.ts';
+import type { Change } from '../../host/change.ts';
+import { contentOf } from '../../host/content.ts';
+import { quote } from '../../host/quote.ts';
+import { runShell, writeFile } from '../../module/change.ts';
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { bool, filledText, float, int, list, optional, required, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import {
+  bootstrapKubeconfig,
+  criSocket,
+  kubeletKubeconfig,
+  manifestsDirectory,
+  preflightFlag,
+  standaloneDropIn,
+} from '../../module/kubernetes.ts';
+
+const params = z
+  .strictObject({
+    endpoint: withDefault(filledText(), '127.0.0.1:16443', "Where the cluster is reached: the node's own balancer"),
+    token: required(filledText(), 'Bootstrap token, from kubeadm_token', { secret: true }),
+    ca_cert_hash: required(filledText(), "Hash of the cluster's CA, from kubeadm_token"),
+    control_plane: withDefault(bool(), false, 'Join as another control plane'),
+    certificate_key: optional(filledText(), 'Of the shared certificates; control planes need it', { secret: true }),
+    advertise_address: optional(filledText(), "The node's own address; control planes need it"),
+    api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
+    node_name: optional(filledText(), 'Name of the node, if it differs from the host name'),
+    node_ips: optional(
+      filledText(),
+      'Addresses of the node, such as "10.0.0.11,fd00::11"; without them kubelet uses the one of the default route, IPv4 first',
+    ),
+    cri_socket: withDefault(filledText(), criSocket, 'Socket of the container runtime'),
+    discovery_timeout: withDefault(
+      filledText(),
+      '30s',
+      'kubeadm waits 5 minutes for a token that has expired; this ends it earlier',
+    ),
+    ignore_preflight_errors: withDefault(
+      list(filledText()),
+      [],
+      'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
+    ),
+    timeout: withDefault(float(), 600, 'Seconds'),
+  })
+  .superRefine((p, context) => {
+    const issue = (message: string, field: string): void =>
+      context.addIssue({ code: 'custom', message, path: [field] });
+    if (p.control_plane && p.certificate_key === undefined)
+      issue('A control plane needs "certificate_key"', 'certificate_key');
+    if (p.control_plane && p.advertise_address === undefined)
+      issue('A control plane needs "advertise_address"', 'advertise_address');
+    if (p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all')) {
+      issue('Name the preflight errors to ignore: "all" also hides real conflicts', 'ignore_preflight_errors');
+    }
+  });
+type Params = z.output<typeof params>;
+
+const configPath = '/etc/kubernetes/.hlb-join.yaml';
+const kubeconfig = file(kubeletKubeconfig);
+const bootstrap = file(bootstrapKubeconfig);
+const dropIn = file(standaloneDropIn);
+const certificate = file('/var/lib/kubelet/pki/kubelet-client-current.pem');
+const ca = file(clusterCa);
+const etcdManifest = file(`${manifestsDirectory}/etcd.yaml`);
+const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
+const version = command(['kubeadm', 'version', '-o', 'short'], {
+  answers: [{ code: 0, says: String.raw`^v\d+\.\d+` }],
+});
+
+/** The API version v1beta4 exists since Kubernetes 1.31 and has named time-outs. Older versions read v1beta3. */
+function isBeta4(seen: Seen): boolean {
+  const match = /v(\d+)\.(\d+)/.exec(seen(version).stdout);
+  return match === null || Number(match[1]) > 1 || Number(match[2]) >= 31;
+}
+
+function configOf(p: Params, beta4: boolean): string {
+  return `${[
+    `apiVersion: kubeadm.k8s.io/${beta4 ? 'v1beta4' : 'v1beta3'}`,
+    'kind: JoinConfiguration',
+    'discovery:',
+    '  bootstrapToken:',
+    `    apiServerEndpoint: ${JSON.stringify(p.endpoint)}`,
+    `    token: ${JSON.stringify(p.token)}`,
+    `    caCertHashes: [${JSON.stringify(p.ca_cert_hash)}]`,
+    ...(beta4 ? [] : [`  timeout: ${p.discovery_timeout}`]),
+    ...(beta4 ? ['timeouts:', `  discovery: ${p.discovery_timeout}`] : []),
+    'nodeRegistration:',
+    `  criSocket: ${JSON.stringify(p.cri_socket)}`,
+    ...(p.node_name === undefined ? [] : [`  name: ${JSON.stringify(p.node_name)}`]),
+    ...(p.node_ips === undefined ? [] : kubeletArguments(p.node_ips, beta4)),
+    ...(p.control_plane
+      ? [
+          'controlPlane:',
+          `  certificateKey: ${JSON.stringify(p.certificate_key ?? '')}`,
+          '  localAPIEndpoint:',
+          `    advertiseAddress: ${JSON.stringify(p.advertise_address ?? '')}`,
+          `    bindPort: ${p.api_port}`,
+        ]
+      : []),
+  ].join('\n')}\n`;
+}
+
+function kubeletArguments(nodeIps: string, beta4: boolean): readonly string[] {
+  const value = JSON.stringify(nodeIps);
+  return ['  kubeletExtraArgs:', beta4 ? `  - {name: node-ip, value: ${value}}` : `    node-ip: ${value}`];
+}
+
+function join(p: Params, seen: Seen): Plan {
+  // The file contains the token and the key, so it is removed even if kubeadm fails.
+  const argv = ['kubeadm', 'join', '--config', configPath, ...preflightFlag(p.ignore_preflight_errors)];
+  const script = `${argv.map(quote).join(' ')}; code=$?; rm -f ${configPath}; exit $code`;
+  return plan([
+    { kind: 'make-directory', path: '/etc/kubernetes', parents: true },
+    writeFile(configPath, contentOf(configOf(p, isBeta4(seen))), { mode: 0o600 }),
+    runShell(script, {
+      detach: true,
+      timeoutMs: p.timeout * 1000,
+      summary: `kubeadm join ${p.endpoint}${p.control_plane ? ' as a control plane' : ''}`,
+    }),
+    p.control_plane ? apiServerReady(p) : kubeletActive,
+  ]);
+}
+
+function apiServerReady(p: Params): Change {
+  const place = endpointText(p.advertise_address ?? '', p.api_port);
+  return {
+    kind: 'wait-until',
+    until: {
+      kind: 'successive',
+      times: 2,
+      of: { kind: 'http', url: `https://${place}/readyz`, statuses: [200], ...ofThisCluster, timeoutMs: 3000 },
+    },
+    timeoutMs: 120_000,
+    intervalMs: 500,
+    summary: `API server ${place} answers 200 at /readyz`,
+    onTimeout: ['crictl', 'ps', '-a'],
+  };
+}
+
+const kubeletActive: Change = {
+  kind: 'wait-until',
+  until: {
+    kind: 'all',
+    of: [
+      { kind: 'path', path: kubeletKubeconfig, present: true },
+      { kind: 'unit', name: 'kubelet.service', activeState: 'active' },
+    ],
+  },
+  timeoutMs: 60_000,
+  intervalMs: 500,
+  summary: 'kubelet runs with the cluster',
+  onTimeout: ['journalctl', '-u', 'kubelet', '-n', '20', '--no-pager', '-o', 'cat'],
+};
+
+export default defineModule({
+  name: 'kubeadm_join',
+  summary: 'Joins a host to a cluster, as a worker or as another control plane',
+  examples: [
+    'kubeadm_join:\n  token: "{{ join.token }}"\n  ca_cert_hash: "{{ join.ca_cert_hash }}"',
+    'kubeadm_join:\n  token: "{{ join.token }}"\n  ca_cert_hash: "{{ join.ca_cert_hash }}"\n  control_plane: true\n  certificate_key: "{{ join.certificate_key }}"\n  advertise_address: "{{ ansible_host }}"',
+  ],
+  params,
+  returns: z.object({
+    control_plane: z.boolean().meta({ description: 'Whether it joined as a control plane' }),
+  }),
+  farReaching: true,
+  convergence: () => 'converges',
+  observe: () => [kubeconfig, bootstrap, dropIn, certificate, ca, etcdManifest, apiManifest, version],
+  plan: (p, seen) => {
+    const joined = seen(kubeconfig).exists;
+    const complete = joined && (!p.control_plane || (seen(etcdManifest).exists && seen(apiManifest).exists));
+    if (complete && !seen(bootstrap).exists) return plan([], { why: 'the host has joined already' });
+    // kubelet completed the join of an interrupted kubeadm. Only the bootstrap kubeconfig is left.
+    if (complete && seen(certificate).exists)
+      return plan([{ kind: 'remove', path: bootstrapKubeconfig, recursive: false }]);
+    if (seen(dropIn).exists) {
+      return refuse(
+        `"${standaloneDropIn}" is still there: it overrides the kubelet's start, and kubeadm would wait 4 minutes for it in vain`,
+        {
+          help: 'Run "kubelet_standalone" with "state: down" first',
+        },
+      );
+    }
+    const left = [kubeconfig, bootstrap, ca, apiManifest, etcdManifest]
+      .filter((one) => seen(one).exists)
+      .map((one) => one.path);
+    if (left.length > 0) {
+      return refuse(
+        `An earlier "kubeadm join" was cut: ${left.map((one) => `"${one}"`).join(', ')} is there, the rest is not`,
+        {
+          help: p.control_plane
+            ? 'Look at "etcdctl member list" on a healthy control plane: a learner of this host must be removed; then "kubeadm reset", and run the play again'
+            : 'Run "kubeadm reset" on the host, then the play again: it puts the balancer back',
+        },
+      );
+    }
+    return join(p, seen);
+  },
+  result: (p) => ({ control_plane: p.control_plane }),
+  disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),
+});

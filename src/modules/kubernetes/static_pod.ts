@@ -1,0 +1,168 @@
+import { z } from 'zod';
+import { attempt, command, containers, file, silence, unit } from '../../host/ask.ts';
+import { contentOf } from '../../host/content.ts';
+import type { CommandQuery } from '../../host/observation.ts';
+import { writeFile } from '../../module/change.ts';
+import { defineModule, type Seen } from '../../module/define.ts';
+import { kubeletConfig, manifestsDirectory } from '../../module/kubernetes.ts';
+import type { Inputs, Need } from '../../module/need.ts';
+import { bool, choice, filledText, float, optional, path, required, text, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import { podDisrupts } from '../../module/pod-manifests.ts';
+
+const params = z
+  .strictObject({
+    name: required(filledText(), 'Name of the pod, and of its file without the ending'),
+    template: optional(filledText(), 'Template of the manifest'),
+    content: optional(text(), 'The manifest itself, instead of `template`'),
+    if_interrupted: optional(
+      text(),
+      'The manifest to leave behind if the run is interrupted before another task writes or removes the pod, for one that must not last',
+    ),
+    state: withDefault(choice(['present', 'absent']), 'present', 'Whether the pod must exist'),
+    directory: withDefault(path(), manifestsDirectory, 'Directory of static pods'),
+    replace: withDefault(
+      bool(),
+      true,
+      'Whether a running pod may be replaced: if the manifest changes, kubelet stops the old pod before it starts the new one',
+    ),
+    wait: withDefault(bool(), true, 'If kubelet runs, wait until exactly one sandbox of the pod is ready'),
+    timeout: withDefault(float(), 180, 'Seconds to wait'),
+  })
+  .superRefine((p, context) => {
+    const given = [p.template, p.content].filter((one) => one !== undefined).length;
+    if (p.state === 'present' && given !== 1) {
+      context.addIssue({
+        code: 'custom',
+        message: 'Exactly one of "template" and "content" is required',
+        path: ['template'],
+      });
+    }
+  });
+type Params = z.output<typeof params>;
+
+/**
+ * The running containers matter only if kubelet runs. Without kubelet, crictl may be missing, which is not an error.
+ */
+const runningQuery = (p: Params) => attempt(containers(p.name));
+const kubelet = unit('kubelet.service');
+/**
+ * Without its configuration, kubelet exits immediately. systemd restarts it repeatedly, so it seems active for a moment
+ * each time.
+ */
+const kubeletConfiguration = file(kubeletConfig);
+
+function manifestPath(p: Params): string {
+  return `${p.directory.replace(/\/+$/, '')}/${p.name}.yaml`;
+}
+
+function needOf(p: Params): readonly (Need & { kind: 'template' })[] {
+  if (p.template === undefined) return [];
+  return [
+    { kind: 'template', src: p.template, options: { trimBlocks: true, lstripBlocks: false, newlineSequence: '\n' } },
+  ];
+}
+
+function contentFor(p: Params, inputs: Inputs): ReturnType<typeof contentOf> {
+  const [need] = needOf(p);
+  return need === undefined ? contentOf(p.content ?? '') : inputs(need).content;
+}
+
+/**
+ * Finds other manifests with the pod's name. kubelet reads every file in the directory except dot files, including
+ * backups and editor copies.
+ */
+function namesakes(p: Params): CommandQuery {
+  const script = `d=$1 n=$2; shift 2; for f in "$d"/*; do [ ! -f "$f" ] || set -- "$@" "$f"; done
+[ $# = 0 ] || exec grep -lE "^  name: *[\\"']?$n[\\"']?[[:space:]]*$" "$@"`;
+  // grep exits with 1 if it found nothing, and with 2 if it could not read a file.
+  return command(['sh', '-c', script, 'sh', p.directory, p.name], {
+    answers: [
+      { code: 0, lines: String.raw`^[/~.].*/[^/]+$` },
+      { code: 1, says: silence },
+    ],
+  });
+}
+
+function unknownHosts(p: Params, seen: Seen): readonly string[] {
+  return seen(namesakes(p))
+    .stdout.split('\n')
+    .filter((line) => line !== '' && line !== manifestPath(p));
+}
+
+/** Renames the manifest into place, so that kubelet never reads an incomplete file. */
+export default defineModule({
+  name: 'static_pod',
+  summary: 'Writes or removes the manifest of a static pod, and waits until kubelet has started or stopped the pod',
+  examples: [
+    'static_pod:\n  name: haproxy-apiserver-lb\n  template: haproxy-apiserver-lb.yaml.j2',
+    'static_pod:\n  name: kube-vip\n  state: absent',
+  ],
+  params,
+  returns: z.object({
+    path: z.string().meta({ description: 'Path of the manifest' }),
+    checksum: z.string().optional().meta({ description: 'SHA-256 of the manifest' }),
+  }),
+  convergence: () => 'converges',
+  needs: (p) => needOf(p),
+  observe: (p) => [
+    file(manifestPath(p), { hashes: ['sha256'] }),
+    namesakes(p),
+    kubelet,
+    kubeletConfiguration,
+    runningQuery(p),
+  ],
+  plan: (p, seen, inputs) => {
+    const current = seen(file(manifestPath(p), { hashes: ['sha256'] }));
+    const follows = p.wait && seen(kubelet).activeState === 'active' && seen(kubeletConfiguration).exists;
+    if (p.state === 'absent') {
+      if (!current.exists) return plan([], { why: 'there is no such manifest' });
+      return plan([{ kind: 'remove', path: manifestPath(p), recursive: false }]);
+    }
+    const others = unknownHosts(p, seen);
+    if (others.length > 0) {
+      return refuse(`Pod "${p.name}" is also declared in ${others.map((one) => `"${one}"`).join(', ')}`, {
+        help: 'kubelet starts a pod for every file that is not a dot file: remove the other one, or move it out of the folder',
+      });
+    }
+    const content = contentFor(p, inputs);
+    if (current.exists && current.hashes.sha256 === content.sha256 && current.mode === 0o600)
+      return plan([], { why: 'the manifest is as it should be' });
+    const running = follows || !p.replace ? seen(runningQuery(p)) : undefined;
+    if (running?.answered === false) return refuse(running.reason);
+    const [container] = running?.fact.containers ?? [];
+    if (!p.replace && current.exists && container?.state === 'running') {
+      return refuse(`Pod "${p.name}" runs with another manifest, and "replace" is off`, {
+        help: 'Replace it in a rolling play with guards; of the API balancers, playbooks/migrate-balancers.yml does that',
+      });
+    }
+    return plan([
+      { kind: 'make-directory', path: p.directory, parents: true },
+      writeFile(manifestPath(p), content, { mode: 0o600 }),
+      ...(follows
+        ? [
+            {
+              kind: 'wait-until',
+              until: { kind: 'container', pod: p.name, container: container?.name ?? '', stableMs: 3000 },
+              timeoutMs: p.timeout * 1000,
+              intervalMs: 1000,
+              summary: `one ready sandbox of pod ${p.name}`,
+              onTimeout: ['crictl', 'ps', '-a'],
+            } as const,
+          ]
+        : []),
+    ]);
+  },
+  result: (p, _seen, _plan, _done, inputs) => ({
+    path: manifestPath(p),
+    ...(p.state === 'present' ? { checksum: contentFor(p, inputs).sha256 } : {}),
+  }),
+  interim: ({ name, directory, if_interrupted: content }) => ({
+    state: `pod ${name} with a manifest that must not last`,
+    ...(content === undefined ? {} : { end: { name, directory, content, wait: false } }),
+    isOver: content === undefined,
+  }),
+  // kubelet replaces the pod when its manifest changes, so its containers are down until the new ones run.
+  disrupts: (p, made) => (made.kind === 'plan' && made.changes.length > 0 ? podDisrupts(p.name) : []),
+  mayDisrupt: (p) => (p === undefined ? ['node'] : podDisrupts(p.name)),
+});

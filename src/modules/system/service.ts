@@ -1,0 +1,29 @@
+import { z } from 'zod';
+import { defineModule } from '../../module/define.ts';
+import { choice, int, optional, text } from '../../module/params.ts';
+import { checkUnit, unitModule, unitShape } from '../lib/unit-params.ts';
+
+const unused = 'Accepted for compatibility; has no effect with systemd';
+
+const params = z
+  .strictObject({
+    ...unitShape,
+    use: optional(
+      choice(['auto', 'systemd', 'service']),
+      'Accepted for the sake of playbooks: systemd runs the services',
+    ),
+    arguments: optional(text(), unused, { aliases: ['args'] }),
+    pattern: optional(text(), unused),
+    runlevel: optional(text(), unused),
+    sleep: optional(int(), unused),
+  })
+  .superRefine(checkUnit);
+
+export default defineModule({
+  name: 'service',
+  aliases: ['ansible.builtin.service', 'ansible.legacy.service'],
+  summary: 'Starts, stops and enables services',
+  examples: ['service:\n  name: haproxy\n  state: reloaded'],
+  params,
+  ...unitModule,
+});
