@@ -31,7 +31,7 @@ function scan(chunks: readonly Buffer[]) {
       if (last !== undefined) last.bytes += data.toString('hex');
     },
     frame: (words) => {
-      if (words[0] !== 'E' || Number(words[1]) > 8 || words.length !== 3) return false;
+      if (!/^E [0-8] 0$/.test(words.join(' '))) return false;
       parts.push({ frame: words.join(' '), bytes: '' });
       return true;
     },
@@ -76,7 +76,8 @@ describe('the scanner of frames', () => {
         const all = Buffer.concat([...pieces.map((one) => one.data), Buffer.from('\n'.padStart(5000, '.'))]);
         expect(back).toBe(all.toString('hex'));
       }),
-      { numRuns: 2000 },
+      // A line that begins like a frame and is not UTF-8.
+      { numRuns: 2000, examples: [[[{ kind: 'bytes', data: Buffer.from(`${marker} E \x80 0\n`, 'latin1') }]]] },
     );
   });
 });
