@@ -130,7 +130,7 @@ await writeFile('dist/bundle/work.cjs', `${work}//${sum}\n`);
 
 /** Code that runs in a process or thread of its own. Each entry becomes dist/bundle/NAME.js, with all that it imports. */
 const programs = {
-  'own-module-hooks': 'dist/cli/own-modules/hooks.js',
+  'own-module-hooks': 'dist/own-modules/hooks.js',
   'lab-mirror': 'dist/lab/mirror/program.js',
 };
 await build({ ...common, entryPoints: programs, outdir: 'dist/bundle', format: 'esm' });

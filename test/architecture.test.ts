@@ -21,6 +21,12 @@ const below: Readonly<Record<string, readonly string[]>> = {
   guards: ['core', 'host', 'module', 'ha'],
   testing: ['core', 'host', 'module'],
   lab: ['core', 'host', 'yaml', 'inventory'],
+  system: ['core', 'playbook', 'report'],
+  vault: ['core', 'yaml', 'vars', 'playbook'],
+  http: ['core', 'expr', 'system'],
+  runs: ['core', 'engine', 'system'],
+  'own-modules': ['core', 'module', 'modules', 'playbook', 'system'],
+  reference: ['core', 'expr', 'module', 'playbook', 'engine', 'modules', 'guards'],
   cli: ['*'],
 };
 
@@ -30,14 +36,18 @@ const engineRooms = ['journal', 'controller', 'variables', 'connection', 'task',
 /** Where each of these may be used: elsewhere it is handed in. */
 const reserved: readonly { readonly what: string; readonly pattern: RegExp; readonly allowed: RegExp }[] = [
   { what: 'console', pattern: /\bconsole\.\w+\(/, allowed: /^$/ },
-  { what: 'process.exit', pattern: /\bprocess\.exit\b/, allowed: /^cli\// },
-  { what: 'child_process', pattern: /['"](node:)?child_process['"]/, allowed: /^(transport|lab|cli)\// },
+  { what: 'process.exit', pattern: /\bprocess\.exit\b/, allowed: /^(cli|system)\// },
+  { what: 'child_process', pattern: /['"](node:)?child_process['"]/, allowed: /^(transport|lab|system|cli)\// },
   {
     what: 'the clock',
     pattern: /\bDate\.now\b|\bnew Date\(\)|\bperformance\.now\b|\bsetTimeout\b|\bsetInterval\b/,
-    allowed: /^(cli|transport|lab|report)\//,
+    allowed: /^(cli|system|runs|transport|lab|report)\//,
   },
-  { what: 'randomness', pattern: /\bMath\.random\b|\brandomBytes\b|\brandomUUID\b/, allowed: /^(cli|transport|lab)\// },
+  {
+    what: 'randomness',
+    pattern: /\bMath\.random\b|\brandomBytes\b|\brandomUUID\b/,
+    allowed: /^(cli|system|runs|vault|transport|lab)\//,
+  },
 ];
 
 const root = join(import.meta.dirname, '..', 'src');

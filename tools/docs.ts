@@ -1,8 +1,9 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createProgram } from '../src/cli/program.ts';
-import { generatedFiles } from '../src/cli/reference/generated.ts';
-import { createSystem } from '../src/cli/system.ts';
+import { explanations } from '../src/cli/explanations.ts';
+import { generatedFiles } from '../src/reference/generated.ts';
+import { createSystem } from '../src/system/system.ts';
 
 /** `npm run docs` generates docs/reference, schemas and the manual page from the definitions in the code. */
 const root = process.cwd();
@@ -11,7 +12,7 @@ const program = createProgram(
   () => {},
 );
 for (const folder of ['docs/reference', 'schemas', 'man']) rmSync(join(root, folder), { recursive: true, force: true });
-for (const [path, text] of generatedFiles(program)) {
+for (const [path, text] of generatedFiles(program, explanations())) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), text);
 }

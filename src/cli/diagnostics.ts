@@ -2,7 +2,7 @@ import type { Diagnostic } from '../core/diagnostic.ts';
 import { type DiagnosticFormat, formatDiagnostics } from '../core/diagnostic-text.ts';
 import type { Redactor } from '../core/redact.ts';
 import { counted } from '../report/counted.ts';
-import type { Output } from './system.ts';
+import type { Output } from '../system/system.ts';
 
 export interface DiagnosticOutput {
   readonly output: Output;

@@ -1,7 +1,7 @@
 import { CommanderError } from 'commander';
 import { exitCodes } from '../core/exit-codes.ts';
 import { createProgram } from './program.ts';
-import { createSystem, type ImportFile } from './system.ts';
+import { createSystem, type ImportFile } from '../system/system.ts';
 import { bugText, unexpected } from './unexpected.ts';
 
 /** Runs the command line and ends the process with its exit code. */

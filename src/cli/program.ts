@@ -21,8 +21,8 @@ import { addSchema } from './commands/schema.ts';
 import { addStatus } from './commands/status.ts';
 import { addVars } from './commands/vars.ts';
 import { addVault } from './commands/vault.ts';
-import type { End } from './end.ts';
-import type { System } from './system.ts';
+import type { End } from './commands/end.ts';
+import type { System } from '../system/system.ts';
 
 /**
  * Creates the command-line parser. Commands are imported only when they run, so that help and version are fast.

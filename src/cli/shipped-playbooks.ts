@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Output } from './system.ts';
+import type { Output } from '../system/system.ts';
 
 export const shippedFolder = fileURLToPath(new URL('../../playbooks', import.meta.url));
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { CommanderError } from 'commander';
 import { createProgram } from '../../src/cli/program.ts';
-import type { System } from '../../src/cli/system.ts';
+import type { System } from '../../src/system/system.ts';
 import { realClock } from './clock.ts';
 
 export interface RanHere {

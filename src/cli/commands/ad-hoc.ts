@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import type { AdHocOptions } from '../ad-hoc/ad-hoc.ts';
-import type { End } from '../end.ts';
+import type { AdHocOptions } from '../play/ad-hoc.ts';
+import type { End } from './end.ts';
 import { addInputOptions, addOutputOptions, collectList } from '../option-values.ts';
 import { addRunOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 /** Adds `hlb run`, `hlb ping` and `hlb facts`, which run a single module without a playbook. */
 export function addAdHoc(program: Command, system: System, end: End): void {
@@ -30,13 +30,13 @@ export function addAdHoc(program: Command, system: System, end: End): void {
       const { module, args, ...rest } = options;
       if (module === 'command' && args === undefined)
         own.error('error: expected a command after -a, or a module after -m');
-      const { runTask } = await import('../ad-hoc/ad-hoc.ts');
+      const { runTask } = await import('../play/ad-hoc.ts');
       end(await runTask({ pattern, module, ...(args === undefined ? {} : { args }) }, rest, system));
     });
 
   const ping = add('ping', 'connect to hosts and list those that answer').argument('[pattern]', 'hosts', 'all');
   addRest(addRunOptions(addInputOptions(ping))).action(async (pattern: string, options: AdHocOptions) => {
-    const { pingHosts } = await import('../ad-hoc/ad-hoc.ts');
+    const { pingHosts } = await import('../play/ad-hoc.ts');
     end(await pingHosts(pattern, options, system));
   });
 
@@ -45,7 +45,7 @@ export function addAdHoc(program: Command, system: System, end: End): void {
     .option('--filter <patterns>', 'only facts of these names, such as "ansible_default_*"; repeatable', collectList);
   addRest(addRunOptions(addInputOptions(facts))).action(
     async (pattern: string, options: AdHocOptions & { filter?: readonly string[] }) => {
-      const { showFacts } = await import('../ad-hoc/ad-hoc.ts');
+      const { showFacts } = await import('../play/ad-hoc.ts');
       end(await showFacts(pattern, options, system));
     },
   );

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import type { ApplyOptions } from '../due/show.ts';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import { addInputOptions, positiveInteger } from '../option-values.ts';
 import { addReportOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 export function addApply(program: Command, system: System, end: End): void {
   const command = addInputOptions(

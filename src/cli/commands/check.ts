@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import { addInputOptions, addOutputOptions, type InputOptions, type OutputOptions } from '../option-values.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 export function addCheck(program: Command, system: System, end: End): void {
   const command = program
@@ -17,10 +17,10 @@ export function addCheck(program: Command, system: System, end: End): void {
   addOutputOptions(command.optionsGroup('Output:')).action(
     async (playbooks: string[], options: InputOptions & OutputOptions & { readonly explainUnsupported?: string }) => {
       if (options.explainUnsupported !== undefined) {
-        const { explainUnsupported } = await import('../explain-unsupported.ts');
+        const { explainUnsupported } = await import('../check/explain-unsupported.ts');
         return end(await explainUnsupported(options.explainUnsupported, options, system));
       }
-      const { check } = await import('../check.ts');
+      const { check } = await import('../check/check.ts');
       end(await check(playbooks, options, system));
     },
   );

@@ -1,6 +1,6 @@
 import { Argument, type Command } from 'commander';
-import type { End } from '../end.ts';
-import type { System } from '../system.ts';
+import type { End } from './end.ts';
+import type { System } from '../../system/system.ts';
 
 type Shell = 'bash' | 'zsh' | 'fish';
 
@@ -12,7 +12,7 @@ export function addCompletion(program: Command, system: System, end: End): void 
       'print the script that completes commands, options and names in a shell: eval "$(hlb completion bash)"',
     )
     .action(async (shell: Shell) => {
-      const { completion } = await import('../completion/completion.ts');
+      const { completion } = await import('../help/completion/completion.ts');
       end(completion(shell, program, system));
     });
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
-import type { System } from '../system.ts';
+import type { End } from './end.ts';
+import type { System } from '../../system/system.ts';
 
 export function addDoc(program: Command, system: System, end: End): void {
   program
@@ -8,7 +8,7 @@ export function addDoc(program: Command, system: System, end: End): void {
     .argument('[name]', 'a module, guard, keyword, filter, test, lookup or function; without it, all names are listed')
     .description('print the reference of a module, keyword, filter and others')
     .action(async (name: string | undefined) => {
-      const { doc } = await import('../doc.ts');
+      const { doc } = await import('../help/doc.ts');
       end(doc(name, system));
     });
 }

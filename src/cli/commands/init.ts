@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import type { InitOptions } from '../init/init.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 export function addInit(program: Command, system: System, end: End): void {
   program

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
-import type { InventoryOptions } from '../inventory-options.ts';
+import type { End } from './end.ts';
+import type { InventoryOptions } from '../vars/inventory-options.ts';
 import { addInventoryOptions, addOutputOptions } from '../option-values.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 export function addInventory(program: Command, system: System, end: End): void {
   const command = addInventoryOptions(
@@ -18,7 +18,7 @@ export function addInventory(program: Command, system: System, end: End): void {
   addOutputOptions(command.optionsGroup('Output:')).action(async (options: InventoryOptions) => {
     const given = [options.list, options.graph, options.host].filter((one) => one !== undefined);
     if (given.length !== 1) command.error('error: expected one of --list, --graph and --host');
-    const { showInventory } = await import('../show-inventory.ts');
+    const { showInventory } = await import('../vars/show-inventory.ts');
     end(await showInventory(options, system));
   });
 }

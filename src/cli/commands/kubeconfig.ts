@@ -1,9 +1,9 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import type { KubeconfigOptions } from '../kubeconfig/options.ts';
 import { addInputOptions, addOutputOptions, positiveInteger } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 export function addKubeconfig(program: Command, system: System, end: End): void {
   const command = program

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import type { End } from '../end.ts';
-import type { LabUpArguments } from '../lab-options.ts';
+import type { End } from './end.ts';
+import type { LabUpArguments } from '../lab/options.ts';
 import { collect, collectList, integer } from '../option-values.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 const nameOption = ['--name <name>', 'which lab', 'lab'] as const;
 
@@ -33,12 +33,12 @@ export function addLab(program: Command, system: System, end: End): void {
     .addOption(new Option('--debian <release>', 'the system of the hosts; 12 by default').choices(['12', '13']))
     .option('--second-interface', 'give each host a second interface, which has the default route, as in Vagrant')
     .option('--proxy', 'let hosts reach packages and images only through an HTTP proxy')
-    .action(async (options: LabUpArguments) => end(await (await import('../lab.ts')).up(options, system)));
+    .action(async (options: LabUpArguments) => end(await (await import('../lab/lab.ts')).up(options, system)));
   lab
     .command('status')
     .description('show all labs of this machine, or one')
     .option('--name <name>', 'which lab')
-    .action(async ({ name }: { name?: string }) => end(await (await import('../lab.ts')).status(name, system)));
+    .action(async ({ name }: { name?: string }) => end(await (await import('../lab/lab.ts')).status(name, system)));
   lab
     .command('ssh')
     .description('open a shell on a host, or run a command there on this terminal')
@@ -47,7 +47,7 @@ export function addLab(program: Command, system: System, end: End): void {
     .option(...nameOption)
     .passThroughOptions()
     .action(async (host: string, argv: string[], { name }: { name: string }) =>
-      end(await (await import('../lab.ts')).ssh(name, host, argv, system)),
+      end(await (await import('../lab/lab.ts')).ssh(name, host, argv, system)),
     );
   lab
     .command('exec')
@@ -57,11 +57,11 @@ export function addLab(program: Command, system: System, end: End): void {
     .option(...nameOption)
     .passThroughOptions()
     .action(async (host: string, argv: string[], { name }: { name: string }) =>
-      end(await (await import('../lab.ts')).exec(name, host, argv, system)),
+      end(await (await import('../lab/lab.ts')).exec(name, host, argv, system)),
     );
   lab
     .command('down')
     .description('stop and remove the hosts')
     .option(...nameOption)
-    .action(async ({ name }: { name: string }) => end(await (await import('../lab.ts')).down(name, system)));
+    .action(async ({ name }: { name: string }) => end(await (await import('../lab/lab.ts')).down(name, system)));
 }

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import { addInputOptions, collect } from '../option-values.ts';
 import type { PlanOptions } from '../plan/options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { addReadOnlyOptions } from './read-only-options.ts';
 
 export function addPlan(program: Command, system: System, end: End): void {

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import { addInputOptions, collectList, integer } from '../option-values.ts';
 import { addForksOptions, addLimitOption, addReportOptions } from '../play/add-options.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { addReachOptions } from '../reach-options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 export function addPlay(program: Command, system: System, end: End): void {
   const command = program

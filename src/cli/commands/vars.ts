@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import { addInputOptions, addOutputOptions, collect } from '../option-values.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import type { VarsOptions } from '../vars/show-vars.ts';
 
 export function addVars(program: Command, system: System, end: End): void {

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { End } from '../end.ts';
+import type { End } from './end.ts';
 import { addOutputOptions, addVaultOptions, collect } from '../option-values.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import type { EncryptStringOptions, RekeyOptions, VaultOptions } from '../vault/options.ts';
 
 const labelOption = [

@@ -3,7 +3,7 @@ import type { Paint } from '../../core/paint.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
-import { variableText } from '../extra-vars.ts';
+import { variableText } from '../input/extra-vars.ts';
 import type { DueWork } from './collect.ts';
 import type { Margin } from './margins.ts';
 

@@ -6,10 +6,10 @@ import { loadInventory } from '../../inventory/load.ts';
 import { inventoryText, loginAs, type NewHost, type NewProject } from '../../inventory/new-inventory.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
-import { type Ask, createAsk } from '../prompt.ts';
-import { runProgram } from '../run-program.ts';
+import { type Ask, createAsk } from '../../system/prompt.ts';
+import { runProgram } from '../../system/run-program.ts';
 import { projectFile } from '../settings/project-file.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { convertInventory } from './convert.ts';
 import { firstPlaybook, readHosts, settingsText } from './project-text.ts';
 

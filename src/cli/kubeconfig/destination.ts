@@ -3,8 +3,8 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
-import { replaceFile } from '../vault/replace-file.ts';
+import type { System } from '../../system/system.ts';
+import { replaceFile } from '../../vault/replace-file.ts';
 import {
   clusterId,
   type Config,

@@ -4,13 +4,13 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { loadInput } from '../load.ts';
+import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { userName } from '../runs/process.ts';
+import { userName } from '../../runs/process.ts';
 import { shippedFolder } from '../shipped-playbooks.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { clusterId, emptyConfig, withContext } from './config-text.ts';
 import {
   type Contact,

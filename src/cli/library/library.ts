@@ -5,11 +5,11 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { addPlay } from '../commands/play.ts';
-import { loadInput } from '../load.ts';
+import { loadInput } from '../input/load.ts';
 import { execute } from '../play/execute.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { loadPlay } from '../play/play.ts';
-import { createSystem, type ImportFile, type System } from '../system.ts';
+import { createSystem, type ImportFile, type System } from '../../system/system.ts';
 
 /** Settings of `check` and `play`. Absent ones have the defaults of the command line. */
 export interface CheckSettings {

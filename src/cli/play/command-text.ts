@@ -5,7 +5,7 @@ import { addInputOptions } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { CommandText } from '../../report/recap-text.ts';
 import { constantOf } from '../../vars/constant.ts';
-import { readExtraVars, variableText } from '../extra-vars.ts';
+import { readExtraVars, variableText } from '../input/extra-vars.ts';
 
 type Hides = (text: string) => boolean;
 

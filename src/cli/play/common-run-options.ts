@@ -1,10 +1,10 @@
 import type { Redactor } from '../../core/redact.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { createTransport } from '../../transport/transport.ts';
-import type { Input } from '../load.ts';
-import type { Ask } from '../prompt.ts';
+import type { Input } from '../input/load.ts';
+import type { Ask } from '../../system/prompt.ts';
 import { connectionOf, type ReachOptions } from '../reach-options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { createController } from './controller.ts';
 import { loaderOf } from './loader.ts';
 import type { Passwords } from './passwords.ts';

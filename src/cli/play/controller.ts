@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import type { Controller } from '../../engine/options.ts';
-import { localFiles } from '../files.ts';
-import type { Ask } from '../prompt.ts';
-import { ansibleConfig } from '../roles-paths.ts';
-import { runProgram } from '../run-program.ts';
-import type { System } from '../system.ts';
-import { fetchUrl } from './fetch-url.ts';
+import { localFiles } from '../../system/files.ts';
+import type { Ask } from '../../system/prompt.ts';
+import { ansibleConfig } from '../input/roles-paths.ts';
+import { runProgram } from '../../system/run-program.ts';
+import type { System } from '../../system/system.ts';
+import { fetchUrl } from '../../http/fetch-url.ts';
 import { createPasswords } from './password-file.ts';
 
 /** Creates the engine's access to this machine. */

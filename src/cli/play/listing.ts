@@ -3,7 +3,7 @@ import { matchHosts } from '../../inventory/patterns.ts';
 import { listTags, listTasks } from '../../playbook/select.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { constantOf } from '../../vars/constant.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 import type { PlayOptions } from './options.ts';
 
 /**

@@ -2,7 +2,7 @@ import { perText } from '../../core/memo.ts';
 import type { Loader } from '../../engine/options.ts';
 import { loadRole, loadTasksFile } from '../../playbook/load-include.ts';
 import { parseYaml } from '../../yaml/parse.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 
 /** Creates the loader for dynamic includes. With `serial` or the strategy `free`, each host may load the same files. */
 export function loaderOf({ loadOptions }: Input): Loader {

@@ -2,9 +2,9 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { Redactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { meantPath } from '../../inventory/text.ts';
-import { localFiles } from '../files.ts';
+import { localFiles } from '../../system/files.ts';
 import { problem } from '../problem.ts';
-import type { Ask } from '../prompt.ts';
+import type { Ask } from '../../system/prompt.ts';
 
 /** The options that supply passwords. */
 export interface PasswordOptions {

@@ -1,4 +1,4 @@
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 import { patternOf } from './listing.ts';
 
 /** Keywords, variables and modules by which the work on one host depends on other hosts. */

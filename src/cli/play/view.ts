@@ -2,7 +2,7 @@ import { createLinesView } from '../../report/lines.ts';
 import { createNdjsonView } from '../../report/ndjson.ts';
 import type { CommandText } from '../../report/recap-text.ts';
 import type { View } from '../../report/view.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import type { PlayOptions } from './options.ts';
 
 /** Returns the view for the given options and output. */

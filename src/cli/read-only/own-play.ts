@@ -1,5 +1,5 @@
 import { loadPlaybooks } from '../../playbook/load.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 
 /**
  * Adds a play to the input, so that a command resolves hosts and variables like any play. `name` replaces the file name.

@@ -5,13 +5,13 @@ import type { RunContext } from '../../engine/context.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { type Passwords, readPasswords } from '../play/passwords.ts';
 import { noInventory } from '../problem.ts';
-import { createAsk } from '../prompt.ts';
+import { createAsk } from '../../system/prompt.ts';
 import type { ReachOptions } from '../reach-options.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { unexpected } from '../unexpected.ts';
 import { readOnlyRunOptions } from './run-options.ts';
 

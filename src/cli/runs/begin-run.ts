@@ -7,18 +7,18 @@ import { type Journal, noJournal } from '../../engine/journal/journal.ts';
 import { createJournalKey } from '../../engine/journal/key.ts';
 import type { Progress } from '../../engine/journal/progress.ts';
 import type { JournalRecord, RunRecord } from '../../engine/journal/record.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { type Earlier, earlierOf, lastRun, nothing, obsoleteRuns, workOf } from './earlier.ts';
-import { type EventLog, openEventLog } from './event-log.ts';
+import { type EventLog, openEventLog } from '../../runs/event-log.ts';
 import { inputDigests } from './inputs.ts';
-import { thisProcess } from './process.ts';
+import { thisProcess } from '../../runs/process.ts';
 import { continueRun, problemsOf, runToResume } from './resume.ts';
-import { createRunStore, type RunStore } from './run-store.ts';
-import { journalSecret } from './secret.ts';
-import { stateDirectory } from './state-directory.ts';
+import { createRunStore, type RunStore } from '../../runs/run-store.ts';
+import { journalSecret } from '../../runs/secret.ts';
+import { stateDirectory } from '../../runs/state-directory.ts';
 
 export interface RunBeginning {
   readonly runId: string;

@@ -5,11 +5,11 @@ import { interimsText } from '../../engine/flow/end-interims.ts';
 import type { InterimState, PendingHandler, RunRecord } from '../../engine/journal/record.ts';
 import { counted } from '../../report/counted.ts';
 import { elapsedText } from '../../report/duration.ts';
-import { inventorySources } from '../inventory-sources.ts';
+import { inventorySources } from '../input/inventory-sources.ts';
 import type { InventoryInput } from '../option-values.ts';
-import type { System } from '../system.ts';
-import { isAlive } from './process.ts';
-import type { RunStore, RunSummary } from './run-store.ts';
+import type { System } from '../../system/system.ts';
+import { isAlive } from '../../runs/process.ts';
+import type { RunStore, RunSummary } from '../../runs/run-store.ts';
 
 /** The state that previous runs of the same playbooks and inventory left. */
 export interface Earlier {

@@ -1,6 +1,6 @@
 import type { InterimState } from '../../engine/journal/record.ts';
 import type { Play } from '../../playbook/tree.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 
 /** Creates a play for each interim state, with the task that ends it. */

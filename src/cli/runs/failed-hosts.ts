@@ -5,10 +5,10 @@ import type { Playbook } from '../../playbook/tree.ts';
 import type { InventoryInput } from '../option-values.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { lastRun, workOf } from './earlier.ts';
-import { createRunStore } from './run-store.ts';
-import { stateDirectory } from './state-directory.ts';
+import { createRunStore } from '../../runs/run-store.ts';
+import { stateDirectory } from '../../runs/state-directory.ts';
 
 const word = '@failed';
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { Inventory } from '../../inventory/model.ts';
-import type { Input } from '../load.ts';
+import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 
 /**

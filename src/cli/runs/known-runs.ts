@@ -4,9 +4,9 @@ import { err, ok, type Result } from '../../core/result.ts';
 import type { InterruptedCall, Progress } from '../../engine/journal/progress.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
-import { createRunStore, type RunStore } from './run-store.ts';
-import { stateDirectory } from './state-directory.ts';
+import type { System } from '../../system/system.ts';
+import { createRunStore, type RunStore } from '../../runs/run-store.ts';
+import { stateDirectory } from '../../runs/state-directory.ts';
 
 /** Opens the journals of the user's runs, for the commands of `hlb runs`. */
 export function knownRuns(system: System): RunStore {

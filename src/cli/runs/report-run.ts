@@ -4,11 +4,11 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { messageOf } from '../../core/result.ts';
 import { createPage, type OpenRun, type Page } from '../../report/html/page.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { findRun, interruptedChanges, knownRuns, refuse } from './known-runs.ts';
-import { isAlive } from './process.ts';
-import { readEvents } from './read-events.ts';
-import type { RunStore } from './run-store.ts';
+import { isAlive } from '../../runs/process.ts';
+import { readEvents } from '../../runs/read-events.ts';
+import type { RunStore } from '../../runs/run-store.ts';
 
 /** Runs `hlb runs report`: writes the page that `hlb play --report` writes, from the events that a run has left. */
 export async function reportRun(id: string | undefined, output: string | undefined, system: System): Promise<number> {

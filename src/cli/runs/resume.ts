@@ -10,8 +10,8 @@ import type { Playbook } from '../../playbook/tree.ts';
 import { inOrder, someNames } from '../../report/counted.ts';
 import { problem } from '../problem.ts';
 import { changedInputs } from './inputs.ts';
-import { isAlive } from './process.ts';
-import type { RunStore, RunSummary } from './run-store.ts';
+import { isAlive } from '../../runs/process.ts';
+import type { RunStore, RunSummary } from '../../runs/run-store.ts';
 
 /** Finds the run that `--resume` continues. The error says why there is none. */
 export function runToResume(store: RunStore, last: RunSummary | undefined): Result<Progress, Diagnostic> {

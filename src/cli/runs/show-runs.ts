@@ -5,11 +5,11 @@ import type { Progress } from '../../engine/journal/progress.ts';
 import { counted } from '../../report/counted.ts';
 import { durationText } from '../../report/duration.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { handlersText } from './earlier.ts';
 import { findRun, interruptedChanges, knownRuns, refuse } from './known-runs.ts';
-import { isAlive } from './process.ts';
-import type { RunSummary } from './run-store.ts';
+import { isAlive } from '../../runs/process.ts';
+import type { RunSummary } from '../../runs/run-store.ts';
 
 export function listRuns(json: boolean, system: System): number {
   const store = knownRuns(system);

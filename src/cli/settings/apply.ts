@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { findSettings } from './find.ts';
 
 /** Environment variables that win over a setting, by its name. */

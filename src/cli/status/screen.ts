@@ -1,4 +1,4 @@
-import type { Output } from '../system.ts';
+import type { Output } from '../../system/system.ts';
 
 /** A full-screen display that is redrawn in place. `leave` restores the terminal. */
 export interface Screen {

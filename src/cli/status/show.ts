@@ -1,7 +1,7 @@
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { ClusterStatus } from '../../ha/cluster-status.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
 import { createScreen } from './screen.ts';

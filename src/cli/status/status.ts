@@ -3,12 +3,12 @@ import { type ObservedCluster, observeCluster } from '../../engine/rollout/obser
 import { observedCluster } from '../../guards/cluster/observed.ts';
 import { type ClusterStatus, clusterStatus } from '../../ha/cluster-status.ts';
 import { clusterOf } from '../../ha/cluster-variables.ts';
-import { loadInput } from '../load.ts';
+import { loadInput } from '../input/load.ts';
 import { clusterDiagnostics } from '../read-only/cluster-diagnostics.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import type { StatusOptions } from './options.ts';
 import { show } from './show.ts';
 

@@ -7,7 +7,7 @@ import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
 import { inOrder } from '../../playbook/precedence.ts';
 import { createScope, type Scope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import type { PlaySetting } from './play-setting.ts';
 
 /**

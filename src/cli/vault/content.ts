@@ -4,8 +4,8 @@ import { err, ok, type Result } from '../../core/result.ts';
 import { meantPath } from '../../inventory/text.ts';
 import { isVaultText } from '../../vars/vault.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
-import { type Opened, openWith, type VaultPassword } from './open.ts';
+import type { System } from '../../system/system.ts';
+import { type Opened, openWith, type VaultPassword } from '../../vault/open.ts';
 
 /** The name that stands for stdin as an input and for stdout as an output. */
 export const standardStream = '-';

@@ -4,9 +4,9 @@ import type { Redactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Decrypt } from '../../vars/vault.ts';
 import type { VaultInput } from '../option-values.ts';
-import { createAsk } from '../prompt.ts';
-import type { System } from '../system.ts';
-import { openWith } from './open.ts';
+import { createAsk } from '../../system/prompt.ts';
+import type { System } from '../../system/system.ts';
+import { openWith } from '../../vault/open.ts';
 import { readVaultPasswords } from './passwords.ts';
 import { passwordSources } from './sources.ts';
 

@@ -15,14 +15,14 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isVaultText } from '../../vars/vault.ts';
 import { problem } from '../problem.ts';
-import { runOnTerminal } from '../run-on-terminal.ts';
-import type { System } from '../system.ts';
-import { vaultIdOf } from './cipher.ts';
+import { runOnTerminal } from '../../system/run-on-terminal.ts';
+import type { System } from '../../system/system.ts';
+import { vaultIdOf } from '../../vault/cipher.ts';
 import { readVault, readVaultText, wrongFiles } from './content.ts';
 import { endCommand } from './end-command.ts';
 import { seal } from './files.ts';
 import type { VaultOptions } from './options.ts';
-import { wipeFile } from './replace-file.ts';
+import { wipeFile } from '../../vault/replace-file.ts';
 import { encryptingPassword, vaultPasswords } from './secrets.ts';
 import { writeContents } from './write-content.ts';
 

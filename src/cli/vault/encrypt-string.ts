@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { problem } from '../problem.ts';
-import { createAsk } from '../prompt.ts';
-import type { System } from '../system.ts';
+import { createAsk } from '../../system/prompt.ts';
+import type { System } from '../../system/system.ts';
 import { readContent, standardStream } from './content.ts';
 import { endCommand } from './end-command.ts';
 import { seal } from './files.ts';

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import type { OutputOptions } from '../option-values.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 
 /** Writes the diagnostics, if there are any, and returns the exit code. */
 export function endCommand(

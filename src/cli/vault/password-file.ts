@@ -4,11 +4,11 @@ import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import { isExecutable } from '../../inventory/sources.ts';
 import { isVaultText } from '../../vars/vault.ts';
 import { meantPath } from '../../inventory/text.ts';
-import { localFiles } from '../files.ts';
+import { localFiles } from '../../system/files.ts';
 import { problem } from '../problem.ts';
-import { runOnTerminal } from '../run-on-terminal.ts';
-import { defaultId } from './cipher.ts';
-import { openWith, type VaultPassword } from './open.ts';
+import { runOnTerminal } from '../../system/run-on-terminal.ts';
+import { defaultId } from '../../vault/cipher.ts';
+import { openWith, type VaultPassword } from '../../vault/open.ts';
 
 export interface PasswordFile {
   readonly path: string;

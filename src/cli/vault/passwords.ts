@@ -1,9 +1,9 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { problem } from '../problem.ts';
-import type { Ask } from '../prompt.ts';
-import { defaultId } from './cipher.ts';
-import type { VaultPassword } from './open.ts';
+import type { Ask } from '../../system/prompt.ts';
+import { defaultId } from '../../vault/cipher.ts';
+import type { VaultPassword } from '../../vault/open.ts';
 import { readPasswordFile } from './password-file.ts';
 import type { PasswordSource } from './sources.ts';
 

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { problem } from '../problem.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../system/system.ts';
 import { standardStream } from './content.ts';
-import { replaceFile } from './replace-file.ts';
+import { replaceFile } from '../../vault/replace-file.ts';
 
 export interface Written {
   /** The input file of the content. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rolesPaths } from '../../../src/cli/roles-paths.ts';
+import { rolesPaths } from '../../../src/cli/input/roles-paths.ts';
 
 function pathsWith(
   files: Readonly<Record<string, string>>,

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { filesBelow, inventoriesAmong, surveyedFiles } from '../../../src/cli/survey/walk.ts';
+import { filesBelow, inventoriesAmong, surveyedFiles } from '../../../src/cli/check/survey-walk.ts';
 
 it('A survey walks a tree once, whatever links lead back into it, and runs no inventory', () => {
   const root = mkdtempSync(join(tmpdir(), 'hlb-survey-'));

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
-import { createSystem } from '../../../src/cli/system.ts';
+import { createSystem } from '../../../src/system/system.ts';
 import { pages } from './pages.ts';
 
 /** Every `hlb …` that a reader may type, in a fence or between backquotes, is one that the command line knows. */

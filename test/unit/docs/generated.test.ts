@@ -2,8 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
-import { generatedFiles } from '../../../src/cli/reference/generated.ts';
-import { createSystem } from '../../../src/cli/system.ts';
+import { explanations } from '../../../src/cli/explanations.ts';
+import { generatedFiles } from '../../../src/reference/generated.ts';
+import { createSystem } from '../../../src/system/system.ts';
 import { project } from './pages.ts';
 
 describe('what is made of definitions', () => {
@@ -12,6 +13,7 @@ describe('what is made of definitions', () => {
       createSystem(process, (url) => import(url)),
       () => {},
     ),
+    explanations(),
   );
 
   for (const [path, text] of files) {

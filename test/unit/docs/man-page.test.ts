@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
-import { createSystem } from '../../../src/cli/system.ts';
+import { createSystem } from '../../../src/system/system.ts';
 import { project } from './pages.ts';
 
 /** generated.test.ts checks that the page is up to date. */

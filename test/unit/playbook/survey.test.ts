@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { surveyJson } from '../../../src/cli/survey/json.ts';
-import { surveyText } from '../../../src/cli/survey/text.ts';
+import { surveyJson } from '../../../src/cli/check/survey-json.ts';
+import { surveyText } from '../../../src/cli/check/survey-text.ts';
 import { type Survey, surveyFiles } from '../../../src/playbook/survey/survey.ts';
 import { optionsOf } from './harness.ts';
 

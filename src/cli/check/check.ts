@@ -1,0 +1,39 @@
+import { hasErrors } from '../../core/diagnostic.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { createRedactor } from '../../core/redact.ts';
+import { counted } from '../../report/counted.ts';
+import { writeDiagnostics } from '../diagnostics.ts';
+import { loadInput } from '../input/load.ts';
+import type { InputOptions, OutputOptions } from '../option-values.ts';
+import { problem } from '../problem.ts';
+import type { System } from '../../system/system.ts';
+
+/** Runs `hlb check`, which reports all errors that can be found without a connection. */
+export async function check(
+  playbooks: readonly string[],
+  options: InputOptions & OutputOptions,
+  system: System,
+): Promise<number> {
+  const { out } = system;
+  const redactor = createRedactor();
+  const input = await loadInput(playbooks, options, system, redactor);
+  const isNothing = playbooks.length === 0 && !input.hasInventory;
+  const help = 'Name playbooks, or an inventory with -i';
+  const diagnostics = [
+    ...input.diagnostics,
+    ...(isNothing ? [problem('cli/no-inventory', 'There is nothing to check', help)] : []),
+  ];
+  writeDiagnostics(diagnostics, {
+    output: out,
+    format: options.format,
+    color: options.color && out.color,
+    redactor,
+  });
+  if (hasErrors(diagnostics)) return exitCodes.badInput;
+  if (options.format === 'text' && diagnostics.length === 0) {
+    const plays = input.playbooks.reduce((sum, playbook) => sum + playbook.plays.length, 0);
+    const hosts = input.hasInventory ? `, ${counted(input.inventory.hosts.size, 'host')}` : '';
+    out.write(`No mistakes: ${counted(input.playbooks.length, 'playbook')}, ${counted(plays, 'play')}${hosts}\n`);
+  }
+  return exitCodes.ok;
+}

@@ -1,0 +1,27 @@
+import { type ConnectionVariable, connectionVariables } from '../../engine/connection/connection-variables.ts';
+import type { Inventory } from '../../inventory/model.ts';
+import { toText } from '../../expr/runtime/text.ts';
+import type { Variables } from '../../vars/term.ts';
+
+/** The connection variables that hold a password or a passphrase. */
+export const secretVariables: readonly string[] = Object.values<ConnectionVariable>(connectionVariables).flatMap(
+  ({ names, secret }) => (secret === true ? names : []),
+);
+
+/**
+ * Returns the passwords of all hosts, also those that nobody encrypted. A task can show the variables of a host before
+ * hlb connects to it, or without ever doing so.
+ */
+export function connectionSecrets({ hosts, groups, spare }: Inventory, extraVars: Variables): readonly string[] {
+  const layers = [
+    extraVars,
+    ...[...hosts.values(), ...groups.values()].flatMap(({ vars }) => vars),
+    ...[...(spare?.hosts.values() ?? []), ...(spare?.groups.values() ?? [])].flat(),
+  ];
+  return layers.flatMap((layer) =>
+    secretVariables.flatMap((name) => {
+      const term = layer.get(name)?.term;
+      return term?.kind === 'constant' && term.value !== null ? [toText(term.value)] : [];
+    }),
+  );
+}

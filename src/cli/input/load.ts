@@ -1,0 +1,130 @@
+import { dirname } from 'node:path';
+import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
+import type { Redactor } from '../../core/redact.ts';
+import { builtinGuards } from '../../guards/registry.ts';
+import { loadInventory } from '../../inventory/load.ts';
+import type { Inventory } from '../../inventory/model.ts';
+import { createGuardRegistry } from '../../module/guard.ts';
+import type { Files } from '../../playbook/files.ts';
+import { playbookFolders } from '../../playbook/folders.ts';
+import { loadPlaybooks } from '../../playbook/load.ts';
+import type { LoadOptions } from '../../playbook/loading.ts';
+import type { Playbook } from '../../playbook/tree.ts';
+import type { Variables } from '../../vars/term.ts';
+import { connectionSecrets } from './connection-secrets.ts';
+import { readExtraVars } from './extra-vars.ts';
+import { localFiles } from '../../system/files.ts';
+import { inventorySources } from './inventory-sources.ts';
+import { createModules } from './modules.ts';
+import type { InputOptions } from '../option-values.ts';
+import { loadOwnModules } from '../../own-modules/load.ts';
+import { collectionsPaths, rolesPaths } from './roles-paths.ts';
+import { runProgram } from '../../system/run-program.ts';
+import { shippedPlaybooks, withShippedPlaybooks } from '../shipped-playbooks.ts';
+import type { System } from '../../system/system.ts';
+import { createDecrypt } from '../vault/decrypt.ts';
+import { openedFiles } from '../../vault/opened-files.ts';
+
+/** The loaded input with its diagnostics. */
+export interface Input {
+  readonly inventory: Inventory;
+  /** Reads the inventory again while a play runs. Ignores its diagnostics. */
+  readonly readInventory: () => Promise<Inventory>;
+  /** True if an inventory was given; if not, `inventory` is empty. */
+  readonly hasInventory: boolean;
+  readonly playbooks: readonly Playbook[];
+  readonly extraVars: Variables;
+  /** Options for files that are loaded while a play runs. */
+  readonly loadOptions: LoadOptions;
+  readonly diagnostics: readonly Diagnostic[];
+  /** The texts of all files that were read, except those of the inventory, by path. */
+  readonly readTexts: ReadonlyMap<string, string>;
+}
+
+/**
+ * Reads inventory, extra variables and playbooks; continues after errors, to report all of them. `texts` are files that
+ * exist only in memory, by path.
+ */
+export async function loadInput(
+  names: readonly string[],
+  options: InputOptions,
+  system: System,
+  redactor: Redactor,
+  texts: ReadonlyMap<string, string> = new Map(),
+): Promise<Input> {
+  const paths = withShippedPlaybooks(names, system.err, texts);
+  const sources = inventorySources(options, system);
+  const vault = await createDecrypt(options, system, redactor);
+  const decrypt = vault.ok ? vault.value : undefined;
+  const { files: noted, readTexts } = notingTexts(withTexts(localFiles, texts));
+  const files = openedFiles(noted, decrypt, redactor);
+  const extra = readExtraVars(options.extraVars ?? [], files.readFile);
+  const read = async () => {
+    const found = await loadInventory({
+      sources,
+      playbookDirs: playbookFolders(paths, files),
+      runProgram,
+      ...(decrypt === undefined ? {} : { decrypt, onSecret: redactor.register }),
+    });
+    for (const secret of connectionSecrets(found.inventory, extra.variables)) redactor.register(secret);
+    return found;
+  };
+  const loaded = await read();
+  const own = await loadOwnModules([...new Set(paths.map(dirname))], localFiles, system.importFile);
+  const place = { folder: '.', home: system.home, env: system.env, readFile: files.readFile };
+  const loadOptions: LoadOptions = {
+    ...files,
+    decrypt,
+    env: (name) => system.env[name],
+    registry: createModules(own.modules),
+    brokenModules: own.broken,
+    commonPlaybooks: () => shippedPlaybooks().map(({ name }) => name),
+    guards: createGuardRegistry(builtinGuards),
+    extraVarNames: [...extra.variables.keys()],
+    extraVars: extra.variables,
+    rolesPaths: rolesPaths(place),
+    collectionsPaths: collectionsPaths(place),
+    // If the inventory has errors, parts of it are missing. Checking playbooks against it would report false errors.
+    ...(sources.length === 0 || hasErrors(loaded.diagnostics) ? {} : { inventory: loaded.inventory }),
+  };
+  const { playbooks, diagnostics } = loadPlaybooks(paths, loadOptions);
+  return {
+    inventory: loaded.inventory,
+    readInventory: async () => (await read()).inventory,
+    hasInventory: sources.length > 0,
+    playbooks,
+    extraVars: extra.variables,
+    loadOptions,
+    readTexts,
+    diagnostics: [
+      ...(vault.ok ? [] : [vault.error]),
+      ...loaded.diagnostics,
+      ...extra.diagnostics,
+      ...own.diagnostics,
+      ...diagnostics,
+    ],
+  };
+}
+
+function withTexts(files: Files, texts: ReadonlyMap<string, string>): Files {
+  return {
+    ...files,
+    readFile: (path) => texts.get(path) ?? files.readFile(path),
+    exists: (path) => texts.has(path) || files.exists(path),
+  };
+}
+
+function notingTexts(files: Files): { readonly files: Files; readonly readTexts: ReadonlyMap<string, string> } {
+  const readTexts = new Map<string, string>();
+  return {
+    readTexts,
+    files: {
+      ...files,
+      readFile: (path) => {
+        const text = files.readFile(path);
+        if (text !== undefined) readTexts.set(path, text);
+        return text;
+      },
+    },
+  };
+}

@@ -1,0 +1,96 @@
+import { dirname, join, normalize } from 'node:path';
+import type { Files } from '../../playbook/files.ts';
+
+/** The input of the search for roles and collections. */
+export interface RolesPlace {
+  /** The folder that may contain an ansible.cfg; absolute or relative to the working directory. */
+  readonly folder: string;
+  readonly home: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly readFile: Files['readFile'];
+}
+
+/**
+ * Returns the folders to search for roles after `roles/` beside the playbook: `ANSIBLE_ROLES_PATH`, else `roles_path`
+ * in the ansible.cfg that Ansible would read, else Ansible's defaults. src/cli/settings/ reads the other settings of
+ * ansible.cfg that hlb supports.
+ */
+export function rolesPaths(place: RolesPlace): readonly string[] {
+  return (
+    pathsOf(place, ['ANSIBLE_ROLES_PATH'], /^roles_path$/) ?? [
+      join(place.home, '.ansible/roles'),
+      '/usr/share/ansible/roles',
+      '/etc/ansible/roles',
+    ]
+  );
+}
+
+/** Returns the folders from an environment variable or a setting; undefined if neither is set. */
+function pathsOf(
+  { folder, home, env, readFile }: RolesPlace,
+  variables: readonly string[],
+  setting: RegExp,
+): readonly string[] | undefined {
+  const expand = (path: string, from: string): string => {
+    const full = path
+      .replace(
+        /\$\{(\w+)\}|\$(\w+)/g,
+        (_, braced: string | undefined, plain: string | undefined) => env[braced ?? plain ?? ''] ?? '',
+      )
+      .replace(/^~(?=\/|$)/, home)
+      .replace(/\{\{\s*CWD\s*\}\}/g, '.');
+    return full.startsWith('/') ? normalize(full) : normalize(join(from, full));
+  };
+  const split = (paths: string, from: string): readonly string[] =>
+    paths.split(':').flatMap((path) => (path.trim() === '' ? [] : [expand(path.trim(), from)]));
+  const given = variables.map((name) => env[name]).find((value) => value !== undefined && value !== '');
+  if (given !== undefined) return split(given, '.');
+  const config = ansibleConfig({ folder, home, env, readFile });
+  const configured = config === undefined ? undefined : ansibleSetting(config.text, 'defaults', setting);
+  return config === undefined || configured === undefined ? undefined : split(configured, dirname(config.path));
+}
+
+/** Returns the folders to search for collections after `collections/` beside the playbook, in the same way. */
+export function collectionsPaths(place: RolesPlace): readonly string[] {
+  return (
+    pathsOf(place, ['ANSIBLE_COLLECTIONS_PATH', 'ANSIBLE_COLLECTIONS_PATHS'], /^collections_paths?$/) ?? [
+      join(place.home, '.ansible/collections'),
+      '/usr/share/ansible/collections',
+    ]
+  );
+}
+
+/**
+ * Returns the first ansible.cfg that exists, in Ansible's order:
+ * https://docs.ansible.com/ansible/latest/reference_appendices/config.html
+ */
+export function ansibleConfig({
+  folder,
+  home,
+  env,
+  readFile,
+}: RolesPlace): { readonly path: string; readonly text: string } | undefined {
+  for (const path of [
+    env['ANSIBLE_CONFIG'],
+    join(folder, 'ansible.cfg'),
+    join(home, '.ansible.cfg'),
+    '/etc/ansible/ansible.cfg',
+  ]) {
+    const text = path === undefined ? undefined : readFile(path);
+    if (path !== undefined && text !== undefined) return { path, text };
+  }
+  return undefined;
+}
+
+/** Reads a setting from a section of an ansible.cfg. Indented lines continue a value. */
+export function ansibleSetting(
+  config: string,
+  section: 'defaults' | 'privilege_escalation',
+  setting: RegExp,
+): string | undefined {
+  const text = new RegExp(`^\\[${section}\\][^\\n]*\\n([^]*?)(?=^\\[|(?![^]))`, 'm').exec(config)?.[1] ?? '';
+  for (const [, name = '', value = ''] of text.matchAll(/^(\w+)[ \t]*[=:][ \t]*([^\n]*(?:\n[ \t]+[^\n]*)*)/gm)) {
+    if (setting.test(name)) return value.replace(/\s+[;#][^\n]*/g, '').replace(/\n\s*/g, '');
+  }
+  return undefined;
+}
