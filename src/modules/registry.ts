@@ -33,6 +33,7 @@ import template from './files/template.ts';
 import unarchive from './files/unarchive.ts';
 import apiserver_restart from './kubernetes/apiserver_restart.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
+import container_image from './kubernetes/container_image.ts';
 import crictl_wait from './kubernetes/crictl_wait.ts';
 import due from './kubernetes/due.ts';
 import etcd_member from './kubernetes/etcd_member.ts';
@@ -52,6 +53,7 @@ import kubeadm_upgrade from './kubernetes/kubeadm_upgrade.ts';
 import kubelet_standalone from './kubernetes/kubelet_standalone.ts';
 import network_proof from './kubernetes/network_proof.ts';
 import node_network from './kubernetes/node_network.ts';
+import node_wait from './kubernetes/node_wait.ts';
 import pod_network from './kubernetes/pod_network.ts';
 import static_pod from './kubernetes/static_pod.ts';
 import get_url from './net/get_url.ts';
@@ -99,6 +101,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
   kubernetes: [
     apiserver_restart,
     cluster_membership,
+    container_image,
     crictl_wait,
     due,
     etcd_member,
@@ -118,6 +121,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     kubelet_standalone,
     network_proof,
     node_network,
+    node_wait,
     pod_network,
     static_pod,
   ],

@@ -129,6 +129,10 @@
   elsewhere: test/lab/cluster-modules.test.ts
 - kube_apply: {}
   elsewhere: test/lab/cluster-modules.test.ts
+- node_wait: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- container_image: {}
+  elsewhere: test/lab/lifecycle.test.ts
 - kube_wait: {}
   elsewhere: test/lab/cluster-modules.test.ts
 - etcd_member: {}

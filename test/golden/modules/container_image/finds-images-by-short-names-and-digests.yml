@@ -1,0 +1,12 @@
+why: the node has every image
+params: { names: [haproxy, "mine/etcd:3.6", "mirror:5000/etcd:3.6", "registry.k8s.io/pause:3.10@sha256:ee65"] }
+host:
+  - ask: { kind: command, argv: [crictl, images, -o, json] }
+    fact:
+      stdout: |
+        {"images": [
+          {"repoTags": ["registry.k8s.io/pause:3.10"], "repoDigests": ["registry.k8s.io/pause@sha256:ee65"]},
+          {"repoTags": ["docker.io/library/haproxy:latest", "docker.io/mine/etcd:3.6", "mirror:5000/etcd:3.6"]}
+        ]}
+changes: []
+result: { missing: [] }
