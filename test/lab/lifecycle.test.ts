@@ -110,7 +110,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
       'cp3',
       "echo 'set server apiservers/cp2 state drain' | socat - /run/haproxy-apiserver-lb/admin.sock",
     );
-    const takenBack = await playbook('take-back.yml');
+    const takenBack = await playbook('return-to-service.yml');
     expect(takenBack, takenBack.text).toMatchObject({ code: 4 });
     expect((await ranHlb(['status', '-i', cluster.lab.inventory])).stdout).not.toContain('DRAIN');
     await cluster.ok('cp1', 'systemctl start ssh');
@@ -166,7 +166,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     expect(listed, due.stdout).toEqual([
       'add-worker.yml w1',
       'update-backends.yml cp3',
-      'take-back.yml cp1',
+      'return-to-service.yml cp1',
       'renew-certificates.yml cp2',
       'restart-control-plane.yml cp3',
     ]);

@@ -53,12 +53,12 @@ const due: Story = {
 };
 
 const takeBack: Story = {
-  playbook: 'take-back',
+  playbook: 'return-to-service',
   does: 'puts cp1 back into service, which was left cordoned and drained',
   run: async ({ cluster, measured }) => {
     await leaveOutOfService(cluster);
-    await measured(() => changes('take-back.yml'));
-    await changesNothing('take-back.yml');
+    await measured(() => changes('return-to-service.yml'));
+    await changesNothing('return-to-service.yml');
   },
 };
 

@@ -225,7 +225,7 @@
 
 - name: Report what an interrupted run left out of service
   due:
-    playbook: take-back.yml
+    playbook: return-to-service.yml
     reason: "{{ left | join(' and ') }}"
   when: left | length > 0
   vars:

@@ -34,7 +34,7 @@
   register: kube_vip_manifest
   when: lb_placement == 'kube_vip' and is_control_plane
 
-# A running one stays as it is: take-back.yml visits all control planes at once, and only one of them may restart at a time.
+# A running one stays as it is: return-to-service.yml visits all control planes at once, and only one of them may restart at a time.
 - name: Start kube-vip
   import_role:
     name: kube_vip

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Puts back into service the API servers and nodes that an interrupted run left drained or cordoned.
 #
-#   hlb play take-back.yml -i inventory
+#   hlb play return-to-service.yml -i inventory
 #
 # The next run of the interrupted playbook does the same, but only for the same user on the same machine. Nodes that you have
 # cordoned or drained yourself stay cordoned.
