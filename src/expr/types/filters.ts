@@ -6,7 +6,7 @@ export interface FilterUse {
   readonly name: string;
   readonly input: Type;
   readonly args: readonly Type[];
-  /** The attribute that is given as a string, as for selectattr. */
+  /** The attribute that is given as a string, as for selectattr. Absent if the filter has a default for it. */
   readonly attribute: string | undefined;
   readonly hasNamed: boolean;
 }
@@ -21,6 +21,8 @@ const keeping = new Set([
   'reject',
   'selectattr',
   'rejectattr',
+  'difference',
+  'intersect',
 ]);
 const choosing = new Set(['first', 'last', 'random', 'min', 'max']);
 const counting = new Set(['length', 'count', 'wordcount', 'int']);
@@ -37,7 +39,8 @@ const listing = new Set(['map', 'regex_findall', 'splitlines', 'flatten', 'zip',
 /** Returns the type of a filter's result. */
 export function typeOfFilter({ name, input, args, attribute, hasNamed }: FilterUse): Type {
   if (keeping.has(name)) return listed(input, name);
-  if (choosing.has(name)) return input.kind === 'list' ? elementOf(input) : unknown;
+  if (choosing.has(name)) return elementOf(input);
+  if (name === 'union' && isList(input)) return listOf(unionOf([input, ...args].map(elementOf)));
   if (name === 'default' || name === 'd') return withDefault(input, args[0]);
   if (name === 'dict2items' && args.length === 0 && !hasNamed) return itemsOf(input);
   if (name === 'map' && attribute !== undefined) {
@@ -62,8 +65,13 @@ function withDefault(input: Type, fallback: Type | undefined): Type {
   return isEmpty ? input : unionOf([input, fallback]);
 }
 
+/** Returns true for a list, and for a variable that has several definitions, all of them lists. */
+export function isList(type: Type): boolean {
+  return type.kind === 'union' ? type.of.every(isList) : type.kind === 'list';
+}
+
 function listed(input: Type, name: string): Type {
-  if (input.kind === 'list') return listOf(input.item);
+  if (isList(input)) return listOf(elementOf(input));
   return input.kind === 'text' && name === 'list' ? listOf(text) : unknown;
 }
 

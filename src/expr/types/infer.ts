@@ -1,10 +1,18 @@
 import type { Location } from '../../core/source.ts';
+import { perObject } from '../../core/memo.ts';
 import type { Expression, Template } from '../api.ts';
 import { assignedIn, changedIn } from '../check/scope.ts';
-import { expressionsIn, partsOf, partsOfStatement, withParts } from '../check/walk.ts';
+import { expressionsIn, namesOf, partsOf, partsOfStatement, statementsIn, withParts } from '../check/walk.ts';
 import { dictMethods } from '../methods/dict.ts';
-import type { Body, Call, Expr, FilterCall, Statement } from '../syntax/ast.ts';
-import { attributeOfFilter, indexText, namesAttribute } from './attribute.ts';
+import type { Body, Call, Expr, FilterCall, For, Span, Statement } from '../syntax/ast.ts';
+import {
+  acceptsMissing,
+  attributeOfFilter,
+  indexText,
+  namesAttribute,
+  optionalFields,
+  shortName,
+} from './attribute.ts';
 import { constantOf, mayBeConstant } from './constants.ts';
 import { refusedInputs, refusesUse, typeOfFilter } from './filters.ts';
 import { helpFor, refusal, refusesCompare, typeOfBinary, typeOfSigned } from './operators.ts';
@@ -25,13 +33,15 @@ import {
 
 /** An operation that fails for every value of the given types. */
 export interface TypeProblem {
-  /** `field`: a filter names a field that no element has. */
+  /** `field`: a filter or a loop of the template reads a field that no element has. */
   readonly kind: 'field' | 'type';
   readonly message: string;
   readonly help: string | undefined;
   readonly at: Location;
   /** True if the expression is evaluated only if a condition holds, a loop runs or a macro is called. */
   readonly conditional: boolean;
+  /** True if a field with a similar name exists. */
+  readonly isMisspelt?: boolean;
   /** The variables whose types cause the problem. */
   readonly names: ReadonlySet<string>;
 }
@@ -46,9 +56,11 @@ interface Around {
   readonly conditional: boolean;
   /** Names whose type an enclosing condition tests. They may have another type here. */
   readonly asked: ReadonlySet<string>;
+  /** The types of the variables of enclosing loops. */
+  readonly looped: ReadonlyMap<string, Type>;
 }
 
-const outside: Around = { conditional: false, asked: new Set() };
+const outside: Around = { conditional: false, asked: new Set(), looped: new Map() };
 
 interface Seen {
   readonly type: Type;
@@ -89,11 +101,21 @@ function inferFrom({ syntax, place }: Template | Expression, typeOfName: TypeOfN
       for (const one of statement.otherwise) walk(one, seen);
       return;
     }
+    if (statement.kind === 'for') return walkLoop(statement, around);
     const { expressions, bodies } = partsOfStatement(statement);
-    const inside = statement.kind === 'for' || statement.kind === 'macro' ? { ...around, conditional: true } : around;
-    for (const [index, expression] of expressions.entries())
-      typeOf(expression, statement.kind === 'for' && index === 0 ? around : inside);
+    const inside = statement.kind === 'macro' ? { ...around, conditional: true } : around;
+    for (const expression of expressions) typeOf(expression, inside);
     for (const body of bodies) for (const one of body) walk(one, inside);
+  }
+
+  function walkLoop({ target, items, condition, recursive, body, otherwise }: For, around: Around): void {
+    const element = elementOf(typeOf(items, around));
+    const isKnown = target.kind === 'name' && !recursive && !setOutsideLoops(syntax).has(target.name);
+    const own = namesOf(target).map((name) => [name, isKnown ? element : unknown] as const);
+    const inside = { ...around, conditional: true, looped: new Map([...around.looped, ...own]) };
+    if (condition !== undefined) typeOf(condition, inside);
+    for (const one of body) walk(one, condition === undefined ? inside : asking(inside, condition));
+    for (const one of otherwise) walk(one, { ...around, conditional: true });
   }
 
   /** Returns the type of an expression. Constant expressions are evaluated. */
@@ -140,16 +162,16 @@ function inferFrom({ syntax, place }: Template | Expression, typeOfName: TypeOfN
       case 'tuple':
         return unknown;
       case 'name':
-        return assigned.has(node.name) ? unknown : typeOfName(node.name);
+        return around.looped.get(node.name) ?? (assigned.has(node.name) ? unknown : typeOfName(node.name));
       case 'list':
         return listWith(node.items.map(of));
       case 'dict':
         return typeOfDict(node.entries, of);
       case 'attribute':
-        return dictMethods.has(node.name) ? unknown : (attributeOf(of(node.object), node.name) ?? unknown);
+        return dictMethods.has(node.name) ? unknown : field(node.object, of, node.name, node.nameAt, around);
       case 'item': {
         const key = indexText(node.key);
-        return key === undefined ? unknown : (attributeOf(of(node.object), key) ?? unknown);
+        return key === undefined ? unknown : field(node.object, of, key, node.key, around);
       }
       case 'slice': {
         const object = of(node.object);
@@ -192,11 +214,14 @@ function inferFrom({ syntax, place }: Template | Expression, typeOfName: TypeOfN
   }
 
   function filter(node: FilterCall, of: (part: Expr) => Type, around: Around): Type {
-    const name = node.name.slice(node.name.lastIndexOf('.') + 1);
+    const name = shortName(node.name);
     const { args } = node;
     const input = node.input === undefined ? text : of(node.input);
-    const attribute = attributeOfFilter(name, args);
-    if (attribute !== undefined) checkField(attribute, input, around);
+    const attribute = acceptsMissing(name, args) ? undefined : attributeOfFilter(name, args);
+    if (attribute !== undefined) {
+      for (const path of name === 'sort' ? attribute.value.split(',') : [attribute.value])
+        checkField('elements', elementOf(input), path.split('.'), attribute, around);
+    }
     const use = {
       name,
       input,
@@ -208,16 +233,41 @@ function inferFrom({ syntax, place }: Template | Expression, typeOfName: TypeOfN
     return refused === undefined ? typeOfFilter(use) : refuse(node, refused, undefined, around);
   }
 
+  /**
+   * Returns the type of a field. The check of variables reports missing fields of a variable; this reports those of a
+   * filter's result and of a loop's variable.
+   */
+  function field(object: Expr, of: (part: Expr) => Type, key: string, at: Span, around: Around): Type {
+    const type = attributeOf(of(object), key);
+    if (type !== undefined) return type;
+    const root = rootOf(object);
+    // A condition of the task may test for the field.
+    if (root.kind === 'filter' || (root.kind === 'name' && around.looped.has(root.name)))
+      checkField('value', of(object), [key], at, { ...around, conditional: true });
+    return unknown;
+  }
+
   function checkField(
-    attribute: { readonly value: string; readonly from: number; readonly to: number },
-    input: Type,
-    { conditional, asked }: Around,
+    owner: 'elements' | 'value',
+    type: Type,
+    path: readonly string[],
+    at: Span,
+    around: Around,
   ): void {
-    const found = followPath(elementOf(input), attribute.value.split('.'));
-    if (found.ok || asked.size > 0) return;
-    const message = `Elements of this list have no field "${found.key}"`;
-    const at = place(attribute.from, attribute.to);
-    problems.push({ kind: 'field', message, help: found.help, at, conditional, names: new Set() });
+    const found = followPath(type, path);
+    if (found.ok || around.asked.size > 0 || optionalFields(syntax).has(found.key)) return;
+    problems.push({
+      kind: 'field',
+      message:
+        owner === 'value'
+          ? `This value has no field "${found.key}"`
+          : `Elements of this list have no field "${found.key}"`,
+      help: found.help,
+      at: place(at.from, at.to),
+      conditional: around.conditional,
+      isMisspelt: found.near !== undefined,
+      names: new Set(),
+    });
   }
 
   /** Reports a problem, unless an enclosing condition tests the type of a name in the expression. */
@@ -236,7 +286,9 @@ const plain = new WeakMap<Body, boolean>();
  * inferred.
  */
 export function takesAnything({ syntax }: Template | Expression): boolean {
-  const isPlain = plain.get(syntax) ?? expressionsIn(syntax).every(takesAny);
+  const isPlain =
+    plain.get(syntax) ??
+    (expressionsIn(syntax).every(takesAny) && !statementsIn(syntax).some(({ kind }) => kind === 'for'));
   plain.set(syntax, isPlain);
   return isPlain;
 }
@@ -258,7 +310,7 @@ function takesAny(node: Expr): boolean {
     case 'comparison':
       return node.rest.every(({ operator }) => operator === '==' || operator === '!=');
     case 'filter':
-      return !mayRefuse(node.name.slice(node.name.lastIndexOf('.') + 1)) && !isWritten(node.input);
+      return !mayRefuse(shortName(node.name)) && !isWritten(node.input);
     case 'test':
       return !isWritten(node.input);
     case 'const':
@@ -286,6 +338,17 @@ function ownNames(syntax: Body): ReadonlySet<string> {
   return names;
 }
 
+/** Returns the names that the template changes, or sets other than as the variable of a loop. */
+const setOutsideLoops = perObject((syntax: Body): ReadonlySet<string> => {
+  const set = statementsIn(syntax).flatMap((one) => (one.kind === 'for' ? [] : partsOfStatement(one).sets));
+  return new Set([...set, ...changedIn(syntax)]);
+});
+
+/** Returns the expression that a chain of fields starts from. */
+function rootOf(node: Expr): Expr {
+  return node.kind === 'attribute' || node.kind === 'item' ? rootOf(node.object) : node;
+}
+
 function typeOfDict(entries: readonly { readonly key: Expr; readonly value: Expr }[], of: (part: Expr) => Type): Type {
   const fields = new Map<string, Type>();
   let open = false;
@@ -310,7 +373,7 @@ function typeOfCall({ callee }: Call): Type {
 }
 
 function asking(around: Around, condition: Expr): Around {
-  return { conditional: true, asked: new Set([...around.asked, ...askedTypes(condition)]) };
+  return { ...around, conditional: true, asked: new Set([...around.asked, ...askedTypes(condition)]) };
 }
 
 const typeTests = new Set(

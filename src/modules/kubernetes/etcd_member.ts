@@ -197,7 +197,17 @@ export default defineModule({
   params,
   returns: z.object({
     members: z
-      .array(z.json())
+      .array(
+        z.object({
+          id: z.string(),
+          name: z.string(),
+          addresses: z.array(z.string()),
+          learner: z.boolean(),
+          healthy: z.boolean(),
+          problem: z.string(),
+          leader: z.boolean(),
+        }),
+      )
       .meta({ description: 'Of each member `id`, `name`, `addresses`, `learner`, `healthy`, `problem` and `leader`' }),
     leader: z.string().meta({ description: 'Name of the leader; empty without one, and after a change' }),
     voting: z.int().meta({ description: 'Members that vote' }),

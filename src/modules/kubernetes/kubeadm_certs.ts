@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { JsonObject } from '../../core/value.ts';
 import { command } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { quote } from '../../host/quote.ts';
@@ -114,7 +113,18 @@ function planFor(p: Params, found: Expiration, now: number): Plan {
   );
 }
 
-function shown(one: Certificate, now: number): JsonObject {
+const Shown = z.object({
+  name: z.string(),
+  expires: z.string(),
+  days: z.int(),
+  authority: z.string(),
+  missing: z.boolean(),
+  external: z.boolean(),
+  path: z.string(),
+  component: z.string(),
+});
+
+function shown(one: Certificate, now: number): z.infer<typeof Shown> {
   const { path = '', component = '' } = places[one.name] ?? {};
   return {
     name: one.name,
@@ -138,11 +148,11 @@ export default defineModule({
   ],
   params,
   returns: z.object({
-    certificates: z.array(z.json()).meta({
+    certificates: z.array(Shown).meta({
       description:
         'Of each certificate `name`, `expires`, `days` left, `authority`, `missing`, `external`, its `path`, and the static pod (`component`) that uses it once restarted',
     }),
-    authorities: z.array(z.json()).meta({ description: 'The same of the certificate authorities' }),
+    authorities: z.array(Shown).meta({ description: 'The same of the certificate authorities' }),
     days: z.int().meta({ description: 'Days until the first one expires' }),
     renewed: z.array(z.string()).meta({ description: 'Names of the renewed certificates' }),
     components: z.array(z.string()).meta({

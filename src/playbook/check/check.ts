@@ -7,7 +7,7 @@ import { checkFiles } from './files.ts';
 import { addHandlers, checkNotify } from './handlers.ts';
 import { checkDelegate, checkHosts } from './hosts.ts';
 import { enterInclude } from './includes.ts';
-import { type Inside, outside } from './inside.ts';
+import { outside } from './inside.ts';
 import { lookedUp } from './lookups.ts';
 import { checkLoop } from './loops.ts';
 import { checkBehindEnds, checkNever } from './never-runs.ts';
@@ -77,17 +77,19 @@ export function checkPlay(world: World, tools: Tools, play: Play): PlayScope {
 function visitorOf(scope: PlayScope, tools: Tools): Visitor {
   return {
     task: (task, inside) => {
-      checkTask(scope, task, inside, tools.templates);
-      define(scope, task);
+      const reader = readerOf({ scope, ...inside }, task);
+      checkTask(reader, task, tools.templates);
+      // The variables of a loop may hide others of the same name.
+      define(scope, task, task.loop === undefined ? reader.own.outsideLoop.ofName : undefined);
     },
     targets: (include, inside) => targetsOf({ scope, ...inside }, include),
     include: (include, inside, brought) => enterInclude(scope, tools.expander, include, inside, brought),
   };
 }
 
-function checkTask(scope: PlayScope, task: Task, inside: Inside, templates: TemplateFiles): void {
-  const view: View = { scope, ...inside };
-  const reader = readerOf(view, task);
+function checkTask(reader: Reader, task: Task, templates: TemplateFiles): void {
+  const { view } = reader;
+  const { scope } = view;
   const { ofName } = reader.own.outsideLoop;
   const reads = readsOfTask(task);
   checkReads(reader, reads, () => ownResult(task));

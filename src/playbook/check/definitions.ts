@@ -1,3 +1,5 @@
+import { isList } from '../../expr/types/filters.ts';
+import { elementOf, type Type, type TypeOfName, unknown } from '../../expr/types/type.ts';
 import { isLocalhost } from '../../inventory/address.ts';
 import type { Term } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
@@ -8,13 +10,14 @@ import type { Task } from '../tree.ts';
 import { readVariablesFile } from '../read/variables.ts';
 import { possibleFiles } from './computed-files.ts';
 import { possibleTexts } from './literal-arguments.ts';
+import { typeOf } from './loop-type.ts';
 import { attemptType, resultType } from './result-type.ts';
 import { addSource, addVariables, anything, everyLayer, type Sources } from './sources.ts';
 import { typeOfTerm } from './type.ts';
 import type { PlayScope, World } from './world.ts';
 
-/** Records the variables that a task sets for later tasks. */
-export function define(scope: PlayScope, task: Task): void {
+/** Records the variables that a task sets for later tasks. `ofName` gives the types of the variables that it reads. */
+export function define(scope: PlayScope, task: Task, ofName: TypeOfName = () => unknown): void {
   const { world } = scope;
   const { global } = world;
   if (task.loop?.control.computedVar !== undefined) world.open = true;
@@ -22,7 +25,7 @@ export function define(scope: PlayScope, task: Task): void {
   if (task.register !== undefined) addSource(global, task.register, { type: resultType(task), at: task.at });
   switch (task.module.name) {
     case 'set_fact':
-      return setFacts(world, task);
+      return setFacts(world, task, ofName);
     case 'include_vars':
       return includeVars(scope, task);
     case 'add_host':
@@ -69,11 +72,17 @@ function argument(task: Task, name: string): string | undefined {
   return task.args.kind === 'mapping' ? literalOfTerm(task.args.entries.get(name)) : undefined;
 }
 
-function setFacts(world: World, task: Task): void {
+function setFacts(world: World, task: Task, ofName: TypeOfName): void {
   for (const [name, term] of argumentsOf(task)) {
     if (name === undefined) world.open = true;
-    else if (name !== 'cacheable') addSource(world.global, name, { type: typeOfTerm(term), at: term.at });
+    else if (name !== 'cacheable') addSource(world.global, name, { type: typeOfFact(term, ofName), at: term.at });
   }
+}
+
+/** A computed list keeps the type of its elements. Other computed values are unknown: set_fact converts some of them. */
+function typeOfFact(term: Term, ofName: TypeOfName): Type {
+  const computed = term.kind === 'template' ? typeOf(term, ofName) : unknown;
+  return isList(computed) && elementOf(computed).kind !== 'unknown' ? computed : typeOfTerm(term);
 }
 
 /** Returns the arguments as pairs of name and value. A name that is known only at run time is `undefined`. */

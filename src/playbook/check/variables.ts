@@ -231,7 +231,7 @@ function warnOfSuspect(context: Context, use: Use, suspect: Suspect | undefined)
 
 /**
  * Reports operations that the types of their operands do not support. If any variable may be set under a computed name,
- * only problems with fields named in filters are reported.
+ * only problems with fields are reported.
  */
 function checkTypes(context: Context, formula: Formula, through: Use | undefined): void {
   if (takesAnything(formula)) return;
@@ -240,7 +240,9 @@ function checkTypes(context: Context, formula: Formula, through: Use | undefined
     const isOfNames = problem.kind === 'type' && problem.names.size > 0;
     if (isOfNames && isOpen(view)) continue;
     if (reachOf(view, entry, undefined) === 'never') continue;
-    const isSure = !(problem.conditional || context.conditional || mayBeAsked(context, problem.names));
+    const isSure =
+      problem.isMisspelt === true ||
+      !(problem.conditional || context.conditional || mayBeAsked(context, problem.names));
     const { report } = view.scope.world.loading;
     const code = problem.kind === 'field' ? 'playbook/unknown-field' : 'playbook/type-mismatch';
     report[isSure ? 'error' : 'warning'](code, problem.at, problem.message, problem.help, relatedTo(through));
