@@ -115,7 +115,9 @@ describe('a host whose programs', () => {
         : [];
     });
     // A balancer that hlb did not configure does not serve a hash; hlb reloads it and waits for the hash.
-    expect([...new Set(misled)].filter((one) => !/^haproxy_config: http .*hlb-config/.test(one)).sort()).toEqual([]);
+    // A stand-in that does not respond serves no client, so hlb starts one.
+    const expected = /^haproxy_config: http .*hlb-config|^balancer_stand_in: http .*:16445/;
+    expect([...new Set(misled)].filter((one) => !expected.test(one)).sort()).toEqual([]);
   });
 
   it('hang has a time limit for every observation', () => {

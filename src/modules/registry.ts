@@ -32,10 +32,13 @@ import tempfile from './files/tempfile.ts';
 import template from './files/template.ts';
 import unarchive from './files/unarchive.ts';
 import apiserver_restart from './kubernetes/apiserver_restart.ts';
+import balancer_migration from './kubernetes/balancer_migration.ts';
+import balancer_stand_in from './kubernetes/balancer_stand_in.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
 import container_image from './kubernetes/container_image.ts';
 import crictl_wait from './kubernetes/crictl_wait.ts';
 import due from './kubernetes/due.ts';
+import endpoint_configmaps from './kubernetes/endpoint_configmaps.ts';
 import etcd_member from './kubernetes/etcd_member.ts';
 import etcd_snapshot from './kubernetes/etcd_snapshot.ts';
 import haproxy_config from './kubernetes/haproxy_config.ts';
@@ -107,6 +110,9 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     etcd_member,
     etcd_snapshot,
     haproxy_config,
+  balancer_migration,
+  balancer_stand_in,
+  endpoint_configmaps,
     haproxy_server,
     kube_apply,
     kube_node,

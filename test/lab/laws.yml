@@ -123,6 +123,12 @@
   law: reads
 - crictl_wait: {}
   elsewhere: test/lab/bootstrap.test.ts
+- balancer_migration: {}
+  elsewhere: test/lab/migrate-balancers.test.ts
+- balancer_stand_in: {}
+  elsewhere: test/lab/migrate-balancers.test.ts
+- endpoint_configmaps: {}
+  elsewhere: test/lab/migrate-balancers.test.ts
 - haproxy_config: {}
   elsewhere: test/lab/bootstrap.test.ts
 - kube_node: {}

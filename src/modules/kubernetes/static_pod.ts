@@ -9,6 +9,7 @@ import type { Inputs, Need } from '../../module/need.ts';
 import { bool, choice, filledText, float, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { podDisrupts } from '../../module/pod-manifests.ts';
+import { manifestTemplate } from '../lib/manifest-template.ts';
 
 const params = z
   .strictObject({
@@ -57,10 +58,7 @@ function manifestPath(p: Params): string {
 }
 
 function needOf(p: Params): readonly (Need & { kind: 'template' })[] {
-  if (p.template === undefined) return [];
-  return [
-    { kind: 'template', src: p.template, options: { trimBlocks: true, lstripBlocks: false, newlineSequence: '\n' } },
-  ];
+  return p.template === undefined ? [] : [manifestTemplate(p.template)];
 }
 
 function contentFor(p: Params, inputs: Inputs): ReturnType<typeof contentOf> {
