@@ -1,6 +1,7 @@
 import type { CodeEntry } from '../core/diagnostic.ts';
 import { codes as exprCodes } from '../expr/codes.ts';
 import { haCodes } from '../ha/codes.ts';
+import { clusterCodes } from '../cluster/codes.ts';
 import { inventoryCodes } from '../inventory/codes.ts';
 import { labCodes } from '../lab/codes.ts';
 import { playbookCodes } from '../playbook/codes.ts';
@@ -15,6 +16,7 @@ export function explanations(): ReadonlyMap<string, CodeEntry> {
     ...exprCodes,
     ...haCodes,
     ...inventoryCodes,
+    ...clusterCodes,
     ...labCodes,
     ...playbookCodes,
     ...varsCodes,

@@ -1,6 +1,7 @@
 import type { Failure } from '../core/failure.ts';
 import type { Result } from '../core/result.ts';
 import type { Value } from '../core/value.ts';
+import type { ModelVariables } from '../inventory/cluster/model-variables.ts';
 import type { Inventory } from '../inventory/model.ts';
 import type { Entry, Handler, orders, Play, Role, strategies, Task } from '../playbook/tree.ts';
 import type { Term, Variables } from '../vars/term.ts';
@@ -21,6 +22,7 @@ export interface RunContext {
   readonly inputs: InputCache;
   /** The current inventory; add_host and group_by add to it. */
   inventory: Inventory;
+  readonly modelVariables: ModelVariables;
   /** Reads the inventory again and repeats the changes of add_host and group_by on it. */
   readonly refreshInventory: () => Promise<Inventory>;
   /** The changes of add_host and group_by, to repeat when the inventory is read again. */

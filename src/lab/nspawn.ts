@@ -178,7 +178,7 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
       ansible_ssh_common_args: `-o UserKnownHostsFile=${files.knownHosts}`,
       ...kubernetes,
       cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
-      local_storage_isolation: false,
+      kubelet_config: { localStorageCapacityIsolation: false },
       // A container cannot load modules, so those of the machine's kernel are used.
       node_kernel_modules: [],
       vip_address: labNetwork(state.index).vip,

@@ -12,6 +12,11 @@ export const varsCodes: CodeTable = {
     explanation:
       'Variables such as inventory_hostname, groups and hostvars describe the run itself and are stronger than all others, so the value given here is never read. Take another name.',
   },
+  'vars/read-only': {
+    title: 'A variable has the name hlb_cluster or hlb_node',
+    explanation:
+      'hlb computes these two variables from the settings and groups of the inventory, and nothing can replace them. Give the setting itself a value, such as "lb_port: 17443", or take another name for your own variable.',
+  },
   'vars/reserved-name': {
     title: 'A variable has the name of a keyword',
     explanation:

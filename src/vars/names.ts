@@ -11,6 +11,11 @@ export function isMagicName(name: string): boolean {
   return magicNames.has(name);
 }
 
+/** Returns true for the read-only variables that describe the cluster. */
+export function isModelName(name: string): boolean {
+  return name === 'hlb_cluster' || name === 'hlb_node';
+}
+
 /**
  * Returns true for keywords of plays, roles, blocks and tasks. They are allowed as variable names but easily confused
  * with the keyword.

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
 import type { Location } from '../core/source.ts';
 import type { YamlMapping, YamlNode, YamlScalar } from '../yaml/node.ts';
-import { isMagicName, isReservedName, isVariableName } from './names.ts';
+import { isMagicName, isModelName, isReservedName, isVariableName } from './names.ts';
 import type { Level, Variable, Variables } from './term.ts';
 import { type TermOptions, termOf } from './term-of.ts';
 
@@ -72,6 +72,7 @@ export function nameDiagnostics(name: string, level: Level, at: Location): reado
       },
     ];
   }
+  if (isModelName(name)) return [readOnlyName(name, at)];
   if (isMagicName(name)) {
     return [
       {
@@ -93,6 +94,17 @@ export function nameDiagnostics(name: string, level: Level, at: Location): reado
     ];
   }
   return [];
+}
+
+/** Refuses a definition of `hlb_cluster` or `hlb_node`. */
+export function readOnlyName(name: string, at: Location): Diagnostic {
+  return {
+    code: 'vars/read-only',
+    severity: 'error',
+    message: `"${name}" is read-only: hlb computes it from the inventory`,
+    at,
+    help: 'Give the setting itself a value, such as "lb_port: 17443"; "hlb doc settings" lists them',
+  };
 }
 
 /** Levels at which Ansible accepts any name. Such variables can still be read through `hostvars` and `vars`. */

@@ -1,11 +1,11 @@
-import type { Value } from '../../core/value.ts';
-import type { Answer, Deferred, Request } from '../../expr/api.ts';
-import { shortName } from '../../inventory/address.ts';
+import { resolve } from 'node:path';
+import type { Answer, Request } from '../../expr/api.ts';
+import { createModelVariables } from '../../inventory/cluster/model-variables.ts';
+import { inventoryScope, type Surroundings } from '../../inventory/host-scope.ts';
 import { hostLayers } from '../../inventory/layers.ts';
 import type { Inventory } from '../../inventory/model.ts';
-import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
 import { inOrder } from '../../playbook/precedence.ts';
-import { createScope, type Scope } from '../../vars/scope.ts';
+import type { Scope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { System } from '../../system/system.ts';
 import type { PlaySetting } from './play-setting.ts';
@@ -21,21 +21,17 @@ export function hostScope(
   system: System,
   at?: PlaySetting,
 ): Scope {
-  const of = (name: string): Scope => hostScope(inventory, name, extra, system);
-  const magic: ReadonlyMap<string, () => Value | Deferred> = new Map<string, () => Value | Deferred>([
-    ['inventory_hostname', () => host],
-    ['inventory_hostname_short', () => shortName(host)],
-    ['group_names', () => groupNames(inventory, host)],
-    ['groups', () => groupsDictionary(inventory)],
-    ['hostvars', () => hostvars(inventory, of)],
-  ]);
-  return createScope({
-    layers: layersOf(inventory, host, extra, at),
-    magic: (name) => magic.get(name)?.(),
-    magicNames: () => magic.keys(),
+  const around: Surroundings = {
+    extra,
+    workingDirectory: resolve('.'),
     answer: (request) => answer(request, system.env),
     now: () => system.clock.now(),
     random: system.random,
+  };
+  const model = createModelVariables(around);
+  return inventoryScope(inventory, host, around, {
+    layers: layersOf(inventory, host, extra, at),
+    magic: (name) => model(name, { inventory, host, answer: around.answer }),
   });
 }
 
@@ -64,25 +60,4 @@ function layersOf(
 function answer(request: Request, env: NodeJS.ProcessEnv): Answer {
   if (request.kind === 'env') return { kind: 'text', text: env[request.name] ?? '' };
   return { kind: 'error', message: 'A lookup of a file or command is answered only while a play runs' };
-}
-
-function hostvars(inventory: Inventory, scopeOf: (host: string) => Scope): Deferred {
-  const force = (): never => {
-    throw new Error('hostvars are read one by one');
-  };
-  return {
-    kind: 'deferred',
-    part: (key) => {
-      if (typeof key !== 'string' || !inventory.hosts.has(key)) return undefined;
-      const scope = scopeOf(key);
-      return {
-        kind: 'deferred',
-        part: (name) => (typeof name === 'string' ? scope.resolve(name) : undefined),
-        keys: () => [...scope.names()],
-        force,
-      };
-    },
-    keys: () => [...inventory.hosts.keys()],
-    force,
-  };
 }

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { createModelVariables } from '../../inventory/cluster/model-variables.ts';
 import { tasksBefore } from '../../playbook/select.ts';
 import { createHostLocks } from '../connection/locks.ts';
 import { createConnectionPool } from '../connection/connections.ts';
@@ -28,6 +29,12 @@ export function createRunContext(options: RunOptions): RunContext {
     pool: createConnectionPool(options.transport, signal, halt),
     inputs: createInputCache(options),
     inventory: options.inventory,
+    modelVariables: createModelVariables({
+      extra: options.extraVars,
+      workingDirectory: options.controller.workingDirectory,
+      now: () => clock.now(),
+      random: options.random,
+    }),
     states,
     writes,
     host: (name) => {

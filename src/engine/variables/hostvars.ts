@@ -6,7 +6,7 @@ import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { anyVariable } from '../host-variables.ts';
 import type { Answers } from '../controller/ask.ts';
-import { ofHost, ofRun } from './run-variables.ts';
+import { ofHost, ofModel, ofRun } from './run-variables.ts';
 
 const reported = new Map([...ofHost, ...ofRun]);
 
@@ -45,7 +45,8 @@ export function hostvarsOf(batch: BatchContext, answers: Answers): Deferred {
       magic: (variable) => {
         read.add(variable);
         // Ansible does not define hostvars here and would fail; returning a value does no harm.
-        return variable === 'hostvars' ? hostvars : reported.get(variable)?.(place);
+        if (variable === 'hostvars') return hostvars;
+        return ofModel(variable, place, answers.known) ?? reported.get(variable)?.(place);
       },
       magicNames: () => {
         read.add(anyVariable);

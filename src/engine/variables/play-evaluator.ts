@@ -7,7 +7,7 @@ import type { PlayEvaluator, RunContext } from '../context.ts';
 import { templateFailure } from '../failures.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { type Answers, createAnswers, settle } from '../controller/ask.ts';
-import { ofRun } from './run-variables.ts';
+import { ofModel, ofRun } from './run-variables.ts';
 
 /**
  * Creates the evaluator for a play's own settings, before it has hosts. As in Ansible, these see the variables of
@@ -25,7 +25,7 @@ export function playEvaluator(run: RunContext, play: Play, files: readonly Varia
         ...play.roles.map((role) => role.exports),
         options.extraVars,
       ],
-      magic: (name) => ofRun.get(name)?.({ run, play }),
+      magic: (name) => (ofRun.has(name) ? ofRun.get(name)?.({ run, play }) : ofModel(name, { run }, answers.known)),
       magicNames: () => ofRun.keys(),
       answer: answers.known,
       now: () => options.clock.now(),

@@ -1,10 +1,11 @@
 import { dirname, resolve } from 'node:path';
 import { createMemo } from '../../core/memo.ts';
 import type { Value } from '../../core/value.ts';
-import type { Deferred } from '../../expr/api.ts';
+import type { Deferred, Environment } from '../../expr/api.ts';
 import { shortName } from '../../inventory/address.ts';
 import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
 import type { Play } from '../../playbook/tree.ts';
+import { isModelName } from '../../vars/names.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Term } from '../../vars/term.ts';
 import type { RunContext } from '../context.ts';
@@ -62,6 +63,20 @@ export const ofHost: Magic<OnHost> = new Map<string, MagicValue<OnHost>>([
     ({ run, host }) => lastFacts(host, [run.writes.get('ansible_facts')], () => factsOf(host, run.options)),
   ],
 ]);
+
+/**
+ * Returns `hlb_cluster` or `hlb_node`. `vars` and `hostvars` do not list them, so a playbook that prints all its variables
+ * needs no valid cluster.
+ */
+export function ofModel(
+  name: string,
+  { run, host }: { readonly run: RunContext; readonly host?: HostState },
+  answer: Environment['answer'],
+): Value | Deferred | undefined {
+  return isModelName(name)
+    ? run.modelVariables(name, { inventory: run.inventory, host: host?.name, answer })
+    : undefined;
+}
 
 /** Resolves a path of the controller. */
 export function absolute({ options }: RunContext, path: string): string {

@@ -15,7 +15,7 @@ import type { Answers } from '../controller/ask.ts';
 import { failedTask } from './failed-task.ts';
 import { hostvarsOf, partsOf } from './hostvars.ts';
 import { allPlayHosts, batchHosts, playHosts } from './play-hosts.ts';
-import { absolute, type Magic, type MagicValue, ofHost, ofRun, type OnHost } from './run-variables.ts';
+import { absolute, type Magic, type MagicValue, ofHost, ofModel, ofRun, type OnHost } from './run-variables.ts';
 import { rolesAround } from '../controller/search.ts';
 
 /** The context of an evaluation, in addition to the host. */
@@ -118,7 +118,7 @@ function scopeOf(batch: BatchContext, host: HostState, setting: Setting, answers
     layers,
     magic: (name) => {
       if (setting.extra?.has(name) === true) return setting.extra.get(name);
-      return name === 'vars' ? everything() : magic.get(name)?.(place);
+      return name === 'vars' ? everything() : (ofModel(name, place, answers.known) ?? magic.get(name)?.(place));
     },
     magicNames: () => [...magic.keys(), ...(setting.extra?.keys() ?? [])],
     answer: answers.known,

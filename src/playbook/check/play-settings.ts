@@ -15,8 +15,9 @@ export function checkPlaySettings({ world, play, sources, inventory, open }: Pla
   const terms = [...settings, ...gathering, ...play.serial];
   for (const { names } of terms.flatMap(formulasOf)) {
     for (const use of names.variables) {
-      if (use.guarded || use.conditional || sources.has(use.name) || isBuiltIn(use.name)) continue;
-      const isElsewhere = inventory.has(use.name) || world.global.has(use.name);
+      const isOfHosts = use.name === 'hlb_node';
+      if (use.guarded || use.conditional || sources.has(use.name) || (isBuiltIn(use.name) && !isOfHosts)) continue;
+      const isElsewhere = isOfHosts || inventory.has(use.name) || world.global.has(use.name);
       report.error(
         'playbook/undefined-variable',
         use.at,

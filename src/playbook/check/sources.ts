@@ -4,7 +4,7 @@ import { globalNames } from '../../expr/globals.ts';
 import { isSameType, type Type, unionOf, unknown } from '../../expr/types/type.ts';
 import { hostLayers } from '../../inventory/layers.ts';
 import type { Inventory } from '../../inventory/model.ts';
-import { isMagicName } from '../../vars/names.ts';
+import { isMagicName, isModelName } from '../../vars/names.ts';
 import type { Term, Variables } from '../../vars/term.ts';
 import { typeOfTerm } from './type.ts';
 
@@ -100,7 +100,12 @@ const connectionNames =
 
 /** Returns true for names that hlb defines for every host, including functions such as `now`. */
 export const isBuiltIn = perKey(
-  (name: string) => isMagicName(name) || others.has(name) || connectionNames.test(name) || globalNames.includes(name),
+  (name: string) =>
+    isMagicName(name) ||
+    isModelName(name) ||
+    others.has(name) ||
+    connectionNames.test(name) ||
+    globalNames.includes(name),
 );
 
 const others = new Set([

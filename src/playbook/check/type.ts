@@ -27,6 +27,9 @@ export function typeOfSchema(schema: z.core.$ZodType): Type {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault || schema instanceof z.ZodReadonly) {
     return typeOfSchema(schema.def.innerType);
   }
+  if (schema instanceof z.ZodExactOptional || schema instanceof z.ZodPrefault)
+    return typeOfSchema(schema.def.innerType);
+  if (schema instanceof z.ZodPipe) return typeOfSchema(schema.def.out);
   if (schema instanceof z.ZodNullable) return unionOf([typeOfSchema(schema.def.innerType), { kind: 'none' }]);
   if (schema instanceof z.ZodArray) return listOf(typeOfSchema(schema.def.element));
   if (schema instanceof z.ZodRecord) return { kind: 'mapping', fields: new Map(), open: true };

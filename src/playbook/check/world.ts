@@ -1,6 +1,9 @@
+import { ClusterModel, NodeModel } from '../../cluster/model.ts';
+import { perKey } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
+import { isModelName } from '../../vars/names.ts';
 import type { Loading } from '../loading.ts';
 import { literalOfTerm } from '../read/text.ts';
 import type { Play, Role, Task } from '../tree.ts';
@@ -15,7 +18,7 @@ import {
   type Source,
   type Sources,
 } from './sources.ts';
-import { typeOfTerm } from './type.ts';
+import { typeOfSchema, typeOfTerm } from './type.ts';
 
 /** The variables, hosts and files that a run may define. It grows while the plays are walked in the order they run. */
 export interface World {
@@ -120,6 +123,7 @@ export function addRole(sources: Sources, role: Role): void {
 export function sourcesOf(view: View, layers: readonly Sources[], name: string): readonly Source[] {
   const { scope } = view;
   const { world } = scope;
+  if (isModelName(name)) return modelSources(name);
   const given = world.loading.options.extraVars?.get(name);
   // Variables given with `-e` override all others.
   if (given !== undefined) return [{ type: typeOfTerm(given.term), at: given.term.at, term: given.term }];
@@ -132,6 +136,10 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
   [view.locals, scope.sources, world.global, scope.inventory].forEach(add);
   return isBuiltIn(name) || isFact(world, name) ? [...found, anything] : found;
 }
+
+const modelSources = perKey((name: string): readonly Source[] => [
+  { type: typeOfSchema(name === 'hlb_cluster' ? ClusterModel : NodeModel) },
+]);
 
 /** A role of the play appears twice: as the task's own role and as one that the whole play sees. */
 function joined(sources: readonly Source[], more: readonly Source[]): readonly Source[] {
@@ -162,6 +170,8 @@ const magic = [
   ...otherNames.map((name) => `ansible_${name}`),
   'group_names',
   'groups',
+  'hlb_cluster',
+  'hlb_node',
   'hostvars',
   'inventory_hostname',
   'inventory_hostname_short',
