@@ -8,6 +8,9 @@ import type { Change, ChangeOutcome } from '../host/change.ts';
 import { describeChange } from '../host/describe.ts';
 import { exitMeaning } from '../host/exit-meaning.ts';
 
+/** Returns the reason for skipping a task. The condition alone would read as if it were true. */
+export const falseCondition = (condition: string): string => `condition was false: ${condition}`;
+
 /** Ansible's reason for skipping a task with an empty loop. */
 export const noItems = 'No items in the list';
 

@@ -194,7 +194,7 @@ export interface Run extends Common {
    * fuses file changes.
    */
   readonly touches?: readonly string[];
-  /** One line for the plan, such as `useradd deploy`. Default: the command itself. */
+  /** The whole line for the plan: a command such as `useradd deploy`, or an imperative. Default: `run COMMAND`. */
   readonly summary?: string;
   /** What check mode assumes after it, instead of forgetting what it touches. */
   readonly predicts?: {
@@ -256,8 +256,8 @@ export interface WaitUntil extends Common {
   readonly until: Condition;
   readonly timeoutMs: number;
   readonly intervalMs: number;
-  /** A description of the condition. */
-  readonly summary: string;
+  /** The whole line for the plan, such as `wait until etcd answers`. Messages quote it and add no words to it. */
+  readonly summary: `wait until ${string}`;
   /** A command to run on time-out; its output is added to the error, such as the last log lines of a pod. */
   readonly onTimeout?: readonly string[];
 }

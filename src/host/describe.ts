@@ -32,7 +32,7 @@ export function describeChange(change: Change): string {
         .join(' ')
         .trimEnd();
     case 'run':
-      return `run ${oneLine(change.summary ?? commandLine(change))}`;
+      return change.summary === undefined ? `run ${oneLine(commandLine(change))}` : oneLine(change.summary);
     case 'start-job':
       return `start in the background: ${oneLine(change.run.summary ?? commandLine(change.run))}`;
     case 'download':
@@ -46,7 +46,7 @@ export function describeChange(change: Change): string {
       return `pack ${shown(first)}${others} into ${shown(change.packing.archive)}${details([...dress(change), ...removed])}`;
     }
     case 'wait-until':
-      return `wait for ${oneLine(change.summary)}${details([`at most ${change.timeoutMs / 1000} s`])}`;
+      return `${oneLine(change.summary)}${details([`at most ${change.timeoutMs / 1000} s`])}`;
     case 'reboot':
       return `reboot${details([oneLine(change.command)])}`;
     case 'transaction': {

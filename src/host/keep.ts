@@ -53,7 +53,7 @@ export function keepingOf(change: Change, place: string): Keeping | undefined {
 
 function backOf({ summary, undo, undoIf }: Transaction): readonly Change[] {
   if (undoIf === undefined) return undo;
-  return [{ kind: 'transaction', summary: `take back: ${summary}`, do: [undoIf, ...undo], verify: [], undo: [] }];
+  return [{ kind: 'transaction', summary: `undo: ${summary}`, do: [undoIf, ...undo], verify: [], undo: [] }];
 }
 
 /**

@@ -5,9 +5,9 @@ import type { ChangeOutcome } from '../host/change.ts';
 /** The fields of a command's output, for `returns`. */
 export const outputReturns = {
   rc: z.int().optional().meta({ description: 'Exit code' }),
-  stdout: z.string().optional().meta({ description: 'Standard output, line ends at its end removed' }),
+  stdout: z.string().optional().meta({ description: 'Standard output without trailing newlines' }),
   stdout_lines: z.array(z.string()).optional().meta({ description: 'Standard output as lines' }),
-  stderr: z.string().optional().meta({ description: 'Standard error, line ends at its end removed' }),
+  stderr: z.string().optional().meta({ description: 'Standard error without trailing newlines' }),
   stderr_lines: z.array(z.string()).optional().meta({ description: 'Standard error as lines' }),
 };
 

@@ -11,7 +11,7 @@ import type { TaskRow } from './task-rows.ts';
 /** The maximum number of hosts with the same outcome to list by name. */
 const namedHosts = 4;
 /** The maximum length of a note, such as the condition of a skipped task. Longer notes are omitted. */
-const longestNote = 50;
+const longestNote = 70;
 
 /** Returns `✔ Install nginx  5 hosts`, or `● Configure  w3 changed · 4 hosts ok` if the outcomes differ. */
 export function rowText(row: TaskRow, paint: Paint): string {

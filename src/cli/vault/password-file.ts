@@ -58,7 +58,7 @@ async function printed(full: string, { path, id, by }: PasswordFile): Promise<Re
   const isClient = basename(full, extname(full)).endsWith('-client');
   const result = await runOnTerminal(full, isClient ? ['--vault-id', id] : [], { catches: true }).catch(messageOf);
   if (typeof result === 'string') {
-    const help = 'If it is not a program, take its executable bit away';
+    const help = 'If it is not a program, remove its executable bit';
     return err(
       problem('cli/vault-password', `${by} names the program "${path}", which does not start: ${result}`, help),
     );

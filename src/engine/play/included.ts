@@ -11,7 +11,7 @@ import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { Loaded } from '../options.ts';
 import { holds, type Verdict } from '../task/conditions.ts';
-import { refused, templateFailure } from '../failures.ts';
+import { falseCondition, refused, templateFailure } from '../failures.ts';
 import { loopItems, loopVariables, withName } from '../task/loop-items.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { type Answers, createAnswers, settle } from '../controller/ask.ts';
@@ -54,7 +54,7 @@ export async function wantedBy(include: Include, host: HostState, batch: BatchCo
   };
   if (include.loop === undefined) {
     const verdict = await may(env);
-    if (verdict.kind === 'false') return { kind: 'skipped', note: verdict.text };
+    if (verdict.kind === 'false') return { kind: 'skipped', note: falseCondition(verdict.text) };
     if (verdict.kind !== 'true') return verdict;
     const one = await want(include, env, answers, undefined);
     return one.kind === 'failed' ? fail(one.failure) : { kind: 'wanted', wanted: [one.want], uncertain };
@@ -62,7 +62,9 @@ export async function wantedBy(include: Include, host: HostState, batch: BatchCo
   const items = await loopItems({ loop: include.loop, action: include.action }, env, answers);
   if (!items.ok) {
     const verdict = await holds(include.keywords.when, env, answers);
-    return verdict.kind === 'false' ? { kind: 'skipped', note: verdict.text } : fail(templateFailure(items.error));
+    return verdict.kind === 'false'
+      ? { kind: 'skipped', note: falseCondition(verdict.text) }
+      : fail(templateFailure(items.error));
   }
   const loop = await withName(include.loop, env, answers);
   if (!loop.ok) return fail(templateFailure(loop.error));

@@ -4,7 +4,7 @@ import { fromData, type Data, type DataObject, toData, type Value } from '../../
 import type { Task } from '../../playbook/tree.ts';
 import type { Term } from '../../vars/term.ts';
 import type { CallResult, Item } from './call.ts';
-import { failedResult, noItems } from '../failures.ts';
+import { failedResult, falseCondition, noItems } from '../failures.ts';
 import type { Prepared } from './prepare.ts';
 import { callTerm, mappingTerm, unknownCall } from './unknown.ts';
 
@@ -99,7 +99,7 @@ function withoutTerm(task: Task, prepared: Prepared, results: readonly CallResul
       ...common,
       outcome: 'skipped',
       ignored: false,
-      note: prepared.note,
+      note: prepared.note === noItems ? noItems : falseCondition(prepared.note),
       result: prepared.note === noItems ? { ...result, results: [] } : result,
     };
   }
@@ -153,14 +153,14 @@ function written(condition: string): Data {
 
 const nothing = { diffs: [], effects: [], changes: [], durationMs: 0 };
 
-export function skippedCall(item: Item | undefined, note: string): CallResult {
+export function skippedCall(item: Item | undefined, condition: string): CallResult {
   const result: DataObject = {
     changed: false,
     skipped: true,
     skip_reason: 'Conditional result was False',
-    false_condition: written(note),
+    false_condition: written(condition),
   };
-  return { ...nothing, item, outcome: 'skipped', result, note };
+  return { ...nothing, item, outcome: 'skipped', result, note: falseCondition(condition) };
 }
 
 /** Returns the result of a call that an interrupted run had finished, so that it is not repeated. */

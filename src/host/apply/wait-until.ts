@@ -7,7 +7,7 @@ export function waitUntil(change: WaitUntil): string {
   const look = change.onTimeout === undefined ? '' : `( exec ${quoteAll(change.onTimeout)} ) >&2\n`;
   return `${waitingScript({ ...change, delayMs: 0 })}printf '%s\\n' "$seen"
 [ $met = 1 ] && exit 0
-printf '%s\\n' ${quote(`Gave up waiting for ${change.summary} after ${Math.ceil(change.timeoutMs / 1000)} s`)}"; last seen: $seen" >&2
+printf '%s\\n' ${quote(`The step "${change.summary}" timed out after ${Math.ceil(change.timeoutMs / 1000)} s`)}"; last seen: $seen" >&2
 ${look}say timeout
 exit 124
 `;

@@ -44,7 +44,7 @@ function argvOf(p: z.output<typeof params>): readonly string[] {
 export default defineModule({
   name: 'command',
   aliases: ['ansible.builtin.command', 'ansible.legacy.command'],
-  summary: 'Runs a program, without a shell in between',
+  summary: 'Runs a program without a shell',
   examples: [
     'command: kubeadm token create --print-join-command',
     'command:\n  argv: [ctr, --namespace, k8s.io, images, import, /var/tmp/haproxy.tar]\n  creates: /var/lib/haproxy.imported',

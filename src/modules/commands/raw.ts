@@ -7,14 +7,14 @@ import { filledText, optional, path, required } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 
 const params = z.strictObject({
-  cmd: required(filledText('a command'), 'Text for the shell of the host'),
+  cmd: required(filledText('a command'), 'Command line for the shell of the host'),
   executable: optional(path(), 'The shell; /bin/sh when left out'),
 });
 
 export default defineModule({
   name: 'raw',
   aliases: ['ansible.builtin.raw', 'ansible.legacy.raw'],
-  summary: 'Runs a text in the shell of the host, without any processing',
+  summary: 'Runs a command line in the shell of the host, exactly as written',
   examples: ['raw: apt-get install -y python3'],
   params,
   freeForm: 'cmd',

@@ -61,7 +61,7 @@ function asCommand(p: Params): CommandParams {
 export default defineModule({
   name: 'script',
   aliases: ['ansible.builtin.script', 'ansible.legacy.script'],
-  summary: 'Runs a script of the controller on the host',
+  summary: 'Copies a script from the controller to the host and runs it',
   examples: ['script: prepare-disk.sh --device /dev/vdb', 'script:\n  cmd: inventory.pl\n  executable: /usr/bin/perl'],
   params,
   freeForm: 'cmd',

@@ -12,7 +12,7 @@ import { defineModule } from '../../module/define.ts';
 import { filledText, optional, path, required } from '../../module/params.ts';
 
 const params = z.strictObject({
-  cmd: required(filledText('a command'), 'Text for the shell'),
+  cmd: required(filledText('a command'), 'Command line for the shell'),
   executable: optional(path(), 'The shell, such as /bin/bash; /bin/sh when left out'),
   ...commandParams,
 });
@@ -20,7 +20,7 @@ const params = z.strictObject({
 export default defineModule({
   name: 'shell',
   aliases: ['ansible.builtin.shell', 'ansible.legacy.shell'],
-  summary: 'Runs a text in the shell of the host',
+  summary: 'Runs a command line in the shell of the host',
   examples: [
     'shell: set -o pipefail; journalctl -u kubelet | tail -n 20 > /var/log/kubelet.tail\nargs:\n  executable: /bin/bash',
     'shell:\n  cmd: containerd config default > /etc/containerd/config.toml\n  creates: /etc/containerd/config.toml',

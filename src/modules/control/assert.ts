@@ -24,7 +24,7 @@ const params = z.strictObject({
   that: required(listOrOne(expression()), 'Conditions that must hold, as in `when`', { expression: true }),
   fail_msg: optional(saying(), 'Message if a condition is false, a text or a list of texts', { aliases: ['msg'] }),
   success_msg: optional(saying(), 'Message if all conditions are true'),
-  quiet: withDefault(bool(), false, 'Say less when all hold'),
+  quiet: withDefault(bool(), false, 'Print no message if all conditions are true'),
 });
 
 /** Returns the first condition that is not true. */

@@ -10,12 +10,12 @@ const params = z
   .strictObject({
     file: optional(path(), 'YAML or JSON file of the controller, searched in `vars/` of the role or playbook'),
     dir: optional(path(), 'Folder whose files are all read, in the order of their names'),
-    name: optional(text(), 'Put the variables below this one rather than set each'),
+    name: optional(text(), 'Put all variables into one mapping with this name'),
     depth: withDefault(int({ min: 0 }), 0, 'How deep to go into a folder; 0 has no limit'),
     files_matching: optional(pattern(), "Python's regular expression of the names to read"),
-    ignore_files: withDefault(list(pattern()), [], "Python's regular expressions of names to pass over"),
+    ignore_files: withDefault(list(pattern()), [], "Python's regular expressions of names to skip"),
     extensions: withDefault(list(text()), ['yaml', 'yml', 'json'], 'Which files of a folder hold variables'),
-    ignore_unknown_extensions: withDefault(bool(), false, 'Pass over files of other extensions rather than fail'),
+    ignore_unknown_extensions: withDefault(bool(), false, 'Skip files of other extensions rather than fail'),
     hash_behaviour: withDefault(
       choice(['replace', 'merge']),
       'replace',
@@ -53,7 +53,7 @@ function named({ name }: Params, vars: DataObject): DataObject {
 export default defineModule({
   name: 'include_vars',
   aliases: ['ansible.builtin.include_vars', 'ansible.legacy.include_vars'],
-  summary: 'Reads variables from a file of the controller',
+  summary: 'Reads variables from a file on the controller',
   examples: ['include_vars: "{{ ansible_distribution }}.yml"', 'include_vars:\n  dir: vars/lab\n  name: lab'],
   params,
   freeForm: 'file',

@@ -25,7 +25,7 @@ const params = z.strictObject({
 export default defineModule({
   name: 'meta',
   aliases: ['ansible.builtin.meta', 'ansible.legacy.meta'],
-  summary: 'Controls the play: runs handlers now, ends the play for a host, and others',
+  summary: 'Controls the play, for example runs the handlers now or ends the play for a host',
   examples: ['meta: flush_handlers', 'meta: end_host\nwhen: kubelet.stat.exists'],
   params,
   freeForm: 'action',

@@ -6,8 +6,8 @@ import { plan } from '../../module/plan.ts';
 
 const params = z
   .strictObject({
-    seconds: optional(int({ min: 0 }), 'How long'),
-    minutes: optional(int({ min: 0 }), 'How long'),
+    seconds: optional(int({ min: 0 }), 'How long to wait'),
+    minutes: optional(int({ min: 0 }), 'How long to wait'),
     prompt: optional(text(), 'Question to the operator; without a time, the play continues when Enter is pressed'),
     echo: withDefault(bool(), true, 'Show the text while the operator types'),
   })

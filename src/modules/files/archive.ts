@@ -31,12 +31,19 @@ import {
 import { setAttributes } from '../lib/put-file.ts';
 
 const params = z.strictObject({
-  path: required(list(path()), 'Files, directories or patterns of the host; of a directory, all that is in it'),
+  path: required(
+    list(path()),
+    'Files, directories or patterns on the host; a directory is packed with all its contents',
+  ),
   dest: optional(
     path(),
-    'The archive; for a single file `path` with the name of the format at its end when left out, otherwise required',
+    'Path of the archive; optional only for a single file, where it is `path` with the format as its extension',
   ),
-  format: withDefault(choice(['bz2', 'gz', 'tar', 'xz', 'zip']), 'gz', 'How it is compressed; all but zip hold a tar'),
+  format: withDefault(
+    choice(['bz2', 'gz', 'tar', 'xz', 'zip']),
+    'gz',
+    'Compression format; all but zip contain a tar archive',
+  ),
   force_archive: withDefault(bool(), false, 'Make an archive of a single file too, which is otherwise only compressed'),
   exclude_path: withDefault(list(path()), [], 'Paths or patterns to exclude from `path`'),
   exclusion_patterns: withDefault(
@@ -95,7 +102,7 @@ function refusalOf(look: Look, p: Params): string | undefined {
 export default defineModule({
   name: 'archive',
   aliases: ['community.general.archive'],
-  summary: 'Packs files of the host into an archive on the host',
+  summary: 'Creates an archive of files on the host',
   examples: [
     'archive:\n  path: /etc/kubernetes\n  dest: /var/backups/kubernetes.tgz\n  exclude_path: /etc/kubernetes/tmp\n  mode: "0600"',
     'archive:\n  path: /var/log/*.log.1\n  dest: /var/backups/logs.tar.xz\n  format: xz\n  remove: true',
@@ -107,8 +114,8 @@ export default defineModule({
     archived: z.array(z.string()).meta({ description: 'Paths of the files in the archive' }),
     missing: z.array(z.string()).meta({ description: 'With `remove`: sources that an earlier run removed' }),
     arcroot: z.string().meta({ description: 'The directory at which the names in the archive begin' }),
-    expanded_paths: z.array(z.string()).meta({ description: 'What `path` stands for' }),
-    expanded_exclude_paths: z.array(z.string()).meta({ description: 'What `exclude_path` stands for' }),
+    expanded_paths: z.array(z.string()).meta({ description: 'Paths that `path` matches' }),
+    expanded_exclude_paths: z.array(z.string()).meta({ description: 'Paths that `exclude_path` matches' }),
     ...attributeReturns,
   }),
   convergence: () => 'converges',

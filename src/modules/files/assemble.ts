@@ -15,7 +15,7 @@ import { backupFields, type FileSpec, fileFields, planFile } from '../lib/put-fi
 
 const params = z.strictObject({
   src: required(path(), 'Directory with the fragments'),
-  dest: required(path(), 'File that is made of them'),
+  dest: required(path(), 'File to create from the fragments'),
   remote_src: withDefault(bool(), true, 'The fragments are on the host; off: on the controller'),
   delimiter: optional(text(), 'Text between two fragments; may contain escapes such as \\n'),
   regexp: optional(pattern(), "Python's regular expression that the name of a fragment must match"),

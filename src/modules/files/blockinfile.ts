@@ -10,7 +10,7 @@ import { backupFields } from '../lib/put-file.ts';
 const params = z
   .strictObject({
     path: required(path(), 'File on the host', { aliases: ['dest', 'destfile', 'name'] }),
-    block: withDefault(text(), '', 'The lines; none takes the block away', { aliases: ['content'] }),
+    block: withDefault(text(), '', 'The lines of the block; an empty text removes the block', { aliases: ['content'] }),
     state: withDefault(choice(['absent', 'present']), 'present', 'Whether the block must exist'),
     marker: withDefault(
       text(),

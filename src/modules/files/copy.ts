@@ -138,7 +138,7 @@ function specOf(p: Params, source: Source, path: string): FileSpec {
 export default defineModule({
   name: 'copy',
   aliases: ['ansible.builtin.copy', 'ansible.legacy.copy'],
-  summary: 'Puts a file, a folder or a text of the controller onto the host',
+  summary: 'Copies a file, a folder or given content to the host',
   examples: [
     'copy:\n  src: haproxy.cfg\n  dest: /etc/haproxy/haproxy.cfg\n  mode: "0644"\n  validate: haproxy -c -f %s',
     'copy:\n  content: |\n    br_netfilter\n    overlay\n  dest: /etc/modules-load.d/kubernetes.conf',

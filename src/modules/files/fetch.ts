@@ -11,7 +11,7 @@ const params = z
     src: required(path(), 'File on the host'),
     dest: required(
       path(),
-      'Folder of the controller, in which the file is saved as HOST/path/of/src; with `flat`, the path of the file',
+      'Folder on the controller, in which the file is saved as HOST/path/of/src; with `flat`, the path of the file',
     ),
     flat: withDefault(bool(), false, 'Write to `dest` itself, or into it if it ends with a slash'),
     validate_checksum: withDefault(bool(), true, 'Fail if the file changes while it is fetched'),
@@ -39,7 +39,7 @@ function localPath(p: Params, host: string): string {
 export default defineModule({
   name: 'fetch',
   aliases: ['ansible.builtin.fetch', 'ansible.legacy.fetch'],
-  summary: 'Copies a file of the host to the controller',
+  summary: 'Copies a file from the host to the controller',
   examples: ['fetch:\n  src: /etc/kubernetes/admin.conf\n  dest: ./admin.conf\n  flat: true'],
   params,
   returns: z.object({

@@ -29,13 +29,13 @@ const params = z
     ),
     file_type: withDefault(choice(['any', 'directory', 'file', 'link']), 'file', 'Kind of files to find'),
     recurse: withDefault(bool(), false, 'Also search subdirectories'),
-    depth: optional(int({ min: 1 }), 'How deep, with `recurse`'),
+    depth: optional(int({ min: 1 }), 'Maximum depth, with `recurse`'),
     hidden: withDefault(bool(), false, 'Also names that begin with a dot'),
     age: optional(
       text().refine((value) => age.test(value), { error: 'Expected a number and s, m, h, d or w' }),
       'At least this old, such as "2d"; negative: at most',
     ),
-    age_stamp: withDefault(choice(['atime', 'ctime', 'mtime']), 'mtime', 'Which time counts'),
+    age_stamp: withDefault(choice(['atime', 'ctime', 'mtime']), 'mtime', 'The timestamp that `age` is compared with'),
     size: optional(
       text().refine((value) => size.test(value), { error: 'Expected a number and b, k, m, g or t' }),
       'At least this big, such as "10m"; negative: at most',
@@ -46,7 +46,7 @@ const params = z
       false,
       'Search `contains` in the whole file rather than at the start of lines',
     ),
-    limit: optional(int({ min: 1 }), 'Return at most so many'),
+    limit: optional(int({ min: 1 }), 'Maximum number of files to return'),
     get_checksum: withDefault(bool(), false, 'Return the SHA-1 of each file'),
   })
   .superRefine((p, context) => {

@@ -59,7 +59,7 @@ function specOf(p: Params): GitSpec {
 export default defineModule({
   name: 'git',
   aliases: ['ansible.builtin.git', 'ansible.legacy.git'],
-  summary: 'Keeps a working copy of a git repository at a version',
+  summary: 'Clones a git repository and checks out a version',
   examples: [
     'git:\n  repo: https://git.example.org/manifests.git\n  dest: /srv/manifests\n  version: v1.4.0\n  depth: 1',
   ],

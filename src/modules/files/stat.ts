@@ -20,13 +20,13 @@ const params = z.strictObject({
   get_mime: withDefault(
     bool(),
     false,
-    'Ask the `file` program for `mimetype` and `charset`. Ansible does so unasked; it costs a process a file',
+    'Ask the `file` program for `mimetype` and `charset`. Ansible does so by default; it starts one process per file',
     { aliases: ['mime', 'mime_type', 'mime-type'] },
   ),
   get_attributes: withDefault(
     bool(),
     false,
-    'Ask `lsattr` for `attr_flags`. Ansible does so unasked; it costs a process a file',
+    'Ask `lsattr` for `attr_flags`. Ansible does so by default; it starts one process per file',
     { aliases: ['attr', 'attributes'] },
   ),
 });
@@ -109,7 +109,7 @@ export default defineModule({
   summary: 'Reports the state of a file on the host',
   examples: ['stat:\n  path: /etc/kubernetes/admin.conf\nregister: admin_conf'],
   params,
-  returns: z.object({ stat: statReturns.meta({ description: 'What is there' }) }),
+  returns: z.object({ stat: statReturns.meta({ description: 'Properties of the file' }) }),
   convergence: () => 'reads',
   observe: (p, seen) => [
     queryOf(p),

@@ -34,13 +34,13 @@ const params = z
     dirs: withDefault(bool(), false, 'Without `recursive`: make directories, and leave them empty'),
     delete: withDefault(bool(), false, 'Remove files on the host that are not in the folder, except excluded ones'),
     existing_only: withDefault(bool(), false, 'Only update existing files'),
-    checksum: withDefault(bool(), false, 'Accepted for the sake of playbooks: contents are always compared'),
+    checksum: withDefault(bool(), false, 'Accepted for compatibility; contents are always compared'),
     rsync_opts: withDefault(
       list(text()),
       [],
       'Options as for rsync: --exclude, --include, --chmod, --chown, --delete-excluded, --ignore-existing, --mkpath and the switches of `archive`',
     ),
-    delay_updates: withDefault(bool(), true, 'Every file is replaced in one step anyway'),
+    delay_updates: withDefault(bool(), true, 'Accepted for compatibility; hlb always replaces each file in one step'),
     rsync_path: optional(text(), 'A path of rsync, which is not used; "sudo rsync" is refused for `become: true`'),
     compress: withDefault(bool(), true, unused),
     partial: withDefault(bool(), false, unused),
@@ -157,7 +157,7 @@ function madeFirst(p: Params, { root, how }: MirrorSpec, seen: Seen): readonly C
 export default defineModule({
   name: 'synchronize',
   aliases: ['ansible.posix.synchronize'],
-  summary: 'Mirrors a file or folder of the controller on the host, as rsync does and without it',
+  summary: 'Mirrors a file or folder from the controller to the host, like rsync, which it does not need',
   examples: [
     'synchronize:\n  src: site/\n  dest: /var/www/site\n  delete: true\n  rsync_opts:\n    - "--exclude=.git"',
     'synchronize:\n  src: manifests\n  dest: /srv\n  owner: false\n  group: false',

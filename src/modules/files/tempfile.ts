@@ -8,8 +8,8 @@ import { plan } from '../../module/plan.ts';
 const part = () => text().refine((value) => !value.includes('/'), { error: 'Expected a part of a name, without "/"' });
 
 const params = z.strictObject({
-  state: withDefault(choice(['file', 'directory']), 'file', 'What to make'),
-  path: optional(path(), 'Directory to make it in; $TMPDIR or /tmp when left out'),
+  state: withDefault(choice(['file', 'directory']), 'file', 'Whether to create a file or a directory'),
+  path: optional(path(), 'Directory to create it in; $TMPDIR or /tmp when left out'),
   prefix: withDefault(part(), 'ansible.', 'Beginning of its name'),
   suffix: withDefault(part(), '', 'End of its name'),
 });
@@ -38,7 +38,7 @@ exit 1`;
 export default defineModule({
   name: 'tempfile',
   aliases: ['ansible.builtin.tempfile', 'ansible.legacy.tempfile'],
-  summary: 'Makes a temporary file or directory',
+  summary: 'Creates a temporary file or directory',
   examples: ['tempfile:\n  state: directory\n  suffix: .build\nregister: build_dir'],
   params,
   returns: z.object({

@@ -82,7 +82,7 @@ function specOf(p: Params, inputs: Inputs, seen: Seen): FileSpec {
 export default defineModule({
   name: 'template',
   aliases: ['ansible.builtin.template', 'ansible.legacy.template'],
-  summary: 'Renders a template of the controller into a file of the host',
+  summary: 'Renders a template into a file on the host',
   examples: [
     'template:\n  src: haproxy.cfg.j2\n  dest: /etc/haproxy/haproxy.cfg\n  mode: "0644"\n  validate: haproxy -c -f %s',
   ],

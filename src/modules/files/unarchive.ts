@@ -35,10 +35,10 @@ import { setAttributes } from '../lib/put-file.ts';
 
 const params = z
   .strictObject({
-    src: required(path(), 'Archive of the controller; with `remote_src` of the host, or the URL of one'),
-    dest: required(path(), 'Directory of the host to unpack it into'),
+    src: required(path(), 'Archive on the controller; with `remote_src`, a path on the host or a URL'),
+    dest: required(path(), 'Directory on the host to unpack it into'),
     remote_src: withDefault(bool(), false, 'The archive is on the host, or the host fetches it'),
-    copy: optional(bool(), 'Older word for the opposite of `remote_src`'),
+    copy: optional(bool(), 'Older parameter with the opposite meaning of `remote_src`'),
     creates: optional(path(), 'Path; if it exists, nothing is unpacked'),
     list_files: withDefault(bool(), false, 'Return the names in the archive as `files`'),
     keep_newer: withDefault(bool(), false, 'Keep files that are newer than those in the archive'),

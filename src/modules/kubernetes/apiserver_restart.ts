@@ -22,7 +22,7 @@ const params = z
     state: withDefault(
       choice(['restarted', 'stopped', 'started', 'plan']),
       'restarted',
-      '`stopped` leaves its manifest out of the folder of kubelet until `started` puts it back; `plan` only reports whether a restart is due',
+      "`stopped` moves the manifest out of kubelet's folder, and `started` moves it back; `plan` only reports whether a restart is due",
     ),
     if_older_than: withDefault(
       list(path()),
@@ -79,7 +79,7 @@ function taking(p: Params, isOut: boolean): readonly Change[] {
     until: { kind: 'command', argv: ['sh', '-c', goneScript, 'sh', p.component], code: 0 },
     timeoutMs: p.timeout * 1000,
     intervalMs: 200,
-    summary: `${p.component} to stop`,
+    summary: `wait until ${p.component} has stopped`,
     onTimeout: ['crictl', 'ps', '--name', p.component],
   };
   return [...(isOut ? [] : [{ kind: 'rename', from: manifest(p).path, to: away(p).path } as const]), gone];
@@ -121,7 +121,7 @@ function healthy(p: Params, text: string): WaitUntil {
     },
     timeoutMs: p.timeout * 1000,
     intervalMs: 500,
-    summary: `${p.component} runs and ${answers.url} answers ${answers.statuses.join(' or ')}`,
+    summary: `wait until ${p.component} runs and ${answers.url} answers ${answers.statuses.join(' or ')}`,
     onTimeout: [
       'sh',
       '-c',

@@ -6,14 +6,14 @@ import { filledText, float, required, withDefault } from '../../module/params.ts
 import { plan } from '../../module/plan.ts';
 
 const params = z.strictObject({
-  pod: required(filledText(), 'Name of the static pod, without the node at its end'),
+  pod: required(filledText(), 'Name of the static pod, without the suffix that names the node'),
   container: required(filledText(), 'Name of the container in it'),
-  timeout: withDefault(float(), 120, 'Seconds until it fails'),
+  timeout: withDefault(float(), 120, 'Time limit in seconds'),
   interval: withDefault(float(), 0.5, 'Seconds between checks'),
   stable: withDefault(
     float(),
     3,
-    'Seconds for which it must stay the same container: one that crashes is also running, for 0.2 s at a time',
+    'Seconds for which the container must run without a restart, since a crashing container also runs for a moment',
   ),
 });
 
@@ -28,14 +28,14 @@ function query(p: z.output<typeof params>, { check }: Pick<Context, 'check'>): W
 /** Uses only the CRI on the node, so it works while kubelet is stopped and without an API server. */
 export default defineModule({
   name: 'crictl_wait',
-  summary: 'Waits until one ready sandbox of a static pod runs its container, the same one in two checks',
+  summary: 'Waits until the container of a static pod runs and is not restarted',
   examples: ['crictl_wait:\n  pod: haproxy-apiserver-lb\n  container: haproxy\n  timeout: 60'],
   params,
   returns: z.object({
     elapsed: z.number().meta({ description: 'Seconds waited' }),
     msg: z.string().meta({ description: 'State in the last check' }),
     id: z.string().meta({ description: 'Id of the container; empty if none runs' }),
-    attempt: z.int().meta({ description: 'How often kubelet has started it again' }),
+    attempt: z.int().meta({ description: 'Number of times that kubelet has restarted the container' }),
   }),
   convergence: () => 'reads',
   observe: (p, seen, _inputs, context) => {

@@ -21,7 +21,7 @@ const params = z
     state: withDefault(
       choice(['present', 'absent']),
       'present',
-      '`absent` removes the member for good, if the others keep a quorum',
+      '`absent` removes the member permanently, if the others keep a quorum',
     ),
     leader: optional(bool(), '`false` moves the leadership from the member to another healthy one'),
   })
@@ -188,7 +188,7 @@ function resultOf(p: Params, etcd: Etcd, isDone: boolean): JsonObject {
 /** Asks the etcd member on this host for all members of the cluster. */
 export default defineModule({
   name: 'etcd_member',
-  summary: 'Reports which members etcd has and which of them vote, moves its leadership away from one, or removes one',
+  summary: 'Lists the members of etcd, moves the leadership away from a member, or removes a member',
   examples: [
     'etcd_member: {}\nregister: etcd\nuntil: etcd.healthy == etcd.voting\nretries: 30',
     'etcd_member:\n  member: 192.0.2.13\n  leader: false',
@@ -208,12 +208,14 @@ export default defineModule({
           leader: z.boolean(),
         }),
       )
-      .meta({ description: 'Of each member `id`, `name`, `addresses`, `learner`, `healthy`, `problem` and `leader`' }),
+      .meta({
+        description: 'The members, each with `id`, `name`, `addresses`, `learner`, `healthy`, `problem` and `leader`',
+      }),
     leader: z.string().meta({ description: 'Name of the leader; empty without one, and after a change' }),
-    voting: z.int().meta({ description: 'Members that vote' }),
-    healthy: z.int().meta({ description: 'Those of them that are healthy' }),
-    quorum: z.int().meta({ description: 'How many must be healthy' }),
-    spare: z.int().meta({ description: 'How many may be away at the same time' }),
+    voting: z.int().meta({ description: 'Number of voting members' }),
+    healthy: z.int().meta({ description: 'Number of voting members that are healthy' }),
+    quorum: z.int().meta({ description: 'Number of healthy members that etcd needs' }),
+    spare: z.int().meta({ description: 'Number of members that may be down at the same time' }),
   }),
   convergence: (p) => (p.state === 'absent' || p.leader !== undefined ? 'converges' : 'reads'),
   observe: () => [etcdQuery, statusQuery],

@@ -20,7 +20,7 @@ const params = z
     state: withDefault(
       choice(['saved', 'verified', 'restored']),
       'saved',
-      "`saved`: a new one of the running etcd, which is read again before it counts; `verified`: only read; `restored`: the data of this host's member is made of it, while etcd is stopped on every host",
+      "`saved`: take a snapshot of the running etcd and verify it; `verified`: only verify the file; `restored`: replace the data of this host's member with it, while etcd is stopped on every host",
     ),
     initial_cluster: withDefault(
       dict(filledText()),
@@ -30,9 +30,9 @@ const params = z
     bump_revision: withDefault(
       int({ min: 0 }),
       1_000_000_000,
-      'With `restored`: how far revisions jump, so that no controller sees time run backwards; 0 leaves them',
+      'With `restored`: amount to add to the revision, so that no controller sees it decrease; 0 keeps the revision',
     ),
-    timeout: withDefault(int({ min: 1 }), 600, 'Seconds until it fails'),
+    timeout: withDefault(int({ min: 1 }), 600, 'Time limit in seconds'),
   })
   .refine((p) => p.state !== 'restored' || Object.keys(p.initial_cluster).length > 0, {
     error: 'Name every member of the restored cluster',

@@ -40,9 +40,9 @@ const params = z.strictObject({
   timeout: withDefault(
     int({ min: 0 }),
     30,
-    'Seconds: `drain` and `maint` go on after them although sessions are left, `ready` fails when the server is not up by then',
+    'Time limit in seconds; after it, `drain` and `maint` continue even if sessions are left, and `ready` fails',
   ),
-  shutdown_sessions: withDefault(bool(), false, 'Close the sessions that are left after the time'),
+  shutdown_sessions: withDefault(bool(), false, 'Close the sessions that are left after `timeout`'),
 });
 type Params = z.output<typeof params>;
 

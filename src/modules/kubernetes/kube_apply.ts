@@ -21,12 +21,12 @@ const params = z
     force_conflicts: withDefault(
       bool(),
       false,
-      'Take fields over that somebody else manages; without it they make the task fail',
+      'Take over fields that another manager owns; without it, such a conflict fails the task',
     ),
     timeout: withDefault(
       int({ min: 1 }),
       120,
-      'Seconds until it fails; kinds that the manifest itself defines may take some',
+      'Time limit in seconds; it includes the wait for kinds that the manifest itself defines',
     ),
     kubeconfig: kubeconfigParam,
   })

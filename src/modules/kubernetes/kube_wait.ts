@@ -19,7 +19,7 @@ const params = z
       'condition=Ready',
       'Condition for each object, in the format of "kubectl wait": "condition=Available", "delete", "jsonpath={.status.phase}=Running"',
     ),
-    timeout: withDefault(int({ min: 0 }), 300, 'Seconds until it fails'),
+    timeout: withDefault(int({ min: 0 }), 300, 'Time limit in seconds'),
     interval: withDefault(float(), 2, 'Seconds between checks'),
     kubeconfig: kubeconfigParam,
   })
@@ -57,7 +57,7 @@ const titleOf = (p: Params): string =>
 /** Polls on the host, in one round trip. */
 export default defineModule({
   name: 'kube_wait',
-  summary: 'Waits until objects of the cluster meet a condition, over restarts of the API server',
+  summary: 'Waits until objects of the cluster meet a condition, even if the API server restarts meanwhile',
   examples: [
     'kube_wait:\n  kind: node\n  all: true\n  timeout: 600',
     'kube_wait:\n  kind: daemonset\n  name: calico-node\n  namespace: kube-system\n  for: jsonpath={.status.numberReady}=3',

@@ -13,7 +13,7 @@ const params = z.strictObject({
     int({ min: 0 }),
     'Renew the certificates that expire within this number of days; when left out, nothing is renewed',
   ),
-  force: withDefault(bool(), false, 'Renew them however long they are valid'),
+  force: withDefault(bool(), false, 'Renew the certificates regardless of when they expire'),
   certificates: withDefault(
     list(filledText()),
     [],
@@ -150,9 +150,9 @@ export default defineModule({
   returns: z.object({
     certificates: z.array(Shown).meta({
       description:
-        'Of each certificate `name`, `expires`, `days` left, `authority`, `missing`, `external`, its `path`, and the static pod (`component`) that uses it once restarted',
+        'The certificates, each with `name`, `expires`, `days` left, `authority`, `missing`, `external`, its `path`, and the static pod (`component`) that uses it once restarted',
     }),
-    authorities: z.array(Shown).meta({ description: 'The same of the certificate authorities' }),
+    authorities: z.array(Shown).meta({ description: 'The certificate authorities, with the same fields' }),
     days: z.int().meta({ description: 'Days until the first one expires' }),
     renewed: z.array(z.string()).meta({ description: 'Names of the renewed certificates' }),
     components: z.array(z.string()).meta({

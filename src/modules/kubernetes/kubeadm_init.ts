@@ -113,7 +113,7 @@ function ready(p: Params) {
     },
     timeoutMs: 120_000,
     intervalMs: 500,
-    summary: `API server ${endpointText(p.advertise_address, p.api_port)} answers 200 at /readyz`,
+    summary: `wait until the API server ${endpointText(p.advertise_address, p.api_port)} answers 200 at /readyz`,
     onTimeout: ['crictl', 'ps', '-a'],
   } as const;
 }

@@ -24,7 +24,9 @@ const params = z
     token: required(filledText(), 'Bootstrap token, from kubeadm_token', { secret: true }),
     ca_cert_hash: required(filledText(), "Hash of the cluster's CA, from kubeadm_token"),
     control_plane: withDefault(bool(), false, 'Join as another control plane'),
-    certificate_key: optional(filledText(), 'Of the shared certificates; control planes need it', { secret: true }),
+    certificate_key: optional(filledText(), 'Key that decrypts the shared certificates; control planes need it', {
+      secret: true,
+    }),
     advertise_address: optional(filledText(), "The node's own address; control planes need it"),
     api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
     node_name: optional(filledText(), 'Name of the node, if it differs from the host name'),
@@ -36,7 +38,7 @@ const params = z
     discovery_timeout: withDefault(
       filledText(),
       '30s',
-      'kubeadm waits 5 minutes for a token that has expired; this ends it earlier',
+      'Time limit for finding the cluster; without one, kubeadm waits 5 minutes if the token has expired',
     ),
     ignore_preflight_errors: withDefault(
       list(filledText()),
@@ -135,7 +137,7 @@ function apiServerReady(p: Params): Change {
     },
     timeoutMs: 120_000,
     intervalMs: 500,
-    summary: `API server ${place} answers 200 at /readyz`,
+    summary: `wait until the API server ${place} answers 200 at /readyz`,
     onTimeout: ['crictl', 'ps', '-a'],
   };
 }
@@ -151,7 +153,7 @@ const kubeletActive: Change = {
   },
   timeoutMs: 60_000,
   intervalMs: 500,
-  summary: 'kubelet runs with the cluster',
+  summary: 'wait until kubelet runs with the configuration of the cluster',
   onTimeout: ['journalctl', '-u', 'kubelet', '-n', '20', '--no-pager', '-o', 'cat'],
 };
 

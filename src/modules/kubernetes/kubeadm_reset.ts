@@ -98,7 +98,11 @@ export default defineModule({
       });
     }
     // kubeadm exits with 0 even if it failed, so a second command checks the result.
-    return plan([reset(p), runShell(clean, { summary: 'nothing of the cluster is left', quiet: true }), ...cleaning]);
+    return plan([
+      reset(p),
+      runShell(clean, { summary: 'check that no files of the cluster are left', quiet: true }),
+      ...cleaning,
+    ]);
   },
   result: (_p, _seen, _plan, [done]) => {
     const said = done !== undefined && 'stderr' in done ? `${done.stdout}\n${done.stderr}` : '';

@@ -12,7 +12,7 @@ const params = z.strictObject({
   certificate_key: withDefault(
     bool(),
     true,
-    'Upload the shared certificates again, for control planes that join; earlier keys are dead then',
+    'Upload the shared certificates again, for control planes that join; earlier keys then stop working',
   ),
 });
 
@@ -36,7 +36,7 @@ function script(ttl: string, key: boolean): string {
 /** Runs on a control plane and creates a new token each time. */
 export default defineModule({
   name: 'kubeadm_token',
-  summary: 'Makes a join token, with the hash of the CA and the key of the shared certificates',
+  summary: 'Creates a join token, and returns it with the hash of the CA and the key of the uploaded certificates',
   examples: ['kubeadm_token:\n  ttl: 30m'],
   params,
   returns: z.object({

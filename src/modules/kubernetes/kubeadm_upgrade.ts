@@ -29,17 +29,17 @@ const params = z
       filledText().refine((version) => /^v?1\.\d+\.\d+$/.test(version), {
         error: 'Expected a version such as "v1.34.9"',
       }),
-      'Version of Kubernetes to come to',
+      'Version of Kubernetes to upgrade to',
     ),
     force: withDefault(bool(), false, 'Run kubeadm although the node has the version already'),
-    etcd_upgrade: withDefault(bool(), true, 'Bring etcd to the version that kubeadm has for it'),
-    certificate_renewal: withDefault(bool(), true, 'Renew the certificates on the way'),
+    etcd_upgrade: withDefault(bool(), true, 'Upgrade etcd to the version that kubeadm ships for this release'),
+    certificate_renewal: withDefault(bool(), true, 'Renew the certificates during the upgrade'),
     ignore_preflight_errors: withDefault(
       list(filledText()),
       [],
       'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
     ),
-    timeout: withDefault(int({ min: 1 }), 900, 'Seconds until kubeadm is ended'),
+    timeout: withDefault(int({ min: 1 }), 900, 'Time limit for kubeadm in seconds'),
   })
   .refine((p) => !p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all'), {
     error: 'Name the preflight errors to ignore: "all" also hides real conflicts',
@@ -170,7 +170,7 @@ function upgrade(p: Params, seen: Seen): readonly Change[] {
       until: { kind: 'successive', times: 2, of: healthy },
       timeoutMs: 120_000,
       intervalMs: 500,
-      summary: `${healthy.url} answers ${healthy.statuses.join(' or ')}`,
+      summary: `wait until ${healthy.url} answers ${healthy.statuses.join(' or ')}`,
       onTimeout: ['crictl', 'ps', '-a'],
     },
   ];
@@ -220,7 +220,7 @@ export default defineModule({
       .record(z.string(), z.string())
       .meta({ description: 'Versions of the static pods of the control plane; empty on a worker' }),
     due: z.boolean().meta({ description: 'Whether this node still has to be upgraded' }),
-    problems: z.array(z.string()).meta({ description: 'What prevents it' }),
+    problems: z.array(z.string()).meta({ description: 'Reasons that prevent the upgrade' }),
   }),
   farReaching: true,
   convergence: (p) => (p.command === 'plan' ? 'reads' : p.force ? 'always' : 'converges'),

@@ -126,7 +126,7 @@ function up(p: Params, seen: Seen): Plan {
       },
       timeoutMs: p.timeout * 1000,
       intervalMs: 500,
-      summary: `pod ${p.pod} runs and 127.0.0.1:${p.port} answers`,
+      summary: `wait until the pod ${p.pod} runs and 127.0.0.1:${p.port} answers`,
       onTimeout: [
         'sh',
         '-c',

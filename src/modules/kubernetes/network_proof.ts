@@ -22,7 +22,7 @@ const ours = [`--namespace=${namespace}`, `--selector=app=${label}`];
 const seeStatus = 'See "hlb status"';
 
 const removal = (p: Params): Change =>
-  kubectlRun(p.kubeconfig, ['delete', 'pods', ...ours], { quiet: true, summary: 'delete the pods of the proof' });
+  kubectlRun(p.kubeconfig, ['delete', 'pods', ...ours], { quiet: true, summary: 'delete the test pods' });
 
 function start(p: Params, nodes: readonly string[]): readonly Change[] {
   const kubectl = (...words: readonly string[]): string => quoteAll(kubectlWords(p.kubeconfig, words));
@@ -99,7 +99,7 @@ function probing(p: Params): Stage {
 /** Its pods are gone when it ends, so it reports no change. */
 export default defineModule({
   name: 'network_proof',
-  summary: 'Proves with short-lived pods that pods start, reach each other and the API, and resolve names',
+  summary: 'Checks with short-lived pods that pods start, reach each other and the API, and resolve names',
   examples: ['network_proof:\n  image: registry.k8s.io/e2e-test-images/busybox:1.36.1-1'],
   params,
   returns: z.object({}),

@@ -12,8 +12,8 @@ const params = z.strictObject({
   plugin: required(text(), '"bridge", "none", or the URL or file of a manifest'),
   hosts: required(list(json()), 'Results of `node_network`'),
   cluster_exists: required(bool(), 'Whether there is a cluster; the task must then run on one of its control planes'),
-  pod_subnet: withDefault(text(), '', 'Ranges of the pods of a new cluster; a running one is asked for its own'),
-  kube_proxy: withDefault(bool(), true, 'Whether a new cluster gets kube-proxy; a running one is asked'),
+  pod_subnet: withDefault(text(), '', 'Ranges of the pods of a new cluster; a running cluster keeps its own'),
+  kube_proxy: withDefault(bool(), true, 'Whether a new cluster gets kube-proxy; a running cluster keeps what it has'),
   kubeconfig: kubeconfigParam,
 });
 type Params = z.output<typeof params>;

@@ -144,7 +144,7 @@ export default defineModule({
               until: { kind: 'container', pod: p.name, container: container?.name ?? '', stableMs: 3000 },
               timeoutMs: p.timeout * 1000,
               intervalMs: 1000,
-              summary: `one ready sandbox of pod ${p.name}`,
+              summary: `wait until the pod ${p.name} has one ready sandbox`,
               onTimeout: ['crictl', 'ps', '-a'],
             } as const,
           ]

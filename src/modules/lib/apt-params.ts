@@ -43,7 +43,7 @@ export const aptParams = z
     force: withDefault(bool(), false, 'Allow downgrades, and held and unsigned packages'),
     dpkg_options: withDefault(text(), 'force-confdef,force-confold', 'Options for dpkg'),
     fail_on_autoremove: withDefault(bool(), false, 'Fail if a package would be removed'),
-    force_apt_get: withDefault(bool(), false, 'Accepted for the sake of playbooks: apt-get is used anyway'),
+    force_apt_get: withDefault(bool(), false, 'Accepted for compatibility; apt-get is used anyway'),
     allow_unauthenticated: withDefault(bool(), false, 'Allow unsigned packages', {
       aliases: ['allow-unauthenticated'],
     }),

@@ -10,7 +10,7 @@ import { outcomeFields, outputReturns } from '../../module/output.ts';
 import { plan, staged } from '../../module/plan.ts';
 
 export const aptReturns = {
-  cache_updated: z.boolean().optional().meta({ description: 'Whether the index of packages is another one now' }),
+  cache_updated: z.boolean().optional().meta({ description: 'Whether the package index changed' }),
   cache_update_time: z.int().optional().meta({ description: 'When the index changed, seconds since the epoch' }),
   ...outputReturns,
 };

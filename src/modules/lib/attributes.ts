@@ -87,7 +87,10 @@ export const attributeReturns = {
   uid: z.int().optional().meta({ description: 'Number of the owner' }),
   gid: z.int().optional().meta({ description: 'Number of the group' }),
   size: z.int().optional().meta({ description: 'Bytes' }),
-  state: z.string().optional().meta({ description: 'What is there: "file", "directory", "link", "hard" or "absent"' }),
+  state: z
+    .string()
+    .optional()
+    .meta({ description: 'Type of the path: "file", "directory", "link", "hard" or "absent"' }),
 };
 
 const isNumber = (written: string): boolean => /^\d+$/.test(written);

@@ -30,7 +30,11 @@ export const unitShape = {
   masked: optional(bool(), 'Whether it cannot be started at all'),
   daemon_reload: withDefault(bool(), false, 'Have systemd read unit files again first', { aliases: ['daemon-reload'] }),
   daemon_reexec: withDefault(bool(), false, 'Have systemd execute itself again first', { aliases: ['daemon-reexec'] }),
-  scope: withDefault(choice(['system', 'user', 'global']), 'system', 'Whose units'),
+  scope: withDefault(
+    choice(['system', 'user', 'global']),
+    'system',
+    'Which systemd to use: that of the system or of the user',
+  ),
   no_block: withDefault(bool(), false, 'Do not wait until the unit has that state'),
 };
 

@@ -52,7 +52,7 @@ export default defineModule({
     redirected: z.boolean().optional().meta({ description: 'Whether the request was redirected' }),
     elapsed: z.int().optional().meta({ description: 'Seconds that it took' }),
     cookies: z.looseObject({}).optional().meta({ description: 'Cookies that the answer sets' }),
-    cookies_string: z.string().optional().meta({ description: 'The same as a header' }),
+    cookies_string: z.string().optional().meta({ description: 'The cookies as the value of a Cookie header' }),
     path: z.string().optional().meta({ description: 'File that got the body' }),
     ...attributeReturns,
   }),

@@ -134,7 +134,7 @@ const { state: _, ...pathReturns } = attributeReturns;
 export default defineModule({
   name: 'wait_for',
   aliases: ['ansible.builtin.wait_for', 'ansible.legacy.wait_for'],
-  summary: 'Waits until a port answers or a file is there',
+  summary: 'Waits until a port accepts connections or a file exists',
   examples: ['wait_for:\n  port: 6443\n  timeout: 120', 'wait_for:\n  path: /var/lib/kubelet/config.yaml\n  delay: 2'],
   params,
   returns: z.object({

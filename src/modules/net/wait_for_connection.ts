@@ -7,7 +7,7 @@ const params = z.strictObject({
   connect_timeout: withDefault(
     int({ min: 1 }),
     5,
-    'Accepted for the sake of playbooks: each try has the time that connections have',
+    'Accepted for compatibility; each attempt uses the normal connection timeout',
   ),
   delay: withDefault(int({ min: 0 }), 0, 'Seconds to wait before the first try'),
   sleep: withDefault(int({ min: 1 }), 1, 'Seconds between two tries'),

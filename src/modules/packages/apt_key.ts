@@ -17,10 +17,10 @@ const params = z
       'Id or fingerprint of the key',
     ),
     data: optional(text(), 'The armored key'),
-    file: optional(path(), 'File of the host with the key'),
+    file: optional(path(), 'File on the host with the key'),
     url: optional(text(), 'URL of the key, fetched by the host'),
     keyserver: optional(text(), 'Key server that has the key of this `id`'),
-    keyring: optional(path(), 'File in /etc/apt/trusted.gpg.d that keeps it'),
+    keyring: optional(path(), 'File in /etc/apt/trusted.gpg.d that stores the key'),
     state: withDefault(choice(['absent', 'present']), 'present', 'Whether apt trusts the key'),
     validate_certs: withDefault(bool(), true, 'Verify the certificate of the server'),
   })
@@ -91,7 +91,7 @@ const touches = ['file:/etc/apt'];
 export default defineModule({
   name: 'apt_key',
   aliases: ['ansible.builtin.apt_key', 'ansible.legacy.apt_key'],
-  summary: 'Keeps keys that apt trusts, by apt-key',
+  summary: 'Adds or removes a signing key of apt, with apt-key',
   examples: [
     'apt_key:\n  url: https://download.docker.com/linux/debian/gpg\n  id: 9DC858229FC7DD38854AE2D88D81803C0EBFCD88\n  keyring: /etc/apt/trusted.gpg.d/docker.gpg',
   ],

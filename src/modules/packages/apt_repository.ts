@@ -27,15 +27,15 @@ const params = z
       text().refine((name) => /^[A-Za-z0-9_.-]+$/.test(name), {
         error: 'Expected a name of letters, digits, "_", "." and "-"',
       }),
-      'Name of the file in /etc/apt/sources.list.d, without ".list"; made of the URL when left out',
+      'Name of the file in /etc/apt/sources.list.d, without ".list"; derived from the URL when left out',
     ),
     mode: optional(mode(), 'Permission bits of the file'),
     update_cache: withDefault(bool(), true, 'Fetch the index if something changed', { aliases: ['update-cache'] }),
     update_cache_retries: withDefault(int({ min: 0 }), 5, 'How often fetching the index is tried'),
     update_cache_retry_max_delay: withDefault(int({ min: 0 }), 12, 'Seconds to wait between tries, at most'),
-    codename: optional(text(), 'Accepted for the sake of playbooks: only PPAs would need it'),
-    validate_certs: withDefault(bool(), true, 'Accepted for the sake of playbooks: only PPAs would need it'),
-    install_python_apt: withDefault(bool(), true, 'Accepted for the sake of playbooks: no Python is needed'),
+    codename: optional(text(), 'Accepted for compatibility; only PPAs would need it'),
+    validate_certs: withDefault(bool(), true, 'Accepted for compatibility; only PPAs would need it'),
+    install_python_apt: withDefault(bool(), true, 'Accepted for compatibility; no Python is needed'),
   })
   .superRefine((p, context) => {
     const issue = (message: string): void => context.addIssue({ code: 'custom', message, path: ['repo'] });
@@ -98,7 +98,7 @@ function orWithout(update: Run, p: Params, seen: Seen): Change {
 export default defineModule({
   name: 'apt_repository',
   aliases: ['ansible.builtin.apt_repository', 'ansible.legacy.apt_repository'],
-  summary: 'Keeps sources of Debian packages',
+  summary: 'Adds or removes a repository of apt',
   examples: [
     'apt_repository:\n  repo: deb [signed-by=/etc/apt/keyrings/kubernetes.gpg] https://pkgs.k8s.io/core:/stable:/v1.34/deb/ /\n  filename: kubernetes',
   ],

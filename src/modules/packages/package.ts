@@ -20,11 +20,15 @@ import { refuse } from '../../module/plan.ts';
 
 const fields = z.strictObject({
   name: withDefault(list(text()), [], 'Packages', { aliases: ['pkg'] }),
-  state: withDefault(choice(['absent', 'installed', 'latest', 'present', 'removed']), 'present', 'What must be'),
+  state: withDefault(
+    choice(['absent', 'installed', 'latest', 'present', 'removed']),
+    'present',
+    'The wanted state of the packages',
+  ),
   use: withDefault(
     choice(['auto', 'apt', 'dnf', 'yum', 'dnf4', 'dnf5']),
     'auto',
-    'The package manager; the one that is there',
+    'The package manager; detected by default',
   ),
   // Ansible passes all parameters on to its module for the package manager.
   update_cache: optional(bool(), 'Fetch the index first'),

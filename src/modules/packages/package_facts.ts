@@ -11,9 +11,13 @@ const params = z.strictObject({
   manager: withDefault(
     list(choice(['auto', 'apt', 'rpm', 'dnf', 'yum'])),
     ['auto'],
-    'Package managers to ask; the one that is there',
+    'Package managers to ask; detected by default',
   ),
-  strategy: withDefault(choice(['first', 'all']), 'first', 'Ask the first that is there, or all'),
+  strategy: withDefault(
+    choice(['first', 'all']),
+    'first',
+    'Ask only the first installed package manager, or all of them',
+  ),
 });
 
 type Params = z.output<typeof params>;

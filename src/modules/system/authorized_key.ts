@@ -14,17 +14,17 @@ import { plan, refuse } from '../../module/plan.ts';
 
 const params = z
   .strictObject({
-    user: required(accountName(), 'Whose file'),
+    user: required(accountName(), 'User whose authorized_keys file is changed'),
     key: required(
       filledText('a public key or the URL of one'),
-      'Public keys, one a line, or a URL that gives them: http, https, or file of the host',
+      'Public keys, one per line, or a URL that serves them: http, https, or file for a file on the host',
     ),
     state: withDefault(choice(['present', 'absent']), 'present', 'Whether the keys must exist'),
     path: optional(path(), 'The file; .ssh/authorized_keys in the home of the user when left out'),
     manage_dir: withDefault(
       bool(),
       true,
-      'Make the directory of the file, and set its owner and mode; what a link leads to stays as it is',
+      'Create the directory of the file, and set its owner and mode; the target of a symlink is not changed',
     ),
     key_options: optional(text(), 'Options in front of each key'),
     comment: optional(text(), 'Comment after each key; by default that of the key'),
@@ -122,11 +122,11 @@ function missing(p: Params, context: Context): Plan {
 export default defineModule({
   name: 'authorized_key',
   aliases: ['ansible.posix.authorized_key'],
-  summary: 'Keeps the SSH keys that open an account',
+  summary: 'Adds or removes the public SSH keys with which a user can log in',
   examples: ["authorized_key:\n  user: deploy\n  key: \"{{ lookup('file', 'keys/deploy.pub') }}\"\n  exclusive: true"],
   params,
   returns: z.object({
-    user: z.string().meta({ description: 'Whose file' }),
+    user: z.string().meta({ description: 'User whose authorized_keys file is changed' }),
     key: z.string().meta({ description: 'The keys that were given' }),
     keyfile: z.string().optional().meta({ description: 'Path of the file' }),
     exclusive: z.boolean().meta({ description: 'Whether other keys were removed' }),

@@ -14,7 +14,7 @@ import { backupFields } from '../lib/put-file.ts';
 
 const params = z
   .strictObject({
-    name: required(filledText(), 'Name of the job or variable, by which it is found again'),
+    name: required(filledText(), 'Name that identifies the job or variable in later runs'),
     state: withDefault(choice(['present', 'absent']), 'present', 'Whether it must exist'),
     job: optional(text(), 'Command to run; with `env` the value of the variable', { aliases: ['value'] }),
     minute: withDefault(text(), '*', 'Minute (0-59, *, */2)'),
@@ -24,10 +24,10 @@ const params = z
     weekday: withDefault(text(), '*', 'Day of the week (0-6, SUN-SAT, *)', { aliases: ['dow'] }),
     special_time: optional(
       choice(['reboot', 'yearly', 'annually', 'monthly', 'weekly', 'daily', 'hourly']),
-      'A time with a name, instead of the fields',
+      'A named schedule such as "daily", instead of the time fields',
     ),
     disabled: withDefault(bool(), false, 'Keep the job, as a comment'),
-    user: optional(text(), "Whose crontab; the play's user when left out. Needed with `cron_file`"),
+    user: optional(text(), "User whose crontab is changed; the play's user when left out. Needed with `cron_file`"),
     cron_file: optional(path(), 'File in /etc/cron.d, or its path, instead of a user crontab'),
     env: withDefault(bool(), false, 'A variable rather than a job'),
     insertafter: optional(text(), 'Variable after which a new one goes'),
@@ -99,7 +99,7 @@ function edited(p: Params, seen: Seen): readonly string[] | string {
 export default defineModule({
   name: 'cron',
   aliases: ['ansible.builtin.cron', 'ansible.legacy.cron'],
-  summary: 'Keeps jobs and variables of crontabs',
+  summary: 'Adds, changes or removes a job or variable in a crontab',
   examples: [
     'cron:\n  name: etcd snapshot\n  special_time: hourly\n  job: /usr/local/bin/etcd-snapshot',
     'cron:\n  name: check certificates\n  minute: "0"\n  hour: "6"\n  user: root\n  cron_file: kubeadm-certs\n  job: kubeadm certs check-expiration | logger -t certs',

@@ -58,7 +58,7 @@ function factsOf(p: Params, seen: Seen): JsonObject {
 export default defineModule({
   name: 'getent',
   aliases: ['ansible.builtin.getent', 'ansible.legacy.getent'],
-  summary: 'Looks entries up in the name service of the host',
+  summary: "Looks up entries of the host's name service, such as users or groups",
   examples: ['getent:\n  database: passwd\n  key: haproxy'],
   params,
   returns: z.object({

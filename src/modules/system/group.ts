@@ -14,7 +14,7 @@ const params = z
     name: required(accountName(), 'Name of the group'),
     state: withDefault(choice(['absent', 'present']), 'present', 'Whether the group must exist'),
     gid: optional(int({ min: 0 }), 'Its number'),
-    system: withDefault(bool(), false, 'A new group is one of the system'),
+    system: withDefault(bool(), false, 'Create the group as a system group'),
     non_unique: withDefault(bool(), false, 'Allow a number that another group has'),
     force: withDefault(bool(), false, 'Remove it even though it is the primary group of a user'),
   })
@@ -27,14 +27,14 @@ const params = z
 export default defineModule({
   name: 'group',
   aliases: ['ansible.builtin.group', 'ansible.legacy.group'],
-  summary: 'Makes and removes groups',
+  summary: 'Creates and removes groups',
   examples: ['group:\n  name: haproxy\n  system: true'],
   params,
   returns: z.object({
     name: z.string().meta({ description: 'Name of the group' }),
     state: z.string().meta({ description: 'The state that was asked for' }),
     gid: z.int().optional().meta({ description: 'Number of the group' }),
-    system: z.boolean().optional().meta({ description: 'Whether it is one of the system' }),
+    system: z.boolean().optional().meta({ description: 'Whether it is a system group' }),
   }),
   convergence: () => 'converges',
   observe: (p) => [group(p.name)],

@@ -20,7 +20,7 @@ const params = z.strictObject({
   ),
   use: optional(
     choice(['generic', 'debian', 'redhat', 'systemd', 'alpine']),
-    'Accepted for the sake of playbooks: /etc/hostname and the running name are set in the same way everywhere',
+    'Accepted for compatibility; /etc/hostname and the running name are set in the same way everywhere',
   ),
 });
 
@@ -37,7 +37,7 @@ export default defineModule({
   params,
   returns: z.object({
     name: z.string().meta({ description: 'Name of the host' }),
-    ansible_facts: z.looseObject({}).meta({ description: 'Facts of the name' }),
+    ansible_facts: z.looseObject({}).meta({ description: 'Facts with the new host name' }),
   }),
   convergence: () => 'converges',
   observe: () => [hostname(), file('/etc/hostname', { follow: true })],

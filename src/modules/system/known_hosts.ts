@@ -44,7 +44,7 @@ function edit(p: Params, old: string): Edited {
 export default defineModule({
   name: 'known_hosts',
   aliases: ['ansible.builtin.known_hosts', 'ansible.legacy.known_hosts'],
-  summary: 'Keeps the host keys that ssh trusts',
+  summary: 'Adds or removes a host key in a known_hosts file',
   examples: [
     'known_hosts:\n  name: git.example.org\n  key: git.example.org ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJpV\n  path: /etc/ssh/ssh_known_hosts',
   ],

@@ -203,7 +203,7 @@ function keyAfter(p: Params, seen: Seen, done: readonly ChangeOutcome[]): Public
 export default defineModule({
   name: 'openssh_keypair',
   aliases: ['community.crypto.openssh_keypair'],
-  summary: 'Makes an SSH key, or removes it',
+  summary: 'Creates or removes an SSH key pair',
   examples: ['openssh_keypair:\n  path: /etc/ssh/ssh_host_rsa_key\n  type: rsa\n  size: 4096'],
   params,
   returns: z.object({

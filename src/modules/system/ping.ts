@@ -14,7 +14,7 @@ const question = command(['true'], { answers: [{ code: 0, lines: '(?!)' }] });
 export default defineModule({
   name: 'ping',
   aliases: ['ansible.builtin.ping', 'ansible.legacy.ping'],
-  summary: 'Makes sure that the host can be reached and has a shell',
+  summary: 'Checks that the host can be reached and has a shell',
   examples: ['ping:'],
   params,
   returns: z.object({ ping: z.string().meta({ description: 'The answer' }) }),

@@ -11,7 +11,7 @@ const params = z.strictObject({
   reboot_timeout: withDefault(int({ min: 1 }), 600, 'Seconds until the host must have come back'),
   connect_timeout: optional(
     int({ min: 1 }),
-    'Accepted for the sake of playbooks: each try has the time that connections have',
+    'Accepted for compatibility; each attempt uses the normal connection timeout',
   ),
   test_command: withDefault(filledText(), 'whoami', 'Command that must succeed before the host counts as rebooted'),
   reboot_command: optional(filledText(), 'How to reboot; `shutdown -r now` when left out'),

@@ -8,10 +8,7 @@ const unused = 'Accepted for compatibility; has no effect with systemd';
 const params = z
   .strictObject({
     ...unitShape,
-    use: optional(
-      choice(['auto', 'systemd', 'service']),
-      'Accepted for the sake of playbooks: systemd runs the services',
-    ),
+    use: optional(choice(['auto', 'systemd', 'service']), 'Accepted for compatibility; systemd runs the services'),
     arguments: optional(text(), unused, { aliases: ['args'] }),
     pattern: optional(text(), unused),
     runlevel: optional(text(), unused),

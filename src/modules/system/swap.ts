@@ -9,7 +9,7 @@ import { plan } from '../../module/plan.ts';
 
 const params = z.strictObject({
   state: withDefault(choice(['absent', 'present']), 'absent', 'Whether the host swaps'),
-  persistent: withDefault(bool(), true, 'Also after a reboot: the lines of /etc/fstab'),
+  persistent: withDefault(bool(), true, 'Also change /etc/fstab, so that the state lasts after a reboot'),
 });
 
 type Params = z.output<typeof params>;

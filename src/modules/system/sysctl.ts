@@ -19,10 +19,10 @@ const params = z
     name: required(filledText(), 'Name of the setting, such as net.ipv4.ip_forward', { aliases: ['key'] }),
     value: optional(text().transform(numbered), 'Its value', { aliases: ['val'] }),
     state: withDefault(choice(['present', 'absent']), 'present', 'Whether the file must hold it'),
-    sysctl_file: withDefault(path(), '/etc/sysctl.conf', 'The file that keeps it'),
-    sysctl_set: withDefault(bool(), false, 'Set it in the kernel by itself'),
+    sysctl_file: withDefault(path(), '/etc/sysctl.conf', 'The file that stores the setting'),
+    sysctl_set: withDefault(bool(), false, 'Also set the value in the running kernel'),
     reload: withDefault(bool(), true, 'Load the file if it changed, or if the kernel has another value'),
-    ignoreerrors: withDefault(bool(), false, 'Pass over settings that the kernel does not know'),
+    ignoreerrors: withDefault(bool(), false, 'Ignore settings that the kernel does not know'),
   })
   .superRefine((p, context) => {
     if (p.state === 'present' && (p.value ?? '') === '') {

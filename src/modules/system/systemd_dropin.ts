@@ -31,7 +31,7 @@ function pathOf(p: Params): string {
 
 export default defineModule({
   name: 'systemd_dropin',
-  summary: 'Adds settings to a systemd unit by a drop-in file',
+  summary: 'Adds settings to a systemd unit in a drop-in file',
   examples: [
     'systemd_dropin:\n  unit: kubelet.service\n  name: 20-hlb\n  sections:\n    Service:\n      ExecStart: ["", /usr/bin/kubelet --config=/etc/kubernetes/kubelet.yaml]',
     'systemd_dropin:\n  unit: kubelet.service\n  name: 20-hlb\n  state: absent',

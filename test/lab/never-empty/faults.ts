@@ -39,7 +39,7 @@ export function faults(stage: Stage): void {
     const inventory = stage.rig.inventory('typo', lists[other[stage.listed]], [typo]);
     const measured = await expectUntouched(() => stage.measured('hlb, haproxy refuses the file', update, inventory));
     expect(measured.done, measured.done.text).toMatchObject({ code: 2, changed: [] });
-    expect(measured.done.text).toMatch(/cp1: .*haproxy looks at the next configuration/);
+    expect(measured.done.text).toMatch(/cp1: .*have haproxy check the next configuration/);
     expect(measured.done.text).toMatch(/no-such-host\.invalid/);
     expect(measured.done.text).toContain('The rollout stopped at batch 1 of 5: 1 failed');
     expect(measured.done.text).toContain('not touched: cp2, cp3, w1, w2');

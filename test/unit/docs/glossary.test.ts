@@ -32,11 +32,18 @@ function misuses(file: string, lines: readonly string[]): readonly string[] {
 describe('The glossary of CONTRIBUTING.md', () => {
   it('has words to reject', () => expect(rejected.length).toBeGreaterThan(15));
 
-  it('is kept by names and messages', () => {
+  it('is followed by names and messages', () => {
     expect(filesBelow('src', '.ts').flatMap((file) => misuses(file, wordsOf(file)))).toEqual([]);
   });
 
-  it('is kept by the docs', () => {
+  it('is followed by the playbooks', () => {
+    const files = [...filesBelow('playbooks', '.yml'), ...filesBelow('playbooks', '.j2')];
+    const linesOf = (file: string): string[] =>
+      readFileSync(join(project, file), 'utf8').replaceAll('_', ' ').split('\n');
+    expect(files.flatMap((file) => misuses(file, linesOf(file)))).toEqual([]);
+  });
+
+  it('is followed by the docs', () => {
     const docs = ['README.md', 'ARCHITECTURE.md', 'SECURITY.md', ...filesBelow('docs', '.md')];
     expect(docs.flatMap((file) => misuses(file, readFileSync(join(project, file), 'utf8').split('\n')))).toEqual([]);
   });

@@ -75,7 +75,10 @@ describe('a play', () => {
 
   it('skips by condition and says which', async () => {
     const { results } = await play(tasks('- name: never\n  command: "false"\n  when: inventory_hostname == "other"'));
-    expect(results('never')[0]).toMatchObject({ outcome: 'skipped', note: 'inventory_hostname == "other"' });
+    expect(results('never')[0]).toMatchObject({
+      outcome: 'skipped',
+      note: 'condition was false: inventory_hostname == "other"',
+    });
   });
 
   it('loops, registering every item as Ansible shapes it', async () => {

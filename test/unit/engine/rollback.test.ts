@@ -84,7 +84,7 @@ const exchange = defineModule({
         verify: [
           {
             kind: 'wait-until',
-            summary: 'it is there',
+            summary: 'wait until the file exists',
             until: { kind: 'path', path: p.verify, present: true },
             timeoutMs: 200,
             intervalMs: 50,

@@ -202,7 +202,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
       until: { kind: 'path', path, present: true },
       timeoutMs,
       intervalMs: 50,
-      summary: 'the file',
+      summary: 'wait until the file exists',
       onTimeout: ['echo', 'look here'],
     });
     setTimeout(() => writeFileSync(at('late'), ''), 200);
@@ -211,7 +211,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
       status: 'failed',
       reason: 'timeout',
       code: 124,
-      stderr: `Gave up waiting for the file after 1 s; last seen: ${at('never')} is not there\nlook here\n`,
+      stderr: `The step "wait until the file exists" timed out after 1 s; last seen: ${at('never')} is not there\nlook here\n`,
     });
   });
 
@@ -221,21 +221,29 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
       kind: 'transaction',
       summary: 'kept',
       do: [argv('touch', at('done'))],
-      verify: [{ kind: 'wait-until', until: there('never'), timeoutMs: 50, intervalMs: 20, summary: 'never' }],
+      verify: [
+        {
+          kind: 'wait-until',
+          until: there('never'),
+          timeoutMs: 50,
+          intervalMs: 20,
+          summary: 'wait until the file exists',
+        },
+      ],
       undo: [argv('touch', at('taken-back'))],
       undoIf: {
         kind: 'wait-until',
         until: { kind: 'count', least, of: [there('one'), there('two'), there('never')] },
         timeoutMs: 50,
         intervalMs: 20,
-        summary: 'two of three',
+        summary: 'wait until two of three exist',
       },
     });
     writeFileSync(at('one'), '');
     const kept = await one(change(2));
     expect(kept).toMatchObject({ status: 'failed', reason: 'verify', code: 124 });
     expect(kept.status === 'failed' && kept.stderr).toMatch(
-      /Gave up waiting for two of three after 1 s; last seen: 1 of 2 needed: [^]*not undone\n$/,
+      /The step "wait until two of three exist" timed out after 1 s; last seen: 1 of 2 needed: [^]*not undone\n$/,
     );
     expect(existsSync(at('taken-back'))).toBe(false);
     writeFileSync(at('two'), '');
@@ -257,7 +265,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
       until: { kind: 'path', path: at(name), present: true },
       timeoutMs: 50,
       intervalMs: 20,
-      summary: name,
+      summary: `wait until ${name} exists`,
     });
     const transaction = (verified: string, undo: Change): Change => ({
       kind: 'transaction',
@@ -272,7 +280,9 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect(readFileSync(at('f'), 'utf8')).toBe('new');
     const failed = await one(transaction('never', back));
     expect(failed).toMatchObject({ status: 'failed', reason: 'verify', code: 124 });
-    expect(failed.status === 'failed' && failed.stderr).toMatch(/Gave up waiting for never[^]*undoing\nUndone\n$/);
+    expect(failed.status === 'failed' && failed.stderr).toMatch(
+      /The step "wait until never exists" timed out[^]*undoing\nUndone\n$/,
+    );
     expect([readFileSync(at('f'), 'utf8'), existsSync(at('old'))]).toEqual(['new', false]);
     const slow = {
       ...transaction('f', back),

@@ -54,10 +54,7 @@ describe('a change in one line', () => {
     [{ kind: 'systemctl', verb: 'daemon-reload', scope: 'user' }, 'systemctl --user daemon-reload'],
     [{ kind: 'run', command: { argv: ['echo', 'a b', '--x=1'] }, env: {}, detach: false }, 'run echo "a b" --x=1'],
     [{ kind: 'run', command: { shell: 'one\ntwo\n' }, env: {}, detach: false }, 'run one ...'],
-    [
-      { kind: 'run', command: { argv: ['x'] }, env: {}, detach: false, summary: 'useradd deploy' },
-      'run useradd deploy',
-    ],
+    [{ kind: 'run', command: { argv: ['x'] }, env: {}, detach: false, summary: 'useradd deploy' }, 'useradd deploy'],
     [
       { kind: 'download', url: 'https://h/f', path: '/f', headers: {}, verifyTls: true, timeoutMs: 1, backup: false },
       'download https://h/f to /f',
@@ -84,8 +81,14 @@ describe('a change in one line', () => {
       'pack /srv/a and 2 more into /d.tgz (mode 0600, removed afterwards)',
     ],
     [
-      { kind: 'wait-until', until: { kind: 'drained', port: 1 }, timeoutMs: 30_000, intervalMs: 1, summary: 'port 1' },
-      'wait for port 1 (at most 30 s)',
+      {
+        kind: 'wait-until',
+        until: { kind: 'drained', port: 1 },
+        timeoutMs: 30_000,
+        intervalMs: 1,
+        summary: 'wait until port 1 is unused',
+      },
+      'wait until port 1 is unused (at most 30 s)',
     ],
     [
       { kind: 'reboot', command: 'systemctl reboot', preDelayMs: 0, postDelayMs: 0, timeoutMs: 1, testCommand: 'true' },

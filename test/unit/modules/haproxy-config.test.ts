@@ -338,6 +338,6 @@ describe('haproxy_config', () => {
     ];
     expect(beside([])).toEqual(files);
     const container = { id: 'c1', name: 'haproxy', state: 'running', pid: 7 };
-    expect(beside([container])).toEqual(['run haproxy looks at the next configuration', ...files]);
+    expect(beside([container])).toEqual(['run have haproxy check the next configuration', ...files]);
   });
 });

@@ -59,7 +59,7 @@ describe('the folded log', () => {
   });
 
   it('names the hosts that differ', () => {
-    const skipped = { outcome: 'skipped', note: 'has_nginx' } as const;
+    const skipped = { outcome: 'skipped', note: 'condition was false: has_nginx' } as const;
     expect(
       shown([
         ...task('t1', 'One', many(5), { w3: { outcome: 'changed' } }),
@@ -68,7 +68,7 @@ describe('the folded log', () => {
       ]),
     ).toEqual([
       '● One  w3 changed · 4 hosts ok',
-      '✔ Two  498 hosts ok · w3, w12 skipped (has_nginx)',
+      '✔ Two  498 hosts ok · w3, w12 skipped (condition was false: has_nginx)',
       '● Three  w2 -> lb1 changed · w1 ok',
     ]);
   });

@@ -27,7 +27,7 @@ export const params = z
     keep_loaded: withDefault(
       bool(),
       false,
-      'Keep the servers that the balancer lists now and "servers" does not, and the ports that it listens on now: the first half of a change, on every node before any loses one',
+      'Only add servers and ports, and keep those that the balancer has now; a change does this on every node before it removes any',
     ),
     bind: withDefault(filledText(), '127.0.0.1', 'Address that clients connect to'),
     port: withDefault(int({ min: 1, max: 65535 }), 16443, 'Port that clients connect to'),
@@ -37,7 +37,7 @@ export const params = z
       'Further ports to listen on, for clients that still use them',
     ),
     health_port: withDefault(int({ min: 1, max: 65535 }), 16444, 'Port of /healthz and /hlb-config on the loopback'),
-    max_connections: withDefault(int({ min: 10 }), 2100, 'Connections at once'),
+    max_connections: withDefault(int({ min: 10 }), 2100, 'Maximum number of simultaneous connections'),
     alive_statuses: withDefault(
       z.array(int()).refine((codes) => !codes.includes(403), {
         error: '403 is what an API server answers that has joined by half: it must not count as alive',
@@ -56,9 +56,9 @@ export const params = z
     ),
     ca_file: optional(
       path(),
-      'The same as a path that haproxy sees. Certificates must name kubernetes, as those of kubeadm do',
+      'Path of that CA as haproxy sees it, instead of `ca`. Certificates must name kubernetes, as those of kubeadm do',
     ),
-    min_up: withDefault(int({ min: 0 }), 1, 'Servers that must be up afterwards; 0 before the first API server lives'),
+    min_up: withDefault(int({ min: 0 }), 1, 'Servers that must be up afterwards; 0 before the first API server runs'),
     pod: withDefault(filledText(), 'haproxy-apiserver-lb', 'Name of the static pod'),
     container: withDefault(filledText(), 'haproxy', 'Name of its container'),
     unit: withDefault(filledText(), 'haproxy-apiserver-lb.service', 'Name of the service'),

@@ -182,7 +182,7 @@ function reload(p: Params, container: Container | undefined): Change {
   });
 }
 
-function waitFor(p: Params, summary: string, until: WaitUntil['until']): WaitUntil {
+function waitFor(p: Params, summary: WaitUntil['summary'], until: WaitUntil['until']): WaitUntil {
   return { kind: 'wait-until', summary, until, timeoutMs: p.timeout * 1000, intervalMs: 200 };
 }
 
@@ -202,7 +202,7 @@ function loaded(p: Params, hash: string, container: Container | undefined): Wait
   const answers = servesHash(p, hash);
   const same =
     container === undefined ? [] : [{ kind: 'path', path: `/proc/${container.pid}`, present: true } as const];
-  return waitFor(p, `haproxy serves the configuration ${hash.slice(0, 12)}`, {
+  return waitFor(p, `wait until haproxy serves the configuration ${hash.slice(0, 12)}`, {
     kind: 'all',
     of: [...same, { kind: 'successive', times: 3, of: answers }],
   });
@@ -246,12 +246,12 @@ function alive(p: Params, times: number): readonly WaitUntil[] {
   const endpoint = endpointText(address, p.port);
   const through = isReady(p, endpoint, 2000);
   return [
-    waitFor(p, `at least ${p.min_up} of ${p.servers.length} API servers are up`, {
+    waitFor(p, `wait until at least ${p.min_up} of ${p.servers.length} API servers are up`, {
       kind: 'successive',
       times,
       of: up,
     }),
-    waitFor(p, `the API answers through ${endpoint}`, { kind: 'successive', times: 3, of: through }),
+    waitFor(p, `wait until the API answers through ${endpoint}`, { kind: 'successive', times: 3, of: through }),
   ];
 }
 
@@ -270,7 +270,7 @@ export function examine(p: Params, container: Container | undefined): readonly C
     ...supportFiles(p),
     writeFile(onHost(p, candidateName), contentOf(renderConfig(configOf(p))), { mode: 0o644, quiet: true }),
     run(inPlace(container, ['haproxy', '-c', '-f', inHaproxy(p, candidateName)]), {
-      summary: 'haproxy looks at the next configuration',
+      summary: 'have haproxy check the next configuration',
       touches: [],
       quiet: true,
     }),
@@ -299,7 +299,8 @@ function isReady(p: Params, endpoint: string, timeoutMs: number) {
 export function trial(p: Params, seen: Seen): readonly Change[] {
   if (p.min_up === 0 || isFollowed(p, formerText(p, seen))) return [];
   const passes = p.servers.map((server) => isReady(p, placeOf(server), 2000));
-  const summary = `at least ${p.min_up} of ${p.servers.length} API servers pass the checks of the next configuration`;
+  const summary =
+    `wait until at least ${p.min_up} of ${p.servers.length} API servers pass the checks of the next configuration` as const;
   return [waitFor(p, summary, { kind: 'count', least: p.min_up, of: passes })];
 }
 
@@ -331,7 +332,7 @@ export function update(p: Params, seen: Seen, container: Container | undefined):
   };
   return {
     kind: 'transaction',
-    summary: `balancer configuration ${configHash(configOf(p)).slice(0, 12)}: ${p.servers.map((one) => one.name).join(', ')}`,
+    summary: `load the balancer configuration ${configHash(configOf(p)).slice(0, 12)}: ${p.servers.map((one) => one.name).join(', ')}`,
     do: [
       ...(before.exists ? [keep] : []),
       ...(states === ''
@@ -370,7 +371,7 @@ function undoIf(p: Params, text: string | undefined, oldHash: string | undefined
   return {
     undoIf: {
       kind: 'wait-until',
-      summary: `at least ${p.min_up} of the former API servers ${names(servers).join(', ')} to answer`,
+      summary: `wait until at least ${p.min_up} of the former API servers ${names(servers).join(', ')} answer`,
       until,
       timeoutMs: 10_000,
       intervalMs: 500,
@@ -400,7 +401,7 @@ export function prepareMigration(p: Params, container: Container | undefined): r
       ? []
       : [
           run(['crictl', 'exec', container.id, 'sh', '-c', lookAtArgument, 'sh', text], {
-            summary: 'haproxy looks at the next configuration',
+            summary: 'have haproxy check the next configuration',
             touches: [],
             quiet: true,
           }),

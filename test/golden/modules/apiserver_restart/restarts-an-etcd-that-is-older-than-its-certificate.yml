@@ -24,7 +24,7 @@ changes:
           code: 0
         timeoutMs: 300000
         intervalMs: 200
-        summary: etcd to stop
+        summary: wait until etcd has stopped
         onTimeout:
           - crictl
           - ps
@@ -56,7 +56,7 @@ changes:
             timeoutMs: 3000
     timeoutMs: 300000
     intervalMs: 500
-    summary: etcd runs and http://127.0.0.1:2381/health answers 200
+    summary: wait until etcd runs and http://127.0.0.1:2381/health answers 200
     onTimeout:
       - sh
       - -c

@@ -23,7 +23,7 @@ changes:
           code: 0
         timeoutMs: 300000
         intervalMs: 200
-        summary: kube-apiserver to stop
+        summary: wait until kube-apiserver has stopped
         onTimeout:
           - crictl
           - ps
@@ -57,7 +57,7 @@ changes:
             timeoutMs: 3000
     timeoutMs: 300000
     intervalMs: 500
-    summary: kube-apiserver runs and https://192.0.2.11:6443/readyz answers 200
+    summary: wait until kube-apiserver runs and https://192.0.2.11:6443/readyz answers 200
     onTimeout:
       - sh
       - -c

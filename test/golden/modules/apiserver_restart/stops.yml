@@ -23,7 +23,7 @@ changes:
           code: 0
         timeoutMs: 300000
         intervalMs: 200
-        summary: kube-scheduler to stop
+        summary: wait until kube-scheduler has stopped
         onTimeout:
           - crictl
           - ps

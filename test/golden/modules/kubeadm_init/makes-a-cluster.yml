@@ -7,6 +7,6 @@ changes:
     until: { kind: successive, times: 2, of: { kind: http, url: "https://192.0.2.11:6443/readyz", statuses: [200], verifyTls: true, caFile: /etc/kubernetes/pki/ca.crt, serverName: kubernetes, timeoutMs: 3000 } }
     timeoutMs: 120000
     intervalMs: 500
-    summary: API server 192.0.2.11:6443 answers 200 at /readyz
+    summary: wait until the API server 192.0.2.11:6443 answers 200 at /readyz
     onTimeout: [crictl, ps, -a]
 disrupts: [node]

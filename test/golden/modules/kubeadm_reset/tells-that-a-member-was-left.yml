@@ -17,7 +17,7 @@ changes:
     summary: kubeadm reset
   - kind: run
     shell: for f in /etc/kubernetes/manifests/* /var/lib/etcd/member; do [ ! -e "$f" ] || { echo "kubeadm has left $f" >&2; exit 1; }; done
-    summary: nothing of the cluster is left
+    summary: check that no files of the cluster are left
     quiet: true
   - kind: remove
     path: /etc/cni/net.d/10-bridge.conflist

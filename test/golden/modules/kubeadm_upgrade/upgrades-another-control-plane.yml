@@ -37,7 +37,7 @@ changes:
         timeoutMs: 3000
     timeoutMs: 120000
     intervalMs: 500
-    summary: https://10.77.0.11:6443/readyz answers 200
+    summary: wait until https://10.77.0.11:6443/readyz answers 200
     onTimeout:
       - crictl
       - ps

@@ -10,7 +10,7 @@ changes:
   - &removal
     kind: run
     argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, delete, pods, --namespace=kube-system, --selector=app=hlb-network-proof]
-    summary: delete the pods of the proof
+    summary: delete the test pods
     quiet: true
     timeoutMs: 60000
     touches: [kubernetes]
