@@ -103,7 +103,7 @@ function start(p: Params, seen: Seen): Plan {
     {
       kind: 'wait-until',
       until: hasLiveServer(standIn.healthPort),
-      summary: 'a live API server behind the stand-in',
+      summary: 'wait until the stand-in has a live API server',
       timeoutMs: 60_000,
       intervalMs: 500,
       onTimeout: ['journalctl', '--unit', standIn.name, '--lines', '10', '--no-pager'],

@@ -17,7 +17,7 @@ changes:
       "haproxy:lts", hlb-stand-in,
       haproxy, -W, -db, -x, /run/haproxy-apiserver-lb/admin.sock, -f, /etc/haproxy-apiserver-lb/.stand-in.cfg ]
   - kind: wait-until
-    summary: a live API server behind the stand-in
+    summary: wait until the stand-in has a live API server
     until: { kind: http, url: "http://127.0.0.1:16445/healthz", statuses: [200], verifyTls: false, timeoutMs: 3000 }
     timeoutMs: 60000
     intervalMs: 500
