@@ -25,7 +25,7 @@ describe('every module', () => {
     expect(readdirSync(golden).sort()).toEqual(registry.names());
   });
 
-  it('has a law on a lab host, or what stands in its way is said', () => {
+  it('has a law on a lab host, or a written reason why not', () => {
     const known = readLaws();
     const named = known.flatMap(({ task }) => Object.keys(task));
     expect([...new Set(named)].sort()).toEqual(registry.names());

@@ -83,7 +83,7 @@ describe('hlb run', () => {
     expect(host.code).not.toBe(1);
   });
 
-  it('tells failures by its exit code, with what the command said', async () => {
+  it('reports failures by its exit code, with what the command said', async () => {
     const { hlb } = await setupHlb(files);
     const failed = await hlb(['run', 'w1', '-i', 'hosts', '-m', 'shell', '-a', 'echo so; echo why >&2; exit 3']);
     expect([failed.code, failed.stdout]).toEqual([2, 'w1 | FAILED! | rc=3 >>\nso\nwhy\n']);
@@ -113,7 +113,7 @@ describe('hlb ping', () => {
     expect((await hlb(['ping', '-i', 'hosts', '--timeout', '1'])).stdout).toContain('at 127.0.0.1:1');
   });
 
-  it('tells which hosts are not reached', async () => {
+  it('reports which hosts are not reached', async () => {
     const { hlb } = await setupHlb({
       hosts: 'gone ansible_host=127.0.0.1 ansible_port=1\nhere ansible_connection=local\n',
     });

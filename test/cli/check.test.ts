@@ -107,7 +107,7 @@ const diagnosticsWith = (host: string): string =>
   );
 
 describe('a playbook with twelve mistakes', () => {
-  it('is told of all twelve by play, which opens no connection', async () => {
+  it('gets all twelve reported by play, which opens no connection', async () => {
     let connections = 0;
     const server = createServer((socket) => {
       connections += 1;
@@ -124,7 +124,7 @@ describe('a playbook with twelve mistakes', () => {
     expect(connections).toBe(0);
   });
 
-  it('is told of all twelve by check, on stdout', async () => {
+  it('gets all twelve reported by check, on stdout', async () => {
     const { hlb } = await setupHlb({ 'site.yml': wrong, hosts: '[web]\nw1 http_port=80\n' });
     expect(await hlb(['check', 'site.yml', '-i', 'hosts'])).toEqual({
       code: 5,
@@ -133,7 +133,7 @@ describe('a playbook with twelve mistakes', () => {
     });
   });
 
-  it('is told of them as JSON and as annotations too', async () => {
+  it('gets them reported as JSON and as annotations too', async () => {
     const { hlb } = await setupHlb({ 'site.yml': wrong, hosts: '[web]\nw1 http_port=80\n' });
     const json = await hlb(['check', 'site.yml', '-i', 'hosts', '--format', 'json']);
     const list: unknown = JSON.parse(json.stdout);
@@ -222,7 +222,7 @@ describe('hlb check', () => {
 });
 
 describe('another tree', () => {
-  it('is told what of it runs unchanged, as a table and as JSON', async () => {
+  it('gets a report of what runs unchanged, as a table and as JSON', async () => {
     const { hlb } = await setupHlb({
       'tree/site.yml': '- hosts: all\n  tasks:\n    - community.general.ufw: {rule: allow}\n',
       'tree/hosts': '[web]\nw1\n',

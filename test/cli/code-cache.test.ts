@@ -152,7 +152,7 @@ describe('the compiled code of a command', () => {
     expect(existsSync(join(dir, 'home', '.cache', 'hlb', 'code'))).toBe(true);
   });
 
-  it('is done without where nothing can be written', async () => {
+  it('is not used if nothing can be written', async () => {
     const { hlb } = await setupHlb();
     expect((await hlb(['--version'], { XDG_CACHE_HOME: '/dev/null' })).code).toBe(0);
     expect(existsSync('/dev/null/hlb')).toBe(false);

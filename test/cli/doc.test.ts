@@ -18,7 +18,7 @@ describe('hlb doc', () => {
     expect((await hlb(['doc', 'default'])).stdout).toMatch(/^filter default, d\(/);
   });
 
-  it('lists all names, and says which is near to one that is not there', async () => {
+  it('lists all names, and says which is near to one that is missing', async () => {
     const { hlb } = await setupHlb();
     const all = await hlb(['doc']);
     for (const name of ['copy', 'become', 'api_backends', 'regex_replace', 'defined', 'pipe', 'range'])

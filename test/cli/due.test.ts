@@ -78,7 +78,7 @@ describe('hlb plan without a playbook', () => {
     expect(refused.stdout).toContain('changed=0');
   });
 
-  it('passes over a worker that is known to be switched off, which upgrade.yml asks for before it begins', async () => {
+  it('skips a worker that is known to be switched off, which upgrade.yml asks for before it begins', async () => {
     const off = 'w1 ansible_host=127.0.0.1 ansible_port=1';
     const { hlb } = await setupHlb({
       hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]', off),

@@ -53,7 +53,7 @@ describe('a module beside a playbook', () => {
     expect(await rig.hlb(['check', 'site.yml', '-i', 'inventory'])).toMatchObject({ code: 0 });
   });
 
-  it('that never ends loading ends the run as what it is, and not well', async () => {
+  it('that never finishes loading fails the run with a message that says so', async () => {
     const { hlb } = await setupHlb({
       'site.yml': '- hosts: localhost\n  tasks:\n    - stuck:\n',
       'modules/stuck.js': 'await new Promise(() => undefined);\nexport default {};\n',

@@ -116,7 +116,7 @@ describe('hlb plan', () => {
     expect(untouched()).toBe(true);
   });
 
-  it('finds in a second roll the lists that the first will have loaded', async () => {
+  it('starts a second rollout from the lists that the first will have loaded', async () => {
     const roll = (list: string): readonly string[] => [
       '    - rolling: {batch: 4, guard: [{api_backends: {servers: "{{ wanted }}", patience: 0}}]}',
       '      block:',

@@ -22,7 +22,7 @@ const site = lines(
 );
 
 describe('hlb play', () => {
-  it('runs a playbook, tells it, and changes nothing the second time', async () => {
+  it('runs a playbook, reports it, and changes nothing the second time', async () => {
     const { dir, hlb, read } = await setupHlb({ 'site.yml': site, hosts });
     const args = ['play', 'site.yml', '-i', 'hosts', '-l', 'w1', '-e', `folder=${dir}`];
     const first = await hlb([...args, '--diff']);
@@ -53,7 +53,7 @@ describe('hlb play', () => {
     expect(second.stdout).toContain('changed=0');
   });
 
-  it('tells with --check --exit-code whether changes are due', async () => {
+  it('reports with --check --exit-code whether changes are due', async () => {
     const { dir, hlb } = await setupHlb({ 'site.yml': site, hosts });
     const args = ['play', 'site.yml', '-i', 'hosts', '-e', `folder=${dir}`];
     const due = await hlb([...args, '--check', '--exit-code']);
@@ -135,7 +135,7 @@ describe('hlb play', () => {
     });
   });
 
-  it('begins with a task, and says which were meant where there is none of the name', async () => {
+  it('starts at a task, and suggests names if no task matches', async () => {
     const { hlb } = await setupHlb({ 'site.yml': site, hosts });
     const args = ['play', 'site.yml', '-i', 'hosts', '-e', 'folder=/x', '-l', 'w1'];
     const later = await hlb([...args, '--start-at-task', 'Tell']);
@@ -300,7 +300,7 @@ describe('hlb play', () => {
     ).toBe(lines('error cli/unreadable-file: --become-password-file names "no", which is not there', '', '1 error'));
   });
 
-  it('ends the run when nobody reads on', async () => {
+  it('ends the run when its output is closed', async () => {
     const { start } = await setupHlb({
       'long.yml': lines(
         '- hosts: all',

@@ -95,7 +95,7 @@ describe('hlb', () => {
     }
   });
 
-  it('ends quietly when nobody reads on', async () => {
+  it('ends quietly when its output is closed', async () => {
     const rig = await setupHlb();
     const running = rig.start(['explain']);
     running.child.stdout?.destroy();

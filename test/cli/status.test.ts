@@ -39,7 +39,7 @@ describe('hlb status', () => {
     expect(code).toBe(3);
   });
 
-  it('ends well where every node keeps enough', async () => {
+  it('succeeds if every node keeps enough live servers', async () => {
     const [api, lists] = [await apiServer(), await balancer('cp1=1')];
     const { hlb } = await setupHlb({ hosts: inventory(lists.port).replace('api_port=1', `api_port=${api.port}`) });
     const well = await hlb(['status', '-i', 'hosts', '-e', 'kubernetes_version=v1.34.9']);

@@ -56,7 +56,7 @@ describe('an inventory of control planes and workers alone', () => {
     expect(ran.code).toBe(0);
   });
 
-  it('tells every API server with its address', async () => {
+  it('reports every API server with its address', async () => {
     const local = `all: {vars: {ansible_connection: local}}\n${hosts}`;
     const show = `- hosts: w1\n  gather_facts: false\n  roles: [${join(playbooks, 'roles/cluster')}]\n  tasks: [{debug: {msg: "{{ lb_servers | map(attribute='address') | join(' ') }} {{ control_plane_endpoint }}"}}]\n`;
     const rig = await setupHlb({ 'hosts.yml': local, 'site.yml': show });

@@ -158,7 +158,7 @@ describe('hlb vars', () => {
     expect((await hlb(of('w1', 'uptime'))).code).toBe(5);
   });
 
-  it('names what is near to a host or variable that is not there', async () => {
+  it('names what is near to a host or variable that is missing', async () => {
     const { hlb } = await setup();
     expect((await hlb(of('w9x'))).stderr).toContain('error cli/unknown-host: The inventory has no host "w9x"\n');
     const name = await hlb(of('w1', 'htp_port'));

@@ -35,7 +35,7 @@ describe('a vault', () => {
     }
   });
 
-  it('of variables that stays closed is told as such, and not what its names would be', async () => {
+  it('of variables that cannot be decrypted is reported, and its variables are not reported as undefined', async () => {
     const { hlb } = await setupHlb({
       ...files,
       'all.yml': lines(...vault),
@@ -49,7 +49,7 @@ describe('a vault', () => {
     expect(stdout).not.toContain('of_all');
   });
 
-  it('that stays closed is a mistake with a remedy', async () => {
+  it('that cannot be decrypted is an error with advice', async () => {
     const { hlb } = await setupHlb({ ...files, wrong: 'sesame\n' });
     const closed = await hlb(['check', 'site.yml', '-i', 'hosts']);
     expect(closed.code).toBe(5);

@@ -216,7 +216,7 @@ describe.skipIf(reason !== undefined)('a kubelet', () => {
     expect(await served()).toBe('v1');
   });
 
-  it('shows a crash loop as running for a moment, with itself well (7)', async () => {
+  it('shows a crashing container as running for a moment, while kubelet stays healthy (7)', async () => {
     await cluster.ok('w1', `rm ${manifest}`);
     await until('the pod to go', 40_000, async () => (await cluster.ok('w1', 'crictl pods -q 2>/dev/null')) === '');
     await cluster.ok('w1', 'chown 0:0 /run/haproxy-apiserver-lb; chmod 755 /run/haproxy-apiserver-lb');

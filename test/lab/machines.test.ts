@@ -95,7 +95,7 @@ describe.skipIf(reason !== undefined)('a host for real Kubernetes', { timeout: 9
     expect(inside.stderr).toContain('403');
   });
 
-  it('gives way to one with test doubles, and the lab says why, if no Kubernetes is to be had', async () => {
+  it('is replaced by one with test doubles if Kubernetes is not available, and the lab says why', async () => {
     await labGone(name);
     const project = mkdtempSync(join(tmpdir(), 'hlb-machines-'));
     onTestFinished(() => rmSync(project, { recursive: true }));

@@ -111,7 +111,7 @@ describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', () =
     });
   });
 
-  it('joins the first control plane of the inventory to the living cluster after it was reinstalled', async () => {
+  it('joins the first control plane of the inventory to the running cluster after it was reinstalled', async () => {
     const ca = await ok('cp2', 'sha256sum < /etc/kubernetes/pki/ca.crt');
     await ok('cp1', reinstall);
     // Until then a dead server is believed up; that loss is the test's own.

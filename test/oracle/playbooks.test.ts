@@ -110,7 +110,7 @@ describe(`${all.length} playbooks do with hlb what they do with ansible-core, or
     for (const one of cases.filter(isChosen)) it(`${topic}: ${one.name}`, (test) => compare(one, answerTo(one, test)));
   }
 
-  it('is held by a case wherever the guide says that it differs, and nowhere else', () => {
+  it('has a case wherever the guide says that it differs, and nowhere else', () => {
     const guide = readFileSync(join(import.meta.dirname, '../../docs/guide/coming-from-ansible.md'), 'utf8');
     const [, section = ''] = /^## What a playbook does differently\n([^]*?)^## /m.exec(guide) ?? [];
     const rows = [...section.matchAll(/^\| ([^|-][^|]*) \| /gm)].map(([, first = '']) => first);

@@ -230,7 +230,7 @@ async function outcomeOf(play: Play, options: PlayOptions): Promise<unknown> {
 }
 
 describe('fusing', () => {
-  it('is not to be told from running each task alone, by end state, results and order', async () => {
+  it('gives the same end state, results and order as running each task alone', async () => {
     await fc.assert(
       fc.asyncProperty(plays, async (play) => {
         expect(await outcomeOf(play, { fuse: true })).toEqual(await outcomeOf(play, { fuse: false }));

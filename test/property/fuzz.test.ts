@@ -5,7 +5,7 @@ import { targets } from '../rig/fuzz/targets.ts';
 /** Tries a few inputs in each run of the tests. `npm run fuzz` tries more. */
 const inputs = 30;
 
-describe('Damaged text from others', () => {
+describe('Damaged input', () => {
   it.each(Object.entries(targets))('is parsed, or refused with its place: %s', async (_, target) => {
     expect(await fuzz(target, { seed: 20261223, inputs })).toEqual({ inputs });
   });

@@ -48,7 +48,7 @@ const fewest = ({ nodes: all, healthy }: ClusterView, disruptions: ReadonlySet<s
   marginOf(all, healthy, disruptions, 1).weakest?.keeps.length ?? 0;
 
 describe('the preview of a rollout', () => {
-  it('comes to the lists that are wanted, and never below one live server by a step that it allows', () => {
+  it('reaches the wanted lists, and no allowed step leaves a node without a live server', () => {
     fc.assert(
       fc.property(worlds, some, ({ cluster, view }, desired) => {
         const plan = transitionOf({ nodes: view.nodes, desired, healthy: view.healthy, least: 1 });
@@ -67,7 +67,7 @@ describe('the preview of a rollout', () => {
     );
   });
 
-  it('knows of a failure what the margin and the quorum know of a server that becomes unavailable', () => {
+  it('computes the same margin and quorum for a failure as for a disruption', () => {
     fc.assert(
       fc.property(worlds, fc.constantFrom(...servers), ({ cluster, view }, host) => {
         const api = simulate(cluster, view, [{ kind: 'api-down', host }]);
@@ -81,7 +81,7 @@ describe('the preview of a rollout', () => {
     );
   });
 
-  it('takes a failure back where the host is up again, and never makes a cluster weaker by that', () => {
+  it('undoes an assumed failure when the host is up again, which never weakens the cluster', () => {
     fc.assert(
       fc.property(worlds, fc.constantFrom(...servers, ...nodes), ({ cluster, view }, host) => {
         const up = simulate(cluster, view, [{ kind: 'up', host }]);

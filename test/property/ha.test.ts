@@ -98,7 +98,7 @@ describe('a balancer configuration', () => {
 });
 
 describe('the margin', () => {
-  it('never grows when more is taken, and never when less is healthy', () => {
+  it('never grows with more disruption or fewer healthy servers', () => {
     fc.assert(
       fc.property(views, someOf, someOf, someOf, fc.nat(3), (nodes, healthy, disruptions, more, least) => {
         const before = marginOf(nodes, new Set(healthy), new Set(disruptions), least);
@@ -158,7 +158,7 @@ describe('etcd', () => {
     );
   });
 
-  it('has as many to spare as can be taken in every choice', () => {
+  it('has as many spare members as can fail in any combination', () => {
     fc.assert(
       fc.property(members, (all) => {
         const healthy = all.filter((member) => member.healthy);
@@ -171,7 +171,7 @@ describe('etcd', () => {
     );
   });
 
-  it('lets a member go when today agrees and the rest agree without it', () => {
+  it('allows the removal of a member if there is a quorum with and without it', () => {
     fc.assert(
       fc.property(members, fc.nat(6), (all, which) => {
         const gone = all[which % all.length];
@@ -182,7 +182,7 @@ describe('etcd', () => {
     );
   });
 
-  it('does nothing while a member is being taken in, but to take that one out again', () => {
+  it('allows only the removal of a learner while that learner joins', () => {
     fc.assert(
       fc.property(members, fc.constantFrom('', 'cp9'), (all, name) => {
         const joining = [...all, { name, learner: true, healthy: false }];
@@ -232,7 +232,7 @@ describe('a transition', () => {
     );
   });
 
-  it('to what is there already has no step, and of its own result has none', () => {
+  it('to the current state has no step, and a repeated one has none either', () => {
     fc.assert(
       fc.property(fc.subarray(names, { minLength: 1 }), (list) => {
         const nodes = [{ name: 'n1', loaded: new Set(list) }];

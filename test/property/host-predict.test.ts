@@ -201,7 +201,7 @@ function inherited(key: string, one: FileFact, other: FileFact): void {
 }
 
 describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions, against $name', (shell) => {
-  it('are what is seen after the changes, wherever they claim to know', async () => {
+  it('match what is observed after the changes', async () => {
     let known = 0;
     let total = 0;
     await fc.assert(

@@ -24,7 +24,7 @@ describe.skipIf(noSshd !== undefined)('a burst of connections', () => {
     await Promise.all(results.map(async (one) => (typeof one === 'string' ? undefined : one.connection.close())));
   });
 
-  it('comes through where sshd drops most of what it is asked', async () => {
+  it('succeeds although sshd drops most connections', async () => {
     await using sshd = await startSshd({ config: ['MaxStartups 2:60:6'] });
     // Three controllers: each keeps to a limit by itself.
     const results = await Promise.all(

@@ -157,7 +157,7 @@ describe.skipIf(noSshd !== undefined).each(kinds)('a connection by %s', (connect
       }));
 
   if (connection !== 'local')
-    it('says that the connection was lost, outwaits the step that was running, and connects again', async () =>
+    it('says that the connection was lost, waits for the step that was running, and connects again', async () =>
       withSession(async (session) => {
         const file = join(place(), `lost-${sshd.port}`);
         const running = session.run([

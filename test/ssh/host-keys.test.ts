@@ -122,7 +122,7 @@ describe.skipIf(noSshd !== undefined)('the keys of hosts', () => {
     ]);
   });
 
-  it('are neither looked at nor learned when they are off', async () => {
+  it('are neither checked nor stored when checking is off', async () => {
     const path = join(sshd.dir, 'untouched');
     expect(await connect({ hostKey: 'off', knownHostsFile: path })).toMatchObject({ ok: true });
     expect(existsSync(path)).toBe(false);
@@ -134,7 +134,7 @@ describe.skipIf(noSshd !== undefined)('the keys of hosts', () => {
     expect(await connect({ knownHostsFile: path, sshArgs: ['-o', 'HostKeyAlias=shelf'] })).toMatchObject({ ok: true });
   });
 
-  it('are vouched for by an authority through the system ssh', async () => {
+  it('can be signed by a certificate authority, with the system ssh', async () => {
     const authority = join(sshd.dir, 'authority');
     generateKey('ed25519', authority);
     execFileSync(

@@ -47,7 +47,7 @@ describe.skipIf(noSshd !== undefined)('logging in', () => {
   });
   afterAll(async () => sshd[Symbol.asyncDispose]());
 
-  it.each(['ssh', 'openssh'] as const)('by %s says that a key is not let in', async (connection) => {
+  it.each(['ssh', 'openssh'] as const)('by %s says that a key is rejected', async (connection) => {
     const error = await refusal(sshd.target({ connection, privateKeyFile: file('stranger') }));
     expect(error.reason).toBe('auth-failed');
     expect(error.retry).toBe('permanent');
@@ -97,7 +97,7 @@ describe.skipIf(noSshd !== undefined)('logging in', () => {
     expect(asked).toEqual([`Passphrase for ${file('secret_ed25519')}: false`]);
   });
 
-  it('does not hurry who has to answer', async () => {
+  it('does not time out while the user answers', async () => {
     const prompt = async (): Promise<string> => {
       await realClock.sleep(1500);
       return 'open sesame';

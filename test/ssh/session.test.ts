@@ -193,7 +193,7 @@ describe.each(installedShells)('a session over %s', (shell) => {
     expect(pids.filter(isAlive)).toEqual([]);
   });
 
-  it('ends for good what does not listen to a polite signal', async () => {
+  it('kills a process that ignores the first signal', async () => {
     await using rig = openShellSession(shell);
     const [result] = await run(rig, [step('trap "" TERM; while :; do sleep 0.1; done', { timeoutMs: 200 })]);
     expect(result?.status).toBe('timed-out');

@@ -47,7 +47,7 @@ export function faults(stage: Stage): void {
     expectNothingLost(measured, 3);
   });
 
-  it('does not begin where haproxy finds nothing wrong, and no node could listen', async () => {
+  it('does not start if haproxy accepts the configuration but no node could listen', async () => {
     const inventory = stage.inventory(stage.listed);
     const measured = await expectUntouched(() =>
       stage.measured('hlb, an address that no node has', 'wrong-address.yml', inventory),
@@ -68,7 +68,7 @@ export function faults(stage: Stage): void {
     expectNothingLost(measured, 3);
   });
 
-  it('takes the balancer of a node back when a later step fails there', async () => {
+  it('rolls the balancer of a node back when a later step fails there', async () => {
     const before = await stage.rig.loaded();
     const inventory = stage.inventory(other[stage.listed]);
     const args = ['-e', 'fails_on=cp2'];
@@ -83,7 +83,7 @@ export function faults(stage: Stage): void {
     await stage.place('services.yml');
   });
 
-  it('stops and takes its batch back when the only new API server dies in the middle', async () => {
+  it('stops and rolls its batch back when the only new API server dies in the middle', async () => {
     const before = await stage.rig.loaded();
     const [name = ''] = lists[other[stage.listed]];
     const inventory = stage.rig.inventory('one', [name]);

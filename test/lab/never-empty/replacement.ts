@@ -4,7 +4,7 @@ import { expectNothingLost, other, type Stage, update } from '../../rig/stage.ts
 
 /** The playbook that an operator runs, with the groups of an inventory alone; one of the old API servers dies half way. */
 export function replacement(stage: Stage): void {
-  it('loses none where groups say who retires, and an old API server dies in the middle', async () => {
+  it('loses none if the group "retiring" names the hosts, and an old API server dies in the middle', async () => {
     const { rig } = stage;
     const [first = '', second = '', third = ''] = lists[stage.listed];
     const [one = '', two = ''] = lists[other[stage.listed]];

@@ -66,7 +66,7 @@ export function looks(stage: Stage, placement: 'static_pod' | 'service' | 'exter
     expect(status.api_servers.filter((one) => one.ready).map((one) => one.name)).toEqual(lists[stage.listed]);
   });
 
-  it('is changed on paper by "hlb plan", which says what would stop it', async () => {
+  it('is previewed by "hlb plan", which says what would stop it', async () => {
     const balancers = only ?? stage.rig.hosts;
     const inventory = stage.inventory(other[stage.listed]);
     const before = await stage.rig.loaded();

@@ -21,7 +21,7 @@ describe('a password that is kept in a file', () => {
     expect(createPasswords()({ ...asked, path }).text).toBe(text);
   });
 
-  it('fails where it cannot be kept, and does not look for ever', () => {
+  it('fails if it cannot be stored, and stops trying', () => {
     const dir = folder();
     writeFileSync(join(dir, 'file'), '');
     for (const path of ['/proc/nope/deeper/x', dir, join(dir, 'file', 'x')])

@@ -11,12 +11,12 @@ function pathsWith(
 const usual = ['/home/me/.ansible/roles', '/usr/share/ansible/roles', '/etc/ansible/roles'];
 
 describe('Folders of roles', () => {
-  it('are the usual ones where nothing says otherwise', () => {
+  it('are the defaults unless they are configured', () => {
     expect(pathsWith({})).toEqual(usual);
     expect(pathsWith({ 'ansible.cfg': '[defaults]\nforks = 5\n[roles]\nroles_path = no\n' })).toEqual(usual);
   });
 
-  it('stand in the ansible.cfg of the working directory, relative to it, with ~ and variables', () => {
+  it('are read from the ansible.cfg of the working directory, relative to it, with ~ and variables', () => {
     const text =
       '[ssh_connection]\npipelining=True\n[defaults]\n# where\nroles_path = roles:~/mine:$VENV/share/roles:/opt/roles ; more\n';
     expect(pathsWith({ 'ansible.cfg': text }, { VENV: '/venv' })).toEqual([
@@ -27,7 +27,7 @@ describe('Folders of roles', () => {
     ]);
   });
 
-  it('stand in the first ansible.cfg that is there', () => {
+  it('are read from the first ansible.cfg that exists', () => {
     const files = { '/etc/own.cfg': '[defaults]\nroles_path=a:\n  b\n', 'ansible.cfg': '[defaults]\nroles_path=c\n' };
     expect(pathsWith(files, { ANSIBLE_CONFIG: '/etc/own.cfg' })).toEqual(['/etc/a', '/etc/b']);
     expect(pathsWith(files)).toEqual(['c']);

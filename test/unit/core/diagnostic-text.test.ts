@@ -75,7 +75,7 @@ describe('diagnostics as text', () => {
     );
   });
 
-  it('say what is said twice only once, and what has no place last', () => {
+  it('print duplicates once, and those without a place last', () => {
     const placeless: Diagnostic = { code: 'cli/no-inventory', severity: 'error', message: 'No inventory was given' };
     expect(text([placeless, unknownKey, { ...unknownKey }, placeless])).toBe(
       `${text([unknownKey])}\nerror cli/no-inventory: No inventory was given\n`,

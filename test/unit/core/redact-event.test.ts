@@ -127,7 +127,7 @@ describe('an event', () => {
     expect(JSON.stringify(shown)).toContain('before ********');
   });
 
-  it('keeps its ids and closed words, whatever a vault holds', () => {
+  it('keeps its ids and enumerated values, whatever a vault holds', () => {
     const event = samples['host-result'];
     const shown = redactEventOf(['failed', 'task', 'host-result', 'command-failed'])(event);
     expect(shown).toEqual(event);

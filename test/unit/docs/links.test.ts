@@ -48,7 +48,7 @@ describe('Pages', () => {
     expect(guides.map(({ path }) => path).filter((path) => !links.includes(path))).toEqual([]);
   });
 
-  it('every exit code is told where exit codes are', () => {
+  it('every exit code is documented', () => {
     for (const path of ['README.md', 'docs/guide/errors.md']) {
       const { prose } = readPage(path);
       const told = [...prose.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));

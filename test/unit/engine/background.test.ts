@@ -104,7 +104,7 @@ describe('a task with async', () => {
     });
   });
 
-  it('refuses what has no background, as Ansible does', async () => {
+  it('refuses modules that cannot run in the background, as Ansible does', async () => {
     const { results } = await play(
       tasks('- name: copied\n  copy: {content: x, dest: "{{ root }}/x"}\n  async: "{{ 5 }}"'),
     );

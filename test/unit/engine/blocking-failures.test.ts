@@ -26,7 +26,7 @@ describe('the failures that would stop a rollout', () => {
       verdict(!harmful(index, failure), `${failure.kind} ${failure.host}`),
     );
 
-  it('are told with the batches that would not begin, and where the rollout would stand', () => {
+  it('are reported with the batches that would not begin, and where the rollout would stand', () => {
     expect(shown((index, { kind, host }) => index === 1 && kind === 'api-down' && host === 'cp2')).toEqual([
       {
         failure: { kind: 'api-down', host: 'cp2' },
@@ -56,13 +56,13 @@ describe('the failures that would stop a rollout', () => {
 });
 
 describe('a batch that guards make smaller', () => {
-  it('is the largest that they let go, from the first host on', () => {
+  it('is the longest prefix of the hosts that they allow', () => {
     const most = largestAllowedBatch(['a', 'b', 'c'], (some) => verdict(some.length <= 2, some.join('')));
     expect(most).toMatchObject({ size: 2, judged: [{ message: 'ab' }], refusals: [{ message: 'abc' }] });
     expect(batchLimitNote(3, most.size, most.refusals)).toBe('you asked for 3 at a time, spare allows 2: abc');
   });
 
-  it('is none of which a part must not go alone: hosts of a batch are not done at the same moment', () => {
+  it('is safe in each of its parts too, since the hosts of a batch do not finish together', () => {
     const most = largestAllowedBatch(['a', 'b', 'c'], (some) => verdict(some.length !== 2, some.join('')));
     expect(most).toMatchObject({ size: 1, judged: [{ message: 'a' }], refusals: [{ message: 'ab' }] });
   });

@@ -75,7 +75,7 @@ describe('check mode, after a command that did not run', () => {
     expect((await play(yaml, check)).story).toEqual(['ask: h1 unknown', 'use: h1 unknown']);
   });
 
-  it('takes "changed_when: false" at its word: files are as they were, what was printed is not known', async () => {
+  it('trusts "changed_when: false": files stay known, and the output is unknown', async () => {
     const yaml = tasks(
       `${asks}  changed_when: false\n- name: file\n  stat: {path: "{{ root }}"}\n- meta: flush_handlers\n- name: file again\n  stat: {path: "{{ root }}/x"}\n- name: changed\n  debug: {msg: x}\n  when: said is changed\n- name: use\n  debug: {msg: "{{ said.stdout }}"}`,
     );
@@ -88,7 +88,7 @@ describe('check mode, after a command that did not run', () => {
     ]);
   });
 
-  it('does not judge what it cannot see', async () => {
+  it('reports nothing about what it cannot read', async () => {
     const yaml = tasks(
       '- name: judged\n  command: echo x\n  register: said\n  changed_when: said.stdout == "x"\n  failed_when: said.rc != 0\n- name: tried\n  command: echo x\n  register: said\n  until: said.rc == 0\n  retries: 3',
     );
@@ -105,7 +105,7 @@ describe('check mode, after a command that did not run', () => {
     expect(run.results('use')[0]?.note).toContain('"ask"');
   });
 
-  it('does not take a file for as it was where an unknown task may have written it', async () => {
+  it('does not assume that a file is unchanged if an unknown task may have written it', async () => {
     const yaml = tasks(
       '- name: quiet\n  command: echo x\n  changed_when: false\n  register: said\n- name: write\n  copy: {content: "{{ said.stdout }}", dest: "{{ root }}/f"}\n- name: look\n  stat: {path: "{{ root }}/f"}',
     );
@@ -135,7 +135,7 @@ describe('check mode, after a command that did not run', () => {
     expect((await play(yaml, check)).story).toEqual(['ask: h1 unknown', 'include: h1 unknown', 'after: h1 ok']);
   });
 
-  it('goes into what may be included, and doubts every task there and none after it', async () => {
+  it('goes into what may be included, and marks only the tasks there as unknown', async () => {
     const yaml = tasks(
       `${asks}  changed_when: false\n- name: include\n  include_tasks: more.yml\n  when: said.rc == 0\n- name: after\n  debug: {msg: x}\n- name: inner\n  debug: {msg: "{{ more.msg }}"}`,
     );
@@ -149,7 +149,7 @@ describe('check mode, after a command that did not run', () => {
     ]);
   });
 
-  it('doubts all that follows where the play may end, and nothing of the play after it', async () => {
+  it('marks the rest of a play as unknown if the play may end, but not the next play', async () => {
     const yaml = `${tasks(
       `${asks}  changed_when: false\n- meta: end_host\n  when: said.rc == 0\n- name: after\n  debug: {msg: x}\n- name: never\n  debug: {msg: x}\n  when: false`,
     )}\n${tasks('- name: next play\n  debug: {msg: x}')}`;
@@ -161,7 +161,7 @@ describe('check mode, after a command that did not run', () => {
     ]);
   });
 
-  it('knows the items of a loop that it can foresee', async () => {
+  it('knows the items of a loop that it can predict', async () => {
     const yaml = tasks(
       '- name: write\n  copy: {content: x, dest: "{{ root }}/{{ item }}"}\n  loop: [a, b]\n  register: written\n- name: use\n  debug: {msg: "{{ item.dest }}"}\n  loop: "{{ written.results }}"\n  when: item is changed',
     );
@@ -177,7 +177,7 @@ describe('check mode, after a command that did not run', () => {
     expect(run.story).toEqual(['write: h1 changed', 'known: h1 ok', 'unknown: h1 unknown']);
   });
 
-  it('doubts only the file whose owner is given as a number', async () => {
+  it('marks only the file whose owner is a number as unknown', async () => {
     const yaml = tasks(
       '- name: write\n  copy: {content: x, dest: "{{ root }}/a", owner: "12345"}\n- name: mode\n  file: {path: "{{ root }}/a", mode: "0600"}\n- name: other\n  copy: {content: x, dest: "{{ root }}/b"}',
     );
@@ -192,7 +192,7 @@ describe('check mode, after a command that did not run', () => {
     expect(run.story).toEqual(['below: h1 changed', 'same: h1 changed', 'mode: h1 ok']);
   });
 
-  it('doubts only the file that it cannot know', async () => {
+  it('marks only the file that it cannot predict as unknown', async () => {
     const yaml = tasks(
       '- name: copy\n  copy: {src: /etc/hostname, dest: "{{ root }}/a", remote_src: true}\n- name: edit\n  lineinfile: {path: "{{ root }}/a", line: x}\n- name: edit again\n  lineinfile: {path: "{{ root }}/a", line: y, owner: nobody}\n- name: checked\n  copy: {content: x, dest: "{{ root }}/b", validate: "own-checker %s"}\n- name: other\n  copy: {content: x, dest: "{{ root }}/c", owner: nobody}',
     );
@@ -206,7 +206,7 @@ describe('check mode, after a command that did not run', () => {
     ]);
   });
 
-  it('tells apart what was planned for one host from what is delegated to another', async () => {
+  it('separates what was planned for one host from what is delegated to another', async () => {
     const yaml = `- hosts: h1\n  gather_facts: false\n  tasks:\n    - name: there\n      copy: {content: x, dest: "{{ root }}/f"}\n      delegate_to: h2\n    - name: here\n      copy: {content: x, dest: "{{ root }}/f"}\n`;
     expect((await play(yaml, { ...check, hosts: 2 })).story).toEqual(['there: h1 changed', 'here: h1 changed']);
   });

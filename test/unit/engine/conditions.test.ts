@@ -47,7 +47,7 @@ describe('variables with the name of a template function', () => {
     expect((await play(yaml)).results('x')[0]?.result['msg']).toBe('5 kube-system 1-2 up');
   });
 
-  it('leave the functions alone that no variable is named as', async () => {
+  it('do not affect functions with other names', async () => {
     const yaml = tasks('- name: x\n  debug: {msg: "{{ range(2) | list }} {{ now().year > 2000 }}"}');
     expect((await play(yaml)).results('x')[0]?.result['msg']).toBe('[0, 1] True');
   });
@@ -56,7 +56,7 @@ describe('variables with the name of a template function', () => {
 describe('clear_host_errors in an always section', () => {
   const failing = '- block:\n    - fail:\n  rescue:\n    - fail:\n  always:\n';
 
-  it('lets the host go on, however deep the section stands', async () => {
+  it('lets the host continue, however deeply the section is nested', async () => {
     const { story, outcome } = await play(
       tasks(`${failing}    - meta: clear_host_errors\n- name: on\n  command: "true"`),
     );
@@ -66,7 +66,7 @@ describe('clear_host_errors in an always section', () => {
     expect((await play(tasks(nested))).story.at(-1)).toBe('on: h1 changed');
   });
 
-  it('does not forgive what fails after it', async () => {
+  it('does not clear later failures', async () => {
     const { outcome } = await play(tasks(`${failing}    - meta: clear_host_errors\n    - fail:\n- command: "true"`));
     expect(outcome.exitCode).toBe(2);
   });

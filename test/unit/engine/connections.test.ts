@@ -50,7 +50,7 @@ describe('a connection that is opened ahead', () => {
     await pool.close();
   });
 
-  it('tells the use that comes of its failure, and only the use after that tries again', async () => {
+  it('reports its failure to the first use, and only the next use tries again', async () => {
     const { seen, transport } = counting(async (attempt) => (attempt === 1 ? away : ok(await local())));
     const pool = createConnectionPool(transport, new AbortController().signal);
     pool.ahead(target);
@@ -62,7 +62,7 @@ describe('a connection that is opened ahead', () => {
     await pool.close();
   });
 
-  it('that throws is thrown at the use, not at the process', async () => {
+  it('that throws fails its use, and does not crash the process', async () => {
     const bug = new Error('a bug');
     const { transport } = counting(() => Promise.reject(bug));
     const pool = createConnectionPool(transport, new AbortController().signal);
@@ -121,7 +121,7 @@ describe('a play', () => {
     expect(seen).toEqual([]);
   });
 
-  it('prepares one task of one host at a time, and sees to what came in between', async () => {
+  it('prepares one task of one host at a time, and handles I/O in between', async () => {
     let prepared = 0;
     const counted = defineModule({
       name: 'counted',
@@ -193,7 +193,7 @@ describe('a play', () => {
     remove();
   });
 
-  it('tells of a host that cannot be reached after a single try', async () => {
+  it('reports a host that cannot be reached after a single try', async () => {
     const { seen, transport } = counting(async () => away);
     const { outcome, story } = await play(tasks('- file: {path: "{{ root }}/d", state: directory}'), { transport });
     expect(outcome.hosts['h1']?.unreachable).toBe(1);

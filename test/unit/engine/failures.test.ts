@@ -5,7 +5,7 @@ const { play, cleanUp } = createPlays();
 afterEach(cleanUp);
 
 describe('a command that failed', () => {
-  it('is told by what the number means: the program said it, or the system that did not find the program', async () => {
+  it('is reported with the meaning of its code, from the program or from the system', async () => {
     const yaml = tasks(
       '- name: missing\n  command: /no/such\n  ignore_errors: true\n- name: said\n  command: sh -c "exit 2"\n  ignore_errors: true',
     );
@@ -15,14 +15,14 @@ describe('a command that failed', () => {
     expect(said).toMatchObject({ exitCode: 2, exitMeaning: 'misuse or wrong arguments' });
   });
 
-  it('is told by the reason where the host could not even begin', async () => {
+  it('is reported with the reason if the host could not start it', async () => {
     const { results } = await play(
       tasks('- name: full\n  shell: \'echo "hlb: nothing was run: no room" >&2; exit 125\''),
     );
     expect(results('full')[0]?.failure?.message).toMatch(/^Nothing was run: no room \(run /);
   });
 
-  it('in a directory that is not there is not known ahead, whatever is there already', async () => {
+  it('in a directory that is missing is not known ahead, whatever is there already', async () => {
     const yaml = tasks('- name: ls\n  command: {cmd: ls, chdir: "{{ root }}/none", creates: "{{ root }}"}');
     const { story, results } = await play(yaml, { check: true });
     expect(story).toEqual(['ls: h1 unknown']);

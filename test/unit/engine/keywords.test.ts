@@ -101,7 +101,7 @@ describe('keywords', () => {
     expect((await play(yaml, { hosts: 2 })).story).toEqual(['meta: h2 skipped', 'a: h2 changed']);
   });
 
-  it('forgive hosts that failed with clear_host_errors, from the next play on', async () => {
+  it('restore failed hosts with clear_host_errors, from the next play on', async () => {
     const yaml = tasks(
       '- name: a\n  command: "test {{ inventory_hostname }} = h1"\n- meta: clear_host_errors\n- name: b\n  command: "true"',
     );
@@ -176,7 +176,7 @@ describe('keywords', () => {
 });
 
 describe('a secret of no_log', () => {
-  it('stands in no event, difference or journal record', async () => {
+  it('appears in no event, difference or journal record', async () => {
     const yaml = tasks(
       '- name: hidden\n  copy: {content: "{{ item }}", dest: "{{ root }}/f"}\n  loop: [hush-hush]\n  no_log: true\n- name: failing\n  shell: "echo hush-hush >&2; exit 3"\n  no_log: true\n  ignore_errors: true\n- name: refused\n  fail: {msg: hush-hush}\n  no_log: true',
     );
@@ -215,7 +215,7 @@ it('an answer for debconf is a secret if it is a password', async () => {
 });
 
 describe('a run that is stopped', () => {
-  it('starts no further task, ends with 130 and tells its end', async () => {
+  it('starts no further task, ends with 130 and reports its end', async () => {
     const stop = new AbortController();
     setTimeout(() => stop.abort(), 500);
     const yaml = tasks('- name: long\n  command: sleep 10\n- name: after\n  command: "true"\n  ignore_errors: true');

@@ -45,7 +45,7 @@ describe('a play', () => {
     expect(outcome.exitCode).toBe(2);
   });
 
-  it('does not begin a task that no host comes to', async () => {
+  it('does not start a task that no host reaches', async () => {
     const yaml = tasks('- name: fails\n  command: "false"\n- name: never\n  command: "true"');
     const { events } = await play(yaml, { hosts: 2 });
     expect(events.flatMap((event) => (event.type === 'task-start' ? [event.name] : []))).toEqual(['fails']);
@@ -178,7 +178,7 @@ describe('a play', () => {
     expect(story).toEqual(['try: h1 changed', 'try: h2 failed']);
   });
 
-  it('ends the run where all hosts of a play failed: later plays may stand on it', async () => {
+  it('ends the run where all hosts of a play failed: later plays may depend on it', async () => {
     const { story } = await play(
       `${tasks('- name: fails\n  command: "false"')}- hosts: localhost\n  gather_facts: false\n  tasks:\n    - name: later\n      debug: {msg: x}\n`,
     );

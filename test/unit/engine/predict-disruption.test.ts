@@ -86,7 +86,7 @@ describe('what a batch disrupts', () => {
     expect(await foreseen(`${said}- copy: {dest: /etc/x, content: "{{ said.stdout }}"}`)).toBe('h1: nothing');
   });
 
-  it('counts the whole node where nobody can tell which file it is', async () => {
+  it('counts the whole node if the file cannot be predicted', async () => {
     const said = '- command: echo yes\n  register: said\n  disrupts: nothing\n';
     const task = '- copy: {dest: "{{ item }}", content: x}\n  loop: "{{ said.stdout_lines }}"';
     expect(await foreseen(said + task)).toBe('h1: node');
@@ -103,7 +103,7 @@ describe('what a batch disrupts', () => {
   });
 });
 
-describe('a list that nobody can tell', () => {
+describe('a list of servers that cannot be predicted', () => {
   it.each([
     ['a task', '- haproxy_config: {servers: "{{ hostvars.h1.nothing.here }}"}'],
     ['an item of its loop', '- haproxy_config: {servers: "{{ hostvars.h1.nothing.here }}"}\n  loop: [1]'],
@@ -123,7 +123,7 @@ describe('a list that nobody can tell', () => {
 describe('the lists that a batch loads', () => {
   const handlers = '  handlers:\n    - name: reload haproxy\n      service: {name: haproxy, state: reloaded}\n';
 
-  it('counts the common way, a template and a reload, as a list that nobody can tell', async () => {
+  it('counts the common way, a template and a reload, as a list of servers that cannot be predicted', async () => {
     const task = '- template: {src: site.yml, dest: /etc/haproxy.cfg}\n  notify: reload haproxy';
     expect(await foreseen(task, handlers)).toContain('(changed-file)');
   });
@@ -170,7 +170,7 @@ describe('the lists that a batch loads', () => {
     expect(seen.join('|')).toMatch(/^rollout h1: nothing \(changed-file\)$/);
   });
 
-  it('counts delegated work for its host, also where nobody can tell what it will be', async () => {
+  it('counts delegated work for its host, also if the work cannot be predicted', async () => {
     const said = '- command: echo yes\n  register: said\n  disrupts: nothing\n';
     const restart = `${said}- command: systemctl restart kubelet\n  when: said.stdout == 'yes'\n`;
     expect(await foreseen(`${restart}  delegate_to: cp1`)).toContain('cp1: node');

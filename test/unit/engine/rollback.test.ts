@@ -103,7 +103,7 @@ describe('a rollout that fails', () => {
   const before = ['gone 600', 'old 640 before', 'there 755'];
   const after = ['by-command 644', 'made 755', 'new 644 after', 'old 600 after', 'there 700'];
 
-  it('takes its batch back where it is asked to, and leaves the batches before it as they are', async () => {
+  it('rolls its batch back if asked to, and leaves the batches before it as they are', async () => {
     const run = await plays.play(setUp + rolling('rollback'), { hosts: 4 });
     expect(tree(run, 'h1')).toEqual(after);
     expect(tree(run, 'h2')).toEqual(after);
@@ -120,7 +120,7 @@ describe('a rollout that fails', () => {
     expect(run.outcome.exitCode).toBe(2);
   });
 
-  it('takes back what a rollout inside of its batch did, too', async () => {
+  it('also rolls back a rollout inside its batch', async () => {
     const text = `- hosts: all
   gather_facts: false
   rolling: {batch: 1, on_failure: rollback}

@@ -90,7 +90,7 @@ describe('a guarded rollout', () => {
     ]);
   });
 
-  it('counts only what a task disrupts: a task that says so takes nothing', async () => {
+  it('counts only what a task disrupts: a task can declare that it disrupts nothing', async () => {
     const body = '- command: touch {{ root }}/done\n  disrupts: nothing\n- file: {path: "{{ root }}/x", state: touch}';
     const run = await plays.play(guarded('batch: 3', body), options);
     expect(batches(run)).toEqual(['1/2: h1 h2 h3', '2/2: h4']);
@@ -135,7 +135,7 @@ describe('a guarded rollout', () => {
     expect(names.slice(4).sort()).toEqual(['copy: h3', 'copy: h4', 'restart: h3', 'restart: h4']);
   });
 
-  it('foresees a batch as its own tasks will see it, also where guards made it smaller', async () => {
+  it('predicts a batch as its own tasks will see it, also where guards made it smaller', async () => {
     const first = 'inventory_hostname == ansible_play_batch[0]';
     const last = 'inventory_hostname == ansible_play_batch[-1]';
     const play = (when: string): Promise<PlayRun> =>
@@ -185,7 +185,7 @@ describe('a guarded rollout', () => {
     expect(run.outcome.exitCode).toBe(3);
   });
 
-  it('stops after a batch that cost more than it may, and touches no other host', async () => {
+  it('stops after a batch that disrupted more than allowed, and touches no other host', async () => {
     const body = '- file: {path: "{{ root }}/sick", state: touch}';
     const run = await plays.play(guarded('batch: 3', body), options);
     expect(batches(run)).toEqual(['1/2: h1 h2 h3']);
@@ -202,7 +202,7 @@ describe('a guarded rollout', () => {
     expect(refused.outcome.exitCode).toBe(3);
   });
 
-  it('stops when more hosts failed than it may lose, and no later play begins', async () => {
+  it('stops when more hosts failed than allowed, and no later play begins', async () => {
     const text = guarded('batch: 2\nmax_failed: 1', '- fail: {msg: no}\n  when: inventory_hostname in ["h1", "h3"]');
     const run = await plays.play(
       `${text}- hosts: all\n  gather_facts: false\n  tasks: [{debug: {msg: next}}]\n`,

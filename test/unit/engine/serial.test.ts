@@ -16,7 +16,7 @@ describe('serial', () => {
     expect(sizes(10, [1n, 3n])).toEqual([1, 3, 3, 3]);
   });
 
-  it('floors a percentage of all hosts, and never takes none', () => {
+  it('rounds a percentage of all hosts down, to at least one', () => {
     expect(sizes(10, ['25%'])).toEqual([2, 2, 2, 2, 2]);
     expect(sizes(3, ['10%'])).toEqual([1, 1, 1]);
   });

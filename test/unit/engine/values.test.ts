@@ -91,7 +91,7 @@ it('A folder with the name of a template is not taken for it', async () => {
 });
 
 describe('tasks that travel together', () => {
-  it('part where a keyword of the second reads what the first registers', async () => {
+  it('are split where a keyword of the second reads what the first registers', async () => {
     const yaml = tasks(
       '- name: first\n  copy: {dest: "{{ root }}/a", content: x}\n  register: c\n- name: second\n  copy: {dest: "{{ root }}/b", content: x}\n  delegate_facts: "{{ c.changed }}"',
     );

@@ -68,11 +68,11 @@ const broken: Readonly<Record<string, readonly string[]>> = {
 
 describe('a template that is wrong', () => {
   for (const [text, expected] of Object.entries(broken))
-    it(`is told why: ${text}`, () => {
+    it(`is reported with the reason: ${text}`, () => {
       expect(problemsOf(text)).toEqual(expected);
     });
 
-  it('is told of everything at once, in the order of the text', () => {
+  it('gets all mistakes reported at once, in the order of the text', () => {
     const text = '{{ a | uper }}\n{% if x is definde %}\n{{ b | join(sep=1) }}\n{{ (1 + }}\n{% endif %}{% endfor %}';
     expect(problemsOf(text).map((problem) => problem.split(' ')[0])).toEqual([
       'expr/unknown-filter',

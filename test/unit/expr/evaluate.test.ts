@@ -6,7 +6,7 @@ import { environment, placeIn } from '../../rig/expr-environment.ts';
 import { compute, failureOf, mapping, render } from './by-hand.ts';
 
 describe('an undefined variable', () => {
-  it('is told by its name and place, with the nearest name there is', () => {
+  it('is reported with its name, its place and the most similar name', () => {
     expect(failureOf(render('a {{ nmae }}', { name: 1 }))).toBe(
       'text:1:6 "nmae" is not defined (Did you mean "name"?)',
     );
@@ -20,14 +20,14 @@ describe('an undefined variable', () => {
     expect(failureOf(render('{{ a.b.c | upper }}'))).toBe('text:1:4 "a" is not defined');
   });
 
-  it('is one too where its own value reads an undefined one, and the place is there', () => {
+  it('is also reported, at that place, if its value reads an undefined variable', () => {
     expect(failureOf(render('{{ a }}', { a: 'x{{ b }}' }))).toBe('text:1:5 "b" is not defined');
     expect(render("{{ a | default('d') }}", { a: 'x{{ b }}' })).toEqual({ kind: 'value', value: 'd' });
     expect(render("{{ a.split() | join | default('d') }}", { a: 'x{{ b }}' })).toEqual({ kind: 'value', value: 'd' });
     expect(failureOf(render('{{ a | upper }}', { a: 'x{{ b }}' }))).toBe('text:1:5 "b" is not defined');
   });
 
-  it('does not spoil its siblings', () => {
+  it('does not affect its siblings', () => {
     const variables = { d: { good: 1, bad: '{{ nope }}' }, l: ['{{ nope }}', 2] };
     expect(render('{{ d.good }}{{ l[1] }}', variables)).toEqual({ kind: 'value', value: '12' });
     expect(render("{{ l | select('defined') | list }}", variables)).toEqual({ kind: 'value', value: [2n] });
@@ -173,7 +173,7 @@ describe('what the controller must answer', () => {
     });
   });
 
-  it('keeps an error after it back until it is answered', () => {
+  it('delays a later error until it is answered', () => {
     expect(silent("{{ lookup('env', 'A') | int + nope }}").kind).toBe('needs');
     expect(silent("{% set x = lookup('env', 'A') %}{{ x.y.z }}").kind).toBe('needs');
   });

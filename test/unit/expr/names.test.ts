@@ -32,7 +32,7 @@ describe('what an expression reads', () => {
     expect(readsOf('a.b if a is defined else c')).toEqual(['a?', 'a.b?~', 'c~']);
   });
 
-  it('has functions in it, as a variable of their name would win', () => {
+  it('includes functions, since a variable of the same name would hide them', () => {
     expect(readsOf("lookup('env', name) ~ range(n) | list ~ omit")).toEqual(['lookup', 'name', 'range', 'n', 'omit']);
     expect(readsOf('now.stdout')).toEqual(['now.stdout']);
   });

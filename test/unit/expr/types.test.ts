@@ -74,8 +74,8 @@ const sure = ({ inference }: Judged): readonly string[] =>
 const oracle = join(import.meta.dirname, '../../oracle');
 const cases = [...corpus(join(oracle, 'expressions')), ...corpus(join(oracle, 'templates'))];
 
-describe('What is said of types', () => {
-  it('is never against what Python evaluates, over the whole corpus', () => {
+describe('Messages about types', () => {
+  it('never contradicts what Python evaluates, over the whole corpus', () => {
     const wrong = cases.flatMap((one) => {
       const judged = judge(one);
       if (judged?.outcome.kind !== 'value') return [];

@@ -33,21 +33,21 @@ describe('api_backends', () => {
     expect(askBackends(guard, world)).toEqual({ cp1: 2, cp2: 2, cp3: 2, w1: 1, w2: 'unknown' });
   });
 
-  it('counts all nodes of the cluster, not those of the batch: the cross-product that nobody else computes', () => {
+  it('counts all nodes of the cluster, not only those of the batch', () => {
     const world = { ...healthy, loaded: { ...healthy.loaded, w2: ['cp1', 'cp2'] } };
     expect(said(world, { cp1: { disrupts: ['node'] }, cp2: { disrupts: ['etcd'] } })).toBe(
       'refuse: while cp1, cp2 are away: node w2 keeps 0 of 2 backends (cp1 would be unavailable, cp2 would be unavailable); needs 1',
     );
   });
 
-  it('takes an API server for alive by its own 200 alone: 403 is a half-joined one', () => {
+  it('counts an API server as live only if it answers 200, since a half-joined one answers 403', () => {
     const world = { ...healthy, ready: { cp1: 200, cp2: 403, cp3: 0 } };
     expect(said(world, { cp1: { disrupts: ['api_server'] } })).toContain(
       'node w1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 answers 403, cp3 does not answer (Connection refused))',
     );
   });
 
-  it('has nothing to spare on a node that cannot be asked, unless it is named', () => {
+  it('has a margin of zero on a node that cannot be asked, unless it is named', () => {
     const world = { ...healthy, unreachable: ['w1'] };
     expect(said(world)).toBe(
       'refuse: node w1 cannot be asked (Connection refused) and counts as having no live backend; needs 1',
@@ -73,7 +73,7 @@ describe('api_backends', () => {
     expect(said({ ...world, apart: ['w2'] })).toContain('needs 1; not joined yet: w2');
   });
 
-  it('refuses to take the balancer of a node away, unless the gap is accepted, one node at a time', () => {
+  it('refuses to stop the balancer of a node, unless the gap is accepted, one node at a time', () => {
     expect(said(healthy, { w1: { disrupts: ['balancer'] } })).toContain('refuse: w1 would be without a balancer');
     expect(said(healthy, { w1: { disrupts: ['balancer'] } }, { allow_gap: true })).toContain('pass');
     const both = { w1: { disrupts: ['balancer'] }, w2: { disrupts: ['balancer'] } } as const;
@@ -82,7 +82,7 @@ describe('api_backends', () => {
     );
   });
 
-  it('does not ask what a node keeps that becomes unavailable as a whole, but what the others keep', () => {
+  it('checks the margin of the other nodes, and not of one that goes down entirely', () => {
     const world = { ...healthy, loaded: { ...healthy.loaded, w1: [] } };
     expect(said(world, { w1: { disrupts: ['node'] } })).toContain('pass');
     expect(said(world)).toContain('refuse: node w1 keeps 0 of 0 backends');
@@ -100,7 +100,7 @@ describe('api_backends', () => {
     );
   });
 
-  it('counts a node of the batch whose API servers are in the same batch: it may be back before they are', () => {
+  it('counts a node whose API servers are in its own batch, since it may return before them', () => {
     const world = { ...healthy, loaded: { ...healthy.loaded, w1: ['cp1'] } };
     const node = { disrupts: ['node'] } as const;
     expect(said(world, { w1: node })).toContain('pass');
@@ -134,7 +134,7 @@ describe('api_backends', () => {
     expect(said(world, { lb1: { disrupts: ['node'] } })).toContain('refuse: lb1 would be without a balancer');
   });
 
-  it('does not let a service read a configuration that nobody can tell', () => {
+  it('does not let a service read a configuration that cannot be predicted', () => {
     const service = { lb_placement: 'service' };
     const world: World = { ...healthy, variables: { w1: service } };
     expect(said(world, { w1: { lists: ['changed-file'] } })).toBe(
@@ -201,7 +201,7 @@ describe('api_backends', () => {
     );
   });
 
-  it('lets nothing leave a list before every node has all of the new ones, and has them live', () => {
+  it('removes no server before every node has all new servers up', () => {
     const loaded = {
       ...healthy.loaded,
       cp4: ['cp4'],
@@ -265,7 +265,7 @@ describe('api_backends', () => {
     );
   });
 
-  it('counts a balancer for others that does not run as one with nothing to spare', () => {
+  it('gives a stopped external balancer a margin of zero', () => {
     const placed = { lb_placement: 'external' };
     const text = renderConfig({
       servers: [serverOf('cp1')],
@@ -290,7 +290,7 @@ describe('api_backends', () => {
     expect(ask(guard, {}, { ...world, configs: {} }, {}, 'after').verdict).toBe('pass');
   });
 
-  it('leaves the shared address somewhere where kube-vip is replaced', () => {
+  it('keeps the shared address on some host while kube-vip is replaced', () => {
     const placed = { lb_placement: 'kube_vip', vip_address: '10.0.0.200' };
     const world: World = {
       ready: { cp1: 200, cp2: 200, cp3: 200 },
@@ -304,7 +304,7 @@ describe('api_backends', () => {
     expect(ask(guard, {}, world, { cp1: pod, cp2: pod, cp3: pod }).verdict).toBe('refuse');
   });
 
-  it('asks a node in its gap what it lives on: it may be back while a server is away', () => {
+  it('checks the servers of a node whose balancer is being replaced, since it may return while a server is down', () => {
     const all = ['cp1', 'cp2', 'cp3'];
     const world: World = {
       ready: { cp1: 200, cp2: 200, cp3: 200 },

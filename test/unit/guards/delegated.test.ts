@@ -35,7 +35,7 @@ describe('work that is delegated', () => {
     expect(ask(backends, {}, other, { 'x-alias': { lists: [[]] } }).verdict).toBe('pass');
   });
 
-  it('is refused where it takes something from a host that nobody knows', () => {
+  it('is refused if it disrupts an unknown host', () => {
     const verdict = ask(backends, {}, world, { '198.51.100.7': node });
     expect(verdict).toMatchObject({
       verdict: 'refuse',

@@ -28,12 +28,12 @@ function said(
 describe('etcd_quorum', () => {
   const three = { cp1: true, cp2: true, cp3: true };
 
-  it('lets one of three healthy members go, and never two', () => {
+  it('allows the disruption of one of three healthy members, and never of two', () => {
     expect(said(three, ['cp1'])).toBe('pass: etcd keeps 2 of 3 voting members, quorum is 2 without cp1');
     expect(said(three, ['cp1', 'cp2'])).toContain('refuse: etcd keeps 1 of 3 voting members, quorum is 2');
   });
 
-  it('lets none go while another is sick, of two, or while one is being taken in', () => {
+  it('allows no disruption while a member is unhealthy, with two members, or while one joins', () => {
     expect(said({ ...three, cp3: false }, ['cp1'])).toBe(
       'refuse: etcd keeps 1 of 3 voting members, quorum is 2 without cp1 (cp3 no answer)',
     );
@@ -41,7 +41,7 @@ describe('etcd_quorum', () => {
     expect(said({ ...three, 'cp4?': false }, ['cp1'])).toContain('refuse: etcd is taking a member in (cp4): not now');
   });
 
-  it('lets the only member go by an explicit word alone', () => {
+  it('disrupts the only member only if that is explicitly allowed', () => {
     expect(said({ cp1: true }, ['cp1'])).toContain('refuse');
     expect(said({ cp1: true }, ['cp1'], { allow_single: true })).toContain('pass');
   });
@@ -57,7 +57,7 @@ describe('etcd_quorum', () => {
     expect(said(three, [], {}, 'node', 'after')).toContain('pass');
   });
 
-  it('refuses to begin where etcd has no quorum to lose', () => {
+  it('refuses to start if etcd has no quorum', () => {
     const dead = { cp1: false, cp2: false, cp3: false };
     for (const moment of ['rollout', 'batch'] as const) {
       expect(said(dead, [], {}, 'node', moment)).toContain('refuse: etcd keeps 0 of 3 voting members, quorum is 2');
@@ -79,7 +79,7 @@ describe('etcd_quorum', () => {
     });
   });
 
-  it('refuses where nobody tells of the members', () => {
+  it('refuses where no host reports the members', () => {
     const world = { ...worldOf(three), etcd: {} };
     expect(ask(guard, {}, world).message).toContain('No control plane says which members etcd has');
   });

@@ -35,7 +35,7 @@ describe('nodes_ready', () => {
     expect(said({ cp1: nodes({ ...all, w2: 'NotReady' }) }, {}, { ignore: ['w2'] })).toContain('pass: 3 of 3');
   });
 
-  it('counts a host that is taken and is not a node by its name as one that is away', () => {
+  it('counts a disrupted host as unavailable even if no node has its name', () => {
     const work = { w1: { disrupts: ['node'] }, w2: { disrupts: ['node'] } } as const;
     const others = nodes({ 'node-a': 'Ready', 'node-b': 'Ready', 'node-c': 'Ready' });
     expect(said({ cp1: others }, work)).toBe(
@@ -43,7 +43,7 @@ describe('nodes_ready', () => {
     );
   });
 
-  it('asks the next control plane where the first cannot tell, and refuses where none can', () => {
+  it('asks the next control plane if the first does not answer, and refuses where none can', () => {
     const refused = ran('', 1, 'The connection to the server was refused');
     expect(said({ cp1: refused, cp2: nodes(all) })).toContain('pass: 4 of 4 nodes are ready');
     expect(said({ cp1: refused, cp2: refused })).toContain(

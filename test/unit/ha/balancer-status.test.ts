@@ -109,7 +109,7 @@ const names = (status: ReturnType<typeof answers>) => status.backends?.map((one)
 const socket = [fixture('show-info.txt'), fixture('show-stat.csv'), fixture('show-servers-state.txt')];
 
 describe('the balancer of a host', () => {
-  it('tells by its socket what the running process has loaded, whatever the file says by now', () => {
+  it('reads from its socket what the running process has loaded, whatever the file says by now', () => {
     const status = answers({
       file: fileOf(renderConfig({ ...config, servers: config.servers.slice(1) })),
       served: text(hash),
@@ -161,7 +161,7 @@ describe('the balancer of a host', () => {
     expect(answers({ file: fileOf(renderConfig(config)), served: text(hash) }).fileHash).toBe(hash);
   });
 
-  it('tells over HTTP where the socket cannot be reached', () => {
+  it('answers over HTTP if the socket cannot be reached', () => {
     const status = answers({ served: text(hash), servers: text('1 cp1=1 cp2=0') });
     expect(names(status)).toEqual(['cp1 true', 'cp2 false']);
   });
@@ -178,7 +178,7 @@ describe('the balancer of a host', () => {
     });
   });
 
-  it('may be a service, which systemd tells of', () => {
+  it('may be a service, whose state systemd reports', () => {
     const runs = (activeState: string, statusText: string): AnyFact => ({
       loadState: 'loaded',
       activeState,
@@ -203,7 +203,7 @@ describe('the balancer of a host', () => {
     );
   });
 
-  it('is asked of its process alone while guards look, and of what runs it where that is silent', () => {
+  it('is read from its process for guards, and from its supervisor if the process is silent', () => {
     const served = http('http://127.0.0.1:16444/hlb-config', { timeoutMs: 5000 });
     const told = (fact: HttpFact): Facts => new Map([[keyOf(served), { observation: served, fact }]]);
     const kinds = (facts: Facts) => backendQueries(defaultPlace, facts).map((one) => one.kind);

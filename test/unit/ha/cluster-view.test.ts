@@ -31,7 +31,7 @@ describe('the questions to a host', () => {
   const kinds = (host: string, of = cluster) => hostQueries(of, host, new Map()).map((one) => one.kind);
   const balancer = ['file', 'containers', 'http', 'http', 'haproxy'];
 
-  it('are for what runs there, all of which is known before', () => {
+  it('cover the programs on the host, and are known in advance', () => {
     expect(kinds('cp1')).toEqual([...balancer, 'http', 'file', 'command']);
     expect(kinds('cp2')).toEqual(['http', 'file', 'command']);
     expect(kinds('w1')).toEqual(balancer);
@@ -97,12 +97,12 @@ describe('the view of a cluster', () => {
     ]);
   });
 
-  it('says nothing of what is up where a balancer could not be asked that', () => {
+  it('reports no server states if a balancer did not answer', () => {
     const { nodes } = clusterView(cluster, new Map([['w1', status(loaded({ name: 'cp1' }))]]), new Map());
     expect(nodes[1]).toEqual({ name: 'w1', loaded: new Set(['cp1']) });
   });
 
-  it('counts as healthy what answers 200 itself, and asks others of servers whose own host is silent', () => {
+  it('counts a server as healthy if it answers 200, and asks other hosts if its own host is silent', () => {
     const answers = new Map([
       ['cp1', status({ ready })],
       ['cp2', status({ ready: { ready: false, status: 403 } })],
@@ -137,7 +137,7 @@ describe('the view of a cluster', () => {
     expect(view.etcd).toMatchObject({ members: [{ name: 'n2' }] });
   });
 
-  it('takes the members of etcd from the first control plane that can tell', () => {
+  it('reads the members of etcd from the first control plane that answers', () => {
     const members = [{ id: 'a1', name: 'n1', learner: false, healthy: true, addresses: ['10.0.0.11'] }];
     const unknown = status({ etcd: { kind: 'unknown', reason: 'no etcd container runs here' } });
     const told = status({ etcd: { kind: 'members', members } });

@@ -49,7 +49,7 @@ describe('the members of etcd', () => {
     expect(Number.isSafeInteger(Number.parseInt('beb3babe9bdff15e', 16))).toBe(false);
   });
 
-  it('may be learners, that no health can be asked of', () => {
+  it('may be learners, which answer no health check', () => {
     expect(shown(learner, learnerHealth).at(-1)).toEqual([
       'f698eb2dd9eb0ab9',
       'cp3',

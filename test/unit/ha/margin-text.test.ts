@@ -12,14 +12,14 @@ describe('the margin in words', () => {
     );
   });
 
-  it('sees what nobody sees who looks at one node alone', () => {
+  it('finds a problem that no single node shows', () => {
     const nodes = [node('w1', 'cp1', 'cp2', 'cp3'), node('w2', 'cp1', 'cp2')];
     const verdict = marginOf(nodes, healthy, new Set(['cp1', 'cp2']), 1);
     expect(verdict.safe).toBe(false);
     expect(marginText(verdict)).toBe('weakest node w2 keeps 0 of 2 backends (none), needs 1');
   });
 
-  it('gives a node that cannot be asked nothing to spare', () => {
+  it('gives a node that cannot be asked a margin of zero', () => {
     const verdict = marginOf([{ name: 'w3', loaded: 'unknown' }], healthy, new Set(), 1);
     expect(marginText(verdict)).toBe('node w3 cannot be asked and counts as having no live backend; 1 needed');
   });

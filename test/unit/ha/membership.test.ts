@@ -20,7 +20,7 @@ describe('whether a cluster is created or joined', () => {
     expect(among({ cp1: fresh, cp2: fresh, cp3: fresh, w1: fresh })).toEqual({ kind: 'new', contact: 'cp1' });
   });
 
-  it('joins the cluster that lives, though the first control plane is new', () => {
+  it('joins the running cluster, though the first control plane is new', () => {
     expect(among({ cp1: fresh, cp2: living(), cp3: living() })).toEqual({
       kind: 'existing',
       contact: 'cp2',
@@ -28,7 +28,7 @@ describe('whether a cluster is created or joined', () => {
     });
   });
 
-  it('joins by way of a living control plane where others cannot be asked, or do not answer', () => {
+  it('joins through a live control plane where others cannot be asked, or do not answer', () => {
     expect(among({ cp2: dead(), cp3: living(), w1: fresh })).toMatchObject({ kind: 'existing', contact: 'cp3' });
   });
 

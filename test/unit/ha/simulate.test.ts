@@ -39,7 +39,7 @@ const without = (of: ClusterView, name: string): ClusterView => ({
   nodes: of.nodes.filter((node) => node.name !== name),
 });
 
-describe('a cluster of which something is supposed', () => {
+describe('a cluster with assumed states', () => {
   it('has the lists that a rollout will have loaded, with those up that are ready', () => {
     const loaded = without(supposing({ kind: 'loaded', host: 'w1', servers: ['cp3', 'new'] }), 'w2');
     expect(weakest(loaded)).toBe('w1 1 of 2');
@@ -52,7 +52,7 @@ describe('a cluster of which something is supposed', () => {
     expect(spare(supposing({ kind: 'etcd-down', host: 'cp1' }))).toBe(0);
   });
 
-  it('cannot ask a host that is down, which then has nothing to spare', () => {
+  it('gives a host that is down a margin of zero', () => {
     expect(weakest(without(supposing(...assumeDown('cp2')), 'w2'))).toBe('cp2 0 of unknown');
   });
 

@@ -28,7 +28,7 @@ describe('what the next haproxy takes over', () => {
     ]);
   });
 
-  it('begins new servers, and those that are elsewhere now, as down', () => {
+  it('starts new and moved servers as down', () => {
     const next = [
       at('cp1', '198.18.1.11'),
       at('cp2', '198.18.1.22'),

@@ -89,7 +89,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect(await one(argv('cd', '/'), { path: '/bin' })).toMatchObject({ status: 'failed', code: 127 });
   });
 
-  it('tells a program that is not there from one that says 127 itself', async () => {
+  it('distinguishes a missing program from one that says 127 itself', async () => {
     const named = (...words: readonly string[]): Run => ({ ...argv(...words), program: words[0] ?? '' });
     writeFileSync(at('plain'), 'echo');
     writeFileSync(at('lost'), '#! /no/such/interpreter -x\n', { mode: 0o755 });
@@ -110,7 +110,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect(await one(argv('echo', 'a\\tb'))).toMatchObject({ status: 'done', stdout: 'a\\tb\n' });
   });
 
-  it('lets through the exit codes that are allowed, and tells the real one', async () => {
+  it('lets through the exit codes that are allowed, and reports the real one', async () => {
     expect(await one(script('exit 3', { allowed: [0, 3] }))).toMatchObject({ status: 'done', code: 3 });
     expect(await one(script('exit 75', { allowed: 'any' }))).toMatchObject({ status: 'done', code: 75 });
     expect(await one(script('exit 0', { allowed: [1] }))).toMatchObject({ status: 'failed', code: 0 });
@@ -188,7 +188,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect(await one(script('echo ran', { removes: 'made*', chdir: folder }))).toMatchObject({ stdout: 'ran\n' });
   });
 
-  it('ends what takes too long', async () => {
+  it('stops a command that takes too long', async () => {
     expect(await one(script('echo begun; sleep 5', { timeoutMs: 300 }))).toMatchObject({
       status: 'failed',
       reason: 'timeout',
@@ -215,7 +215,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     });
   });
 
-  it('does not undo a transaction where what was there before would be worse', async () => {
+  it('does not undo a transaction if the previous state would be worse', async () => {
     const there = (name: string) => ({ kind: 'path', path: at(name), present: true }) as const;
     const change = (least: number): Change => ({
       kind: 'transaction',
@@ -252,7 +252,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect(existsSync(at('taken-back'))).toBe(true);
   });
 
-  it('undoes a transaction whose verification fails, and tells both reasons', async () => {
+  it('undoes a transaction whose verification fails, and reports both reasons', async () => {
     const write = (name: string, text: string): Change => ({
       kind: 'write-file',
       path: at(name),
@@ -461,7 +461,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     });
   });
 
-  it('tells the boot id before it reboots, and does not wait for it', async () => {
+  it('reports the boot id before it reboots, and does not wait for it', async () => {
     const reboot: Change = {
       kind: 'reboot',
       command: `echo rebooted >'${at('done')}'`,

@@ -127,7 +127,7 @@ describe('questions over a forwarded channel', () => {
     });
   });
 
-  it('give up in time, and tell why there is no answer', async () => {
+  it('give up in time, and report why there is no answer', async () => {
     expect(
       await observeThrough(connectionWith(), http(`http://127.0.0.1:${plain}/slow`, { timeoutMs: 100 }), clock),
     ).toMatchObject({

@@ -27,7 +27,7 @@ function seen(observed: Observed, query: FileQuery): FileFact {
 }
 
 describe.each(rig.shells)('files seen through $name', (shell) => {
-  it('tells attributes, hashes and content of a regular file', async () => {
+  it('reports attributes, hashes and content of a regular file', async () => {
     const path = join(folder, `plain-${shell.name}`);
     writeFileSync(path, 'hello\n\0world');
     chmodSync(path, 0o4750);
@@ -81,7 +81,7 @@ describe.each(rig.shells)('files seen through $name', (shell) => {
     });
   });
 
-  it('tells links, directories, what is absent and who asks', async () => {
+  it('reports links, directories, missing paths and the current user', async () => {
     const base = join(folder, `kinds-${shell.name}`);
     mkdirSync(base);
     writeFileSync(join(base, 'target'), 'x');

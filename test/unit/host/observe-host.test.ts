@@ -170,7 +170,7 @@ describe.each(rig.shells)('a host seen through $name', (shell) => {
     expect((await seen(shell, ask.hostname())).current).toBe(nodeHostname());
   });
 
-  it('tells who listens', async () => {
+  it('reports who listens', async () => {
     const server = createServer().listen(0, '::');
     await new Promise((resolve) => server.once('listening', resolve));
     const port = portOf(server);

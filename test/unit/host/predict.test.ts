@@ -170,7 +170,7 @@ describe('a prediction', () => {
     ).toEqual(['user', 'group', 'home', 'owned', 'numbered']);
   });
 
-  it('gives what is new the group of a directory that passes it on', () => {
+  it('gives new files the group of a set-group-id directory', () => {
     const file = ask.file('/shared/f');
     const before = facts([file, { ...absent, parent: { mode: 0o2775, gid: 50, group: 'staff' } }]);
     expect(factOf(predict(before, write('/shared/f')), file)).toMatchObject({ gid: 50, group: 'staff', mode: 0o644 });

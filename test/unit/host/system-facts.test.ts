@@ -97,13 +97,13 @@ describe('the distribution', () => {
     ],
     ['nothing at all', {}, { distribution: 'NA', distribution_version: 'NA', os_family: 'NA' }],
   ];
-  it.each(cases)('is told for %s', (_, files, expected) => {
+  it.each(cases)('is reported for %s', (_, files, expected) => {
     expect(distributionFacts(gathered(files))).toMatchObject(expected);
   });
 });
 
 describe('the network', () => {
-  it('tells aliases, secondary addresses, bridges and the way out', () => {
+  it('reports aliases, secondary addresses, bridges and the default route', () => {
     const from = gathered(
       {
         '/sys/class/net/eth0/mtu': '1500',
@@ -270,7 +270,7 @@ describe('the platform', () => {
     });
   });
 
-  it('tells SELinux, and who manages services and packages', () => {
+  it('reports SELinux, and who manages services and packages', () => {
     const files = {
       '/sys/fs/selinux/enforce': '1',
       '/sys/fs/selinux/policyvers': '33',
@@ -285,7 +285,7 @@ describe('the platform', () => {
     });
   });
 
-  it('tells what it runs in', () => {
+  it('reports the kind of virtualization', () => {
     const of = (files: Readonly<Record<string, string>>, sections = {}) =>
       virtualizationFacts(gathered(files, sections));
     expect(of({ '/run/systemd/container': 'systemd-nspawn' })).toEqual({

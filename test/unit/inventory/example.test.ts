@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { loadInventory } from '../../../src/inventory/load.ts';
 import { hostJson, inventoryGraph } from '../../../src/inventory/print.ts';
 
-it('the example inventory is read without a word', async () => {
+it('the example inventory is read without diagnostics', async () => {
   const { inventory, diagnostics } = await loadInventory({
     sources: [join(import.meta.dirname, '../../../inventory/example.yml')],
     playbookDirs: [],

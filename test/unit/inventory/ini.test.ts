@@ -3,7 +3,7 @@ import { lineText, placeText } from '../../../src/core/source.ts';
 import { load, told } from './fixture.ts';
 
 describe('an INI inventory', () => {
-  it('tells all its mistakes at once, each with its place', async () => {
+  it('reports all its mistakes at once, each with its place', async () => {
     const { diagnostics } = await load({
       hosts: [
         'web[3:1]',

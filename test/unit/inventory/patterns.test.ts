@@ -104,7 +104,7 @@ describe('the order of hosts', () => {
     expect(orderHosts(hosts, order, Math.random)).toEqual(expected);
   });
 
-  it('shuffle keeps every host and is decided by chance alone', () => {
+  it('shuffle keeps every host and depends only on the random numbers', () => {
     expect(orderHosts(hosts, 'shuffle', () => 0)).toEqual(['a', 'c', 'b']);
     expect(orderHosts(hosts, 'shuffle', () => 0.99)).toEqual(hosts);
   });

@@ -23,7 +23,7 @@ describe('the sources of an inventory', () => {
     expect(diagnostics.map((one) => one.code)).toEqual(['inventory/not-found']);
   });
 
-  it('that hold no host are told about', async () => {
+  it('that hold no host are reported', async () => {
     const { diagnostics } = await load({ hosts: '[web]\n' });
     expect(diagnostics.map((one) => [one.code, one.severity])).toEqual([['inventory/no-hosts', 'warning']]);
   });
@@ -51,12 +51,12 @@ describe('the sources of an inventory', () => {
     expect(told(diagnostics)).toEqual(['inventory/not-executable 1:1 This is a program, and may not be executed']);
   });
 
-  it('may be INI after a name that says nothing, and then INI has the word', async () => {
+  it('may be INI if its name has no known extension, and then gets the errors of INI', async () => {
     const { diagnostics } = await load({ inventory: '[web]\na: 1\n' });
     expect(told(diagnostics)).toEqual(['inventory/host-line 2:1 A host cannot end in ":", found "a:"']);
   });
 
-  it('may be YAML after a name that says nothing, and then YAML has the word', async () => {
+  it('may be YAML if its name has no known extension, and then gets the errors of YAML', async () => {
     const { diagnostics } = await load({ inventory: 'web:\n  hosts:\n    a: {x: 1\n' });
     expect(diagnostics.map((one) => one.code)).toEqual(['yaml/unclosed-bracket']);
   });
@@ -122,12 +122,12 @@ describe('an inventory program', () => {
     expect(told(diagnostics)).toEqual([message]);
   });
 
-  it('that prints no JSON is told about', async () => {
+  it('that prints no JSON is reported', async () => {
     const { diagnostics } = await run('nothing');
     expect(diagnostics.map((one) => one.code)).toEqual(['inventory/program-output']);
   });
 
-  it('that cannot be started is told about', async () => {
+  it('that cannot be started is reported', async () => {
     const { diagnostics } = await load(
       { 'inv!': '#!/nowhere\n' },
       { runProgram: () => Promise.reject(new Error('ENOENT')) },

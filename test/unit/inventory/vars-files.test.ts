@@ -38,7 +38,7 @@ describe('group_vars and host_vars', () => {
     ]);
   });
 
-  it('tell what is wrong in them', async () => {
+  it('report what is wrong in them', async () => {
     const { diagnostics } = await load({
       hosts: '[web]\na\n',
       'group_vars/web.yml': '- a\n',
@@ -54,7 +54,7 @@ describe('group_vars and host_vars', () => {
     ]);
   });
 
-  it('of a name that almost is one of the inventory are told about', async () => {
+  it('of a misspelled host or group give a warning', async () => {
     const { diagnostics } = await load({
       hosts: '[workers]\na\n',
       'group_vars/worker.yml': 'x: 1\n',
@@ -85,7 +85,7 @@ describe('group_vars and host_vars', () => {
     expect(hostJson(opened.inventory, 'a')).toEqual({ x: 'y: 1\n', y: 1 });
   });
 
-  it('tell their texts where the whole file is a vault, for the redactor', async () => {
+  it('give their strings to the redactor if the whole file is a vault', async () => {
     const secrets: string[] = [];
     const options = {
       decrypt: () => ok('a: s3cret\nb: [deep, {c: deeper}, 7]\n'),

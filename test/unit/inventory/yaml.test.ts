@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { load, told } from './fixture.ts';
 
 describe('a YAML inventory', () => {
-  it('tells all its mistakes at once, each with its place', async () => {
+  it('reports all its mistakes at once, each with its place', async () => {
     const { diagnostics } = await load({
       'hosts.yml': [
         'web:',

@@ -37,7 +37,7 @@ describe('protocol buffers', () => {
     );
   });
 
-  it('have defaults for what was not sent, and no opinion on fields that nobody asks for', () => {
+  it('have defaults for what was not sent, and ignore unused fields', () => {
     const message = unpack(Buffer.concat([pack.text(9, 'x')]));
     expect([message.text(1), message.integer(2), message.flag(3), message.texts(4), message.has(5)]).toEqual([
       '',

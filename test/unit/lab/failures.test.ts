@@ -49,7 +49,7 @@ function write(labs: string, name: string, text: string): void {
   writeFileSync(join(labs, name, 'state.json'), text);
 }
 
-describe('What a lab stumbles over', () => {
+describe('Errors while a lab starts', () => {
   it('is a command that fails, with the end of what it said', async () => {
     expect(await problemOf(() => must('sh', ['-c', 'echo no such image >&2; exit 3']))).toBe(
       'lab/command-failed: Expected "sh -c echo no such image >&2; exit 3" to succeed, but it ended with exit code 3: no such image',

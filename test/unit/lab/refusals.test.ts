@@ -21,7 +21,7 @@ async function refusal(work: Promise<{ ok: boolean; error?: { code: string; mess
   return `${result.error?.code}: ${result.error?.message}`;
 }
 
-describe('a lab that cannot be', () => {
+describe('a lab that cannot be created', () => {
   it('is refused for its name', async () => {
     expect(await refusal(labUp({ ...options, name: 'My Lab' }, io))).toMatch(/^lab\/bad-name: .*found "My Lab"$/);
     expect(await refusal(labDown({ name: '../etc', project: '/' }, io))).toMatch(/^lab\/bad-name: /);

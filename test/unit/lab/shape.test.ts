@@ -17,7 +17,7 @@ describe('the shape of a lab', () => {
     for (const host of small) expect(large).toContainEqual(host);
   });
 
-  it('has room for its largest, without an address twice or one of the network itself', () => {
+  it('has distinct host addresses for the largest lab', () => {
     const addresses = labHosts(largestShape, 249).map((host) => host.address);
     const { gateway, vip } = labNetwork(249);
     expect(new Set([...addresses, gateway, vip]).size).toBe(addresses.length + 2);

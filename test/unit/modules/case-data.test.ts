@@ -4,7 +4,7 @@ import { answer } from '../../../src/testing/facts.ts';
 describe('The facts of a case', () => {
   const unit = { kind: 'unit', name: 'kubelet.service' } as const;
 
-  it('are filled up with what is usual', () => {
+  it('get the default for each missing value', () => {
     expect(answer(unit, [{ ask: { name: 'kubelet.service' }, fact: { activeState: 'active' } }])).toMatchObject({
       activeState: 'active',
       subState: 'dead',

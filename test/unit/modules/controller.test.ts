@@ -67,7 +67,7 @@ describe('what a module asks of the controller', () => {
     expect(existsSync(join(ran.dir, 'out'))).toBe(false);
   });
 
-  it('opens vaults that are copied, unless it must not, and keeps them out of what is told', async () => {
+  it('opens vaults that are copied, unless decrypt is off, and keeps their content out of events', async () => {
     const vault = '$ANSIBLE_VAULT;1.1;AES256\n3132\n';
     const secrets: string[] = [];
     const tasks = [

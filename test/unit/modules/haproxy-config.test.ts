@@ -93,7 +93,7 @@ describe('haproxy_config', () => {
     });
   });
 
-  it('brings a former list back only where enough of it lives, and never one of an earlier change', () => {
+  it('restores the previous list only if enough of its servers are live, and never an older list', () => {
     const facts = [
       config('  server cp1 192.0.2.11:6443\n  server cp2 192.0.2.12:6443\n'),
       noMaster,
@@ -114,7 +114,7 @@ describe('haproxy_config', () => {
     expect(onService({ servers, min_up: 0 }, facts).changes?.at(-1)).not.toHaveProperty('undoIf');
   });
 
-  it('looks until every check can have failed, where the former checks say nothing of the next', () => {
+  it('waits long enough for every new health check to fail, if the checks have changed', () => {
     const servers = [{ name: 'cp1', address: '192.0.2.11' }];
     const written = (changed: Partial<Parameters<typeof renderConfig>[0]>): object => ({
       ask: { kind: 'file', path: '/etc/haproxy-apiserver-lb/haproxy.cfg' },
@@ -150,7 +150,7 @@ describe('haproxy_config', () => {
     );
   });
 
-  it('asks for the next checks before it loads them, where the former ones say nothing of them', () => {
+  it('tries new health checks before it loads them, if they differ from the current ones', () => {
     const servers = [
       { name: 'cp1', address: '192.0.2.11' },
       { name: 'cp2', address: 'fd00::2' },
@@ -231,7 +231,7 @@ describe('haproxy_config', () => {
     expect(JSON.stringify(came.changes)).toContain('"https://[::1]:16443/readyz"');
   });
 
-  it('warns where the last reload failed: the worker after it takes no listener over', () => {
+  it('warns if the last reload failed, since the next worker then takes over no listener', () => {
     const proc = '#<PID> <type> <reloads> <uptime> <version>\n7 master 3 [failed: 2] 0d00h01m00s 2.6.12\n';
     const came = onService({ servers: [{ name: 'cp1', address: '192.0.2.11' }] }, [
       config('  server cp1 192.0.2.11:6443\n'),
@@ -243,7 +243,7 @@ describe('haproxy_config', () => {
     });
   });
 
-  it('takes the balancer away where it must listen elsewhere, and nothing where it stays', () => {
+  it('disrupts the balancer only if it must listen on another address', () => {
     const servers = [{ name: 'cp1', address: '192.0.2.11' }];
     const host = [
       config('  server cp1 192.0.2.12:6443\n'),

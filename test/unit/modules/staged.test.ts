@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { folder, localHosts, runPlay } from '../../rig/run-play.ts';
 
 describe('a plan whose rest is only known later', () => {
-  it('asks as often as it must in each stage, and tells of what it saw there', async () => {
+  it('asks as often as it must in each stage, and reports what it saw there', async () => {
     const { dir, remove } = folder({
       'src/a': 'A\n',
       'src/sub/b': 'B\n',

@@ -5,7 +5,7 @@ import { leftOutBy } from '../../../src/module/tree-filter.ts';
 import { filterRule } from '../../../src/modules/files/synchronize/filter-rule.ts';
 import { folder, localHosts, runPlay } from '../../rig/run-play.ts';
 
-describe('a pattern of what is left out', () => {
+describe('an exclusion pattern', () => {
   it.each([
     ['*.log', 'a/b.log', true],
     ['*.log', 'a.log/b', false],

@@ -188,7 +188,7 @@ describe('small texts', () => {
     expect(matchesGlob('[]x]', ']')).toBe(true);
   });
 
-  it('tell moments and durations as Ansible does', () => {
+  it('format times and durations as Ansible does', () => {
     expect(momentText(1_700_000_000_123)).toBe('2023-11-14 22:13:20.123000');
     expect(durationText(3_723_004.5)).toBe('1:02:03.004500');
   });

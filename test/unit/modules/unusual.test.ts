@@ -188,7 +188,7 @@ it('A swap file gets its line in fstab, though "none" and "swap" are no paths', 
   expect(readFileSync(join(root, 'fstab'), 'utf8')).toBe('/swapfile none swap sw 0 0\n');
 });
 
-it('A copy on the host tells where it keeps the old file', async () => {
+it('A copy on the host reports where it keeps the old file', async () => {
   const copy = { src: '{{ root }}/new', dest: '{{ root }}/f', remote_src: true, backup: true };
   const back = { src: '{{ made.backup_file }}', dest: '{{ root }}/f', remote_src: true };
   const { root, story } = await play([{ copy, register: 'made' }, { copy: back }], (at) => {

@@ -75,11 +75,11 @@ describe('Arguments', () => {
     expect(argsOf(task('- copy:\n  args: "{{ all_of_them }}"\n'))).toBe('{{ all_of_them }}');
   });
 
-  it('bear the names of the parameters, whatever they were called', () => {
+  it('use the main name of each parameter, also if an alias was written', () => {
     expect(argsOf(task('- file: {dest: /x, state: touch}\n'))).toEqual({ path: '/x', state: 'touch' });
   });
 
-  it('of args stand back after those of the module', () => {
+  it('of args have lower precedence than those of the module', () => {
     expect(argsOf(task('- copy: dest=/x\n  args: {content: hello, dest: /y}\n'))).toEqual({
       dest: '/x',
       content: 'hello',

@@ -4,7 +4,7 @@ import { gatherInventory } from './inventory.ts';
 
 const inventory = gatherInventory(['web', 'db'], { all: 'users: [ann]' });
 
-describe('One slip is one error, where it was made', () => {
+describe('One typo gives one error, at its place', () => {
   it.each<[string, string, string]>([
     [
       'a tab',
@@ -79,7 +79,7 @@ describe('One slip is one error, where it was made', () => {
     ]);
   });
 
-  it('a host that a condition asks for first is not a slip', () => {
+  it('a host that a condition tests for is not reported as a typo', () => {
     const task = (when: string) =>
       `- hosts: web\n  tasks:\n    - debug: {msg: "{{ groups.db[2] }} {{ groups.web[0] }}"}\n      when: ${when}\n`;
     expect(said(task('groups.db | length > 2'), { inventory })).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { said } from './harness.ts';
 
 describe('An import', () => {
-  it('takes what only a task has, which does nothing there, as in Ansible', () => {
+  it('accepts and ignores keywords of tasks, as Ansible does', () => {
     const text = '- hosts: all\n  tasks:\n    - import_tasks: a.yml\n      async: 10\n      poll: 0\n';
     expect(said(text, { files: { 'a.yml': '- ping:' } })).toEqual([
       'site.yml:4:7 warning playbook/misplaced-keyword: "async" does nothing on an import: what is imported does not have it from there (Write it on the tasks themselves)',

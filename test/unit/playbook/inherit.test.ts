@@ -58,7 +58,7 @@ const text = `
 
 const [inner, rescue] = tasksOf(play(text));
 
-describe('A task has from what is around it', () => {
+describe('A task inherits from its play, role and blocks', () => {
   it('all conditions, the outermost first', () => {
     expect(inner?.keywords.when.map((one) => one.text)).toEqual(['outer', 'inner', 'also_inner', 'own']);
     expect(rescue?.keywords.when.map((one) => one.text)).toEqual(['outer']);
@@ -68,7 +68,7 @@ describe('A task has from what is around it', () => {
     expect(inner?.keywords.tags).toEqual(['play', 'outer', 'both', 'inner', 'own']);
   });
 
-  it('the nearest of become and of all that has one value', () => {
+  it('the nearest value of become and of other single-valued keywords', () => {
     expect(shown(inner?.keywords.become)).toBe(false);
     expect(shown(inner?.keywords.becomeUser)).toBe('admin');
     expect(shown(inner?.keywords.throttle)).toBe(2n);
@@ -114,7 +114,7 @@ describe('A task has from what is around it', () => {
     expect(rescue?.disrupts).toBeUndefined();
   });
 
-  it('the very same terms, so that who compares settings need not compare texts', () => {
+  it('identical terms, so that settings can be compared by identity', () => {
     expect(inner?.keywords.environment[0]).toBe(rescue?.keywords.environment[0]);
     expect(inner?.keywords.becomeUser).toBe(rescue?.keywords.becomeUser);
   });

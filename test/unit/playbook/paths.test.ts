@@ -70,26 +70,26 @@ describe('Files of variables whose names are computed', () => {
   });
 });
 
-describe('Slips of the pen', () => {
-  it('are worth a warning even where a default stands', () => {
+describe('Probable typos', () => {
+  it('give a warning even with a default', () => {
     expect(of('- debug: {msg: "{{ setings.port | default(1) }} {{ optional | default(2) }}"}\n')).toEqual([
       expect.stringMatching(/warning .*"setings", and there is one with nearly the same name/),
     ]);
   });
 
-  it('are worth a warning on a path that no host takes', () => {
+  it('give a warning on a path that no host takes', () => {
     expect(of('- debug: {msg: "{{ setings.port }} {{ absent }}"}\n  when: placement == \'service\'\n')).toEqual([
       expect.stringMatching(/warning .*"setings"/),
     ]);
   });
 
-  it('are worth a warning in a field of what may have any field', () => {
+  it('give a warning in a field of an open mapping', () => {
     expect(of('- debug: {msg: hi}\n  register: d\n- debug: {msg: "{{ d.chnged }} {{ d.anything }}"}\n')).toEqual([
       expect.stringMatching(/warning playbook\/unknown-field: "d" is not known to have a field "chnged"/),
     ]);
   });
 
-  it('are worth a warning in the keywords of a role, which would become parameters', () => {
+  it('give a warning in the keywords of a role, which would become parameters', () => {
     const files = { 'roles/r/tasks/main.yml': '- command: /bin/a\n' };
     expect(
       said('- hosts: web\n  roles:\n    - {role: r, wen: true, tgas: [a], other: 1}\n', { inventory, files }),

@@ -35,7 +35,7 @@ describe('Arguments as operators write them', () => {
     expect(saidOf('- synchronize: {src: /etc/app, dest: backup, mode: pull}')[0]).toContain('use the fetch module');
   });
 
-  it('are not judged by what stands in for a computed value', () => {
+  it('are not checked against the placeholder of a computed value', () => {
     expect(saidOf('- authorized_key: {user: root, key: "{{ key }}"}\n  vars: {key: "{{ 1 | string }}"}')).toEqual([]);
     expect(
       saidOf('- apt_repository: {repo: "{{ item }}", state: absent}\n  loop: "{{ repos }}"\n  vars: {repos: []}'),
@@ -50,7 +50,7 @@ describe('Arguments as operators write them', () => {
 });
 
 describe('Arguments that Ansible converts', () => {
-  it('become the text that Python prints of a mapping, which is told', () => {
+  it('become the text that Python prints for a mapping, with a warning', () => {
     expect(saidOf('- ping: {data: {a: 1, b: [true, "x"]}}')).toEqual([
       `site.yml:4:20 warning args/bad-value: "data" of "ping" is a text, so this becomes {'a': 1, 'b': [True, 'x']} (Put the text in quotes)`,
     ]);
@@ -82,7 +82,7 @@ describe('Arguments that Ansible converts', () => {
     );
   });
 
-  it('of roles need no names that a variable could have', () => {
+  it('of roles need not be valid variable names', () => {
     const spec = 'argument_specs: {main: {options: {"a.b-c": {default: 1}, a: {type: dict}}}}\n';
     const files = {
       'roles/r/meta/argument_specs.yml': spec,

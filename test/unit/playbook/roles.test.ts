@@ -91,7 +91,7 @@ describe('Roles of a play', () => {
     ).toHaveLength(1);
   });
 
-  it('become a block where they roll', () => {
+  it('become a block if they have "rolling"', () => {
     const [entry] =
       play('- hosts: all\n  roles:\n    - role: base\n      rolling: {batch: 1}\n      app_a: x\n', { files: lab })
         .sections[0]?.entries ?? [];
@@ -233,7 +233,7 @@ describe('import_role', () => {
   });
 });
 
-describe('What a role says of its arguments', () => {
+describe('The argument specification of a role', () => {
   const files: Given['files'] = {
     'roles/a/meta/argument_specs.yml': `
 argument_specs:

@@ -27,7 +27,7 @@ describe('A survey of an Ansible tree', () => {
     ]);
   });
 
-  it('tells what would run unchanged from what would not', () => {
+  it('distinguishes what would run unchanged from what would not', () => {
     const survey = surveyOf({
       'site.yml': '- hosts: all\n  roles: [web]\n',
       'other.yml':
@@ -71,7 +71,7 @@ describe('A survey of an Ansible tree', () => {
     expect(survey.units[0]?.reasons.map((reason) => reason.subject)).toContain('zypper');
   });
 
-  it('tells what only a condition leads to from what is refused', () => {
+  it('distinguishes conditional findings from refused ones', () => {
     const survey = surveyOf({
       'site.yml': '- hosts: all\n  roles: [web]\n',
       'static.yml': '- hosts: all\n  tasks:\n    - import_tasks: tasks/theirs.yml\n      when: x is defined\n',

@@ -85,7 +85,7 @@ describe('A task', () => {
     expect(task('- command: /bin/true\n  with_ansible.builtin.items: [a]\n').loop?.kind).toBe('items');
   });
 
-  it('takes a condition that is one, whatever its YAML type', () => {
+  it('accepts a valid condition of any YAML type', () => {
     expect(task('- command: /bin/true\n  when: [true, a]\n').keywords.when.map((one) => one.text)).toEqual([
       'true',
       'a',

@@ -18,7 +18,7 @@ const debug = (expression: string, rest = ''): string => `- debug:\n    msg: >-\
 const run = '- command: /bin/a\n  register: r\n';
 const runEach = '- command: /bin/a\n  register: r\n  loop: [1, 2]\n';
 
-describe('What no value could do is an error', () => {
+describe('An operation that fails for every value is an error', () => {
   it.each([
     [debug("'text' + 1"), 'playbook/type-mismatch: "+" is not supported between str and int'],
     [debug("'a' - 1"), 'playbook/type-mismatch: "-" is not supported between str and int'],
@@ -84,7 +84,7 @@ describe('What no value could do is an error', () => {
   });
 });
 
-describe('What some value could do is none', () => {
+describe('An operation that works for some value is accepted', () => {
   it.each([
     debug("'text' ~ 1"),
     debug("'a' * port"),
@@ -119,7 +119,7 @@ describe('What some value could do is none', () => {
     expect(of(text, { files: { 'more/a.yml': 'port: many\n' } })).toEqual([]);
   });
 
-  it('a branch that may not be taken is worth a warning, and none where it asks for the type', () => {
+  it('a conditional branch gives a warning, unless its condition tests the type', () => {
     expect(of(debug("'x' + port if r is defined else ''", '  vars: {r: "{{ name }}"}\n'))).toEqual([
       'warning playbook/type-mismatch: "+" is not supported between text and an integer',
     ]);

@@ -282,14 +282,14 @@ describe('Groups and hosts', () => {
     ]);
   });
 
-  it('a host that a task is delegated to is nearly another', () => {
+  it('a misspelled host in delegate_to', () => {
     expect(of('- ping: {}\n  delegate_to: localost\n- ping: {}\n  delegate_to: bastion.example.com\n')).toEqual([
       'site.yml:4:20 warning playbook/unknown-host: The inventory has no host "localost", and there is one with nearly the same name',
     ]);
   });
 });
 
-describe('What a play says of itself', () => {
+describe('The keywords of a play', () => {
   const ofPlay = (text: string): readonly string[] =>
     said(`- hosts: ${text}\n  vars: {own: web}\n  tasks: [{command: /bin/a}]\n`, { inventory });
 

@@ -27,7 +27,7 @@ describe('Variables that a play declares', () => {
     expect(saidWith({ web1: 'port: "80"', web2: 'port: "{{ 80 + 1 }}"' })).toEqual([]);
   });
 
-  it('are missed on each host that does not have them', () => {
+  it('are reported for each host that lacks them', () => {
     expect(saidWith({ web1: 'port: 80' })).toEqual([
       'site.yml:5:11 args/missing-parameter: The play needs "port", which web2 does not have (Define it in the inventory, in vars or with -e)',
     ]);
@@ -49,7 +49,7 @@ describe('Variables that a play declares', () => {
     ]);
   });
 
-  it('are looked at with what the strongest place says for a host', () => {
+  it('are checked with the definition of highest precedence for a host', () => {
     expect(saidWith({ web: 'port: many', web1: 'port: 80', web2: 'port: 81' })).toEqual([]);
   });
 

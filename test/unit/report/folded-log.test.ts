@@ -148,7 +148,7 @@ describe('the folded log', () => {
     expect(proposed({ ...end, unfinished: true })).toBe('  hlb play site.yml --check');
   });
 
-  it('takes failures for the same that differ in the name and the address of the host alone', () => {
+  it('treats failures as equal if only the name and address of the host differ', () => {
     const refused = (host: string, address: string): Partial<HostResult> => {
       const failure: Failure = {
         reason: 'unreachable',
@@ -178,7 +178,7 @@ describe('the folded log', () => {
     expect(lines).toContain(`✖ Check  w30  Problem ${'x'.repeat(30)}`);
   });
 
-  it('does not alarm where a failure was ignored or rescued', () => {
+  it('does not highlight a failure that was ignored or rescued', () => {
     const passed = { w1: { ...broken, ignored: true }, w2: { ...broken, rescued: true } };
     const lines = shown([...task('t1', 'Try', many(5), passed), runEnd({ w1: counts({ ignored: 1 }) })]);
     expect(lines.slice(0, 2)).toEqual([
@@ -224,7 +224,7 @@ describe('the folded log', () => {
     expect(lines).toContain('Lowest margin: 2 live API backends on w2');
   });
 
-  it('tells after a check how to make the changes', () => {
+  it('says after a check how to make the changes', () => {
     const changes = task('t1', 'Configure', ['w1'], { w1: { outcome: 'changed' } });
     const lines = shown([runStart(true), playStart(['w1']), ...changes, runEnd({ w1: counts({ changed: 1 }) })], {
       command,

@@ -208,7 +208,7 @@ describe('the plain report with -v', () => {
     expect(shown(events)).toBe(text('', 'TASK [Write]  site.yml:4:7', '  [w1] write /etc/a (12 bytes)'));
   });
 
-  it('repeats the header where tasks come mixed, and tells delegation, rescue and retries', () => {
+  it('repeats the header where tasks come mixed, and reports delegation, rescue and retries', () => {
     expect(
       shown([
         taskStart('t1', 'A'),
@@ -242,7 +242,7 @@ describe('the plain report with -v', () => {
     );
   });
 
-  it('tells batches, guards, warnings and plays without hosts', () => {
+  it('reports batches, guards, warnings and plays without hosts', () => {
     expect(
       shown([
         {

@@ -31,7 +31,7 @@ describe('a lost request', () => {
     expect(count(saw, [here])).toEqual([1, 2, 0]);
   });
 
-  it('is told with its host and time where it is not the fault of anything', () => {
+  it('is reported with its host and time if no task caused it', () => {
     const { examples } = lossesOf([client('w1', [12_000, 12_040])], run, []);
     expect(examples).toEqual(['w1 2000 ms after the start of hlb, within 40 ms: refused']);
   });
@@ -43,13 +43,13 @@ describe('the lowest margin', () => {
     servers: servers.map(([at, ...up]) => ({ type: 'servers' as const, at, up })),
   });
 
-  it('counts what a node has up and what is ready in truth', () => {
+  it('counts the servers that a node has up and that are really ready', () => {
     const ready = [{ at: 0, ready: ['a', 'b', 'c'] }];
     expect(lowestMargin([watched([1, 'a', 'b'], [5, 'a', 'b', 'c'])], ready)?.margin).toBe(2);
     expect(lowestMargin([watched([1, 'a', 'b']), watched([1, 'd'])], ready)?.margin).toBe(0);
   });
 
-  it('falls when a server dies that a node still believes up', () => {
+  it('falls when a server dies that a node still lists as up', () => {
     const ready = [
       { at: 0, ready: ['a', 'b'] },
       { at: 7, ready: ['b'] },

@@ -13,7 +13,7 @@ function recordingClock(): { readonly clock: Clock; readonly slept: number[] } {
 describe('retries', () => {
   const signal = new AbortController().signal;
 
-  it('wait longer each time, within bounds, by chance', async () => {
+  it('wait longer each time, with jitter and within bounds', async () => {
     const { clock, slept } = recordingClock();
     let made = 0;
     const result = await withRetries(
@@ -28,7 +28,7 @@ describe('retries', () => {
     expect(slept).toEqual([125, 250, 500, 1000, 1875, 1875, 1875]);
   });
 
-  it('end with what is not worth it, with the last attempt, and when told to stop', async () => {
+  it('end at a permanent error, after the last attempt, and when they are cancelled', async () => {
     const { clock, slept } = recordingClock();
     const options = { clock, random: () => 0, attempts: 3, signal };
     expect(
@@ -59,7 +59,7 @@ describe('retries', () => {
 });
 
 describe('a gate', () => {
-  it('lets so many through at once for each key, the others in their order', async () => {
+  it('limits concurrent calls for each key, and queues the others in order', async () => {
     const gate = createGate(2);
     const open: (() => void)[] = [];
     const begun: string[] = [];
@@ -123,7 +123,7 @@ describe('the channels of a connection', () => {
     expect(closed).toEqual(['b']);
   });
 
-  it('are given to who waits when a shell becomes idle', async () => {
+  it('go to a waiting task when a shell becomes idle', async () => {
     const slots = createSlots();
     const mine = [await slots.take('work'), await slots.take('work'), await slots.take('work')];
     const waiting = slots.take('work');

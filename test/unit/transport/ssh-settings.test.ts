@@ -44,7 +44,7 @@ describe('arguments for ssh', () => {
 });
 
 describe('the settings of a host', () => {
-  it('are those of ssh where nothing is said', () => {
+  it('are those of ssh by default', () => {
     expect(settings('', { user: 'ops' }, { SSH_AUTH_SOCK: '/run/agent' })).toMatchObject({
       host: 'alias',
       port: 22,

@@ -40,7 +40,7 @@ describe('a scope', () => {
     expect(evaluate('a | to_json', scope)).toMatchObject({ kind: 'failed', error: { reason: 'undefined' } });
   });
 
-  it('tells an undefined variable inside a variable with its place', () => {
+  it('reports an undefined variable inside a variable with its place', () => {
     const outcome = evaluate('a', scopeOf('a: "{{ b }}"\nb: "x {{ misspelt }}"\nmisspellt: 1'));
     if (outcome.kind !== 'failed') throw new Error('Expected a failure');
     expect(outcome.error).toMatchObject({ reason: 'undefined', help: 'Did you mean "misspellt"?' });

@@ -80,7 +80,7 @@ describe('a term', () => {
     expect(constant('{"__ansible_vault": "v"}', { json: true, decrypt: () => ok('open') })).toBe('open');
   });
 
-  it('with a template that cannot be read tells where, and stays as written', () => {
+  it('with a template that cannot be read reports the place, and stays as written', () => {
     const { term, diagnostics } = compile('a: "x {% for b %}"\n');
     expect(diagnostics.map((one) => one.severity)).toContain('error');
     expect(constantOf(term)).toEqual(new Map([['a', 'x {% for b %}']]));

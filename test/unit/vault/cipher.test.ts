@@ -25,7 +25,7 @@ describe('openVault', () => {
     expect(openVault(`${withId}\n`, 'open sesame')).toEqual({ ok: true, value: Buffer.from('topsecret ü\n') });
   });
 
-  it('opens a vault that YAML has indented, or Windows has touched', () => {
+  it('opens a vault that YAML has indented, or that has Windows line endings', () => {
     expect(openVault(plainHeader.replaceAll('\n', '\n    '), 'open sesame').ok).toBe(true);
     expect(openVault(plainHeader.replaceAll('\n', '\r\n'), 'open sesame').ok).toBe(true);
   });

@@ -489,7 +489,7 @@ describe('a mistake in YAML', () => {
     ]);
   });
 
-  it('is no matter of how often it stands there: texts in quotes that go on to the left of their keys, or after tabs', () => {
+  it('does not depend on the number of repetitions: texts in quotes that go on to the left of their keys, or after tabs', () => {
     const count = 1000;
     const loose = Array.from({ length: count }, (_, index) => `  - a: "{{ x${index}\n  | y\n }}"\n    b: ['p`);
     const { root, diagnostics } = parse(`list:\n${loose.map((one) => `${one}\n\tq']\n`).join('')}`);
@@ -508,7 +508,7 @@ describe('a mistake in YAML', () => {
     expect(scalar === undefined ? '' : textAt(scalar.place(17, 20))).toBe('bar');
   });
 
-  it('of aliases that unfold without end is refused in no time', () => {
+  it('of aliases that expand without end is refused quickly', () => {
     const levels = 'bcdefghij';
     const text = lines(
       'a: &a [x, x, x, x, x, x, x, x, x]',

@@ -52,7 +52,7 @@ describe('the server', () => {
     expect(await findServer([[url]], options)).toEqual({ ok: true, value: { url, tlsName: 'kubernetes' } });
   });
 
-  it('is none that is dead, not ready, or of another cluster', async () => {
+  it('is never one that is dead, not ready, or of another cluster', async () => {
     const urls = [dead, await urlOf(answering(500)), await urlOf(answering(200, selfSigned()))];
     expect(await findServer([urls], options)).toEqual({
       ok: false,
