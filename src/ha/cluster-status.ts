@@ -136,7 +136,7 @@ function nodeStatus(node: string, placement: string, { cluster, answers, apart }
 function apiServers({ cluster, view }: StatusInput): readonly ApiServerStatus[] {
   return cluster.apiServers.map((server) => ({
     ...server,
-    ...(view.ready.get(server.name) ?? { ready: false, error: 'nobody could ask it' }),
+    ...(view.ready.get(server.name) ?? { ready: false, error: 'no host could ask it' }),
   }));
 }
 

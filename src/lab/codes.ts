@@ -38,7 +38,7 @@ export const labCodes: CodeTable = {
   'lab/image-gone': {
     title: 'The image of a lab was deleted',
     explanation:
-      'The hosts of a lab lie on an image in the cache. Without it they cannot be started again: create the lab again.',
+      'The hosts of a lab are based on an image in the cache. Without it they cannot be started again: create the lab again.',
   },
   'lab/not-removed': {
     title: 'Part of a lab could not be removed',
@@ -57,7 +57,7 @@ export const labCodes: CodeTable = {
   'lab/bad-k8s-dir': {
     title: 'The folder of Kubernetes binaries is not complete',
     explanation:
-      'With --k8s-dir the hosts run what lies there: bin/ needs kubelet, kubeadm and kubectl, and may have crictl; images/ has the images as tar files. The lab downloads the images that kubeadm names and that are not there.',
+      'With --k8s-dir the hosts run the programs in that folder: bin/ needs kubelet, kubeadm and kubectl, and may have crictl; images/ has the images as tar files. The lab downloads the images that kubeadm names and that are not there.',
   },
   'lab/bad-options': {
     title: 'The options of the lab do not fit together',

@@ -1,9 +1,9 @@
 const bsd = 'It is for systems that hlb does not manage';
-const connection = 'curl or wget of the host speaks; what shapes their connections stands in their own configuration';
+const connection = 'The host sends requests with curl or wget; set this in their own configuration';
 const attributes = "hlb does not set a file system's own attributes; use chattr with the command module";
 const vault = 'Files of the controller are always decrypted where they are encrypted';
-const local = 'Accounts are made by shadow, which writes to the files of the host anyway';
-const internal = "It is for the inside of Ansible's own module";
+const local = 'hlb uses the tools of shadow, which always write local accounts';
+const internal = "It is internal to Ansible's module";
 const ranges = 'Name the number itself with uid or gid, or set the range in /etc/login.defs';
 
 /** Parameters of Ansible's modules that hlb does not support, with the reason or an alternative. */
@@ -18,7 +18,7 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     download_only: 'hlb installs packages; use dnf download with the command module',
     installroot: 'hlb looks at the packages of the running system',
     list: 'Use package_facts, or dnf list with the command module',
-    update_only: 'Ask for the packages that package_facts found',
+    update_only: 'Name only packages that package_facts found',
     validate_certs: 'Use sslverify, which is for repositories',
   },
   file: { attributes },
@@ -26,7 +26,7 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     checksum_algorithm: 'Checksums are SHA-1; use the stat module for others',
     encoding: 'Contents are read as UTF-8',
     exact_mode: 'Choose among the results by their mode, with selectattr',
-    follow: 'Links are not followed, so that no circle is',
+    follow: 'hlb does not follow links, since they may form a cycle',
     mode: 'Choose among the results by their mode, with selectattr',
   },
   get_url: {
@@ -34,8 +34,8 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     ciphers: connection,
     client_cert: connection,
     client_key: connection,
-    decompress: 'What was sent is kept as it is',
-    tmp_dest: 'The new file lies beside the old one until it takes its place',
+    decompress: 'hlb saves the response without decompressing it',
+    tmp_dest: 'The new file is always written beside the old one, and then replaces it',
     unredirected_headers: connection,
     use_gssapi: connection,
     use_netrc: connection,
@@ -45,13 +45,13 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     archive: 'Use git archive with the command module',
     archive_prefix: 'Use git archive with the command module',
     gpg_allowlist: 'Verify with git verify-commit, by the command module',
-    reference: 'Every clone is whole by itself',
-    separate_git_dir: 'The repository lies in .git below dest',
+    reference: 'hlb always makes a complete clone',
+    separate_git_dir: 'The repository is always in .git below dest',
     verify_commit: 'Verify with git verify-commit, by the command module',
   },
   group: { gid_max: ranges, gid_min: ranges, local },
   ini_file: { attributes },
-  iptables: { numeric: 'Rules are asked for one by one, so that no names are looked up' },
+  iptables: { numeric: 'hlb checks each rule with iptables and resolves no names' },
   lineinfile: { attributes },
   mount: { opts_no_log: 'Write no_log: true beside the module, which hides all that the task says' },
   replace: { attributes },
@@ -62,15 +62,15 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     _local_rsync_path: internal,
     _ssh_args: internal,
     _substitute_controller: internal,
-    link_dest: 'Every file is written by itself; make links with the file module and state: hard',
+    link_dest: 'hlb writes every file separately; create links with the file module and state: hard',
   },
   systemd: { force: 'Remove the link that is in the way with the file module' },
   template: { attributes },
-  unarchive: { attributes, io_buffer_size: 'Python does not unpack it' },
+  unarchive: { attributes, io_buffer_size: 'hlb unpacks with tar or unzip, which need no buffer size' },
   uri: {
     attributes,
     ciphers: connection,
-    decompress: 'What was sent is kept as it is',
+    decompress: 'hlb saves the response without decompressing it',
     unredirected_headers: connection,
     use_gssapi: connection,
     use_netrc: connection,

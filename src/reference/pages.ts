@@ -109,7 +109,7 @@ export function keywordPage(keyword: Keyword): Page {
         kind: 'table',
         head: [],
         rows: [
-          ['stands in', where],
+          ['allowed in', where],
           ['takes', takes],
         ],
       },

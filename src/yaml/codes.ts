@@ -64,7 +64,7 @@ export const yamlCodes = {
     explanation: 'Inside of [ ] and { } items are separated by commas: `[a, b]`, `{a: 1, b: 2}`.',
   },
   'yaml/bad-escape': {
-    title: 'An escape that YAML does not know stands in double quotes',
+    title: 'A string in double quotes has an unknown escape',
     explanation:
       'In double quotes a backslash begins an escape such as \\n or \\t. For a backslash itself, as in regular expressions and Windows paths, write two, or use single quotes, where it means nothing special.',
   },
@@ -84,7 +84,7 @@ export const yamlCodes = {
   'yaml/alias-bomb': {
     title: 'Aliases unfold to far more values than the file holds',
     explanation:
-      'A few lines of aliases to lists of aliases can stand for billions of values. No honest file needs that; hlb stops before memory runs out.',
+      'A few lines of aliases to lists of aliases can stand for billions of values. No ordinary file needs that; hlb stops before memory runs out.',
   },
   'yaml/bad-merge': {
     title: 'A merge key has a value that cannot be merged',

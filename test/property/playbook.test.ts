@@ -86,7 +86,7 @@ const play = fc.record(
 );
 
 describe('Reading anything', () => {
-  it('never throws, and every place lies inside of the text', () => {
+  it('never throws, and every place is inside the text', () => {
     fc.assert(
       fc.property(fc.oneof(fc.array(fc.oneof(play, task), { maxLength: 3 }), value), (tree) => {
         const { diagnostics, playbooks } = load(JSON.stringify(tree, null, 1), { inventory });

@@ -40,7 +40,7 @@ export function surveyText({ units, beside }: Survey): string {
     ...part('What is wrong in any case', (kind) => kind === 'mistake'),
     ...(beside.length === 0
       ? []
-      : ['What lies beside and is not used', ...countReasons(beside).flatMap(reasonLines), '']),
+      : ['Other files that hlb does not use', ...countReasons(beside).flatMap(reasonLines), '']),
   ].join('\n');
 }
 

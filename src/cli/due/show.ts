@@ -63,7 +63,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   if (options.yes !== true) {
     const answer = await createAsk(system)('\nRun all of this now? [y/N]', true);
     if (answer === undefined) {
-      const help = 'Give --yes where nobody can answer';
+      const help = 'Give --yes to run without the question';
       const diagnostics = [
         problem('cli/no-terminal', 'hlb apply asks before it changes anything, and there is no terminal', help),
       ];

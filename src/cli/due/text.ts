@@ -69,9 +69,7 @@ function itemLines(one: PreviewedWork, options: string, lead: string, paint: Pai
     ...reasons.slice(1).map((reason) => `${indent}${reason}`),
     ...(lowest === undefined || refused !== undefined
       ? []
-      : [
-          `${indent}lowest on the way: ${counted(lowest.live, 'live API server')} behind the balancer of ${lowest.node}`,
-        ]),
+      : [`${indent}lowest margin: ${counted(lowest.live, 'live API server')} behind the balancer of ${lowest.node}`]),
     ...(refused === undefined ? [] : [`${indent}would be refused now: ${refused}`]),
   ];
   return [

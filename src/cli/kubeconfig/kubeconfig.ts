@@ -162,7 +162,7 @@ async function newCredentials(
   const credentials = { cert: cert.value, key };
   const why = await whyRejected(server, credentials, requests);
   if (why === undefined) return ok(credentials);
-  const help = 'Check the clocks of the control planes, and that nothing on the way ends TLS';
+  const help = 'Check the clocks of the control planes, and that no proxy in between terminates TLS';
   return err(problem('cli/no-certificate', `${server.url} does not accept the new certificate: ${why}`, help));
 }
 

@@ -157,7 +157,7 @@ function lockedFailure(host: string, holder: LockHolder): Failure {
     reason: 'locked',
     message: `Nothing was changed by this task. Another run has ${holderText(host, holder)}`,
     retry: 'transient',
-    help: `Wait until that run is over, or give a longer --lock-timeout; "hlb lock break" takes the lock away`,
+    help: `Wait until that run is over, or give a longer --lock-timeout; "hlb lock break" removes the lock`,
   };
 }
 

@@ -76,12 +76,12 @@ export const ipFilters: readonly Filter[] = [
       return sum === undefined ? fail('value', 'The sum is not an address') : addressText(sum);
     },
   }),
-  usable('next_nth_usable', 'Gives the usable address that stands so many after this one', 1n),
-  usable('previous_nth_usable', 'Gives the usable address that stands so many before this one', -1n),
+  usable('next_nth_usable', 'Gives the usable address that is the given number of places after this one', 1n),
+  usable('previous_nth_usable', 'Gives the usable address that is the given number of places before this one', -1n),
   defineFilter({
     name: 'network_in_network',
     collection,
-    summary: 'Whether an address or network lies in this network',
+    summary: 'Whether an address or network is in this network',
     params: [required('test')],
     run: (value, [other]) =>
       within(networkOf(other ?? null, 'The tested value'), networkOf(value, 'The input of "network_in_network"')),
@@ -89,7 +89,7 @@ export const ipFilters: readonly Filter[] = [
   defineFilter({
     name: 'network_in_usable',
     collection,
-    summary: 'Whether an address or network lies among the usable addresses of this network',
+    summary: 'Whether an address or network is among the usable addresses of this network',
     params: [required('test')],
     run(value, [other]) {
       const around = networkOf(value, 'The input of "network_in_usable"');
@@ -103,7 +103,7 @@ export const ipFilters: readonly Filter[] = [
   defineFilter({
     name: 'reduce_on_network',
     collection,
-    summary: 'Keeps the addresses that lie in a network',
+    summary: 'Keeps the addresses that are in a network',
     params: [required('network')],
     run(value, [network], rt) {
       const around = networkOf(network ?? null, 'The network');

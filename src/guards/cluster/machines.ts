@@ -38,7 +38,7 @@ export function unknownHostProblem(
   for (const [name, { disrupts, lists }] of unknownHosts) {
     const counted = what.filter((one) => disrupts.has(one));
     if (counted.length === 0 && lists.length === 0) continue;
-    const takes = counted.length === 0 ? 'loads a list of servers' : `may take ${counted.join(' and ')} away`;
+    const takes = counted.length === 0 ? 'loads a list of servers' : `may disrupt the ${counted.join(' and the ')}`;
     return {
       message: `A task that ${takes} is delegated to "${name}", which is neither the name nor the address of a host of the inventory`,
       help: 'Put that host into the inventory, or say "disrupts: nothing" on the task where it disrupts nothing',

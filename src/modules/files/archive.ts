@@ -78,7 +78,7 @@ function problemOf(p: Params, sources: Sources, dest: string, seen: Seen): strin
   if (sources.paths.includes(dest)) return `"${dest}" cannot be packed into itself`;
   const holder = sources.directories.find((one) => dest.startsWith(`${one.replace(/\/+$/, '')}/`));
   if (p.remove && holder !== undefined) {
-    return `The archive "${dest}" lies in "${holder}", which "remove" would remove`;
+    return `The archive "${dest}" is inside "${holder}", which "remove" would remove`;
   }
   return undefined;
 }

@@ -125,7 +125,7 @@ function planOf(p: Params, seen: Seen): Plan {
 function planAttributesOnly(p: Params, fact: FileFact): Plan {
   if (!fact.exists) {
     return refuse(`file (${p.path}) is absent, cannot continue`, {
-      help: 'Say state: touch or state: directory to make it, or use the copy module',
+      help: 'Set state: touch or state: directory to create it, or use the copy module',
       result: { path: p.path, state: 'absent' },
     });
   }

@@ -85,7 +85,7 @@ export default defineModule({
     if (!p.update) return plan([], { why: 'it is there, and "update" is off' });
     if (state.modified && !p.force) {
       return refuse(`Local modifications exist in the destination: ${p.dest} (force=no).`, {
-        help: 'Commit or remove them, or say force: true to throw them away',
+        help: 'Commit or remove them, or set force: true to discard them',
       });
     }
     const isThere = state.before?.startsWith(wanted.hash) === true;

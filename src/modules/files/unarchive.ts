@@ -145,7 +145,7 @@ function planUnpack(p: Params, archive: string, seen: Seen, cleanup: readonly Ch
   if (!seen(archiveQuery(archive)).exists) return refuse(`Source '${p.src}' does not exist`);
   if (!differs(p, archive, seen)) {
     const changes = [...redress(p, archive, seen), ...cleanup];
-    return plan(changes, changes.length === 0 ? { why: 'everything in the archive lies there already' } : {});
+    return plan(changes, changes.length === 0 ? { why: 'all files of the archive are already unpacked' } : {});
   }
   const unpack: Unpack = {
     kind: 'unpack',

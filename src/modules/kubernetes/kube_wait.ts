@@ -71,7 +71,7 @@ export default defineModule({
   observe: (p, _seen, _inputs, context) => [query(p, context)],
   plan: (p, seen, _inputs, context) =>
     context.check && !seen(query(p, context)).met
-      ? plan([], { unknown: 'what it waits for may be a task that check mode does not run' })
+      ? plan([], { unknown: 'what it waits for may depend on a task that check mode does not run' })
       : plan([], { why: 'waiting changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, context) => {
     const { met, elapsedMs, last } = seen(query(p, context));

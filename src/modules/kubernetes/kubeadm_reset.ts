@@ -90,7 +90,7 @@ export default defineModule({
     const plugins = p.cni ? seen(networks).entries.map((one) => one.path) : [];
     const cleaning = plugins.map((name): Change => removePath(`${networks.path}/${name}`));
     if (left.length === 0)
-      return plan(cleaning, cleaning.length === 0 ? { why: 'the host has nothing of kubeadm' } : {});
+      return plan(cleaning, cleaning.length === 0 ? { why: 'the host has no files of kubeadm' } : {});
     const problem = p.check_quorum ? quorumProblem(seen) : undefined;
     if (problem !== undefined) {
       return refuse(`Resetting this host could cost etcd its quorum: ${problem}`, {

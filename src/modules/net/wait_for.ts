@@ -170,7 +170,7 @@ export default defineModule({
     const fact = seen(query);
     if (fact.met) return plan([], { why: 'waiting changes nothing' });
     if (context.check)
-      return plan([], { unknown: 'what it waits for may come of a task that check mode does not run' });
+      return plan([], { unknown: 'what it waits for may be created by a task that check mode does not run' });
     const last = fact.last.trim();
     return refuse(timeoutText(p), {
       ...(last === '' ? {} : { help: `Last seen: ${last}` }),

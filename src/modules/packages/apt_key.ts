@@ -114,10 +114,7 @@ export default defineModule({
     if (there) return plan([], { why: 'apt trusts the key' });
     const stdin = p.data === undefined ? {} : { stdin: p.data };
     const add: Change = runShell(addScript(p), { ...stdin, touches, summary: 'apt-key add' });
-    return plan(
-      [add],
-      p.id === undefined ? { unknown: 'without an id nobody knows which key it is before it is added' } : {},
-    );
+    return plan([add], p.id === undefined ? { unknown: 'without an id, the key is not known before it is added' } : {});
   },
   result: (p, _seen, _plan, done) => {
     const [outcome] = done;

@@ -128,7 +128,9 @@ function specOf(p: Params): EditSpec {
 function planLimit(p: Params, seen: Seen, context: Context): Plan {
   const fact = seen(editQuery(p.dest));
   if (!fact.exists && fact.parentMissing) {
-    return refuse(`The directory of "${p.dest}" does not exist`, { help: 'Check "dest"; the package of PAM makes it' });
+    return refuse(`The directory of "${p.dest}" does not exist`, {
+      help: 'Check "dest"; the package of PAM creates it',
+    });
   }
   return planEdit(specOf(p), (old) => edit(p, old), seen, context);
 }

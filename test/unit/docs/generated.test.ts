@@ -23,7 +23,7 @@ describe('what is made of definitions', () => {
     });
   }
 
-  it('is all that lies in its folders', () => {
+  it('is all that its folders contain', () => {
     const folders = [...new Set([...files.keys()].map((path) => path.replace(/\/[^/]+$/, '')))];
     const there = folders.flatMap((folder) =>
       readdirSync(join(project, folder), { encoding: 'utf8', withFileTypes: true })

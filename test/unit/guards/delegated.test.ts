@@ -40,7 +40,7 @@ describe('work that is delegated', () => {
     expect(verdict).toMatchObject({
       verdict: 'refuse',
       message:
-        'A task that may take node away is delegated to "198.51.100.7", which is neither the name nor the address of a host of the inventory',
+        'A task that may disrupt the node is delegated to "198.51.100.7", which is neither the name nor the address of a host of the inventory',
     });
     expect(verdict.help).toContain('disrupts: nothing');
     expect(ask(quorum, {}, world, { 'somewhere.example': { disrupts: ['balancer'] } }).verdict).toBe('pass');

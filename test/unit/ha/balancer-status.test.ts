@@ -239,7 +239,7 @@ describe('a balancer whose configuration hlb did not write', () => {
     expect(answers({ file: fileOf(foreign, started + 1000) }).backends).toBeUndefined();
   });
 
-  it('has loaded the single file that its pod mounts, whatever lies in the directory', () => {
+  it('has loaded the single file that its pod mounts, whatever else is in the directory', () => {
     const manifest = fileOf('volumes:\n- hostPath: {path: /etc/kubernetes/haproxy-apiserver-lb.cfg, type: File}\n');
     const files = (changed: number) => ({
       '/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml': manifest,

@@ -42,7 +42,7 @@ export function planLink(p: PathSpec, seen: Seen): Plan {
   if (obstacle !== undefined) return obstacle;
   if (!pointedAt.exists && !p.force) {
     return refuse(`The source file "${target}" does not exist`, {
-      help: 'Say force: true to create the link anyway',
+      help: 'Set force: true to create the link anyway',
     });
   }
   const src = p.src ?? target;
@@ -96,7 +96,7 @@ function obstacleTo(p: PathSpec, fact: FileFact, what: 'symlink' | 'hard link', 
   if (!fact.exists) return undefined;
   if (!p.force) {
     return refuse(`Refusing to convert from ${stateWord(fact.type)} to ${what} for "${p.path}"`, {
-      help: 'Say force: true to replace what exists',
+      help: 'Set force: true to replace what exists',
     });
   }
   if (fact.type === 'directory' && seen(directory(p.path, { depth: 1 })).entries.length > 0) {

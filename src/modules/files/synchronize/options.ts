@@ -134,7 +134,7 @@ const instead: Readonly<Record<string, string>> = {
   'rsync-path': 'hlb runs no rsync on the host; set "become: true" to write as root',
   backup: 'Use the copy module with backup: true, which keeps the old file beside the new one',
   'dry-run': 'Use check_mode: true',
-  'hard-links': 'Every file is written by itself; make links with the file module and state: hard',
+  'hard-links': 'hlb writes every file separately; create links with the file module and state: hard',
   update: 'Files of the controller always replace those of the host; with --ignore-existing they never do',
 };
 

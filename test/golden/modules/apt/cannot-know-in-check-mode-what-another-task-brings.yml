@@ -1,5 +1,5 @@
 check: true
-why: the repository may come of a task before this one
+why: the repository may be created by a task before this one
 params: { name: nope, update_cache: true }
 rounds: 2
 host:

@@ -1,4 +1,4 @@
-why: the source stands in another file
+why: another file has the source
 params: { repo: "deb http://deb.debian.org/debian bookworm main", filename: x }
 host:
   - { ask: { kind: command }, fact: { stdout: "/etc/apt/sources.list:deb   http://deb.debian.org/debian bookworm main # comment\n" } }

@@ -1,4 +1,4 @@
-why: the order of options says nothing
+why: the order of options does not matter
 params: { user: root, key: ssh-ed25519 AAAAC3Nz me@x, key_options: 'no-pty,command="/bin/a, b"' }
 host:
   - { ask: { kind: user }, fact: { exists: true, uid: 0, gid: 0, home: /root } }

@@ -1,4 +1,4 @@
-why: the container may come of a task that check mode does not run, so nobody waits two minutes for it
+why: the container may be started by a task that check mode does not run, so the task does not wait
 check: true
 rounds: 2
 params: { pod: haproxy-apiserver-lb, container: haproxy }

@@ -1,4 +1,4 @@
-why: what it waits for may be a task that check mode does not run
+why: what it waits for may depend on a task that check mode does not run
 check: true
 params: { kind: node, name: w1 }
 host:

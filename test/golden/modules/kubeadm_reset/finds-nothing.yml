@@ -1,4 +1,4 @@
-why: the host has nothing of kubeadm
+why: the host has no files of kubeadm
 params: {}
 host:
   - { ask: {"kind": "file"}, fact: {"exists": false} }

@@ -1,4 +1,4 @@
-why: fstab has no such entry, so that neither the mount nor the directory is its work
+why: fstab has no such entry, so the task leaves the mount and the directory alone
 params: { path: /data, state: absent }
 host:
   - { ask: { kind: mounts }, fact: { mounts: [{ source: /dev/vdb1, target: /data, type: ext4, options: rw }] } }

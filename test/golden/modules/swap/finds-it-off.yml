@@ -1,4 +1,4 @@
-why: nothing is swapped to, and fstab names nothing
+why: no swap is active, and fstab names nothing
 params: {}
 host:
   - { ask: { kind: swap } }

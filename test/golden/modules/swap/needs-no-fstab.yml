@@ -1,4 +1,4 @@
-why: nothing is swapped to, and there is no fstab
+why: no swap is active, and there is no fstab
 params: {}
 host:
   - { ask: { kind: swap } }

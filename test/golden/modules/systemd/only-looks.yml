@@ -1,4 +1,4 @@
-why: nothing is asked of the unit but how it is
+why: the task only reads the state of the unit
 params: { name: docker }
 host:
   - { ask: { kind: unit, name: docker.service }, fact: { activeState: active } }

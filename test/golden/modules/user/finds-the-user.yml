@@ -1,4 +1,4 @@
-why: everything that is asked for is so
+why: all requested attributes are already set
 params: { name: app, groups: adm, append: true, shell: /bin/sh, password: "$6$h", home: /srv/app, expires: -1 }
 host:
   - { ask: { kind: user, name: app }, fact: { exists: true, groups: [app, adm, x], passwordHash: "$6$h", home: /srv/app, expires: -1 } }

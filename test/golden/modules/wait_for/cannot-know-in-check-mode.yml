@@ -1,4 +1,4 @@
-why: what it waits for is not there, and may come of a task that check mode does not run
+why: what it waits for is not there, and may be created by a task that check mode does not run
 check: true
 params: { port: 1 }
 host:
