@@ -19,8 +19,8 @@
     - cluster
     - membership
     - living_control_plane
-    - role: joining
-      joining_group: control_plane
+    - role: find_new_nodes
+      find_new_nodes_group: control_plane
   tasks:
     - name: Check the pod network
       import_role:
@@ -29,15 +29,10 @@
 
     # kubeadm adds a member only if all others are healthy.
     - name: Check that all members of etcd are healthy
-      assert:
-        that: "'joining' not in groups or down == []"
-        fail_msg: >-
-          etcd has {{ etcd.healthy }} healthy of {{ etcd.voting }} voting members, and a new one can only join when all are healthy: {{ down | join(', ') }}.
-          Bring them back, see "hlb status", or remove a machine that is gone: remove-control-plane.yml -e node=NAME -e gone=true
-      vars:
-        etcd: "{{ hostvars[living_control_plane].living_etcd }}"
-        addresses: "{{ groups['joining'] | default([]) | map('extract', address_of) | list }}"
-        down: "{% set names = [] %}{% for one in etcd.members if not one.healthy and not one.addresses | intersect(addresses) %}{% set _ = names.append((one.name or one.id) ~ ': ' ~ one.problem) %}{% endfor %}{{ names }}"
+      cluster_check:
+        before: join
+        api: "{{ living_control_plane_info }}"
+        joining: "{{ groups['joining'] | default([]) }}"
       run_once: true
 
 - name: Join the new control planes, one at a time

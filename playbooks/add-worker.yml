@@ -12,8 +12,8 @@
   roles:
     - cluster
     - membership
-    - role: joining
-      joining_group: workers
+    - role: find_new_nodes
+      find_new_nodes_group: workers
   tasks:
     - name: Check the pod network
       import_role:

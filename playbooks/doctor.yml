@@ -9,5 +9,4 @@
   hosts: all
   gather_facts: false
   roles:
-    - cluster
     - doctor

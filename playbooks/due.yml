@@ -4,11 +4,10 @@
 #   hlb plan -i inventory       shows the answer
 #   hlb apply -i inventory      runs what is due
 #
-# The order of the tasks in roles/due is the order of the work. Copy this playbook to add checks of your own with the module "due".
+# Copy this playbook to add checks of your own with the module "due".
 
 - name: Find the playbooks that are due
-  # The group "balancers" exists only if balancers run on separate hosts.
-  hosts: "control_plane:workers{{ ':balancers' if 'balancers' in groups else '' }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   check_mode: true
   roles:

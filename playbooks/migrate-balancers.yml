@@ -27,10 +27,9 @@
         quiet: true
 
     - name: Read the API endpoint of the node
-      kubeadm_info:
-        advertise_address: "{{ node_address }}"
-        api_port: "{{ api_port }}"
-      register: kubeadm_node
+      import_role:
+        name: membership
+        tasks_from: node
 
     - name: Pull the image if it is missing
       shell: crictl inspecti {{ lb_image | quote }} >/dev/null 2>&1 || crictl pull {{ lb_image | quote }}
@@ -50,7 +49,7 @@
       - api_backends:
           allow_gap: true
   vars:
-    balancer_before: "{{ kubeadm_node.balancer or lb_placement }}"
+    balancer_before: "{{ membership_node.balancer or lb_placement }}"
     balancer_directory: "{{ '/etc/kubernetes/haproxy' if balancer_before == 'static_pod' else '/etc/haproxy-apiserver-lb' }}"
     balancer_directory_inside: "{{ '/usr/local/etc/haproxy' if balancer_before == 'static_pod' else '/etc/haproxy-apiserver-lb' }}"
     balancer_keep_loaded: true
@@ -133,7 +132,7 @@
         balancer_configures: "{{ balancer_before != lb_placement }}"
         balancer_keep_loaded: false
         # The clients on the node still use the old port.
-        balancer_other_ports: "{{ [kubeadm_node.endpoint.split(':') | last | int] if kubeadm_node.joined else [] }}"
+        balancer_other_ports: "{{ [membership_node.endpoint.split(':') | last | int] if membership_node.joined else [] }}"
       when: lb_placement == 'service' or balancer_manifest.stat.checksum | default('') != balancer_pod.checksum
 
     - name: Stop the stand-in
@@ -203,7 +202,7 @@
   hosts: control_plane
   gather_facts: false
   vars:
-    cluster_exists: "{{ true in ansible_play_hosts_all | map('extract', hostvars, ['kubeadm_node', 'joined']) | list }}"
+    cluster_exists: "{{ true in ansible_play_hosts_all | map('extract', hostvars, ['membership_node', 'joined']) | list }}"
   roles:
     - cluster
     - role: living_control_plane
@@ -261,11 +260,11 @@
   tasks:
     - name: Wait until the last connection to the old port has ended
       wait_for:
-        port: "{{ kubeadm_node.endpoint.split(':') | last }}"
+        port: "{{ membership_node.endpoint.split(':') | last }}"
         state: drained
         timeout: 120
-        msg: "Something on the node still uses {{ kubeadm_node.endpoint }}. The balancer goes on listening there. Restart what uses it, then run this again"
-      when: kubeadm_node.joined and kubeadm_node.endpoint != control_plane_endpoint
+        msg: "Something on the node still uses {{ membership_node.endpoint }}. The balancer goes on listening there. Restart what uses it, then run this again"
+      when: membership_node.joined and membership_node.endpoint != control_plane_endpoint
 
 - name: Close the old port
   import_playbook: update-backends.yml

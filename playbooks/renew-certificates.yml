@@ -13,9 +13,10 @@
     - cluster
   tasks:
     - name: Check the clock of the host
-      import_role:
-        name: cluster
-        tasks_from: clock-right
+      cluster_check:
+        before: changes
+      check_mode: false
+      any_errors_fatal: true
 
     - name: Renew expired certificates
       kubeadm_certs:

@@ -33,8 +33,8 @@
     - cluster
     - membership
     - living_control_plane
-    - role: joining
-      joining_group: control_plane
+    - role: find_new_nodes
+      find_new_nodes_group: control_plane
   tasks:
     - name: Check the pod network
       import_role:
@@ -43,12 +43,11 @@
 
     # With an even number of members, the new one has already joined in an interrupted run.
     - name: Compare the members of etcd with the inventory
-      assert:
-        that: "'joining' in groups or etcd.voting % 2 == 0 or old == []"
-        fail_msg: "Every other control plane of the inventory is one of the {{ etcd.voting }} members of etcd, so nobody would take the place of {{ groups['leaving'] | join(', ') }}. Put the new host into the group \"control_plane\", or run remove-control-plane.yml"
-      vars:
-        etcd: "{{ hostvars[living_control_plane].living_etcd }}"
-        old: "{{ etcd.members | map(attribute='addresses') | flatten | intersect(groups['leaving'] | map('extract', address_of) | list) }}"
+      cluster_check:
+        before: replacement
+        api: "{{ living_control_plane_info }}"
+        joining: "{{ groups['joining'] | default([]) }}"
+        leaving: "{{ groups['leaving'] }}"
       run_once: true
 
     - name: Remove the etcd member of a dead machine

@@ -19,7 +19,10 @@ export function endpointManifest(
   endpoint: string,
 ): string | undefined {
   // Other settings of kubeadm may name the loopback address too, such as the URL of etcd's metrics.
-  const next = text.replaceAll(/^(\s*(?:controlPlaneEndpoint: ["']?|server: ["']?https:\/\/))127\.0\.0\.1:\d+/gm, `$1${endpoint}`);
+  const next = text.replaceAll(
+    /^(\s*(?:controlPlaneEndpoint: ["']?|server: ["']?https:\/\/))127\.0\.0\.1:\d+/gm,
+    `$1${endpoint}`,
+  );
   if (next === text) return undefined;
   return JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data: { [key]: next } });
 }

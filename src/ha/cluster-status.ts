@@ -1,7 +1,6 @@
-import { sameAddress } from '../core/address.ts';
 import type { Cluster } from './cluster.ts';
 import { type ClusterView, type HostAnswer, nameOf } from './cluster-view.ts';
-import type { EtcdMember } from './etcd-status.ts';
+import { type EtcdMember, isMemberAt } from './etcd-status.ts';
 import type { LoadedBackend } from './loaded-backends.ts';
 import { type MarginVerdict, marginOf } from './margin.ts';
 import { quorumOf, spareMembers } from './quorum.ts';
@@ -145,8 +144,7 @@ function etcdStatus({ etcd }: ClusterView, { apiServers: known }: Cluster): Etcd
   const { members } = etcd;
   const { voting, quorum, left } = quorumOf(members, new Set(), { allowSingle: false });
   const unknown = members.filter(
-    ({ name, addresses }) =>
-      !known.some((one) => one.name === name || addresses.some((address) => sameAddress(address, one.address))),
+    (member) => !known.some(({ name, address }) => name === member.name || isMemberAt(member, [address])),
   );
   return { kind: 'members', members, voting, quorum, healthy: left, spare: spareMembers(members), unknown };
 }

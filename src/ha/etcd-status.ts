@@ -89,13 +89,18 @@ function healthsOf(text: string): ReadonlyMap<string, string> {
   );
 }
 
+/** Reports whether a member runs on one of the addresses. */
+export function isMemberAt(member: Pick<EtcdMember, 'addresses'>, addresses: readonly string[]): boolean {
+  return member.addresses.some((own) => addresses.some((address) => sameAddress(own, address)));
+}
+
 /**
  * Renames members to the names of their API servers in the inventory. kubeadm names members after the node, whose name
  * may differ.
  */
 export function memberNames(members: readonly EtcdMember[], apiServers: readonly Server[]): readonly EtcdMember[] {
   return members.map((member) => {
-    const server = apiServers.find((one) => member.addresses.some((address) => sameAddress(address, one.address)));
+    const server = apiServers.find((one) => isMemberAt(member, [one.address]));
     return member.name === '' || server === undefined ? member : { ...member, name: server.name };
   });
 }

@@ -34,6 +34,9 @@ import unarchive from './files/unarchive.ts';
 import apiserver_restart from './kubernetes/apiserver_restart.ts';
 import balancer_migration from './kubernetes/balancer_migration.ts';
 import balancer_stand_in from './kubernetes/balancer_stand_in.ts';
+import cluster_check from './kubernetes/cluster_check.ts';
+import cluster_findings from './kubernetes/cluster_findings.ts';
+import cluster_info from './kubernetes/cluster_info.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
 import container_image from './kubernetes/container_image.ts';
 import crictl_wait from './kubernetes/crictl_wait.ts';
@@ -47,15 +50,18 @@ import kube_apply from './kubernetes/kube_apply.ts';
 import kube_node from './kubernetes/kube_node.ts';
 import kube_wait from './kubernetes/kube_wait.ts';
 import kubeadm_certs from './kubernetes/kubeadm_certs.ts';
-import kubeadm_info from './kubernetes/kubeadm_info.ts';
 import kubeadm_init from './kubernetes/kubeadm_init.ts';
 import kubeadm_join from './kubernetes/kubeadm_join.ts';
 import kubeadm_reset from './kubernetes/kubeadm_reset.ts';
 import kubeadm_token from './kubernetes/kubeadm_token.ts';
 import kubeadm_upgrade from './kubernetes/kubeadm_upgrade.ts';
 import kubelet_standalone from './kubernetes/kubelet_standalone.ts';
+import machine_findings from './kubernetes/machine_findings.ts';
+import machine_info from './kubernetes/machine_info.ts';
 import network_proof from './kubernetes/network_proof.ts';
+import node_info from './kubernetes/node_info.ts';
 import node_network from './kubernetes/node_network.ts';
+import node_operation from './kubernetes/node_operation.ts';
 import node_wait from './kubernetes/node_wait.ts';
 import pod_network from './kubernetes/pod_network.ts';
 import static_pod from './kubernetes/static_pod.ts';
@@ -103,6 +109,9 @@ import user from './system/user.ts';
 export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
   kubernetes: [
     apiserver_restart,
+    cluster_check,
+    cluster_findings,
+    cluster_info,
     cluster_membership,
     container_image,
     crictl_wait,
@@ -110,23 +119,26 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     etcd_member,
     etcd_snapshot,
     haproxy_config,
-  balancer_migration,
-  balancer_stand_in,
-  endpoint_configmaps,
+    balancer_migration,
+    balancer_stand_in,
+    endpoint_configmaps,
     haproxy_server,
     kube_apply,
     kube_node,
     kube_wait,
     kubeadm_certs,
-    kubeadm_info,
     kubeadm_init,
     kubeadm_join,
     kubeadm_reset,
     kubeadm_token,
     kubeadm_upgrade,
     kubelet_standalone,
+    machine_findings,
+    machine_info,
     network_proof,
+    node_info,
     node_network,
+    node_operation,
     node_wait,
     pod_network,
     static_pod,

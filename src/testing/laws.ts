@@ -90,7 +90,11 @@ function takesExample(module: Module, example: string): void {
     if (field === undefined) ok(module.params.def.catchall, `There is no parameter "${name}"`);
     else refusal(z.safeParse(field, value), name);
   }
-  if (written.length === Object.keys(args).length) refusal(module.params.safeParse(args), 'the example');
+  const takesVariables = Object.entries(module.params.shape).some(
+    ([name, field]) => !(name in args) && metaOf(field)?.['variable'] !== undefined,
+  );
+  if (written.length === Object.keys(args).length && !takesVariables)
+    refusal(module.params.safeParse(args), 'the example');
 }
 
 function refusal(read: z.ZodSafeParseResult<unknown>, what: string): void {

@@ -48,15 +48,7 @@ describe('the role kube_vip', () => {
 
 /** What the earlier tasks of due.yml would have found on a healthy control plane. */
 const healthy = {
-  kubeadm_node: { joined: true, api_ready: true, balancer: '', endpoint: '', problem: '' },
-  due_kube_vip: { stat: { exists: true } },
-  upgrade_node: { own: false, version: 'v1.34.9' },
-  upgrade: { due: false, cluster_version: 'v1.34.9' },
-  certs: { days: 300, certificates: [] },
-  restart: { results: [] },
-  balancer_config: { changed: false },
-  out_of_use: { changed: false },
-  reboot_required: { stat: { exists: false } },
+  due_found: { findings: [], ready: [], working: { cp1: { compare_balancer: false, compare_kube_vip: true } } },
 };
 
 describe('hlb plan', () => {
@@ -66,7 +58,7 @@ describe('hlb plan', () => {
     await write('make.yml', '- hosts: control_plane\n  gather_facts: false\n  roles: [cluster, kube_vip]\n');
     await write('found.json', JSON.stringify(healthy));
     const hlb = `${process.execPath} ${bin} play -i hosts -e lb_placement=kube_vip -e vip_address=10.9.9.9`;
-    const due = `${hlb} ${join(import.meta.dirname, '../../playbooks/due.yml')} -e @found.json --start-at-task 'Check that the shared address is set'`;
+    const due = `${hlb} ${join(import.meta.dirname, '../../playbooks/due.yml')} -e @found.json --start-at-task 'Skip hosts that are broken or have not joined'`;
     const script = `cp -a /etc etc; mount --bind etc /etc; mkdir -p /etc/kubernetes/manifests
 ${hlb} make.yml >&2; ${due}; echo =====; ${due} -e vip_interface=eth7`;
     const { stdout } = await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script], {

@@ -109,10 +109,22 @@
   elsewhere: test/lab/bootstrap.test.ts
 - kubeadm_token: {}
   elsewhere: test/lab/bootstrap.test.ts
-- kubeadm_info: {advertise_address: 127.0.0.1}
+- node_info: {}
   law: reads
-- cluster_membership: {control_planes: [cp1], hosts: {cp1: {belongs: true, joined: true, control_plane: true, api_ready: true, problem: "", ca: [], endpoint_answers: true, endpoint: "127.0.0.1:16443", api_port: 6443, version: v1.34.9, cgroup_driver: systemd, balancer: static_pod }}, endpoint: "127.0.0.1:16443"}
+- machine_info: {}
   law: reads
+- cluster_info: {}
+  law: reads
+- node_operation: {operation: reboot}
+  law: reads
+- cluster_check: {before: changes}
+  law: reads
+- cluster_findings: {hosts: []}
+  law: reads
+- machine_findings: {hosts: []}
+  law: reads
+- cluster_membership: {}
+  elsewhere: test/lab/bootstrap.test.ts
 - node_network: {node_name: w1, node_address: 192.0.2.21}
   law: reads
 - pod_network: {plugin: none, hosts: [], cluster_exists: false}

@@ -57,9 +57,6 @@ const computed = [
   'endpoints_by_placement',
   'unknown_nodes',
   'without_unknown',
-  'clock_is_off',
-  'clock_difference',
-  'clock_amount',
 ];
 const given = (values: Readonly<Record<string, string>>): readonly string[] => [
   '-e',

@@ -1,5 +1,8 @@
 import { z } from 'zod';
+import { Finding } from '../../cluster/rules/finding.ts';
+import { inOrderOfWork } from '../../cluster/rules/order.ts';
 import type { Event } from '../../core/events.ts';
+import { addTo } from '../../core/lists-by-key.ts';
 import type { JsonObject } from '../../core/value.ts';
 
 /** Work that the module `due` reported, with the hosts and reasons. */
@@ -15,21 +18,18 @@ export interface DueWork {
   readonly hosts: readonly { readonly host: string; readonly reason: string }[];
 }
 
-const Reported = z.object({
-  reason: z.string(),
-  playbook: z.string(),
-  command: z.string(),
-  vars: z.record(z.string(), z.json()),
-  kind: z.enum(['due', 'broken', 'optional']),
-});
+const Reported = z.object({ findings: z.array(Finding) });
 
-/** Collects the reports of the module `due`, grouped by playbook, in the order of the first report of each. */
+/**
+ * Collects the reports of the module `due`, grouped by playbook. Shipped playbooks come in the order of their work, all
+ * others in that of their first reports.
+ */
 export function createDueCollector(): {
   readonly emit: (event: Event) => void;
   readonly work: () => readonly DueWork[];
 } {
   const tasks = new Set<string>();
-  const groups = new Map<string, DueWork>();
+  const groups = new Map<string, Finding[]>();
   return {
     emit: (event) => {
       if (event.type === 'task-start' && event.module === 'due') tasks.add(event.taskId);
@@ -37,17 +37,20 @@ export function createDueCollector(): {
       // The result of a loop repeats those of its items.
       const { data } = Reported.safeParse(event.result);
       if (event.outcome !== 'ok' || data === undefined) return;
-      const { reason, playbook, command, vars, kind } = data;
-      const key = JSON.stringify([kind, playbook, command, vars]);
-      const before = groups.get(key)?.hosts ?? [];
-      groups.set(key, {
-        ...(playbook === '' ? {} : { playbook }),
-        ...(command === '' ? {} : { command }),
-        vars,
-        kind,
-        hosts: [...before, { host: event.host, reason }],
-      });
+      for (const one of data.findings)
+        addTo(groups, JSON.stringify([one.kind, one.playbook ?? '', one.command ?? '', one.vars ?? {}]), one);
     },
-    work: () => [...groups.values()],
+    work: () => inOrderOfWork([...groups.values()].flatMap(workOf)),
   };
+}
+
+function workOf(findings: readonly Finding[]): readonly DueWork[] {
+  const hosts = findings.map(({ host, reason }) => ({ host, reason }));
+  return findings.slice(0, 1).map(({ playbook, command, vars = {}, kind }) => ({
+    ...(playbook === undefined ? {} : { playbook }),
+    ...(command === undefined || command === '' ? {} : { command }),
+    vars,
+    kind,
+    hosts,
+  }));
 }

@@ -15,6 +15,7 @@ import {
   withDefault,
 } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { cordonMark as mark, isReady, NodeObject as Node } from '../lib/node-object.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 import { type DrainView, drainView, PodList } from '../lib/pods-on-node.ts';
 
@@ -57,26 +58,6 @@ const params = z.strictObject({
   kubeconfig: kubeconfigParam,
 });
 type Params = z.output<typeof params>;
-
-/** Marks the nodes that hlb has cordoned, so that it never uncordons others. */
-const mark = 'hlb/cordoned';
-
-const Node = z.looseObject({
-  metadata: z.looseObject({
-    name: z.string(),
-    labels: z.record(z.string(), z.string()).default({}),
-    annotations: z.record(z.string(), z.string()).default({}),
-  }),
-  spec: z.looseObject({
-    unschedulable: z.boolean().default(false),
-    taints: z.array(z.looseObject({ key: z.string(), value: z.string().default(''), effect: z.string() })).default([]),
-  }),
-  status: z.looseObject({
-    conditions: z.array(z.looseObject({ type: z.string(), status: z.string() })).default([]),
-    nodeInfo: z.looseObject({ kubeletVersion: z.string().default('') }).default({ kubeletVersion: '' }),
-  }),
-});
-type Node = z.output<typeof Node>;
 
 const nodeQuery = (p: Params) =>
   kubectlQuery(p.kubeconfig, ['get', 'node', p.name, '--ignore-not-found', '-o', 'json']);
@@ -198,7 +179,7 @@ function resultOf(p: Params, node: Node | undefined, seen: Seen, done: readonly 
   const evicts = p.state === 'drained' && done.length > 0;
   return {
     exists: p.state !== 'absent' || done.length === 0,
-    ready: node.status.conditions.some((one) => one.type === 'Ready' && one.status === 'True'),
+    ready: isReady(node),
     unschedulable: cordoned || (node.spec.unschedulable && !(isFreed && done.length > 0)),
     cordoned,
     own: cordoned || (isOwn(node) && !(isFreed && done.length > 0)),

@@ -1,12 +1,19 @@
 import { z } from 'zod';
-import { command } from '../../host/ask.ts';
-import { parseGoJson } from '../../host/go-json.ts';
 import { quote } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
 import { defineModule, type Plan } from '../../module/define.ts';
 import { bool, filledText, int, list, optional, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { complaintOf } from '../lib/kubectl.ts';
+import {
+  type Certificate,
+  daysLeft,
+  type Expiration,
+  expirationIn,
+  expirationOf,
+  expirationQuery,
+  expirationWords,
+  places,
+} from '../lib/certificates.ts';
 
 const params = z.strictObject({
   renew_within: optional(
@@ -23,51 +30,7 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-const pki = '/etc/kubernetes/pki';
-/** The path of each certificate, and the static pod that must be restarted to use it. */
-const places: Readonly<Record<string, { readonly path: string; readonly component: string }>> = {
-  'admin.conf': { path: '/etc/kubernetes/admin.conf', component: '' },
-  'super-admin.conf': { path: '/etc/kubernetes/super-admin.conf', component: '' },
-  'controller-manager.conf': {
-    path: '/etc/kubernetes/controller-manager.conf',
-    component: 'kube-controller-manager',
-  },
-  'scheduler.conf': { path: '/etc/kubernetes/scheduler.conf', component: 'kube-scheduler' },
-  apiserver: { path: `${pki}/apiserver.crt`, component: 'kube-apiserver' },
-  'apiserver-etcd-client': { path: `${pki}/apiserver-etcd-client.crt`, component: 'kube-apiserver' },
-  'apiserver-kubelet-client': { path: `${pki}/apiserver-kubelet-client.crt`, component: 'kube-apiserver' },
-  'front-proxy-client': { path: `${pki}/front-proxy-client.crt`, component: 'kube-apiserver' },
-  'etcd-server': { path: `${pki}/etcd/server.crt`, component: 'etcd' },
-  'etcd-peer': { path: `${pki}/etcd/peer.crt`, component: 'etcd' },
-  'etcd-healthcheck-client': { path: `${pki}/etcd/healthcheck-client.crt`, component: '' },
-};
-
-const Certificate = z.looseObject({
-  name: z.string(),
-  expirationDate: z.string().optional(),
-  externallyManaged: z.boolean().default(false),
-  caName: z.string().default(''),
-  missing: z.boolean().default(false),
-});
-type Certificate = z.output<typeof Certificate>;
-const Expiration = z.looseObject({
-  certificates: z.array(Certificate).min(1),
-  certificateAuthorities: z.array(Certificate),
-});
-type Expiration = z.output<typeof Expiration>;
-
-const look = ['kubeadm', 'certs', 'check-expiration', '-o', 'json'];
-const query = command(look, { timeoutMs: 60_000, answers: 'any' });
-
-/** Parses kubeadm's JSON, which may follow other output. */
-function expirationIn(stdout: string): Expiration | undefined {
-  const begin = `\n${stdout}`.lastIndexOf('\n{');
-  return Expiration.safeParse(parseGoJson(stdout.slice(Math.max(begin, 0)))).data;
-}
-
 const dayOf = (one: Certificate): string => one.expirationDate?.slice(0, 10) ?? 'an unknown day';
-const daysLeft = (one: Certificate, now: number): number =>
-  Math.floor((Date.parse(one.expirationDate ?? '') / 1000 - now) / 86_400);
 
 function isDue(p: Params, one: Certificate, now: number): boolean {
   if (one.missing || (p.certificates.length > 0 && !p.certificates.includes(one.name))) return false;
@@ -102,7 +65,7 @@ function planFor(p: Params, found: Expiration, now: number): Plan {
   const each = `for n in ${names.map(quote).join(' ')}; do kubeadm certs renew "$n" || exit; done`;
   return plan(
     [
-      runShell(`${each}\n${look.join(' ')}`, {
+      runShell(`${each}\n${expirationWords.join(' ')}`, {
         summary: `renew ${names.join(', ')}`,
         detach: true,
         timeoutMs: p.timeout * 1000,
@@ -160,18 +123,14 @@ export default defineModule({
     }),
   }),
   convergence: (p) => (p.force ? 'always' : p.renew_within === undefined ? 'reads' : 'converges'),
-  observe: () => [query],
+  observe: () => [expirationQuery],
   plan: (p, seen, _inputs, context) => {
-    const fact = seen(query);
-    const found = fact.code === 0 ? expirationIn(fact.stdout) : undefined;
-    if (found !== undefined) return planFor(p, found, context.now);
-    const why = fact.code === 0 ? 'it printed no JSON with certificates' : complaintOf(fact);
-    return refuse(`kubeadm did not say when the certificates expire: ${why}`, {
-      help: 'Run this on a control plane, with kubeadm 1.30 or later',
-    });
+    const found = expirationOf(seen(expirationQuery));
+    if (found.answered) return planFor(p, found.value, context.now);
+    return refuse(found.reason, { help: 'Run this on a control plane, with kubeadm 1.30 or later' });
   },
   result: (p, seen, _plan, done, _inputs, context) => {
-    const before = expirationIn(seen(query).stdout);
+    const before = expirationIn(seen(expirationQuery).stdout);
     if (before === undefined) return {};
     const [only] = done;
     const now = only?.status === 'done' ? expirationIn(only.stdout) : undefined;

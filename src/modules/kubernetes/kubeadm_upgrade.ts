@@ -1,23 +1,21 @@
 import { z } from 'zod';
+import { needsKubeadm } from '../../cluster/rules/pending-upgrade.ts';
+import { etcdProblems, kubeadmProblems } from '../../cluster/rules/upgrade-obstacles.ts';
+import { answered, notAsked, type Versions } from '../../cluster/state.ts';
+import { sameVersion } from '../../cluster/versions.ts';
 import type { JsonObject } from '../../core/value.ts';
-import { etcdLookOf, etcdQuery } from '../../ha/etcd-status.ts';
-import { command, file } from '../../host/ask.ts';
+import { etcdQuery } from '../../ha/etcd-status.ts';
+import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
 import { defineModule, type Disrupts, type Plan, type Seen } from '../../module/define.ts';
 import { bool, choice, filledText, int, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { componentDisrupts, components, healthOf, imageIn, manifestQueryOf } from '../lib/control-plane.ts';
-import { complaintOf, kubectlObject, kubectlQuery } from '../lib/kubectl.ts';
+import { componentDisrupts, healthOf, manifestQueryOf } from '../lib/control-plane.ts';
 import { adminKubeconfig, kubeletKubeconfig, preflightFlag } from '../../module/kubernetes.ts';
-import {
-  compareVersions,
-  type KubernetesVersion,
-  upgradeProblems,
-  versionIn,
-  versionText,
-} from '../lib/kubernetes-version.ts';
+import { clusterVersionOf, clusterVersionQuery, etcdOf, kubeNodesOf, kubeNodesQuery } from '../lib/cluster-state.ts';
+import { versionQueries, versionsOf } from '../lib/node-state.ts';
 
 const params = z
   .strictObject({
@@ -48,30 +46,15 @@ const params = z
 type Params = z.output<typeof params>;
 
 const apiServer = manifestQueryOf('kube-apiserver');
-const kubeadm = command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' });
-const kubelet = command(['kubelet', '--version'], { answers: 'any' });
 const admin = file(adminKubeconfig);
 
 /** A worker has only its kubelet's kubeconfig, which may read the configuration of the cluster. */
 const kubeconfigOf = (seen: Seen): string => (seen(admin).exists ? adminKubeconfig : kubeletKubeconfig);
-const configQuery = (seen: Seen): CommandQuery =>
-  kubectlQuery(kubeconfigOf(seen), ['--namespace=kube-system', 'get', 'configmap', 'kubeadm-config', '-o', 'json']);
-const nodesQuery = kubectlQuery(adminKubeconfig, ['get', 'nodes', '-o', 'json']);
-
-const ConfigMap = z.looseObject({ data: z.looseObject({ ClusterConfiguration: z.string() }) });
-const Nodes = z.looseObject({
-  items: z
-    .array(
-      z.looseObject({
-        metadata: z.looseObject({ name: z.string() }),
-        status: z.looseObject({ nodeInfo: z.looseObject({ kubeletVersion: z.string() }) }),
-      }),
-    )
-    .min(1),
-});
+const configQuery = (seen: Seen): CommandQuery => clusterVersionQuery(kubeconfigOf(seen));
+const nodesQuery = kubeNodesQuery(undefined);
 
 function queries(p: Params, seen: Seen): readonly Observation[] {
-  const first = [admin, kubeadm, kubelet, ...components.map(manifestQueryOf)];
+  const first = [admin, ...versionQueries];
   if (seen.maybe(admin) === undefined || seen.maybe(apiServer) === undefined) return first;
   return [
     ...first,
@@ -85,70 +68,40 @@ const isControlPlane = (seen: Seen): boolean => seen(apiServer).exists;
 /** Whether the versions of all nodes matter, which a worker may not list. */
 const looksAtNodes = (p: Params, seen: Seen): boolean => p.command !== 'node' && isControlPlane(seen);
 
-interface Found {
-  readonly cluster: KubernetesVersion;
-  readonly kubeadm: KubernetesVersion;
-  readonly kubelet: KubernetesVersion;
-  /** The versions of the static pods, except etcd, which has its own version. */
-  readonly pods: ReadonlyMap<string, KubernetesVersion>;
+interface Found extends Versions {
+  readonly cluster: string;
 }
 
 /** Returns the versions, or a string with the reason why one cannot be determined. */
 function found(seen: Seen): Found | string {
-  const config = kubectlObject(seen(configQuery(seen)), ConfigMap);
-  if (!config.ok) return `kubectl did not read the configuration of the cluster: ${config.error}`;
-  const text = config.value?.data.ClusterConfiguration ?? '';
-  const cluster = versionIn(/^kubernetesVersion: .*$/m.exec(text)?.[0] ?? '');
-  if (cluster === undefined) return 'The configuration of the cluster names no version';
-  const [ofKubeadm, ofKubelet] = [seen(kubeadm), seen(kubelet)].map((fact) =>
-    fact.code === 0 ? versionIn(fact.stdout) : undefined,
-  );
-  if (ofKubeadm === undefined) return `kubeadm does not report its version: ${complaintOf(seen(kubeadm))}`;
-  if (ofKubelet === undefined) return `kubelet does not report its version: ${complaintOf(seen(kubelet))}`;
-  const pods = components.flatMap((name): readonly (readonly [string, KubernetesVersion])[] => {
-    const fact = seen(manifestQueryOf(name));
-    const version =
-      name === 'etcd' || !fact.exists ? undefined : versionIn(imageIn(new TextDecoder().decode(fact.content)) ?? '');
-    return version === undefined ? [] : [[name, version]];
-  });
-  return { cluster, kubeadm: ofKubeadm, kubelet: ofKubelet, pods: new Map(pods) };
+  const cluster = clusterVersionOf(seen(configQuery(seen)));
+  if (!cluster.answered) return cluster.reason;
+  const versions = versionsOf(seen);
+  return versions.answered ? { ...versions.value, cluster: cluster.value } : versions.reason;
 }
 
-const wantedOf = (p: Params): KubernetesVersion => versionIn(p.version) ?? { minor: 0, patch: 0 };
+const wantedOf = (p: Params): string => `v${p.version.replace(/^v/, '')}`;
+const isDone = (p: Params, versions: Found): boolean => !needsKubeadm(wantedOf(p), versions.cluster, versions);
 
-/**
- * Reports whether the upgrade is complete. On a control plane, the static pods and the cluster's configuration must
- * have the version. On a worker, kubeadm writes nothing with a version, so it is complete when kubelet, which is
- * replaced later, has the version.
- */
-function isDone(p: Params, seen: Seen, { cluster, kubelet: own, pods }: Found): boolean {
-  const has = (version: KubernetesVersion): boolean => compareVersions(version, wantedOf(p)) === 0;
-  return has(cluster) && (isControlPlane(seen) ? [...pods.values()].every(has) : has(own));
-}
-
-/** Returns why kubeadm must not start. kubeadm itself does not check etcd and hangs if a member is down. */
-function problemsOf(p: Params, seen: Seen, versions: Found): readonly string[] {
-  const wanted = wantedOf(p);
-  const nodes = looksAtNodes(p, seen) ? kubectlObject(seen(nodesQuery), Nodes) : undefined;
-  if (nodes?.ok === false) return [`kubectl did not list the nodes: ${nodes.error}`];
-  const kubelets = (nodes?.value?.items ?? []).flatMap(({ metadata, status }) => {
-    const version = versionIn(status.nodeInfo.kubeletVersion);
-    return version === undefined ? [] : [{ node: metadata.name, version }];
+/** Returns why kubeadm must not start. */
+function problemsOf(p: Params, seen: Seen, { cluster, kubeadm }: Found): readonly string[] {
+  const etcd = isControlPlane(seen) ? etcdOf(seen(etcdQuery)) : notAsked;
+  if (p.command === 'node' && !sameVersion(cluster, wantedOf(p))) {
+    const early = `the cluster is ${cluster}: "apply" comes first, on one control plane`;
+    return [early, ...(isControlPlane(seen) ? etcdProblems(etcd) : [])];
+  }
+  const nodes = looksAtNodes(p, seen) ? kubeNodesOf(seen(nodesQuery), undefined) : answered({});
+  return kubeadmProblems({
+    wanted: wantedOf(p),
+    clusterVersion: cluster,
+    kubeadm,
+    isControlPlane: isControlPlane(seen),
+    api: { nodes, etcd },
   });
-  const isEarly = p.command === 'node' && compareVersions(versions.cluster, wanted) !== 0;
-  const etcd = isControlPlane(seen) ? etcdLookOf(seen(etcdQuery)) : undefined;
-  const sick = etcd?.kind === 'members' ? etcd.members.filter((one) => !one.healthy || one.learner) : [];
-  return [
-    ...(isEarly
-      ? [`the cluster is ${versionText(versions.cluster)}: "apply" comes first, on one control plane`]
-      : upgradeProblems({ ...versions, wanted, kubelets })),
-    ...(etcd?.kind === 'unknown' ? [`etcd gave no answer: ${etcd.reason}`] : []),
-    ...sick.map((one) => `the etcd member ${one.name || one.id} does not vote: ${one.problem ?? 'it is a learner'}`),
-  ];
 }
 
 function upgrade(p: Params, seen: Seen): readonly Change[] {
-  const version = versionText(wantedOf(p));
+  const version = wantedOf(p);
   const flags = [
     `--etcd-upgrade=${p.etcd_upgrade}`,
     `--certificate-renewal=${p.certificate_renewal}`,
@@ -183,15 +136,15 @@ function disrupted(p: Params): readonly Disrupts[] {
 function resultOf(p: Params, seen: Seen, isUpgraded: boolean): JsonObject {
   const versions = found(seen);
   if (typeof versions === 'string') return {};
-  const target = versionText(wantedOf(p));
-  const due = !isUpgraded && !isDone(p, seen, versions);
+  const target = wantedOf(p);
+  const due = !isUpgraded && !isDone(p, versions);
   return {
     version: target,
-    cluster_version: isUpgraded ? target : versionText(versions.cluster),
-    kubeadm_version: versionText(versions.kubeadm),
-    kubelet_version: versionText(versions.kubelet),
+    cluster_version: isUpgraded ? target : versions.cluster,
+    kubeadm_version: versions.kubeadm,
+    kubelet_version: versions.kubelet,
     components: Object.fromEntries(
-      [...versions.pods].map(([name, version]) => [name, isUpgraded ? target : versionText(version)]),
+      Object.entries(versions.pods ?? {}).map(([name, version]) => [name, isUpgraded ? target : version]),
     ),
     due,
     problems: due ? [...problemsOf(p, seen, versions)] : [],
@@ -229,7 +182,7 @@ export default defineModule({
     const versions = found(seen);
     if (typeof versions === 'string') return refuse(versions);
     if (p.command === 'plan') return plan([], { why: 'the upgrade was only planned' });
-    if (!p.force && isDone(p, seen, versions)) return plan([], { why: `this node is ${p.version} already` });
+    if (!p.force && isDone(p, versions)) return plan([], { why: `this node is ${p.version} already` });
     if (p.command === 'apply' && !isControlPlane(seen))
       return refuse('This host is not a control plane: "apply" runs on one of them', {
         help: 'Use "command: node" here',

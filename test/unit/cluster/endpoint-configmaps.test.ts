@@ -14,7 +14,8 @@ describe('another port of the balancers', () => {
   });
 
   it('changes no other setting with the loopback address', () => {
-    const etcd = 'etcd:\n  local:\n    extraArgs:\n    - name: listen-metrics-urls\n      value: http://127.0.0.1:2381\n';
+    const etcd =
+      'etcd:\n  local:\n    extraArgs:\n    - name: listen-metrics-urls\n      value: http://127.0.0.1:2381\n';
     expect(next(`controlPlaneEndpoint: 127.0.0.1:16443\n${etcd}`)).toMatchObject({
       data: { text: `controlPlaneEndpoint: 127.0.0.1:17443\n${etcd}` },
     });

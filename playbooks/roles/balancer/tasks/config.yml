@@ -5,7 +5,7 @@
     port: "{{ lb_port }}"
     other_ports: "{{ balancer_other_ports | default([]) }}"
     keep_loaded: "{{ balancer_keep_loaded | default(false) }}"
-    min_up: "{{ balancer_min_up | default(1 if kubeadm_node.joined | default(false) else 0) }}"
+    min_up: "{{ balancer_min_up | default(1 if membership_node.joined | default(false) else 0) }}"
     migrate: "{{ balancer_replace | default(false) }}"
     ca: "{{ balancer_ca | default(omit) }}"
   register: balancer_config

@@ -30,7 +30,7 @@
   static_pod:
     name: haproxy-apiserver-lb
     template: haproxy-apiserver-lb.yaml.j2
-    replace: "{{ balancer_replace | default(not kubeadm_node.joined | default(false)) }}"
+    replace: "{{ balancer_replace | default(not membership_node.joined | default(false)) }}"
 
 - name: Start the balancer with a kubelet that has no cluster
   kubelet_standalone:

@@ -44,11 +44,8 @@ unknown_nodes: "{{ [allow_unknown] | flatten | map('split', ',') | flatten }}"
 # Excludes them from the hosts of a play: ":!w3:!w4".
 without_unknown: "{{ ([''] + unknown_nodes) | join(':!') }}"
 
-# Seconds that the clock of a host may differ from this machine's, and by how much it does, after tasks/clock.yml.
+# Seconds that the clock of a host may differ from this machine's.
 clock_seconds: 60
-clock_is_off: "{{ clock.stdout | int | abs > clock_seconds | int }}"
-clock_difference: "{{ clock_amount }} {{ 'behind' if clock.stdout | int < 0 else 'ahead of' }} this machine's"
-clock_amount: "{{ (clock.stdout | int | abs // 86400) ~ ' days' if clock.stdout | int | abs >= 172800 else clock.stdout | int | abs ~ ' s' }}"
 
 # Whether a balancer runs on this host.
 runs_balancer: "{{ runs_balancer_by_placement[lb_placement] }}"

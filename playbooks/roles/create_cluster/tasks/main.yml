@@ -28,4 +28,4 @@
 
 - name: Record that the host has joined
   set_fact:
-    kubeadm_node: "{{ kubeadm_node | combine({'belongs': true, 'joined': true, 'control_plane': true}) }}"
+    membership_node: "{{ membership_node | combine({'belongs': true, 'joined': true, 'control_plane': true}) }}"

@@ -10,7 +10,7 @@
 
 - name: Wait until the former Node of the host is not ready
   kube_node:
-    name: "{{ kubeadm_node.node_name }}"
+    name: "{{ membership_node.node_name }}"
   delegate_to: "{{ membership.contact }}"
   register: former_node
   until: not former_node.ready | default(false)
@@ -20,6 +20,6 @@
 
 - name: Delete the former Node of the host
   kube_node:
-    name: "{{ kubeadm_node.node_name }}"
+    name: "{{ membership_node.node_name }}"
     state: absent
   delegate_to: "{{ membership.contact }}"

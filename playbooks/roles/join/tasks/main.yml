@@ -7,7 +7,7 @@
 
 - name: Remove an earlier installation of the host from the cluster
   include_tasks: forget.yml
-  when: not kubeadm_node.belongs
+  when: not membership_node.belongs
 
 - name: Create a token and a certificate key for the join
   kubeadm_token:
@@ -17,7 +17,7 @@
   run_once: true
   no_log: true
   register: join
-  when: false in ansible_play_batch | map('extract', hostvars, ['kubeadm_node', 'joined']) | list
+  when: false in ansible_play_batch | map('extract', hostvars, ['membership_node', 'joined']) | list
 
 # An API server does not start without the keys that encrypt the Secrets.
 - name: Read the encryption configuration of the cluster
@@ -26,7 +26,7 @@
   register: join_keys
   changed_when: false
   disrupts: nothing
-  when: join_as_control_plane and not kubeadm_node.joined
+  when: join_as_control_plane and not membership_node.joined
   no_log: true
 
 - name: Create the directory of the encryption configuration
@@ -55,7 +55,7 @@
     api_port: "{{ api_port }}"
     node_ips: "{{ node_network.node_ips or omit }}"
     ignore_preflight_errors: "{{ ignore_preflight_errors }}"
-  when: not kubeadm_node.joined
+  when: not membership_node.joined
 
 # Also on the control plane that created the cluster: an interrupted run may have left super-admin.conf in its pod.
 - name: Announce the shared address from every control plane

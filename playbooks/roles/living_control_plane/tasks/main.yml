@@ -1,21 +1,37 @@
 # Gives every host of the play:
-#   living_control_plane   a control plane whose etcd answers, for all questions about the cluster and changes of it
+#   living_control_plane        a control plane whose etcd answers, for all questions about the cluster and changes of it
+#   living_control_plane_info   what cluster_info found there about etcd
 # It need not be the first one of the inventory, which may be dead.
 - name: Query etcd on every control plane
-  etcd_member: {}
-  register: living_etcd
+  cluster_info:
+    gather: [etcd]
+  register: living_control_plane_answer
   ignore_unreachable: true
   failed_when: false
-  when: inventory_hostname in groups['control_plane']
+  when: hlb_node.is_control_plane
+
+- name: Record whether etcd answers
+  set_fact:
+    living_control_plane_own:
+      name: "{{ inventory_hostname }}"
+      answers: "{{ living_control_plane_answer.etcd.answered | default(false) }}"
 
 - name: Choose a control plane that answers
   set_fact:
-    living_control_plane: "{{ living_answering | first | default('') }}"
+    living_control_plane: "{{ living_control_plane_all | selectattr('answers') | map(attribute='name') | first | default('') }}"
   vars:
-    living_answering: "{% set names = [] %}{% for name in ansible_play_hosts_all if hostvars[name].living_etcd.voting is defined %}{% set _ = names.append(name) %}{% endfor %}{{ names }}"
+    living_control_plane_all: "{{ ansible_play_hosts | map('extract', hostvars, 'living_control_plane_own') | list }}"
+  run_once: true
 
 - name: Check that a control plane answers
   assert:
-    that: living_control_plane | length > 0
-    fail_msg: "etcd answers on 0 of {{ groups['control_plane'] | length }} control planes, 1 must. See \"hlb status\". Where its quorum is lost for good, take the machines that are gone out of the inventory and run etcd-restore.yml"
+    that: living_control_plane != ''
+    fail_msg: >-
+      etcd answers on 0 of {{ groups['control_plane'] | length }} control planes, 1 must. See "hlb status".
+      Where its quorum is lost for good, take the machines that are gone out of the inventory and run etcd-restore.yml
+  run_once: true
+
+- name: Record its answer
+  set_fact:
+    living_control_plane_info: "{{ hostvars[living_control_plane].living_control_plane_answer }}"
   run_once: true

@@ -11,6 +11,7 @@
     quiet: true
 
 - name: Check the clock of the host
-  import_role:
-    name: cluster
-    tasks_from: clock-right
+  cluster_check:
+    before: changes
+  check_mode: false
+  any_errors_fatal: true

@@ -1,7 +1,8 @@
 - name: Check the clock of the host
-  import_role:
-    name: cluster
-    tasks_from: clock-right
+  cluster_check:
+    before: changes
+  check_mode: false
+  any_errors_fatal: true
 
 - name: Check that every other API server is ready
   uri:

@@ -1,12 +1,12 @@
-- name: Check whether {{ control_plane }} belongs to a cluster
-  kubeadm_info:
-    advertise_address: "{{ address_of[control_plane] }}"
-    api_port: "{{ api_port }}"
-  delegate_to: "{{ control_plane }}"
+- name: Check whether {{ membership_other }} belongs to a cluster
+  node_info:
+    node: "{{ hostvars[membership_other].hlb_node }}"
+  delegate_to: "{{ membership_other }}"
   run_once: true
   ignore_unreachable: true
-  register: node_elsewhere
+  register: membership_answer
 
-- name: Record the answer of {{ control_plane }}
+- name: Record the answer of {{ membership_other }}
   set_fact:
-    nodes_elsewhere: "{{ nodes_elsewhere | default({}) | combine({control_plane: node_elsewhere}) }}"
+    membership_others: "{{ membership_others + [{'node': hostvars[membership_other].hlb_node, 'state': membership_answer}] }}"
+  run_once: true

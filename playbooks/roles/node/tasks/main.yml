@@ -52,4 +52,4 @@
 - name: Install Kubernetes
   include_tasks: kubernetes.yml
   # Not on nodes that have joined: all kubelets would be upgraded at the same time.
-  when: kubernetes_packages | bool and not kubeadm_node.joined | default(false)
+  when: kubernetes_packages | bool and not membership_node.joined | default(false)

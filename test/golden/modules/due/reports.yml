@@ -1,3 +1,7 @@
-params: { reason: its certificates expire in 41 days, playbook: renew-certificates.yml }
-why: its certificates expire in 41 days
-result: { reason: its certificates expire in 41 days, playbook: renew-certificates.yml, command: '', vars: {}, kind: due }
+why: "its certificates expire in 41 days"
+params:
+  reason: "its certificates expire in 41 days"
+  playbook: renew-certificates.yml
+result:
+  findings:
+    - { host: node1, kind: due, reason: "its certificates expire in 41 days", playbook: renew-certificates.yml, vars: {} }

@@ -1,0 +1,77 @@
+import { clustersByCa } from '../../ha/certificate.ts';
+import type { NodeState } from '../state.ts';
+
+/** The traces of a kubeadm cluster on one host, and the readiness of its API server. */
+export type MemberState = Pick<NodeState, 'belongs' | 'api_ready' | 'problem' | 'ca' | 'endpoint_answers'>;
+
+export interface Refusal {
+  readonly message: string;
+  readonly help: string;
+}
+
+export interface MembershipInput {
+  /** All control planes, in the order of the inventory, regardless of `--limit`. */
+  readonly controlPlanes: readonly string[];
+  /** The state of each host by its name in the inventory. Hosts that were not asked or did not answer are missing. */
+  readonly hosts: ReadonlyMap<string, MemberState>;
+  readonly endpoint: string;
+}
+
+export type Membership =
+  /** No host belongs to a cluster, so `contact` creates one. */
+  | { readonly kind: 'new'; readonly contact: string }
+  /** A cluster exists. The other hosts join through `contact`, the first control plane with a ready API server. */
+  | { readonly kind: 'existing'; readonly contact: string; readonly ready: readonly string[] }
+  | ({ readonly kind: 'refused' } & Refusal);
+
+/**
+ * Decides whether to create a cluster or to join one. A second cluster next to a running one would receive part of the
+ * clients of every balancer. Therefore a host that did not answer is assumed to belong to a cluster.
+ */
+export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput): Membership {
+  const members = [...hosts].filter(([, host]) => host.belongs);
+  const [first, second] = clustersByCa(members.map(([name, { ca }]) => [name, ca]));
+  if (first !== undefined && second !== undefined) {
+    return refused(
+      `${listed(first)} and ${listed(second)} belong to different clusters: their certificate authorities differ`,
+      'Decide which cluster holds your workloads, run "kubeadm reset" on the hosts of the other one, then run this playbook again',
+    );
+  }
+  const ready = controlPlanes.filter((name) => hosts.get(name)?.api_ready === true);
+  const [contact] = ready;
+  if (contact !== undefined) return { kind: 'existing', contact, ready };
+  if (members.length > 0) {
+    const states = members
+      .filter(([name]) => controlPlanes.includes(name))
+      .map(([name, { problem }]) => `${name}: ${problem}`);
+    const unasked = controlPlanes.filter((name) => !hosts.has(name)).map((name) => `${name}: not asked`);
+    return refused(
+      `${listed(members.map(([name]) => name))} ${members.length === 1 ? 'belongs' : 'belong'} to a cluster, and no API server of the inventory is ready (${[...states, ...unasked].join('; ') || 'no control plane belongs to it'})`,
+      'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). To give the cluster up, run "kubeadm reset" on each of its hosts',
+    );
+  }
+  const unknown = controlPlanes.filter((name) => !hosts.has(name));
+  if (unknown.length > 0) {
+    return refused(
+      `No host that answered belongs to a cluster, but ${listed(unknown)} could not be asked and may belong to one`,
+      'Make every control plane reachable and run without --limit, or take the missing ones out of the inventory',
+    );
+  }
+  const answering = [...hosts].find(([, host]) => host.endpoint_answers);
+  if (answering !== undefined) {
+    return refused(
+      `No host of the inventory belongs to a cluster, but an API server answers at ${endpoint}, asked from ${answering[0]}`,
+      'Add the control planes after that endpoint to the group "control_plane", or give the new cluster another endpoint',
+    );
+  }
+  const [creator] = controlPlanes;
+  if (creator !== undefined) return { kind: 'new', contact: creator };
+  return refused('The inventory has no host in the group "control_plane"', 'Put the control planes into that group');
+}
+
+const refused = (message: string, help: string): Membership => ({ kind: 'refused', message, help });
+
+function listed(names: readonly string[]): string {
+  const shown = names.slice(0, 5).join(', ');
+  return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
+}

@@ -1,0 +1,9 @@
+import type { Rule } from './rule.ts';
+
+export const deletedNodeText = (name: string): string =>
+  `The cluster has no node "${name}". Restart kubelet there, which makes it again: "systemctl restart kubelet"`;
+
+export const deletedNode: Rule = ({ node, api, kubeNode }) =>
+  node.is_node && api.nodes.answered && kubeNode === undefined
+    ? { kind: 'broken', reason: deletedNodeText(node.node_name) }
+    : undefined;

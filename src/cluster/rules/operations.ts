@@ -1,0 +1,93 @@
+import { err, ok, type Result } from '../../core/result.ts';
+import type { ClusterState, NodeState } from '../state.ts';
+import { sameVersion, versionIn } from '../versions.ts';
+import { deletedNodeText } from './deleted-node.ts';
+import { certificatesToRenew } from './expiring-certificates.ts';
+import { manifestObstacle } from './missing-manifest.ts';
+import { componentsToRestart } from './outdated-components.ts';
+import { needsUpgrade } from './pending-upgrade.ts';
+import type { RuleCluster, RuleNode } from './rule.ts';
+
+export const operations = ['renew_certificates', 'restart', 'upgrade', 'reboot'] as const;
+export type Operation = (typeof operations)[number];
+
+export interface OperationView {
+  readonly cluster: RuleCluster;
+  readonly node: RuleNode;
+  readonly state: Pick<NodeState, 'certificates' | 'components' | 'versions' | 'reboot_required'>;
+  readonly api: ClusterState;
+  /** Whether the operator asks for a restart or a reboot regardless of the state. */
+  readonly all: boolean;
+}
+
+/** The module `node_operation` describes the fields. */
+export interface Decision {
+  readonly due: boolean;
+  readonly components: readonly string[];
+  readonly restarts: readonly { readonly component: string; readonly if_older_than: readonly string[] }[];
+  readonly cluster_version: string;
+  readonly kubelet_version: string;
+  readonly command: string;
+  readonly changes_minor_version: boolean;
+}
+
+const nothing: Decision = {
+  due: false,
+  components: [],
+  restarts: [],
+  cluster_version: '',
+  kubelet_version: '',
+  command: '',
+  changes_minor_version: false,
+};
+
+/** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be told. */
+export function decideOperation(operation: Operation, view: OperationView): Result<Decision, string> {
+  if (operation === 'reboot') return ok({ ...nothing, due: view.all || view.state.reboot_required });
+  return operation === 'upgrade' ? upgrade(view) : restart(view, { renews: operation === 'renew_certificates' });
+}
+
+/** A renewal is also due if only the restart after an earlier one is missing. */
+function restart(
+  { cluster, state, all }: OperationView,
+  { renews }: { readonly renews: boolean },
+): Result<Decision, string> {
+  const { certificates, components } = state;
+  if (!certificates.answered) return err(certificates.reason);
+  if (!components.answered) return err(components.reason);
+  const obstacle = manifestObstacle(components.value);
+  if (obstacle !== undefined) return err(obstacle);
+  const names = all ? components.value.map(({ name }) => name) : componentsToRestart(components.value);
+  return ok({
+    ...nothing,
+    due: names.length > 0 || (renews && certificatesToRenew(cluster, certificates.value).length > 0),
+    components: names,
+    restarts: components.value.map(({ name, files }) => ({
+      component: name,
+      if_older_than: all ? [] : files.map(({ path }) => path),
+    })),
+  });
+}
+
+function upgrade({
+  cluster,
+  node,
+  state: { versions },
+  api: { version, nodes },
+}: OperationView): Result<Decision, string> {
+  if (!version.answered) return err(version.reason);
+  if (!versions.answered) return err(versions.reason);
+  if (!nodes.answered) return err(nodes.reason);
+  const running = nodes.value[node.node_name]?.version;
+  if (running === undefined) return err(deletedNodeText(node.node_name));
+  const wanted = cluster.kubernetes_version;
+  return ok({
+    ...nothing,
+    due: needsUpgrade(wanted, version.value, versions.value, running),
+    cluster_version: version.value,
+    kubelet_version: running,
+    // "apply", on the first control plane, also upgrades the configuration of the cluster.
+    command: sameVersion(version.value, wanted) ? 'node' : 'apply',
+    changes_minor_version: versionIn(running)?.minor !== versionIn(wanted)?.minor,
+  });
+}

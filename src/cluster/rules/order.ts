@@ -1,0 +1,25 @@
+/** The shipped playbooks that can be due, in the order in which `hlb apply` runs them. */
+const playbookOrder: readonly string[] = [
+  // First, so that new nodes and an upgrade get the settings of the inventory.
+  'configure.yml',
+  'add-control-plane.yml',
+  'add-worker.yml',
+  'migrate-balancers.yml',
+  // Creates a cluster, when none of those above can be due, or updates kube-vip.
+  'bootstrap.yml',
+  // The guards of the playbooks below count the API servers that are in service in every balancer.
+  'update-backends.yml',
+  'return-to-service.yml',
+  'renew-certificates.yml',
+  'restart-control-plane.yml',
+  'upgrade.yml',
+];
+
+/** Sorts the due work of shipped playbooks. All other work, such as that of an operator's own checks, keeps its place. */
+export function inOrderOfWork<T extends { readonly kind: string; readonly playbook?: string }>(
+  work: readonly T[],
+): readonly T[] {
+  const rank = ({ kind, playbook = '' }: T): number => (kind === 'due' ? playbookOrder.indexOf(playbook) : -1);
+  const sorted = work.filter((one) => rank(one) >= 0).sort((one, other) => rank(one) - rank(other));
+  return work.map((one) => (rank(one) < 0 ? one : (sorted.shift() ?? one)));
+}

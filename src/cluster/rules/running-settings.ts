@@ -1,0 +1,87 @@
+import { addTo } from '../../core/lists-by-key.ts';
+import type { NodeState } from '../state.ts';
+import type { Refusal } from './create-or-join.ts';
+import type { RuleCluster } from './rule.ts';
+
+interface Setting {
+  readonly wanted: (cluster: RuleCluster) => string | number;
+  /** Empty or 0 if the node does not report it. */
+  readonly running: (state: NodeState) => string | number;
+  readonly what: string;
+  /** The variables that determine the setting. */
+  readonly variables: string;
+  /** How to change the setting of a running cluster. */
+  readonly help: string;
+}
+
+const settings: readonly Setting[] = [
+  {
+    wanted: (cluster) => cluster.endpoint,
+    running: (state) => state.endpoint,
+    what: 'the endpoint of the cluster',
+    variables: 'lb_placement, lb_port, vip_address, vip_name, control_plane_endpoint',
+    help: 'migrate-balancers.yml moves the nodes to another "lb_port" while both are served; another address needs a new cluster',
+  },
+  {
+    wanted: (cluster) => cluster.api_port,
+    running: (state) => state.api_port,
+    what: 'the port of the API server',
+    variables: 'api_port',
+    help: 'the API servers listen on the old one, and no balancer would find them',
+  },
+  {
+    wanted: (cluster) => cluster.kubernetes_version,
+    // Workers may be older than the control planes.
+    running: (state) => (state.control_plane ? state.version : ''),
+    what: 'the version of Kubernetes',
+    variables: 'kubernetes_version',
+    help: 'upgrade.yml upgrades the nodes, one after the other',
+  },
+  {
+    wanted: (cluster) => cluster.cgroup_driver,
+    running: (state) => state.cgroup_driver,
+    what: 'the cgroup driver',
+    variables: 'cgroup_driver',
+    help: 'kubelet and containerd of a running node must change it together, without pods: drain and reinstall the node',
+  },
+  {
+    wanted: (cluster) => cluster.lb_placement,
+    running: (state) => state.balancer,
+    what: 'the placement of the balancer',
+    variables: 'lb_placement',
+    help: 'migrate-balancers.yml moves the balancers between static_pod and service, one node at a time',
+  },
+];
+
+/**
+ * Compares the settings of the inventory with those of a running cluster, which bootstrap must not change. Returns
+ * undefined if they are equal.
+ */
+export function settingsRefusal(cluster: RuleCluster, states: ReadonlyMap<string, NodeState>): Refusal | undefined {
+  const joined = [...states].filter(([, state]) => state.joined);
+  const problems = settings.flatMap(({ wanted, running, what, variables, help }) => {
+    const want = comparable(wanted(cluster));
+    if (want === undefined) return [];
+    const found = new Map<string, string[]>();
+    for (const [host, state] of joined) {
+      const value = comparable(running(state));
+      if (value !== undefined && value !== want) addTo(found, value, host);
+    }
+    if (found.size === 0) return [];
+    const values = [...found].map(
+      ([value, hosts]) => `${value} on ${hosts.slice(0, 3).join(', ')}${hosts.length > 3 ? ' …' : ''}`,
+    );
+    return [{ message: `${what} is ${values.join(' and ')}, and the inventory says ${want} (${variables})`, help }];
+  });
+  if (problems.length === 0) return undefined;
+  return {
+    message: `The cluster runs with other settings, which this playbook does not change: ${problems.map((one) => one.message).join('; ')}`,
+    help: `Set the variables to what runs. To change them: ${problems.map((one) => one.help).join('; ')}`,
+  };
+}
+
+/** Reduces a version to its three numbers, because custom builds may have a suffix. */
+function comparable(value: string | number): string | undefined {
+  const text = value === 0 ? '' : String(value);
+  return /^v\d+\.\d+\.\d+/.exec(text)?.[0] ?? (text === '' ? undefined : text);
+}

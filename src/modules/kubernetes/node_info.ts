@@ -1,0 +1,159 @@
+import { z } from 'zod';
+import { ClusterModel } from '../../cluster/model.ts';
+import { RuleNode } from '../../cluster/rules/rule.ts';
+import { NodeState, notAsked } from '../../cluster/state.ts';
+import { endpointText } from '../../core/address.ts';
+import { defaultPlace } from '../../ha/balancer-place.ts';
+import { caText, certificateFingerprints, clusterCaQuery, ofThisCluster } from '../../ha/certificate.ts';
+import { configName, layoutOf } from '../../ha/layout.ts';
+import { command, file, hostname, http, wait, silence } from '../../host/ask.ts';
+import type { FileQuery } from '../../host/observation.ts';
+import { defineModule, type Seen } from '../../module/define.ts';
+import {
+  adminKubeconfig,
+  bootstrapKubeconfig,
+  kubeletConfig,
+  kubeletKubeconfig,
+  manifestsDirectory,
+} from '../../module/kubernetes.ts';
+import { choice, float, list, withDefault } from '../../module/params.ts';
+import { plan } from '../../module/plan.ts';
+import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
+import {
+  certificatesOf,
+  clockOffsetOf,
+  clockQuery,
+  componentQueries,
+  componentsOf,
+  rebootQuery,
+  versionQueries,
+  versionsOf,
+} from '../lib/node-state.ts';
+
+const params = z.strictObject({
+  cluster: clusterParam(z.object({ api_port: ClusterModel.shape.api_port, endpoint: ClusterModel.shape.endpoint })),
+  node: nodeParam(RuleNode.pick({ node_address: true, is_control_plane: true })),
+  gather: withDefault(
+    list(choice(['certificates', 'versions'])),
+    [],
+    'What to read besides, on a joined host: `certificates` with the `components` of a control plane, and `versions`',
+  ),
+  timeout: withDefault(float(), 10, 'Seconds to wait for an API server that is starting'),
+});
+type Params = z.output<typeof params>;
+
+const joined = file(kubeletKubeconfig);
+const joining = file(bootstrapKubeconfig);
+const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
+const etcdData = file('/var/lib/etcd/member');
+/**
+ * Files that exist only on nodes of a cluster. The CA is not among them, because it may be installed before `kubeadm
+ * init` (custom certificates).
+ */
+const traces: readonly FileQuery[] = [joined, joining, file(adminKubeconfig), apiManifest, etcdData];
+const version = command(['kubelet', '--version'], {
+  answers: [{ code: 0, says: String.raw`^Kubernetes v\d` }, { code: 127 }],
+});
+const podManifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`);
+const serviceConfig = file(`${layoutOf('service').directory}/${configName}`);
+/**
+ * The first address in the output is the cluster's endpoint, because the kubelet of a control plane uses the API server
+ * on its own host.
+ */
+const running = command(
+  [
+    'grep',
+    '-shoE',
+    'server: https://[^ ]+|--secure-port=[0-9]+|^cgroupDriver: .+',
+    adminKubeconfig,
+    kubeletKubeconfig,
+    apiManifest.path,
+    kubeletConfig,
+  ],
+  // grep exits with 1 if no line matches, and with 2 if a file is missing.
+  {
+    answers: [
+      { code: 1, says: silence },
+      ...[0, 2].map((code) => ({ code, lines: '^(server: https://|--secure-port=|cgroupDriver: )' })),
+    ],
+  },
+);
+
+const readyQuery = (p: Params) =>
+  wait(
+    {
+      kind: 'http',
+      url: `https://${endpointText(p.node.node_address, p.cluster.api_port)}/readyz`,
+      statuses: [200],
+      ...ofThisCluster,
+      timeoutMs: 3000,
+    },
+    { timeoutMs: p.timeout * 1000, intervalMs: 500 },
+  );
+
+const endpointQuery = (endpoint: string) =>
+  http(`https://${endpoint}/readyz`, { verifyTls: false, followRedirects: false, timeoutMs: 3000 });
+
+const kubeletHealth = http('http://127.0.0.1:10248/healthz', { timeoutMs: 5000 });
+const kubeVip = file(`${manifestsDirectory}/kube-vip.yaml`);
+
+const hasJoined = (seen: Seen): boolean => seen.maybe(joined)?.exists === true;
+const readsCertificates = (p: Params, seen: Seen): boolean =>
+  p.gather.includes('certificates') && p.node.is_control_plane && hasJoined(seen);
+const readsVersions = (p: Params, seen: Seen): boolean => p.gather.includes('versions') && hasJoined(seen);
+
+export default defineModule({
+  name: 'node_info',
+  summary: 'Reports the state of a host: whether it has joined a cluster, its health, clock, certificates and versions',
+  examples: ['node_info: {}\nregister: host', 'node_info:\n  gather: [certificates, versions]'],
+  params,
+  returns: NodeState,
+  convergence: () => 'reads',
+  observe: (p, seen) => [
+    clockQuery,
+    ...traces,
+    clusterCaQuery,
+    hostname(),
+    version,
+    running,
+    podManifest,
+    serviceConfig,
+    kubeVip,
+    rebootQuery,
+    endpointQuery(p.cluster.endpoint),
+    ...(seen.maybe(apiManifest)?.exists === true ? [readyQuery(p)] : []),
+    ...(hasJoined(seen) ? [kubeletHealth] : []),
+    ...(readsCertificates(p, seen) ? componentQueries : []),
+    ...(readsVersions(p, seen) ? versionQueries : []),
+  ],
+  plan: () => plan([], { why: 'asking changes nothing' }),
+  result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
+    const isControlPlane = seen(apiManifest).exists;
+    const isJoined = hasJoined(seen);
+    const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');
+    const ready = isControlPlane ? seen(readyQuery(p)) : { met: false, last: 'it runs no API server' };
+    return {
+      belongs: traces.some((one) => seen(one).exists),
+      joined: isJoined,
+      control_plane: isControlPlane,
+      api_ready: ready.met,
+      problem: ready.met ? '' : ready.last,
+      ca: [...certificateFingerprints(caText(seen(clusterCaQuery)))],
+      endpoint_answers: seen(endpointQuery(p.cluster.endpoint)).status !== 0,
+      node_name: seen(hostname()).current.toLowerCase(),
+      version: /v\d+\.\d+\.\d+\S*/.exec(seen(version).stdout)?.[0] ?? '',
+      endpoint: said(/^server: https:\/\/(\S+)/m),
+      api_port: Number(said(/^--secure-port=(\d+)/m)),
+      balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
+      cgroup_driver: said(/^cgroupDriver: (\S+)/m),
+      kube_vip: seen(kubeVip).exists,
+      kubelet_healthy: isJoined && seen(kubeletHealth).status === 200,
+      reboot_required: seen(rebootQuery).exists,
+      clock_offset: clockOffsetOf(seen, now),
+      certificates: readsCertificates(p, seen) ? certificatesOf(seen, now) : notAsked,
+      components: readsCertificates(p, seen) ? componentsOf(seen) : notAsked,
+      versions: readsVersions(p, seen) ? versionsOf(seen) : notAsked,
+    };
+  },
+  mayDisrupt: () => ['nothing'],
+});

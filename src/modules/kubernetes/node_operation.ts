@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { decideOperation, operations } from '../../cluster/rules/operations.ts';
+import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
+import { notAsked } from '../../cluster/state.ts';
+import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import { bool, choice, required, withDefault } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import { apiParam, clusterParam, nodeParam } from '../lib/cluster-params.ts';
+import {
+  certificatesOf,
+  componentQueries,
+  componentsOf,
+  rebootQuery,
+  versionQueries,
+  versionsOf,
+} from '../lib/node-state.ts';
+
+const params = z.strictObject({
+  operation: required(choice(operations), 'The operation in question'),
+  all: withDefault(bool(), false, 'Restart all components, or reboot, whatever the state of the node'),
+  api: apiParam('For `upgrade`: the result of `cluster_info`, with the version and this Node'),
+  cluster: clusterParam(RuleCluster),
+  node: nodeParam(RuleNode),
+});
+type Params = z.output<typeof params>;
+
+const restarts = ({ operation }: Params): boolean => operation === 'restart' || operation === 'renew_certificates';
+
+function decide(p: Params, seen: Seen, { now }: Context) {
+  const state = {
+    certificates: restarts(p) ? certificatesOf(seen, now) : notAsked,
+    components: restarts(p) ? componentsOf(seen) : notAsked,
+    versions: p.operation === 'upgrade' ? versionsOf(seen) : notAsked,
+    reboot_required: p.operation === 'reboot' && seen(rebootQuery).exists,
+  };
+  return decideOperation(p.operation, { ...p, state });
+}
+
+export default defineModule({
+  name: 'node_operation',
+  summary:
+    'Reports whether a renewal, a restart, an upgrade or a reboot is due on this node, by the rules of `hlb plan`',
+  examples: [
+    'node_operation:\n  operation: restart\nregister: restart',
+    'node_operation:\n  operation: upgrade\n  api: "{{ cluster }}"',
+  ],
+  params,
+  returns: z.object({
+    due: z.boolean().meta({ description: 'Whether the operation is due' }),
+    components: z.array(z.string()).meta({ description: 'The static pods whose restart is due now' }),
+    restarts: z.array(z.object({ component: z.string(), if_older_than: z.array(z.string()) })).meta({
+      description: 'The arguments of `apiserver_restart` for every static pod, in the order in which they restart',
+    }),
+    cluster_version: z.string().meta({ description: 'For `upgrade`: the version in the configuration of the cluster' }),
+    kubelet_version: z.string().meta({ description: 'For `upgrade`: the version of the running kubelet' }),
+    command: z.string().meta({ description: 'For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`' }),
+    changes_minor_version: z
+      .boolean()
+      .meta({
+        description: 'For `upgrade`: whether the running kubelet has another minor version than the wanted one',
+      }),
+  }),
+  convergence: () => 'reads',
+  observe: (p) => (restarts(p) ? componentQueries : p.operation === 'upgrade' ? versionQueries : [rebootQuery]),
+  plan: (p, seen, _inputs, context) => {
+    const decision = decide(p, seen, context);
+    if (!decision.ok) return refuse(decision.error);
+    return plan([], { why: decision.value.due ? 'the operation is due' : 'the operation is not due' });
+  },
+  result: (p, seen, _plan, _done, _inputs, context) => {
+    const decision = decide(p, seen, context);
+    return decision.ok ? { ...decision.value } : {};
+  },
+  mayDisrupt: () => ['nothing'],
+});

@@ -1,0 +1,68 @@
+import { z } from 'zod';
+import { type Answer, answered, type Etcd, type KubeNode, unanswered } from '../../cluster/state.ts';
+import { versionIn, versionText } from '../../cluster/versions.ts';
+import { etcdLookOf } from '../../ha/etcd-status.ts';
+import type { CommandFact, CommandQuery } from '../../host/observation.ts';
+import { adminKubeconfig } from '../../module/kubernetes.ts';
+import { kubectlObject, kubectlQuery } from './kubectl.ts';
+import { cordonMark, isReady, NodeObject } from './node-object.ts';
+
+/** The questions to the API and to etcd, and what their answers mean. */
+
+export const clusterVersionQuery = (kubeconfig: string): CommandQuery =>
+  kubectlQuery(kubeconfig, ['--namespace=kube-system', 'get', 'configmap', 'kubeadm-config', '-o', 'json']);
+
+const ConfigMap = z.looseObject({ data: z.looseObject({ ClusterConfiguration: z.string() }) });
+
+export function clusterVersionOf(fact: CommandFact): Answer<string> {
+  const config = kubectlObject(fact, ConfigMap);
+  if (!config.ok) return unanswered(`kubectl did not read the configuration of the cluster: ${config.error}`);
+  const version = versionIn(/^kubernetesVersion: .*$/m.exec(config.value?.data.ClusterConfiguration ?? '')?.[0] ?? '');
+  return version === undefined
+    ? unanswered('The configuration of the cluster names no version')
+    : answered(versionText(version));
+}
+
+/** Asks for the Node of this name, or for all. */
+export const kubeNodesQuery = (name: string | undefined): CommandQuery =>
+  kubectlQuery(adminKubeconfig, [
+    'get',
+    ...(name === undefined ? ['nodes'] : ['node', name, '--ignore-not-found']),
+    '-o',
+    'json',
+  ]);
+
+const NodeList = z.looseObject({ items: z.array(NodeObject) }).transform(({ items }) => items);
+const OneNode = NodeObject.transform((node) => [node]);
+
+export function kubeNodesOf(fact: CommandFact, name: string | undefined): Answer<Record<string, KubeNode>> {
+  const nodes = kubectlObject<NodeObject[]>(fact, name === undefined ? NodeList : OneNode);
+  if (!nodes.ok) return unanswered(`kubectl did not list the nodes: ${nodes.error}`);
+  if (nodes.value === undefined && name === undefined)
+    return unanswered('kubectl did not list the nodes: it printed nothing');
+  return answered(Object.fromEntries((nodes.value ?? []).map((node) => [node.metadata.name, stateOf(node)])));
+}
+
+function stateOf(node: NodeObject): KubeNode {
+  const { labels, annotations } = node.metadata;
+  return {
+    ready: isReady(node),
+    version: node.status.nodeInfo.kubeletVersion,
+    cordoned_by_hlb: annotations[cordonMark] !== undefined,
+    labels,
+    annotations,
+    taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),
+  };
+}
+
+/** Decodes the answer to `etcdQuery`. */
+export function etcdOf(fact: CommandFact): Answer<Etcd> {
+  const look = etcdLookOf(fact);
+  if (look.kind === 'unknown') return unanswered(`etcd gave no answer: ${look.reason}`);
+  const voters = look.members.filter(({ learner }) => !learner);
+  return answered({
+    members: look.members.map((one) => ({ ...one, addresses: [...one.addresses], problem: one.problem ?? '' })),
+    voting: voters.length,
+    healthy: voters.filter(({ healthy }) => healthy).length,
+  });
+}

@@ -1,0 +1,28 @@
+import { z } from 'zod';
+
+/** Marks the nodes that hlb has cordoned, so that it never uncordons others. */
+export const cordonMark = 'hlb/cordoned';
+
+export const NodeObject = z.looseObject({
+  metadata: z.looseObject({
+    name: z.string(),
+    labels: z.record(z.string(), z.string()).default({}),
+    annotations: z.record(z.string(), z.string()).default({}),
+  }),
+  spec: z
+    .looseObject({
+      unschedulable: z.boolean().default(false),
+      taints: z
+        .array(z.looseObject({ key: z.string(), value: z.string().default(''), effect: z.string() }))
+        .default([]),
+    })
+    .prefault({}),
+  status: z.looseObject({
+    conditions: z.array(z.looseObject({ type: z.string(), status: z.string() })).default([]),
+    nodeInfo: z.looseObject({ kubeletVersion: z.string().default('') }).default({ kubeletVersion: '' }),
+  }),
+});
+export type NodeObject = z.output<typeof NodeObject>;
+
+export const isReady = ({ status }: NodeObject): boolean =>
+  status.conditions.some((one) => one.type === 'Ready' && one.status === 'True');

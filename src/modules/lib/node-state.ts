@@ -1,0 +1,113 @@
+import {
+  type Answer,
+  answered,
+  type Certificates,
+  type ComponentState,
+  unanswered,
+  type Versions,
+} from '../../cluster/state.ts';
+import { versionIn, versionText } from '../../cluster/versions.ts';
+import { attempt, command, containers, file } from '../../host/ask.ts';
+import type { CommandFact, Observation } from '../../host/observation.ts';
+import type { Seen } from '../../module/define.ts';
+import { daysLeft, expirationOf, expirationQuery, places } from './certificates.ts';
+import { type Component, components, imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
+import { complaintOf } from './kubectl.ts';
+
+/** The parts of a node's state, each with its questions, so that a module asks only for those that its rules read. */
+
+/** Name it before all other questions: the time that they take would count as an offset. */
+export const clockQuery = command(['date', '+%s'], {
+  answers: [{ code: 0, lines: String.raw`^\d+$`, least: 1 }],
+  about: 'clock',
+});
+
+export const clockOffsetOf = (seen: Seen, now: number): number => Number(seen(clockQuery).stdout) - Math.floor(now);
+
+/** Debian's packages leave this file behind; a reboot removes it. */
+export const rebootQuery = file('/run/reboot-required');
+
+export function certificatesOf(seen: Seen, now: number): Answer<Certificates> {
+  const found = expirationOf(seen(expirationQuery));
+  if (!found.answered) return found;
+  const { certificates, certificateAuthorities } = found.value;
+  const leaves = certificates
+    .filter(({ missing }) => !missing)
+    .map((one) => ({ name: one.name, days: daysLeft(one, now), renewable: !one.externallyManaged }));
+  const authorities = certificateAuthorities
+    .filter(({ missing }) => !missing)
+    .map((one) => ({ name: one.name, days: daysLeft(one, now) }));
+  const undated = [...leaves, ...authorities].find(({ days }) => Number.isNaN(days));
+  if (undated !== undefined) return unanswered(`kubeadm did not say when the certificate ${undated.name} expires`);
+  return answered({ leaves, authorities });
+}
+
+const containersQuery = (component: Component) => attempt(containers(component));
+const changeQuery = (path: string) => file(path, { follow: true, exact: true });
+
+/** The questions of `componentsOf`, which include that of `certificatesOf`. */
+export const componentQueries: readonly Observation[] = [
+  expirationQuery,
+  ...components.flatMap((name) => [manifestQueryOf(name), stoppedQueryOf(name), containersQuery(name)]),
+  ...Object.values(places).flatMap(({ path, component }) => (component === '' ? [] : [changeQuery(path)])),
+];
+
+/** Returns the components that kubeadm has made certificates for, in the order in which they restart. */
+export function componentsOf(seen: Seen): Answer<ComponentState[]> {
+  const found = expirationOf(seen(expirationQuery));
+  if (!found.answered) return found;
+  const used = found.value.certificates.flatMap(({ name, missing }) => (missing ? [] : (places[name] ?? [])));
+  const states: ComponentState[] = [];
+  for (const name of components) {
+    const paths = used.filter(({ component }) => component === name).map(({ path }) => path);
+    if (paths.length === 0) continue;
+    const listed = seen(containersQuery(name));
+    if (!listed.answered) return unanswered(listed.reason);
+    const running = listed.fact.containers.find((one) => one.name === name && one.state === 'running');
+    const elsewhere = seen(stoppedQueryOf(name)).exists ? 'stopped' : 'absent';
+    states.push({
+      name,
+      manifest: seen(manifestQueryOf(name)).exists ? 'present' : elsewhere,
+      started_at: running === undefined ? null : Math.ceil(running.createdAt),
+      files: paths.map((path) => {
+        const fact = seen(changeQuery(path));
+        return { path, changed_at: fact.exists ? Math.floor(fact.mtime * 1000) : null };
+      }),
+    });
+  }
+  return answered(states);
+}
+
+const kubeadmVersion = command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' });
+const kubeletVersion = command(['kubelet', '--version'], { answers: 'any' });
+const versioned = components.filter((name) => name !== 'etcd');
+
+export const versionQueries: readonly Observation[] = [
+  kubeadmVersion,
+  kubeletVersion,
+  ...versioned.map(manifestQueryOf),
+];
+
+function versionOf(program: string, fact: CommandFact): Answer<string> {
+  const version = fact.code === 0 ? versionIn(fact.stdout) : undefined;
+  if (version !== undefined) return answered(versionText(version));
+  return unanswered(`${program} does not report its version: ${complaintOf(fact)}`);
+}
+
+export function versionsOf(seen: Seen): Answer<Versions> {
+  const kubeadm = versionOf('kubeadm', seen(kubeadmVersion));
+  if (!kubeadm.answered) return kubeadm;
+  const kubelet = versionOf('kubelet', seen(kubeletVersion));
+  if (!kubelet.answered) return kubelet;
+  const pods = versioned.flatMap((name): readonly (readonly [string, string])[] => {
+    const fact = seen(manifestQueryOf(name));
+    const version = fact.exists ? versionIn(imageIn(new TextDecoder().decode(fact.content)) ?? '') : undefined;
+    return version === undefined ? [] : [[name, versionText(version)]];
+  });
+  const hasApiServer = seen(manifestQueryOf('kube-apiserver')).exists;
+  return answered({
+    kubeadm: kubeadm.value,
+    kubelet: kubelet.value,
+    pods: hasApiServer ? Object.fromEntries(pods) : null,
+  });
+}

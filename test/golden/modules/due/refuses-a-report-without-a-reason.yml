@@ -1,0 +1,3 @@
+params:
+  playbook: upgrade.yml
+invalid: "Give either \"reason\" or \"findings\""

@@ -1,0 +1,33 @@
+why: "asking changes nothing"
+params:
+  cluster: { endpoint: "127.0.0.1:16443" }
+  node: { node_address: "192.0.2.11", is_control_plane: true }
+  gather: [certificates, versions]
+host:
+  - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1699999900\n" } }
+  - { ask: { kind: file }, fact: { exists: false } }
+  - { ask: { kind: hostname }, fact: { current: "CP1" } }
+  - { ask: { kind: command, argv: [kubelet, "--version"] }, fact: { stdout: "", code: 127 } }
+  - { ask: { kind: command }, fact: { code: 2 } }
+  - { ask: { kind: http }, fact: {} }
+result:
+  belongs: false
+  joined: false
+  control_plane: false
+  api_ready: false
+  problem: "it runs no API server"
+  ca: []
+  endpoint_answers: false
+  node_name: cp1
+  version: ""
+  endpoint: ""
+  api_port: 0
+  cgroup_driver: ""
+  balancer: ""
+  kube_vip: false
+  kubelet_healthy: false
+  reboot_required: false
+  clock_offset: -100
+  certificates: { answered: false, reason: "it was not asked" }
+  components: { answered: false, reason: "it was not asked" }
+  versions: { answered: false, reason: "it was not asked" }
