@@ -12,11 +12,10 @@
 # A second run changes nothing. After an interrupted run, run it again.
 
 - name: Find the control planes that have not joined
-  hosts: "control_plane:workers{{ ':!leaving' if 'leaving' in groups else '' }}"
+  hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   gather_facts: false
   any_errors_fatal: true
   roles:
-    - cluster
     - membership
     - living_control_plane
     - role: find_new_nodes
@@ -44,7 +43,7 @@
     - cluster
     - node
     - role: balancer
-      when: runs_balancer
+      when: hlb_node.runs_balancer
       balancer_keep_loaded: true
     - role: join
       join_as_control_plane: true
@@ -56,9 +55,9 @@
         tasks_from: node
 
     - name: Wait until the new control plane is healthy
-      import_role:
-        name: maintenance
-        tasks_from: healthy
+      node_wait:
+        node: "{{ hlb_node }}"
+        timeout: "{{ hlb_cluster.return_seconds }}"
 
 - name: Add the new API servers to every balancer
   import_playbook: update-backends.yml

@@ -2,15 +2,30 @@
 # Joins new workers of the inventory to the cluster, in parallel. Nothing changes on the other nodes.
 #
 #   hlb play add-worker.yml -i inventory
+#   hlb play add-worker.yml -i inventory -e allow_unknown=w3      skips w3, which is switched off
 #
 # A second run changes nothing. After an interrupted run, run it again.
 
 - name: Find the workers that have not joined
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
+  pre_tasks:
+    - name: Ping the host
+      ping:
+      ignore_unreachable: true
+      register: host_ping
+
+    - name: Check that the host answers
+      assert:
+        that: host_ping is reachable
+        fail_msg: >-
+          {{ inventory_hostname }} cannot be reached: {{ host_ping.msg | default('') }}.
+          Bring it back. If it is switched off, add the workers without it:
+          "-e allow_unknown={{ inventory_hostname }}", or "--limit 'all:!{{ inventory_hostname }}'"
+        quiet: true
+
   roles:
-    - cluster
     - membership
     - role: find_new_nodes
       find_new_nodes_group: workers
@@ -27,7 +42,7 @@
     - cluster
     - node
     - role: balancer
-      when: runs_balancer
+      when: hlb_node.runs_balancer
     - join
     - verify
   tasks:
@@ -41,6 +56,6 @@
       import_role:
         name: balancer
         tasks_from: config
-      when: runs_balancer
+      when: hlb_node.runs_balancer
       vars:
         balancer_min_up: 1

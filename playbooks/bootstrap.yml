@@ -10,10 +10,9 @@
 # inventory/example.yml describes the groups "control_plane" and "workers", and all settings.
 
 - name: Find out which hosts belong to a cluster
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:
-    - cluster
     - membership
   tasks:
     - name: Check the pod network
@@ -22,21 +21,19 @@
         tasks_from: check
 
 - name: Prepare every node
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:
     - cluster
     - node
 
 - name: Install the API balancers
-  # The group "balancers" exists only if balancers run on separate hosts.
-  hosts: "control_plane:workers{{ ':balancers' if 'balancers' in groups else '' }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   roles:
-    - cluster
     # Only adds API servers. update-backends.yml removes them, after it has checked every node.
     - role: balancer
-      when: runs_balancer
+      when: hlb_node.runs_balancer
       balancer_keep_loaded: true
 
 - name: Create the cluster if there is none
@@ -67,10 +64,8 @@
 
 # A host receives the CA of the cluster when it joins.
 - name: Make the balancers verify the certificates of API servers
-  hosts: "control_plane:workers{{ ':balancers' if 'balancers' in groups else '' }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Read the cluster's CA for hosts that run only a balancer
       slurp:
@@ -78,28 +73,26 @@
       delegate_to: "{{ hostvars[groups['control_plane'] | first].membership.contact }}"
       run_once: true
       register: cluster_ca
-      when: lb_placement == 'external'
+      when: hlb_cluster.lb_placement == 'external'
 
     - name: Load the CA into the balancer
       import_role:
         name: balancer
         tasks_from: config
-      when: runs_balancer
+      when: hlb_node.runs_balancer
       vars:
         balancer_keep_loaded: true
         balancer_min_up: 1
-        balancer_ca: "{{ cluster_ca.content | b64decode if lb_placement == 'external' else omit }}"
+        balancer_ca: "{{ cluster_ca.content | b64decode if hlb_cluster.lb_placement == 'external' else '' }}"
 
 - name: Verify every node
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:
-    - cluster
     - verify
 
 - name: Install the pod network and prove it
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:
-    - cluster
     - network

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Restores all members of etcd from one snapshot. The API is down meanwhile; pods run on.
+# Restores all members of etcd from one snapshot. The API is down meanwhile; pods keep running.
 #
 #   hlb play etcd-restore.yml -i inventory -e snapshot=etcd-20260102T030405Z.db      asks for the cluster's name
 #   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db -e confirm=prod
@@ -14,23 +14,22 @@
 # All changes to the cluster since the snapshot are lost. After an interrupted run, run it again: it starts over.
 
 - name: Confirm the name of the cluster and ping every host
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   any_errors_fatal: true
   vars_prompt:
     - name: confirm
-      prompt: The API stops, and what happened after the snapshot is lost. Type the cluster's name
+      prompt: The API stops, and all changes since the snapshot are lost. Type the cluster's name
       private: false
   vars:
     snapshot: ""
   roles:
-    - cluster
     - confirm
   tasks:
     - name: Check that a snapshot is given
       assert:
         that: snapshot | length > 0
-        fail_msg: "Name the snapshot with \"-e snapshot=FILE\": those of {{ cluster_name }} are in {{ snapshots }}"
+        fail_msg: "Name the snapshot with \"-e snapshot=FILE\". The snapshots of {{ hlb_cluster.cluster_name }} are in {{ hlb_cluster.snapshots }}"
       run_once: true
 
 - name: Restore etcd
@@ -40,8 +39,6 @@
   vars:
     snapshot: ""
     on_host: /var/lib/hlb/etcd-restore.db
-  roles:
-    - cluster
   tasks:
     - name: Create a directory for the snapshot
       file:
@@ -51,7 +48,7 @@
 
     - name: Copy the snapshot to every control plane
       copy:
-        src: "{{ snapshot if snapshot is abs else snapshots ~ '/' ~ snapshot }}"
+        src: "{{ [hlb_cluster.snapshots, snapshot] | path_join }}"
         dest: "{{ on_host }}"
         mode: "0600"
 
@@ -59,11 +56,11 @@
       etcd_snapshot:
         path: "{{ on_host }}"
         state: verified
-      register: read
+      register: verified
 
     - name: Check that the snapshot is of this cluster
       assert:
-        that: read.own
+        that: verified.own
         fail_msg: "\"{{ snapshot }}\" is a snapshot of another cluster: it does not hold the certificate authority of {{ inventory_hostname }}"
 
     - name: Stop the API servers
@@ -80,9 +77,7 @@
       etcd_snapshot:
         path: "{{ on_host }}"
         state: restored
-        initial_cluster: "{{ dict(members | map(attribute='member') | zip(members | map(attribute='peer'))) }}"
-      vars:
-        members: "{{ ansible_play_hosts_all | map('extract', hostvars, 'read') | list }}"
+        initial_cluster: "{{ ansible_play_hosts_all | map('extract', hostvars, 'verified') | list | items2dict(key_name='member', value_name='peer') }}"
       register: restored
 
     - name: Start etcd
@@ -108,10 +103,13 @@
 
     - name: Show where the old data is
       debug:
-        msg: "The cluster is at revision {{ read.revision }} of the snapshot. What {{ inventory_hostname }} had is in {{ restored.kept | default('no folder') }}: remove it when you need it no more"
+        msg: >-
+          The cluster is at revision {{ verified.revision }} of the snapshot.
+          The former data of {{ inventory_hostname }} is in {{ restored.kept }}. Remove it when you no longer need it
+      when: restored.kept is defined
 
 - name: Restart every kubelet
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   tasks:
     - name: Restart kubelet

@@ -14,8 +14,6 @@
   vars:
     snapshots_kept: 10
     on_host: /var/lib/hlb/etcd-snapshot.db
-  roles:
-    - cluster
   tasks:
     - name: Check that at least one snapshot is kept
       assert:
@@ -34,12 +32,12 @@
           etcd_snapshot:
             path: "{{ on_host }}"
           delegate_to: "{{ living_control_plane }}"
-          register: snapshot
+          register: saved
 
-        # The keyword "become" would not do on this machine: "ansible_become" of the inventory overrides it, as in Ansible.
+        # The keyword "become" has no effect here, because "ansible_become" of the inventory overrides it, as in Ansible.
         - name: Create a private directory on this machine
           file:
-            path: "{{ snapshots }}"
+            path: "{{ hlb_cluster.snapshots }}"
             state: directory
             mode: "0700"
           delegate_to: localhost
@@ -48,7 +46,7 @@
         - name: Fetch the snapshot
           fetch:
             src: "{{ on_host }}"
-            dest: "{{ snapshots }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.db"
+            dest: "{{ hlb_cluster.snapshots }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.db"
             flat: true
           delegate_to: "{{ living_control_plane }}"
           register: fetched
@@ -69,7 +67,7 @@
 
     - name: List the snapshots on this machine
       find:
-        paths: "{{ snapshots }}"
+        paths: "{{ hlb_cluster.snapshots }}"
         patterns: etcd-*.db
       delegate_to: localhost
       vars: { ansible_become: false }
@@ -80,13 +78,13 @@
       file:
         path: "{{ item }}"
         state: absent
-      loop: "{{ (all_snapshots.files | map(attribute='path') | sort | reverse | list)[snapshots_kept | int:] }}"
+      loop: "{{ (all_snapshots.files | map(attribute='path') | sort(reverse=true))[snapshots_kept | int:] }}"
       delegate_to: localhost
       vars: { ansible_become: false }
       run_once: true
 
     - name: Show the saved snapshot
       debug:
-        msg: "{{ fetched.dest }}: {{ snapshot['keys'] }} keys at revision {{ snapshot.revision }}, {{ snapshot.size }} bytes, hash {{ snapshot.hash }}"
+        msg: "{{ fetched.dest }}: {{ saved['keys'] }} keys at revision {{ saved.revision }}, {{ saved.size }} bytes, hash {{ saved.hash }}"
       run_once: true
       when: not ansible_check_mode

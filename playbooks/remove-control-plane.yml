@@ -14,8 +14,8 @@
   hosts: "{{ node | default('retiring') }}"
   gather_facts: false
   roles:
-    - role: leaving
-      leaving_group: control_plane
+    - role: mark_for_removal
+      mark_for_removal_group: control_plane
 
 - name: Check that etcd keeps its quorum
   hosts: control_plane:!retiring
@@ -23,16 +23,15 @@
   pre_tasks:
     - name: Check that a host is marked for removal
       import_role:
-        name: leaving
-        tasks_from: named
+        name: mark_for_removal
+        tasks_from: require
 
   roles:
-    - cluster
     - living_control_plane
   tasks:
     - name: Simulate the removal of the member from etcd
       etcd_member:
-        member: "{{ address_of[item] }}"
+        member: "{{ hostvars[item].hlb_node.node_address }}"
         state: absent
       loop: "{{ groups['retiring'] }}"
       delegate_to: "{{ living_control_plane }}"
@@ -41,36 +40,36 @@
       changed_when: false
 
 - name: End all sessions to the API server
-  hosts: "control_plane:workers{{ ':balancers' if 'balancers' in groups else '' }}:!retiring"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!retiring"
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - cluster
   tasks:
     - name: Check that a host is marked for removal
       import_role:
-        name: leaving
-        tasks_from: named
+        name: mark_for_removal
+        tasks_from: require
 
     - name: Look for the kubeconfig of kubelet
       stat:
         path: /etc/kubernetes/kubelet.conf
-      register: joined
+      register: kubelet_kubeconfig
 
     - name: Check that the host has joined
       assert:
-        that: joined.stat.exists or inventory_hostname in groups['balancers'] | default([])
-        fail_msg: "{{ inventory_hostname }} is not a node of the cluster yet. Join it with bootstrap.yml, or take it out of the inventory, then run this again"
+        that: kubelet_kubeconfig.stat.exists or inventory_hostname in groups['balancers'] | default([])
+        fail_msg: >-
+          {{ inventory_hostname }} is not a node of the cluster yet.
+          Join it with bootstrap.yml, or take it out of the inventory, then run this again
 
     - name: Disable the API server in the balancer
       haproxy_server:
         server: "{{ item }}"
         state: maint
-        placement: "{{ lb_placement }}"
+        placement: "{{ hlb_cluster.lb_placement }}"
         timeout: 3
         shutdown_sessions: true
       loop: "{{ groups['retiring'] }}"
-      when: runs_balancer
+      when: hlb_node.runs_balancer
 
 - name: Remove the API server from every balancer
   import_playbook: update-backends.yml
@@ -80,5 +79,4 @@
   gather_facts: false
   serial: 1
   roles:
-    - cluster
-    - leave
+    - remove_node

@@ -10,8 +10,8 @@
   hosts: "{{ node | default('retiring') }}"
   gather_facts: false
   roles:
-    - role: leaving
-      leaving_group: workers
+    - role: mark_for_removal
+      mark_for_removal_group: workers
 
 - name: Find a control plane that answers
   hosts: control_plane
@@ -19,8 +19,8 @@
   pre_tasks:
     - name: Check that a host is marked for removal
       import_role:
-        name: leaving
-        tasks_from: named
+        name: mark_for_removal
+        tasks_from: require
 
   roles:
     - living_control_plane
@@ -30,5 +30,4 @@
   gather_facts: false
   serial: 1
   roles:
-    - cluster
-    - leave
+    - remove_node

@@ -16,8 +16,8 @@
   hosts: "{{ node | default('retiring') }}"
   gather_facts: false
   roles:
-    - role: leaving
-      leaving_group: control_plane
+    - role: mark_for_removal
+      mark_for_removal_group: control_plane
 
 - name: Check that another control plane takes its place
   hosts: control_plane:!leaving
@@ -26,11 +26,10 @@
   pre_tasks:
     - name: Check that a host is marked for removal
       import_role:
-        name: leaving
-        tasks_from: named
+        name: mark_for_removal
+        tasks_from: require
 
   roles:
-    - cluster
     - membership
     - living_control_plane
     - role: find_new_nodes
@@ -41,8 +40,7 @@
         name: network
         tasks_from: check
 
-    # With an even number of members, the new one has already joined in an interrupted run.
-    - name: Compare the members of etcd with the inventory
+    - name: Check that a new control plane joins
       cluster_check:
         before: replacement
         api: "{{ living_control_plane_info }}"
@@ -52,7 +50,7 @@
 
     - name: Remove the etcd member of a dead machine
       etcd_member:
-        member: "{{ address_of[item] }}"
+        member: "{{ hostvars[item].hlb_node.node_address }}"
         state: absent
       loop: "{{ groups['leaving'] }}"
       delegate_to: "{{ living_control_plane }}"
@@ -67,5 +65,4 @@
   gather_facts: false
   serial: 1
   roles:
-    - cluster
-    - leave
+    - remove_node

@@ -8,7 +8,7 @@
 # create a new cluster. After an interrupted run, run it again.
 
 - name: Confirm the name of the cluster and ping every host
-  hosts: "control_plane:workers{{ ':balancers' if 'balancers' in groups else '' }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   any_errors_fatal: true
   vars_prompt:
@@ -16,29 +16,24 @@
       prompt: Every host of the inventory loses the cluster and its data. Type the cluster's name
       private: false
   roles:
-    - cluster
     - confirm
 
 - name: Reset the workers and the hosts that run only a balancer
-  hosts: "workers{{ ':balancers' if 'balancers' in groups else '' }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!control_plane"
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Reset the host
       import_role:
-        name: leave
+        name: remove_node
         tasks_from: reset
 
-# The members leave etcd one after another, as kubeadm does it; the last one is only deleted.
+# The members leave etcd one after another, as kubeadm does it. The last one only deletes its data.
 - name: Reset the control planes
   hosts: control_plane
   gather_facts: false
   serial: 1
-  roles:
-    - cluster
   tasks:
     - name: Reset the host
       import_role:
-        name: leave
+        name: remove_node
         tasks_from: reset

@@ -14,20 +14,17 @@
 # To remove a control plane from every balancer, put it into the group "retiring" as well.
 
 - name: Update the API balancers
-  # The group "balancers" exists only if balancers run on separate hosts.
-  # remove-control-plane.yml puts hosts into "leaving" whose balancers it removes.
-  hosts: "control_plane:workers{{ ':balancers' if 'balancers' in groups else '' }}{{ ':!leaving' if 'leaving' in groups else '' }}"
+  # The hosts in "leaving" are being removed from the cluster, together with their balancers.
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Add the new API servers to every balancer
-      when: runs_balancer
+      when: hlb_node.runs_balancer
       rolling:
         batch: [1, "25%"]
         guard:
           - api_backends:
-              servers: "{{ lb_servers }}"
+              servers: "{{ hlb_cluster.api_servers }}"
               nodes: "all{{ ':!leaving' if 'leaving' in groups else '' }}"
         on_failure: rollback
       block:
@@ -40,12 +37,12 @@
             balancer_min_up: 1
 
     - name: Remove API servers that are not in the inventory
-      when: runs_balancer
+      when: hlb_node.runs_balancer
       rolling:
         batch: [1, "25%"]
         guard:
           - api_backends:
-              servers: "{{ lb_servers }}"
+              servers: "{{ hlb_cluster.api_servers }}"
               nodes: "all{{ ':!leaving' if 'leaving' in groups else '' }}"
         on_failure: rollback
       block:
@@ -54,4 +51,5 @@
             name: balancer
             tasks_from: config
           vars:
+            balancer_keep_loaded: false
             balancer_min_up: 1

@@ -61,6 +61,8 @@ export const NodeModel = z.object({
   retiring: z.boolean(),
   skipped: z.boolean(),
   runs_balancer: z.boolean(),
+  /** The address on which the host's balancer listens for clients. */
+  balancer_address: z.string(),
   /** The host's entry of `api_servers`. */
   api_server: ApiServer.nullable(),
   other_api_servers: z.array(ApiServer),

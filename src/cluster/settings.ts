@@ -271,7 +271,7 @@ export const ClusterSettings = z.object({
 
   allow_unknown: setting(texts.default([]), {
     topic: 'Maintenance',
-    description: 'Nodes that are switched off for a while. Maintenance skips them if they are unreachable.',
+    description: 'Nodes that are switched off for a while. Maintenance and add-worker.yml skip them.',
     change: nextRun,
   }),
   drain_seconds: setting(integer(0).default(3), {

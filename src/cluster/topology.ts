@@ -92,6 +92,7 @@ export function nodeModel(cluster: ClusterModel, host: DescribedHost): NodeModel
     retiring: isRetiring(host),
     skipped: cluster.skipped_hosts.includes(name),
     runs_balancer: runsBalancer(cluster, host),
+    balancer_address: balancerAddress(cluster, address),
     api_server: own ?? null,
     other_api_servers: cluster.api_servers.filter((server) => server !== own),
     places: host.places,
@@ -108,6 +109,12 @@ function runsBalancer({ lb_placement }: Pick<ClusterSettings, 'lb_placement'>, h
   if (lb_placement === 'kube_vip') return false;
   const isBalancer = host.groups.includes(clusterGroups.balancers);
   return lb_placement === 'external' ? isBalancer : isNode(host) && !isBalancer;
+}
+
+/** A balancer on a node serves only that node. One on a separate host serves all nodes. */
+function balancerAddress({ lb_placement }: Pick<ClusterSettings, 'lb_placement'>, hostAddress: string): string {
+  if (lb_placement !== 'external') return '127.0.0.1';
+  return hostAddress.includes(':') ? '::' : '0.0.0.0';
 }
 
 function endpointOf({ settings, balancers: [balancer] }: DescribedCluster): string {

@@ -14,7 +14,7 @@ const write = lines(
   '  tasks:',
   // This machine does not have the address, so the module would not choose it by itself.
   '    - node_network: {node_name: cp1, node_address: "{{ node_address }}", node_ips: "{{ node_address }}"}',
-  '      register: node_network',
+  '      register: network_host',
   '    - copy: {dest: "{{ playbook_dir }}/etcdctl", content: "{{ encryption_etcdctl }}"}',
   ...[`${roles}/create_cluster/templates/kubeadm-config.yaml.j2`, `${roles}/kube_vip/templates/kube-vip.yaml.j2`].map(
     (path) =>

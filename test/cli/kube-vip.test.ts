@@ -8,12 +8,10 @@ import { isRoot } from '../rig/users.ts';
 /** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl and ip. */
 async function project(file: string): Promise<HlbRig> {
   const rig = await setupHlb({
-    hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]'),
+    hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[all:vars]', 'lb_placement=kube_vip', 'vip_address=10.9.9.9'),
     'play.yml': lines(
       '- hosts: control_plane',
       '  gather_facts: false',
-      '  vars: {lb_placement: kube_vip, vip_address: 10.9.9.9}',
-      '  roles: [cluster]',
       '  tasks:',
       `    - import_role: {name: kube_vip, tasks_from: ${file}}`,
     ),
@@ -55,9 +53,9 @@ describe('hlb plan', () => {
   // The manifest has one place on a node, so this machine gets another /etc for a moment.
   it.skipIf(!isRoot)('notices a kube-vip with other settings than the inventory', async () => {
     const { dir, write } = await project('yield');
-    await write('make.yml', '- hosts: control_plane\n  gather_facts: false\n  roles: [cluster, kube_vip]\n');
+    await write('make.yml', '- hosts: control_plane\n  gather_facts: false\n  roles: [kube_vip]\n');
     await write('found.json', JSON.stringify(healthy));
-    const hlb = `${process.execPath} ${bin} play -i hosts -e lb_placement=kube_vip -e vip_address=10.9.9.9`;
+    const hlb = `${process.execPath} ${bin} play -i hosts`;
     const due = `${hlb} ${join(import.meta.dirname, '../../playbooks/due.yml')} -e @found.json --start-at-task 'Skip hosts that are broken or have not joined'`;
     const script = `cp -a /etc etc; mount --bind etc /etc; mkdir -p /etc/kubernetes/manifests
 ${hlb} make.yml >&2; ${due}; echo =====; ${due} -e vip_interface=eth7`;

@@ -106,6 +106,23 @@ describe('the playbooks that come with hlb', () => {
     }
   });
 
+  it('say how to add a worker while another one is switched off', async () => {
+    const off = 'w1: {ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1}';
+    const rig = await setupHlb({ inventory: here + inventory.replace('w1: {}', off) });
+    const play = ['play', 'add-worker.yml', '-i', 'inventory', '--check'];
+    const { code, stdout } = await rig.hlb(play);
+    expect(code, stdout).toBe(2);
+    expect(stdout).toContain(`"-e allow_unknown=w1", or "--limit 'all:!w1'"`);
+    for (const advice of [
+      ['-e', 'allow_unknown=w1'],
+      ['--limit', 'all:!w1'],
+    ]) {
+      const skipped = await rig.hlb([...play, ...advice]);
+      expect(skipped.stdout).toContain('Check whether the host belongs to a cluster');
+      expect(skipped.stdout).not.toContain('cannot be reached');
+    }
+  });
+
   it('create no cluster whose node names would differ from the inventory, or whose API servers have no address', async () => {
     const rig = await setupHlb({ inventory: here + inventory });
     const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check']);

@@ -29,6 +29,13 @@ describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
     return () => lab.down();
   });
 
+  it('runs after bootstrap.yml in the same run, and changes nothing', async () => {
+    const ran = await ranHlb(['play', shipped('bootstrap.yml'), shipped('migrate-balancers.yml'), '-i', lab.inventory]);
+    expect(ran.code, ran.stdout + ran.stderr).toBe(0);
+    expect(ran.stdout).toContain('Open the new port in the running balancer');
+    expect(ran.stdout).not.toMatch(/changed=[1-9]/);
+  });
+
   it('replaces pods that mount their configuration as a single file, while one node at a time has no balancer', async () => {
     await runSingleFilePods(lab);
     const refused = await play('update-backends.yml');

@@ -2,8 +2,6 @@
 - name: Run a balancer on hosts of their own
   hosts: balancers
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: End the one that listened on the loopback alone
       systemd:

@@ -2,8 +2,6 @@
 - name: Verify the API servers by a CA that is not theirs
   hosts: control_plane:workers
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Load it on one after the other
       rolling:
@@ -13,7 +11,7 @@
       block:
         - name: Verify them
           haproxy_config:
-            placement: "{{ lb_placement }}"
-            servers: "{{ lb_servers }}"
+            placement: "{{ hlb_cluster.lb_placement }}"
+            servers: "{{ hlb_cluster.api_servers }}"
             ca_file: /etc/ssl/certs/ca-certificates.crt
             timeout: 4

@@ -3,8 +3,6 @@
 - name: Change the backends by recreating the pod
   hosts: control_plane:workers
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Render the configuration
       template:
@@ -28,5 +26,5 @@
     - name: Wait until it answers
       wait_for:
         host: 127.0.0.1
-        port: "{{ lb_port }}"
+        port: "{{ hlb_cluster.lb_port }}"
         timeout: 60

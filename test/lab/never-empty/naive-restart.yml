@@ -2,10 +2,6 @@
 - name: Change the backends by restarting the service
   hosts: control_plane:workers
   gather_facts: false
-  vars:
-    lb_placement: service
-  roles:
-    - cluster
   tasks:
     - name: Render the configuration
       template:
@@ -20,7 +16,7 @@
     - name: Wait until it answers
       wait_for:
         host: 127.0.0.1
-        port: "{{ lb_port }}"
+        port: "{{ hlb_cluster.lb_port }}"
         timeout: 60
   handlers:
     - name: Restart the balancer

@@ -2,15 +2,13 @@
 - name: Add the inventory's API servers
   hosts: control_plane:workers
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: List them beside those that are listed
       rolling:
         batch: 1
         guard:
           - api_backends:
-              servers: "{{ lb_servers }}"
+              servers: "{{ hlb_cluster.api_servers }}"
               patience: 5
         on_failure: rollback
       block:

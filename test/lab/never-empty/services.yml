@@ -2,10 +2,6 @@
 - name: Run the balancer of every node as a service
   hosts: control_plane:workers
   gather_facts: false
-  vars:
-    lb_placement: service
-  roles:
-    - cluster
   tasks:
     - name: Take the static pod away
       file:

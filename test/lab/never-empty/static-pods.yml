@@ -2,8 +2,6 @@
 - name: Run the balancer of every node as a static pod
   hosts: control_plane:workers
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Create the directories that the pod mounts
       file:
@@ -29,9 +27,9 @@
     - name: Run kubelet
       kubelet_standalone:
         state: up
-        port: "{{ lb_port }}"
-        cgroup_driver: "{{ cgroup_driver }}"
-        local_storage_isolation: "{{ local_storage_isolation }}"
+        port: "{{ hlb_cluster.lb_port }}"
+        cgroup_driver: "{{ hlb_cluster.cgroup_driver }}"
+        local_storage_isolation: "{{ hlb_node.kubelet_config.localStorageCapacityIsolation | default(true) }}"
 
     - name: Let the node count as one that has joined
       copy:

@@ -2,8 +2,6 @@
 - name: Move the balancers to an address of another network
   hosts: control_plane:workers
   gather_facts: false
-  roles:
-    - cluster
   tasks:
     - name: Move them one after the other
       rolling:
@@ -13,7 +11,7 @@
       block:
         - name: Listen there
           haproxy_config:
-            placement: "{{ lb_placement }}"
-            servers: "{{ lb_servers }}"
+            placement: "{{ hlb_cluster.lb_placement }}"
+            servers: "{{ hlb_cluster.api_servers }}"
             bind: 203.0.113.7
             timeout: 4

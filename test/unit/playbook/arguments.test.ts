@@ -125,10 +125,9 @@ describe('Literal arguments are compared with the module', () => {
   });
 
   it('with those that a variable gives where the task leaves them out', () => {
-    const servers = '[{name: cp1, address: 192.0.2.11}]';
-    expect(argsOf(task(`- haproxy_config: {bind: 192.0.2.1}\n  vars: {lb_servers: ${servers}}\n`))).toEqual({
+    expect(argsOf(task('- haproxy_config: {bind: 192.0.2.1}\n'))).toEqual({
       bind: '192.0.2.1',
-      servers: '{{ lb_servers }}',
+      servers: '{{ hlb_cluster.api_servers }}',
     });
   });
 });

@@ -18,7 +18,7 @@
 
 - name: Write the balancer's configuration
   import_tasks: config.yml
-  when: balancer_configures | default(true)
+  when: balancer_configures
 
 - name: Start and enable the balancer
   systemd:
@@ -30,5 +30,5 @@
 - name: Wait until the balancer answers
   wait_for:
     host: 127.0.0.1
-    port: "{{ lb_port }}"
+    port: "{{ hlb_cluster.lb_port }}"
     timeout: 30

@@ -9,7 +9,7 @@
     group: "{{ item.owner }}"
   loop:
     - {path: /etc/kubernetes/haproxy, owner: "0"}
-    # The image's haproxy is user 99; a lookup by name on the node would give another number.
+    # The image's haproxy is user 99. On the node, that name has another number.
     - {path: /run/haproxy-apiserver-lb, owner: "99"}
   loop_control:
     label: "{{ item.path }}"
@@ -22,32 +22,30 @@
 
 - name: Write the balancer's configuration
   import_tasks: config.yml
-  when: balancer_configures | default(true)
+  when: balancer_configures
 
-# Does not replace running balancers, since this task runs on all nodes at once. playbooks/migrate-balancers.yml replaces them
-# node by node.
 - name: Write the balancer's manifest
   static_pod:
     name: haproxy-apiserver-lb
     template: haproxy-apiserver-lb.yaml.j2
-    replace: "{{ balancer_replace | default(not membership_node.joined | default(false)) }}"
+    replace: "{{ balancer_replace }}"
 
 - name: Start the balancer with a kubelet that has no cluster
   kubelet_standalone:
     state: up
-    port: "{{ lb_port }}"
-    cgroup_driver: "{{ cgroup_driver }}"
-    local_storage_isolation: "{{ local_storage_isolation }}"
+    port: "{{ hlb_cluster.lb_port }}"
+    cgroup_driver: "{{ hlb_cluster.cgroup_driver }}"
+    local_storage_isolation: "{{ hlb_node.kubelet_config.localStorageCapacityIsolation | default(true) }}"
 
 - name: Stop that kubelet without stopping the balancer
   kubelet_standalone:
     state: down
-    port: "{{ lb_port }}"
-    cgroup_driver: "{{ cgroup_driver }}"
-    local_storage_isolation: "{{ local_storage_isolation }}"
+    port: "{{ hlb_cluster.lb_port }}"
+    cgroup_driver: "{{ hlb_cluster.cgroup_driver }}"
+    local_storage_isolation: "{{ hlb_node.kubelet_config.localStorageCapacityIsolation | default(true) }}"
 
 - name: Check that the balancer's container keeps running
   crictl_wait:
     pod: haproxy-apiserver-lb
     container: haproxy
-  register: balancer_before
+  register: balancer_container

@@ -53,7 +53,7 @@
     certificate_key: "{{ join.certificate_key if join_as_control_plane else omit }}"
     advertise_address: "{{ node_address if join_as_control_plane else omit }}"
     api_port: "{{ api_port }}"
-    node_ips: "{{ node_network.node_ips or omit }}"
+    node_ips: "{{ network_host.node_ips or omit }}"
     ignore_preflight_errors: "{{ ignore_preflight_errors }}"
   when: not membership_node.joined
 

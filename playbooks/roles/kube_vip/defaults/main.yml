@@ -1,6 +1,5 @@
-kube_vip_image: ghcr.io/kube-vip/kube-vip:v1.0.2
-# The kubeconfig that kube-vip elects its leader with. Since Kubernetes 1.29 admin.conf has no rights until init has made
-# its binding, so the first control plane bootstraps with super-admin.conf and goes back to admin.conf at once.
+# The kubeconfig with which kube-vip elects its leader. Since Kubernetes 1.29, admin.conf has no rights until "kubeadm init" has
+# created its binding, so the first control plane uses super-admin.conf until then.
 kube_vip_kubeconfig: /etc/kubernetes/admin.conf
-# Whether the control plane that gives the shared address up announces it again later.
+# Whether a control plane that gives up the shared address will announce it again later.
 kube_vip_returns: true

@@ -1,14 +1,15 @@
 # "kubeadm reset" kills kube-vip before it can remove the address. In the next cluster, this host would send requests for the
 # address to itself.
 - name: Look for the shared address on this host
-  command: ip -o address show to {{ vip_address }}
-  register: left_address
+  command: ip -o address show to {{ hlb_cluster.vip_address }}
+  register: kube_vip_address
   changed_when: false
   check_mode: false
   disrupts: nothing
 
 - name: Remove the shared address from this host
-  command: ip address delete {{ words[3] }} dev {{ words[1] }}
-  when: words | length > 0
+  command: ip address delete {{ kube_vip_words[3] }} dev {{ kube_vip_words[1] }}
+  when: kube_vip_words | length > 0
   vars:
-    words: "{{ left_address.stdout.split() }}"
+    # Such as "2: eth0 inet 192.0.2.10/32 scope global eth0".
+    kube_vip_words: "{{ kube_vip_address.stdout.split() }}"

@@ -1,15 +1,15 @@
-# kube-vip keeps the shared address for as long as it runs, also while the API server beside it is away.
+# kube-vip keeps the shared address for as long as it runs, even while the API server on its host is down.
 - name: Stop kube-vip, so that another control plane announces the shared address
   static_pod:
     name: kube-vip
     state: absent
     if_interrupted: "{{ lookup('template', 'kube-vip.yaml.j2') if kube_vip_returns else omit }}"
-  register: yielded
+  register: kube_vip_yielded
 
 - name: Wait until the shared address has left this host
-  command: ip -o address show to {{ vip_address }}
-  register: own_address
-  until: own_address is success and own_address.stdout == ''
+  command: ip -o address show to {{ hlb_cluster.vip_address }}
+  register: kube_vip_own_address
+  until: kube_vip_own_address is success and kube_vip_own_address.stdout == ''
   retries: 60
   delay: 1
   changed_when: false
@@ -17,11 +17,11 @@
 
 - name: Wait until an API server answers at the shared address
   uri:
-    url: "https://{{ control_plane_endpoint }}/readyz"
+    url: "https://{{ hlb_cluster.endpoint }}/readyz"
     ca_path: /etc/kubernetes/pki/ca.crt
-  register: shared_address
-  until: shared_address is success
+  register: kube_vip_answer
+  until: kube_vip_answer is success
   retries: 60
   delay: 1
-  # A host that was removed before has no CA any more.
-  when: yielded is changed
+  # A host that an earlier run has removed no longer has the CA.
+  when: kube_vip_yielded is changed

@@ -8,13 +8,10 @@
   when: replaces_balancer
 
 - name: Start a stand-in that keeps the port open
-  import_role:
-    name: balancer
-    tasks_from: stand_in
+  balancer_stand_in:
+    state: started
+    image: "{{ hlb_cluster.lb_image }}"
   when: replaces_balancer
-  vars:
-    balancer_directory: /etc/kubernetes/haproxy
-    balancer_directory_inside: /usr/local/etc/haproxy
 
 - name: Restart kubelet
   systemd:
@@ -33,7 +30,6 @@
   when: replaces_balancer
 
 - name: Stop the stand-in
-  import_role:
-    name: balancer
-    tasks_from: stand_in_end
+  balancer_stand_in:
+    state: stopped
   when: replaces_balancer

@@ -81,7 +81,7 @@
 - name: Wait for the requests of the API server to end
   pause:
     seconds: "{{ drain_seconds }}"
-  when: drained is changed or yielded is changed
+  when: drained is changed or kube_vip_yielded is changed
 
 - name: Drain the node
   kube_node:

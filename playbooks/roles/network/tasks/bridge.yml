@@ -20,7 +20,7 @@
         Description: Bridge and routes for the pods of Kubernetes
         After: network.target
       Service:
-        ExecStart: /usr/local/sbin/hlb-pod-network follow {{ pod_network.pod_subnet }}
+        ExecStart: /usr/local/sbin/hlb-pod-network follow {{ network_choice.pod_subnet }}
         Restart: always
         RestartSec: 2
         RuntimeDirectory: hlb-pod-network

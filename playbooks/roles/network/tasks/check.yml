@@ -1,21 +1,21 @@
-# Stops the play before the first change if the pod network cannot work. Needs the roles "cluster" and "membership".
+# Stops the play before the first change if the pod network cannot work. Needs the role "membership".
 # Gives every host of the play:
-#   node_network   node_ips: the addresses with which it joins
-#   pod_network    install: bridge, manifest or none
+#   network_host     node_ips: the addresses with which it joins
+#   network_choice   install: bridge, manifest or none
 - name: Read the addresses and routes of the host
   node_network:
-    node_name: "{{ node_name }}"
-    node_address: "{{ node_address }}"
-    node_ips: "{{ node_ips }}"
-  register: node_network
+    node_name: "{{ hlb_node.node_name }}"
+    node_address: "{{ hlb_node.node_address }}"
+    node_ips: "{{ hlb_node.node_ips }}"
+  register: network_host
 
 - name: Check that the pod network suits the nodes
   pod_network:
-    plugin: "{{ network_plugin }}"
-    hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'node_network') | list }}"
+    plugin: "{{ hlb_cluster.network_plugin }}"
+    hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'network_host') | list }}"
     cluster_exists: "{{ membership.exists }}"
-    pod_subnet: "{{ pod_subnet }}"
-    kube_proxy: "{{ kube_proxy | bool and 'addon/kube-proxy' not in kubeadm_skip_phases }}"
+    pod_subnet: "{{ hlb_cluster.pod_subnet }}"
+    kube_proxy: "{{ hlb_cluster.kube_proxy and 'addon/kube-proxy' not in hlb_cluster.kubeadm_skip_phases }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true
-  register: pod_network
+  register: network_choice

@@ -4,31 +4,33 @@
 
 - name: Apply the manifest of the network plugin
   kube_apply:
-    url: "{{ network_plugin if '://' in network_plugin else omit }}"
-    src: "{{ omit if '://' in network_plugin else network_plugin if network_plugin is abs else inventory_dir ~ '/' ~ network_plugin }}"
+    url: "{{ hlb_cluster.network_plugin if network_is_url else omit }}"
+    src: "{{ omit if network_is_url else [hlb_cluster.inventory_dir, hlb_cluster.network_plugin] | path_join }}"
+  vars:
+    network_is_url: "{{ '://' in hlb_cluster.network_plugin }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true
-  when: pod_network.install == 'manifest' and (membership.exists or not ansible_check_mode)
+  when: network_choice.install == 'manifest' and (membership.exists or not ansible_check_mode)
 
 - name: Wait until the plugin has made the node ready
   import_tasks: ready.yml
-  when: pod_network.install == 'manifest'
+  when: network_choice.install == 'manifest'
 
 - name: Prove that pods start, reach each other and the API, and resolve names
   network_proof:
-    image: "{{ network_proof_image }}"
-    timeout: "{{ network_proof_seconds }}"
+    image: "{{ hlb_cluster.network_proof_image }}"
+    timeout: "{{ hlb_cluster.network_proof_seconds }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true
-  when: pod_network.install != 'none' and network_proof_image | length > 0
+  when: network_choice.install != 'none' and hlb_cluster.network_proof_image | length > 0
 
 - name: Check whether the node is ready
   kube_node:
-    name: "{{ node_name }}"
+    name: "{{ hlb_node.node_name }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true
   register: network_node
-  when: pod_network.install == 'none' and (membership.exists or not ansible_check_mode)
+  when: network_choice.install == 'none' and (membership.exists or not ansible_check_mode)
 
 - name: Show the next step
   debug:

@@ -4,14 +4,14 @@
     path: /var/lib/hlb/images
     state: directory
     mode: "0755"
-  when: network_plugin_images | length > 0
+  when: hlb_cluster.network_plugin_images | length > 0
 
 - name: Copy the images of the network plugin to every node
   copy:
-    src: "{{ item if item is abs else inventory_dir ~ '/' ~ item }}"
+    src: "{{ [hlb_cluster.inventory_dir, item] | path_join }}"
     dest: "/var/lib/hlb/images/{{ item | basename }}"
     mode: "0644"
-  loop: "{{ network_plugin_images }}"
+  loop: "{{ hlb_cluster.network_plugin_images }}"
   register: network_images
 
 - name: Import the images into containerd
@@ -22,4 +22,4 @@
 
 - name: Install the pod network "bridge"
   import_tasks: bridge.yml
-  when: pod_network.install == 'bridge'
+  when: network_choice.install == 'bridge'

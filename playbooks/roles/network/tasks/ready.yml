@@ -2,7 +2,7 @@
 - name: Wait until the node is ready
   kube_wait:
     kind: node
-    name: "{{ node_name }}"
-    timeout: "{{ network_seconds }}"
+    name: "{{ hlb_node.node_name }}"
+    timeout: "{{ hlb_cluster.network_seconds }}"
   delegate_to: "{{ membership.contact }}"
   when: membership.exists or not ansible_check_mode

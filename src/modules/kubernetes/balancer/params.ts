@@ -21,8 +21,8 @@ export const params = z
       z
         .array(server)
         .min(1, { error: 'A balancer without a server leaves its node without an API: name at least one' }),
-      'Every API server of the cluster: name, address, port. The role "cluster" sets the variable',
-      { variable: 'lb_servers' },
+      'Every API server of the cluster: name, address, port',
+      { variable: 'hlb_cluster.api_servers' },
     ),
     keep_loaded: withDefault(
       bool(),

@@ -1,4 +1,4 @@
-# Resets a host. Remove its member from etcd before, because etcd may lose its quorum otherwise.
+# Resets a host. Remove its member from etcd first, or etcd may lose its quorum.
 - name: Run kubeadm reset
   kubeadm_reset:
     check_quorum: false
@@ -13,19 +13,19 @@
   import_role:
     name: kube_vip
     tasks_from: remove_address
-  when: lb_placement == 'kube_vip'
+  when: hlb_cluster.lb_placement == 'kube_vip'
 
 - name: Look for the balancer's service
   stat:
     path: /etc/systemd/system/haproxy-apiserver-lb.service
-  register: leave_service
+  register: remove_node_service
 
 - name: Stop the balancer's service
   systemd:
     name: haproxy-apiserver-lb
     state: stopped
     enabled: false
-  when: leave_service.stat.exists
+  when: remove_node_service.stat.exists
 
 - name: Remove the files of the balancer
   file:

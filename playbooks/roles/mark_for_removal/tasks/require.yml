@@ -2,6 +2,8 @@
 - name: Check that a host is marked for removal
   assert:
     that: groups['retiring'] | default([]) | length > 0
-    fail_msg: "No host leaves the cluster: \"{{ node | default('') }}\" is not in the inventory, or --limit leaves it out. Name one with \"-e node=NAME\""
+    fail_msg: >-
+      There is no host to remove: "{{ node | default('') }}" is not in the inventory, or --limit excludes it.
+      Name a host with "-e node=NAME"
     quiet: true
   run_once: true

@@ -1,0 +1,16 @@
+# How the balancer that gets the configuration runs. During a migration, that is not yet as the inventory says.
+balancer_placement: "{{ hlb_cluster.lb_placement }}"
+# Whether to keep the API servers and ports that the balancer has loaded, beside those of the inventory.
+balancer_keep_loaded: false
+# More ports to listen on, for clients that still use them.
+balancer_other_ports: []
+# How many API servers must be up after a new configuration is loaded. Otherwise the old one is restored.
+balancer_min_up: 1
+# The CA of the cluster, for a host that does not have /etc/kubernetes/pki/ca.crt.
+balancer_ca: ""
+# Whether a running pod may be replaced.
+balancer_replace: false
+# Whether to write the configuration even if the running pod cannot load it, because its successor will.
+balancer_migrates: false
+# Whether to write the configuration. A migration may have loaded it already.
+balancer_configures: true

@@ -1,0 +1,48 @@
+# Takes a host out of the cluster. The steps on the cluster run on the control plane that "living_control_plane" has found.
+- name: Look up the Node of the host
+  kube_node:
+    name: "{{ hlb_node.node_name }}"
+    state: absent
+  delegate_to: "{{ remove_node_contact }}"
+  check_mode: true
+  changed_when: false
+  register: remove_node_object
+
+- name: Drain the node
+  kube_node:
+    name: "{{ hlb_node.node_name }}"
+    state: drained
+    delete_emptydir_data: true
+    force: "{{ hlb_cluster.drain_force }}"
+  delegate_to: "{{ remove_node_contact }}"
+  when: remove_node_object.exists and not remove_node_is_gone
+
+# The address must move before the API server of the host stops.
+- name: Move the shared address to another control plane
+  import_role:
+    name: kube_vip
+    tasks_from: yield
+  vars:
+    kube_vip_returns: false
+  when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not remove_node_is_gone
+
+- name: Remove the member of the host from etcd
+  etcd_member:
+    member: "{{ hlb_node.node_address }}"
+    state: absent
+  delegate_to: "{{ remove_node_contact }}"
+  when: hlb_node.is_control_plane
+
+- name: Reset the host
+  include_tasks: reset.yml
+  when: not remove_node_is_gone
+
+- name: Delete the Node
+  kube_node:
+    name: "{{ hlb_node.node_name }}"
+    state: absent
+  delegate_to: "{{ remove_node_contact }}"
+
+- name: Show the next step
+  debug:
+    msg: "{{ inventory_hostname }} has left the cluster. Take it out of the inventory, or bootstrap.yml will join it again"
