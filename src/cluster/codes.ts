@@ -17,6 +17,40 @@ export const clusterCodes = {
     explanation:
       'Most settings have one value in the whole cluster: that of the control planes, which must agree. Set it for the group "all" or "control_plane". Another value on a worker or a balancer would have no effect, so it is refused.',
   },
+  'cluster/conflict': {
+    title: 'Two settings contradict each other',
+    explanation:
+      'Each value is valid alone, but together they give no working cluster: kube_vip without "vip_address", for example. The message names both.',
+  },
+  'cluster/missing-hosts': {
+    title: 'The inventory lacks hosts that the cluster needs',
+    explanation:
+      'hlb finds the API servers of a cluster in the group "control_plane". The other nodes are in "workers". With "lb_placement: external", the group "balancers" has the hosts that run the balancers.',
+  },
+  'cluster/blind-health-checks': {
+    title: 'A setting would refuse the health checks of the balancers',
+    explanation:
+      'The balancers ask each API server for /readyz without credentials, kubelet probes /livez, and a joining host reads cluster-info. An API server that refuses them counts as down, or is restarted again and again. Allow anonymous requests for these paths alone, with "anonymous.conditions" in the file that the flag "authentication-config" names.',
+  },
+  'cluster/bad-file': {
+    title: 'A file that a setting names is missing or cannot be used',
+    explanation:
+      'The paths of "control_plane_files" and "kubeadm_patches" begin at the folder of the inventory. A file must stay below /etc/kubernetes and must not replace one of kubeadm or hlb. kubeadm applies only patches named TARGET[SUFFIX][+TYPE].yaml or .json, and skips other files.',
+  },
+  'cluster/misspelled-setting': {
+    title: 'A variable that nothing reads has nearly the name of a setting',
+    explanation:
+      'hlb would use the default of the setting, so the value would have no effect. Correct the name. If the variable is your own, give it a name that differs by more than one letter. A name that may be a word of its own, such as "db_port" beside "lb_port", is only a warning.',
+  },
+  'cluster/removed-setting': {
+    title: 'A variable is no longer a setting',
+    explanation: 'Another setting has replaced it, so the value would have no effect. The message shows the new form.',
+  },
+  'cluster/misplaced-setting': {
+    title: 'A setting is defined where hlb does not read it',
+    explanation:
+      'All playbooks, guards and commands must see the same cluster, so hlb reads settings only from the inventory, group_vars, host_vars and -e. Variables of plays, tasks and imports, parameters of roles and set_fact have no effect on them.',
+  },
 } as const satisfies CodeTable;
 
 export type ClusterCode = keyof typeof clusterCodes;

@@ -1,5 +1,6 @@
 import type { Variables } from '../vars/term.ts';
-import type { Role } from './tree.ts';
+import { withDeclaredTypes } from './declared-types.ts';
+import type { Play, Role } from './tree.ts';
 
 /** The sources of the variables that one host sees at one place of a play. */
 export interface Sources {
@@ -11,7 +12,7 @@ export interface Sources {
   readonly role: Role | undefined;
   readonly inventory: readonly Variables[];
   readonly facts: Variables;
-  readonly play: Variables;
+  readonly play: Pick<Play, 'vars' | 'varsSchema'>;
   /** Variables from vars_prompt and vars_files. */
   readonly files: readonly Variables[];
   /** Variables of the enclosing blocks and of the task, outermost first. */
@@ -31,21 +32,24 @@ export function inOrder(from: Sources): readonly Variables[] {
     const first = layer.values().next();
     return first.done !== true && (first.value.level === 'include-param' || first.value.level === 'role-param');
   };
-  return [
-    ...(from.weakest === undefined ? [] : [from.weakest]),
-    ...from.roles.map((one) => one.defaults),
-    ...(role === undefined ? [] : [role.defaults]),
-    ...from.inventory,
-    from.facts,
-    from.play,
-    ...from.files,
-    ...from.roles.map((one) => one.exports),
-    ...(role === undefined ? [] : [role.vars]),
-    ...from.own.filter((layer) => !isParam(layer)),
-    from.includeVars,
-    from.setFacts,
-    ...(role === undefined ? [] : [role.params]),
-    ...from.own.filter(isParam),
-    from.extra,
-  ];
+  return withDeclaredTypes(
+    [...from.roles, ...(role === undefined ? [] : [role]), from.play],
+    [
+      ...(from.weakest === undefined ? [] : [from.weakest]),
+      ...from.roles.map((one) => one.defaults),
+      ...(role === undefined ? [] : [role.defaults]),
+      ...from.inventory,
+      from.facts,
+      from.play.vars,
+      ...from.files,
+      ...from.roles.map((one) => one.exports),
+      ...(role === undefined ? [] : [role.vars]),
+      ...from.own.filter((layer) => !isParam(layer)),
+      from.includeVars,
+      from.setFacts,
+      ...(role === undefined ? [] : [role.params]),
+      ...from.own.filter(isParam),
+      from.extra,
+    ],
+  );
 }

@@ -34,13 +34,16 @@ interface Cluster extends HlbRig {
 /** Three control planes and a worker on this machine, each with an API server or a balancer of its own. */
 async function cluster(worker = all, playbook = restart): Promise<Cluster> {
   const hosts: string[] = [];
+  const servers: object[] = [];
   for (const [index, name] of names.entries()) {
     const address = `127.0.0.${index + 1}`;
     const [api, lists] = [await apiServer(address), await balancer(all)];
-    hosts.push(`${name} node_address=${address} api_port=${api.port} lb_health_port=${lists.port}`);
+    hosts.push(`${name} node_address=${address} lb_health_port=${lists.port}`);
+    servers.push({ name, address, port: api.port });
   }
   const rig = await setupHlb({
     'site.yml': playbook,
+    'group_vars/all.json': JSON.stringify({ lb_servers: servers }),
     hosts: lines(
       '[control_plane]',
       ...hosts,

@@ -136,11 +136,11 @@ describe('hlb status', () => {
     });
     const none = await hlb(['status', '-i', 'none']);
     expect(none).toMatchObject({ code: 5, stdout: '' });
-    expect(none.stderr).toContain('ha/no-control-plane: The inventory has no host in the group "control_plane"');
+    expect(none.stderr).toContain('cluster/missing-hosts: The inventory has no host in the group "control_plane"');
     const wrong = await hlb(['status', '-i', 'wrong']);
     expect(wrong.code).toBe(5);
     expect(wrong.stderr).toMatch(
-      /^wrong:4:\d+ error ha\/variable: "lb_placement" of host "cp1": .* found "daemonset"$/m,
+      /^wrong:4:\d+ error cluster\/bad-value: Expected one of .* in "lb_placement", found "daemonset"$/m,
     );
     expect((await hlb(['status'])).stderr).toContain('cli/no-inventory');
   });

@@ -126,10 +126,11 @@ describe.skipIf(reason !== undefined)('playbooks/update-backends.yml', () => {
     rmSync(sockets, { recursive: true, force: true });
   });
 
+  /** With the placement "service", a host in the group "balancers" runs none. */
   function inventory(wanted: readonly string[]): string {
     const list = wanted.map((name) => `{name: ${name}, address: 127.0.0.1, port: ${ports[name]}}`).join(', ');
-    const hosts = nodes.map((node) => `    ${node.name}: {lb_port: ${node.port}, lb_health_port: ${node.healthPort}}`);
-    return `all:\n  vars:\n    ansible_connection: local\n    lb_placement: service\n    lb_servers: [${list}]\ncontrol_plane:\n  hosts:\n    cp1: {runs_balancer: false}\nworkers:\n  hosts:\n${hosts.join('\n')}\n`;
+    const hosts = nodes.map((node) => `    ${node.name}: {lb_health_port: ${node.healthPort}}`);
+    return `all:\n  vars:\n    ansible_connection: local\n    lb_placement: service\n    lb_port: ${nodes[0]?.port}\n    lb_servers: [${list}]\ncontrol_plane:\n  hosts:\n    cp1:\nbalancers:\n  hosts:\n    cp1:\nworkers:\n  hosts:\n${hosts.join('\n')}\n`;
   }
 
   it('ends with 3 before the first change where the new list would leave a node without a live API server', async () => {

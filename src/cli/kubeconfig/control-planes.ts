@@ -1,5 +1,7 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
+import { ClusterModel, NodeModel } from '../../cluster/model.ts';
+import { clusterGroups } from '../../cluster/topology.ts';
 import { endpointText } from '../../core/address.ts';
 import { lastLines } from '../../core/last-lines.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -11,7 +13,6 @@ import { answererFor } from '../../engine/controller/answerer.ts';
 import { createAnswers, settle } from '../../engine/controller/ask.ts';
 import { openPlay } from '../../engine/play/open-play.ts';
 import { environmentOf } from '../../engine/variables/variables.ts';
-import { clusterGroups } from '../../ha/cluster-variables.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { kubectlWords } from '../../modules/lib/kubectl.ts';
 import type { Play } from '../../playbook/tree.ts';
@@ -35,25 +36,22 @@ export interface Contact extends ControlPlane {
   readonly ca: string;
 }
 
-const Settings = z.object({
-  cluster: z.coerce.string(),
-  addresses: z.array(z.string()),
-  port: z.coerce.number(),
-  vip: z.string(),
-});
+const Settings = z.object({ cluster: ClusterModel, node: NodeModel, reachedAt: z.coerce.string() });
 
-/** Returns a play without tasks that gives the control planes their variables, with the defaults of the role "cluster". */
-export function controlPlanesPlay(role: string): string {
-  const settings = {
-    cluster: '{{ cluster_name }}',
-    addresses: ['{{ node_address }}', '{{ ansible_host | default(inventory_hostname) }}'],
-    port: '{{ api_port }}',
-    vip: "{{ vip_address if lb_placement == 'kube_vip' else '' }}",
-  };
-  return stringify([
-    { hosts: clusterGroups.controlPlane, gather_facts: false, roles: [role], vars: { hlb_kubeconfig: settings } },
-  ]);
-}
+/** A play without tasks that gives the control planes their variables. */
+export const controlPlanesPlay = stringify([
+  {
+    hosts: '{{ hlb_cluster.control_planes | map(attribute="name") | list }}',
+    gather_facts: false,
+    vars: {
+      hlb_kubeconfig: {
+        cluster: '{{ hlb_cluster }}',
+        node: '{{ hlb_node }}',
+        reachedAt: '{{ ansible_host | default(inventory_hostname) }}',
+      },
+    },
+  },
+]);
 
 /** Lists the hosts of `controlPlanesPlay`, without connecting. */
 export async function controlPlanesOf(run: RunContext, play: Play): Promise<Result<readonly ControlPlane[], string>> {
@@ -68,16 +66,14 @@ export async function controlPlanesOf(run: RunContext, play: Play): Promise<Resu
     const env = environmentOf(batch, host, {}, answers);
     const read = await settle(() => valueOf('hlb_kubeconfig', env) ?? { kind: 'value', value: null }, answers);
     if (read.kind === 'failed') return err(`${host.name}: ${read.error.message}`);
-    const { data } = Settings.safeParse(read.kind === 'value' ? toJson(read.value) : undefined);
-    if (data === undefined)
-      return err(`${host.name}: expected addresses in "node_address" and "vip_address", and a port in "api_port"`);
-    const urlOf = (address: string): string => `https://${endpointText(address, data.port)}`;
+    const { cluster, node, reachedAt } = Settings.parse(toJson(read.value));
+    const urlOf = (address: string): string => `https://${endpointText(address, cluster.api_port)}`;
     found.push({
       name: host.name,
       shell: hostShell(host, batch),
-      clusterName: data.cluster,
-      servers: [...new Set(data.addresses)].map(urlOf),
-      vip: data.vip === '' ? undefined : urlOf(data.vip),
+      clusterName: cluster.cluster_name,
+      servers: [...new Set([node.node_address, reachedAt])].map(urlOf),
+      vip: cluster.lb_placement === 'kube_vip' ? urlOf(cluster.vip_address) : undefined,
     });
   }
   return ok(found);

@@ -1,16 +1,14 @@
 import { X509Certificate } from 'node:crypto';
-import { join } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { userName } from '../../runs/process.ts';
+import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { userName } from '../../runs/process.ts';
-import { shippedFolder } from '../shipped-playbooks.ts';
-import type { System } from '../../system/system.ts';
 import { clusterId, emptyConfig, withContext } from './config-text.ts';
 import {
   type Contact,
@@ -51,8 +49,7 @@ const exitCodeOf: Readonly<Record<string, number>> = {
 /** Runs `hlb kubeconfig`. The private key is made here, and goes nowhere but into the kubeconfig. */
 export async function kubeconfig(options: KubeconfigOptions, system: System): Promise<number> {
   const redactor = createRedactor();
-  const text = controlPlanesPlay(join(shippedFolder, 'roles', 'cluster'));
-  const input = withOwnPlay(await loadInput([], options, system, redactor), 'hlb kubeconfig', text);
+  const input = withOwnPlay(await loadInput([], options, system, redactor), 'hlb kubeconfig', controlPlanesPlay);
   const user = options.name ?? userName();
   // Without a colon, nobody gets the name of a component, such as system:kube-scheduler.
   const expected = `Expected a user name of letters, digits and "@._+-", found "${user}"`;

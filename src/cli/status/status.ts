@@ -1,14 +1,13 @@
+import { clusterOf } from '../../cluster/api-cluster.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { type ObservedCluster, observeCluster } from '../../engine/rollout/observe-cluster.ts';
 import { observedCluster } from '../../guards/cluster/observed.ts';
 import { type ClusterStatus, clusterStatus } from '../../ha/cluster-status.ts';
-import { clusterOf } from '../../ha/cluster-variables.ts';
+import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
-import { clusterDiagnostics } from '../read-only/cluster-diagnostics.ts';
+import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { problem } from '../problem.ts';
-import type { System } from '../../system/system.ts';
 import type { StatusOptions } from './options.ts';
 import { show } from './show.ts';
 
@@ -30,7 +29,7 @@ export async function status(options: StatusOptions, system: System): Promise<nu
     const sight = await observeCluster(run, first);
     if (!sight.ok) return refuse([problem('cli/nothing-to-ask', sight.error.message)]);
     const described = clusterOf(sight.value.cluster.hosts);
-    if (!described.ok) return refuse(clusterDiagnostics(described.problems, input.inventory));
+    if (!described.ok) return refuse([problem('cli/nothing-to-ask', described.error)]);
     return show(() => lookNow(sight.value, options.min), { options, system, redactor, signal });
   });
 }

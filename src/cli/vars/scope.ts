@@ -5,9 +5,9 @@ import { inventoryScope, type Surroundings } from '../../inventory/host-scope.ts
 import { hostLayers } from '../../inventory/layers.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { inOrder } from '../../playbook/precedence.ts';
+import type { System } from '../../system/system.ts';
 import type { Scope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
-import type { System } from '../../system/system.ts';
 import type { PlaySetting } from './play-setting.ts';
 
 /**
@@ -47,7 +47,7 @@ function layersOf(
     role: at?.task?.role,
     inventory: hostLayers(inventory, host, at?.play.baseDir),
     facts: none,
-    play: at?.play.vars ?? none,
+    play: at?.play ?? { vars: none },
     files: at?.files ?? [],
     own: at?.task?.keywords.vars ?? [],
     includeVars: none,

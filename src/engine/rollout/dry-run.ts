@@ -1,15 +1,15 @@
-import type { Failure } from '../../core/failure.ts';
+import { clusterOf } from '../../cluster/api-cluster.ts';
 import type { Assumption } from '../../core/assumption.ts';
+import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Location } from '../../core/source.ts';
 import { apiServerAt } from '../../ha/api-server.ts';
 import type { Cluster as ApiCluster } from '../../ha/cluster.ts';
-import { clusterOf } from '../../ha/cluster-variables.ts';
 import type { ListedServer } from '../../module/define.ts';
 import type { Disruption, Snapshot } from '../../module/guard.ts';
 import type { BatchContext } from '../context.ts';
-import type { HostState } from '../host-state.ts';
 import { refused } from '../failures.ts';
+import type { HostState } from '../host-state.ts';
 import { type BlockingFailure, blockingFailures } from './blocking-failures.ts';
 import type { FoundRollout } from './find-rollouts.ts';
 import { createGuarding, type Guarding, type Judged } from './guards.ts';
@@ -82,7 +82,7 @@ export async function dryRunRollout(
   if (!guarding.ok) return err(refused(guarding.error, rolling.at));
   const snapshot = withoutDown(await guarding.value.observe(), supposed);
   const cluster = clusterOf(guarding.value.cluster.hosts);
-  const servers = cluster.ok ? cluster.cluster : undefined;
+  const servers = cluster.ok ? cluster.value : undefined;
   const predictions = await Promise.all(
     settings.value.batches.map((some) => predictDisruption(entries, some, found.batchOf(some))),
   );

@@ -1,10 +1,11 @@
 import pLimit from 'p-limit';
-import { addTo } from '../../core/lists-by-key.ts';
 import type { Assumption } from '../../core/assumption.ts';
-import type { Failure } from '../../core/failure.ts';
 import type { NodeBackends } from '../../core/events.ts';
+import type { Failure } from '../../core/failure.ts';
+import { addTo } from '../../core/lists-by-key.ts';
+import { perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { isMapping, type Json, type JsonObject, toJson } from '../../core/value.ts';
+import { isMapping, type Json, type JsonObject, type Mapping, toJson } from '../../core/value.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Facts } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
@@ -19,19 +20,19 @@ import type {
   Guard,
   GuardVerdict,
   HostSnapshot,
-  Snapshot,
   Situation,
+  Snapshot,
 } from '../../module/guard.ts';
 import type { Rolling } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
 import { valueOf } from '../../vars/value-of.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import type { BatchContext } from '../context.ts';
+import { answererFor } from '../controller/answerer.ts';
+import { createAnswers, settle } from '../controller/ask.ts';
 import { type HostState, newHostState } from '../host-state.ts';
 import { differing, type SomeHosts } from '../play/same-for-all.ts';
 import { type Knowledge, observe } from '../task/observe.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers, settle } from '../controller/ask.ts';
 import { environmentOf } from '../variables/variables.ts';
 
 /** The maximum number of rounds in which a guard can ask for observations; the same limit as for modules. */
@@ -133,6 +134,9 @@ async function argumentsOf(
   return ok(Object.fromEntries([...outcome.value].map(([key, value]) => [toText(key), toJson(value)])));
 }
 
+/** All hosts share `hlb_cluster`, which lists all hosts: a copy for each would take quadratic time. */
+const sharedJson = perObject((mapping: Mapping) => ({ json: toJson(mapping) }));
+
 /** Returns every host of the inventory with the variables that the guards read, as the play sees them. */
 async function clusterFor(ready: readonly Ready[], batch: BatchContext): Promise<Cluster> {
   const { inventory } = batch.play.run;
@@ -145,7 +149,8 @@ async function clusterFor(ready: readonly Ready[], batch: BatchContext): Promise
     for (const variable of names) {
       if (env.resolve(variable) === undefined) continue;
       const outcome = await settle(() => valueOf(variable, env) ?? { kind: 'value', value: null }, answers);
-      if (outcome.kind === 'value') values.set(variable, toJson(outcome.value));
+      if (outcome.kind === 'value')
+        values.set(variable, isMapping(outcome.value) ? sharedJson(outcome.value).json : toJson(outcome.value));
     }
     hosts.push({ name, groups: groupNames(inventory, name), get: (variable) => values.get(variable) });
   }

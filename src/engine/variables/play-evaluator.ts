@@ -1,12 +1,13 @@
 import { err, ok } from '../../core/result.ts';
+import { withDeclaredTypes } from '../../playbook/declared-types.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { PlayEvaluator, RunContext } from '../context.ts';
-import { templateFailure } from '../failures.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { type Answers, createAnswers, settle } from '../controller/ask.ts';
+import { templateFailure } from '../failures.ts';
 import { ofModel, ofRun } from './run-variables.ts';
 
 /**
@@ -18,13 +19,16 @@ export function playEvaluator(run: RunContext, play: Play, files: readonly Varia
   return async (term) => {
     const answers: Answers = createAnswers(answererFor({ play, run }, { file: play.at.source.path }));
     const env = createScope({
-      layers: [
-        ...play.roles.map((role) => role.defaults),
-        play.vars,
-        ...files,
-        ...play.roles.map((role) => role.exports),
-        options.extraVars,
-      ],
+      layers: withDeclaredTypes(
+        [...play.roles, play],
+        [
+          ...play.roles.map((role) => role.defaults),
+          play.vars,
+          ...files,
+          ...play.roles.map((role) => role.exports),
+          options.extraVars,
+        ],
+      ),
       magic: (name) => (ofRun.has(name) ? ofRun.get(name)?.({ run, play }) : ofModel(name, { run }, answers.known)),
       magicNames: () => ofRun.keys(),
       answer: answers.known,

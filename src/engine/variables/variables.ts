@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { once } from '../../core/memo.ts';
-import { fromData, type DataObject, type Value } from '../../core/value.ts';
+import { type DataObject, fromData, type Value } from '../../core/value.ts';
 import { type Deferred, type Environment, OMIT } from '../../expr/api.ts';
 import { hostLayers } from '../../inventory/layers.ts';
 import { noKeywords } from '../../playbook/inherit.ts';
@@ -10,13 +10,13 @@ import type { Keywords, Role } from '../../playbook/tree.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Level, Term, Variable, Variables } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
-import type { HostState } from '../host-state.ts';
 import type { Answers } from '../controller/ask.ts';
+import { rolesAround } from '../controller/search.ts';
+import type { HostState } from '../host-state.ts';
 import { failedTask } from './failed-task.ts';
 import { hostvarsOf, partsOf } from './hostvars.ts';
 import { allPlayHosts, batchHosts, playHosts } from './play-hosts.ts';
-import { absolute, type Magic, type MagicValue, ofHost, ofModel, ofRun, type OnHost } from './run-variables.ts';
-import { rolesAround } from '../controller/search.ts';
+import { absolute, type Magic, type MagicValue, type OnHost, ofHost, ofModel, ofRun } from './run-variables.ts';
 
 /** The context of an evaluation, in addition to the host. */
 export interface Setting {
@@ -57,7 +57,7 @@ export function layersOf(batch: BatchContext, host: HostState, setting: Setting)
       role: setting.role,
       inventory: hostLayers(run.inventory, host.name, play.baseDir),
       facts: host.facts.all,
-      play: play.vars,
+      play,
       files: batch.play.fileVars.get(host.name) ?? [],
       own: keywords?.vars ?? [],
       includeVars: host.includeVars.all,

@@ -1,6 +1,7 @@
+import { clusterOf } from '../../cluster/api-cluster.ts';
 import { plainAddress } from '../../core/address.ts';
 import type { Assumption } from '../../core/assumption.ts';
-import { err, ok, type Result } from '../../core/result.ts';
+import { ok, type Result } from '../../core/result.ts';
 import { type ReadyStatus, readyQueries, readyStatus } from '../../ha/api-server.ts';
 import type { Cluster as ApiCluster } from '../../ha/cluster.ts';
 import {
@@ -8,19 +9,18 @@ import {
   clusterView,
   foreignHosts,
   type HostAnswer,
-  hostStatus,
   type hostQueries,
+  hostStatus,
   nameOf,
   serversToAsk,
 } from '../../ha/cluster-view.ts';
-import { clusterOf } from '../../ha/cluster-variables.ts';
 import type { LoadedBackend } from '../../ha/loaded-backends.ts';
 import { simulate } from '../../ha/simulate.ts';
 import { file } from '../../host/ask.ts';
 import { type Facts, factOf } from '../../host/facts.ts';
 import type { Observation } from '../../host/observation.ts';
 import type { Disrupts } from '../../module/define.ts';
-import type { Cluster, Snapshot, Situation } from '../../module/guard.ts';
+import type { Cluster, Situation, Snapshot } from '../../module/guard.ts';
 import { addressesOf } from './machines.ts';
 
 /** The cluster as its inventory describes it and as its hosts reported it. */
@@ -49,7 +49,7 @@ export function clusterQuestions(
 ): ReadonlyMap<string, readonly Observation[]> {
   const described = clusterOf(inventory.hosts);
   if (!described.ok) return new Map();
-  const { cluster } = described;
+  const cluster = described.value;
   const questions = new Map<string, readonly Observation[]>(
     cluster.hosts.map((host) => [host, [...ask(cluster, host, factsOf(snapshot, host)), joined]]),
   );
@@ -93,8 +93,8 @@ function seenCluster(inventory: Cluster, snapshot: Snapshot): Result<Observed, s
 
 function clusterAsSeen(inventory: Cluster, snapshot: Snapshot): Result<Observed, string> {
   const described = clusterOf(inventory.hosts);
-  if (!described.ok) return err(described.problems.map((one) => `${one.message}: ${one.help}`).join('; '));
-  const { cluster } = described;
+  if (!described.ok) return described;
+  const cluster = described.value;
   const answers = answersOf(cluster, snapshot);
   const others = new Map<string, ReadyStatus>();
   for (const server of serversToAsk(cluster, answers)) {

@@ -1,5 +1,5 @@
+import { clusterVariables } from '../../cluster/api-cluster.ts';
 import type { hostQueries } from '../../ha/cluster-view.ts';
-import { clusterVariables } from '../../ha/cluster-variables.ts';
 import type { Disrupts } from '../../module/define.ts';
 import type { GuardDefinition, GuardVerdict, Situation } from '../../module/guard.ts';
 import { machineVariables, settledWork, unknownHostProblem } from './machines.ts';

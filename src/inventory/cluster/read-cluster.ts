@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { ownedInCluster, ownedOnHost } from '../../cluster/owned-fields.ts';
 import { parseSettings } from '../../cluster/parse-settings.ts';
+import { settingConflicts } from '../../cluster/setting-conflicts.ts';
 import type { SettingProblem } from '../../cluster/setting-problem.ts';
 import { ClusterSettings, HostSettings, settings } from '../../cluster/settings.ts';
 import { clusterGroups, clusterModel, type DescribedHost, nodeModel } from '../../cluster/topology.ts';
@@ -73,6 +74,9 @@ export function readCluster(inventory: Inventory, around: Surroundings): Cluster
     workers,
     balancers,
   });
+  // A setting that could not be read has its default, which may conflict with the others.
+  if (found.diagnostics.length === 0 && found.requests.length === 0)
+    report(found, definitions, settingConflicts(model));
   return {
     model,
     definitions,

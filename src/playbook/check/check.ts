@@ -1,6 +1,8 @@
 import type { Template } from '../../expr/api.ts';
+import { type Moment, type Read, readsOfTask } from '../evaluated.ts';
 import type { Loading } from '../loading.ts';
 import type { Play, Playbook, Task } from '../tree.ts';
+import { checkClusterSettings, checkMisplacedSettings } from './cluster-settings.ts';
 import { checkConditions } from './conditions.ts';
 import { define, defineVarsFiles, ownResult } from './definitions.ts';
 import { checkFiles } from './files.ts';
@@ -10,6 +12,7 @@ import { enterInclude } from './includes.ts';
 import { outside } from './inside.ts';
 import { lookedUp } from './lookups.ts';
 import { checkLoop } from './loops.ts';
+import { checkModelReads } from './model-reads.ts';
 import { checkBehindEnds, checkNever } from './never-runs.ts';
 import { asReached } from './only-if.ts';
 import { checkPlaySettings } from './play-settings.ts';
@@ -19,7 +22,6 @@ import { targetsOf } from './static-targets.ts';
 import { createTemplateFiles, type TemplateFile, type TemplateFiles } from './templates.ts';
 import { checkUnread } from './unread.ts';
 import { checkUnreadExtra } from './unread-extra.ts';
-import { type Moment, type Read, readsOfTask } from '../evaluated.ts';
 import { checkReads, type Reader, readerOf, visible } from './variables.ts';
 import { checkVarsSchema } from './vars-schema.ts';
 import { createExpander, type Expander, tasksBelow, type Visitor, walk } from './walk.ts';
@@ -35,12 +37,14 @@ export function checkPlaybooks(
   const world = createWorld(loading);
   const tools = createTools(loading);
   const scopes = playbooks.flatMap(({ plays }) => plays.map((play) => checkPlay(world, tools, play)));
+  const settings = checkClusterSettings(world, scopes, texts);
   checkUnread(
     world,
     scopes.map((scope) => scope.sources),
     texts,
+    settings,
   );
-  checkUnreadExtra(world, scopes, texts);
+  checkUnreadExtra(world, scopes, texts, settings);
 }
 
 /** Caches shared by the checks of all plays. */
@@ -71,6 +75,8 @@ export function checkPlay(world: World, tools: Tools, play: Play): PlayScope {
   walk(play.handlers, visitor, expander, outside);
   for (const task of scope.notifying) checkNotify(scope, task);
   checkVarsSchema(scope);
+  checkModelReads(scope);
+  checkMisplacedSettings(scope);
   return scope;
 }
 

@@ -4,10 +4,10 @@ import { isLocalhost } from '../../inventory/address.ts';
 import type { Term } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
 import { namedFactsOf } from '../named-facts.ts';
-import { findFile, similarFile } from '../search.ts';
 import { literalOfTerm } from '../read/text.ts';
-import type { Task } from '../tree.ts';
 import { readVariablesFile } from '../read/variables.ts';
+import { findFile, similarFile } from '../search.ts';
+import type { Task } from '../tree.ts';
 import { possibleFiles } from './computed-files.ts';
 import { possibleTexts } from './literal-arguments.ts';
 import { typeOf } from './loop-type.ts';
@@ -23,6 +23,7 @@ export function define(scope: PlayScope, task: Task, ofName: TypeOfName = () => 
   if (task.loop?.control.computedVar !== undefined) world.open = true;
   world.writesHere ||= mayWriteHere(scope, task);
   if (task.register !== undefined) addSource(global, task.register, { type: resultType(task), at: task.at });
+  if (task.register !== undefined) world.registered.add(task.register);
   switch (task.module.name) {
     case 'set_fact':
       return setFacts(world, task, ofName);

@@ -1,4 +1,5 @@
-import { type Type, type TypeOfName, unionOf, unknown } from '../../expr/types/type.ts';
+import { type Type, type TypeOfName, typeOfValue, unionOf, unknown } from '../../expr/types/type.ts';
+import { declaredValue } from '../declared-types.ts';
 import { typeOf } from './loop-type.ts';
 import { isFixed, type Source, type Sources } from './sources.ts';
 import { sourcesOf, type View } from './world.ts';
@@ -10,14 +11,18 @@ import { sourcesOf, type View } from './world.ts';
 export function typeNames(view: View, layers: readonly Sources[]): TypeOfName {
   const known = new Map<string, Type>();
   const open = new Set<string>();
-  const ofSource = ({ term, type }: Source): Type =>
-    term === undefined || term.kind === 'constant' ? type : typeOf(term, ofName);
+  const { play } = view.scope;
+  const ofSource = (name: string, { term, type }: Source): Type => {
+    if (term?.kind !== 'constant') return term === undefined ? type : typeOf(term, ofName);
+    const declared = declaredValue([...play.roles, ...view.scope.checkedRoles, play], name, term);
+    return declared === undefined ? type : typeOfValue(declared);
+  };
   // Check the cheap sources first. If one of them has an unknown type, the union is unknown too.
-  const unionOfSources = (sources: readonly Source[]): Type => {
+  const unionOfSources = (name: string, sources: readonly Source[]): Type => {
     if (sources.some((source) => isFixed(source) && source.type.kind === 'unknown')) return unknown;
     const types: Type[] = [];
     for (const source of sources) {
-      const type = ofSource(source);
+      const type = ofSource(name, source);
       if (type.kind === 'unknown') return unknown;
       types.push(type);
     }
@@ -32,7 +37,7 @@ export function typeNames(view: View, layers: readonly Sources[]): TypeOfName {
     const sources = sourcesOf(view, layers, name);
     // A task that could not be read may set the variable too.
     const isExcused = view.scope.world.loading.excused.has(name);
-    const type = sources.length === 0 || isExcused ? unknown : unionOfSources(sources);
+    const type = sources.length === 0 || isExcused ? unknown : unionOfSources(name, sources);
     open.delete(name);
     known.set(name, type);
     return type;

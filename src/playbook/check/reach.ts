@@ -5,10 +5,10 @@ import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
 import { evaluateFormula } from '../../vars/evaluate.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
+import type { Formula } from '../evaluated.ts';
 import { inOrder } from '../precedence.ts';
 import type { Include, Task } from '../tree.ts';
 import { isBuiltIn } from './sources.ts';
-import type { Formula } from '../evaluated.ts';
 import type { View } from './world.ts';
 
 /** The certainty that a task reads a name: on no host, possibly, or on at least one host for certain. */
@@ -157,7 +157,7 @@ function layersOf(view: View, entry: Task | Include, inventory: Inventory, host:
     role: entry.role,
     inventory: hostLayers(inventory, host, play.baseDir),
     facts: none,
-    play: play.vars,
+    play,
     files: [],
     own: entry.keywords.vars,
     includeVars: none,

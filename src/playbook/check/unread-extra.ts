@@ -10,9 +10,12 @@ export function checkUnreadExtra(
   { loading, open }: World,
   scopes: readonly PlayScope[],
   texts: ReadonlyMap<string, string>,
+  settings: ReadonlySet<string>,
 ): void {
   const { inventory, extraVars = new Map() } = loading.options;
-  const given = [...extraVars].filter(([name, { term }]) => term.at.source.path === '-e' && !isBuiltIn(name));
+  const given = [...extraVars].filter(
+    ([name, { term }]) => term.at.source.path === '-e' && !isBuiltIn(name) && !settings.has(name),
+  );
   if (given.length === 0 || scopes.length === 0) return;
   const layers = inventory === undefined ? [] : [...everyLayer(inventory)];
   const ofInventory = layers.flatMap((layer) => [...layer.values()].map(({ term }) => term.at.source.text));
@@ -20,6 +23,7 @@ export function checkUnreadExtra(
   const unread = given.filter(([name]) => !name.startsWith('ansible_') && !all.some((text) => mentions(text, name)));
   if (unread.length === 0) return;
   const known = new Set([
+    ...settings,
     ...scopes.flatMap(({ sources, play }) => [
       ...sources.keys(),
       ...[play, ...play.roles].flatMap(({ varsSchema }) => [...(varsSchema?.options.keys() ?? [])]),

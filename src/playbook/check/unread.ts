@@ -10,7 +10,12 @@ import type { World } from './world.ts';
  * variable. A misspelt override would otherwise have no effect and go unnoticed. Does nothing if any name might be
  * read.
  */
-export function checkUnread(world: World, plays: readonly Sources[], texts: ReadonlyMap<string, string>): void {
+export function checkUnread(
+  world: World,
+  plays: readonly Sources[],
+  texts: ReadonlyMap<string, string>,
+  settings: ReadonlySet<string>,
+): void {
   const { loading } = world;
   const { inventory } = loading.options;
   if (inventory === undefined || world.open || loading.gaps.size > 0) return;
@@ -29,7 +34,7 @@ export function checkUnread(world: World, plays: readonly Sources[], texts: Read
   // Names in the same file are considered different on purpose, as are those that differ only in a number.
   const namesOutside = createCache<readonly string[]>(100);
   for (const [name, found] of places) {
-    if (isBuiltIn(name) || (counts.get(name) ?? 0) > found.size) continue;
+    if (isBuiltIn(name) || settings.has(name) || (counts.get(name) ?? 0) > found.size) continue;
     const files = new Set([...found.values()].map(({ source }) => source.path));
     const others = namesOutside(JSON.stringify([...files]), () =>
       [...places].flatMap(([other, own]) =>

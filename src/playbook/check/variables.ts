@@ -7,6 +7,7 @@ import { infer, takesAnything, typesAskedBy } from '../../expr/types/infer.ts';
 import { followPath, type Suspect } from '../../expr/types/path.ts';
 import type { TypeOfName } from '../../expr/types/type.ts';
 import type { Variables } from '../../vars/term.ts';
+import { type Formula, formulasOf, type Moment, type Read, type Use } from '../evaluated.ts';
 import type { Include, Role, Task } from '../tree.ts';
 import { mayBeFact, nearestFact } from './facts.ts';
 import { checkGroupUse } from './hosts.ts';
@@ -15,7 +16,6 @@ import { placeOfKey, placeOfRegister } from './name-place.ts';
 import { typeNames } from './name-types.ts';
 import { reachOf } from './reach.ts';
 import { addVariables, type Source, type Sources } from './sources.ts';
-import { type Formula, formulasOf, type Moment, type Read, type Use } from '../evaluated.ts';
 import { addRole, isOpen, knownNames, sourcesOf, type View } from './world.ts';
 
 /** The variables that are visible at one moment of a task, besides those of its play. */
@@ -46,6 +46,8 @@ export interface OwnNames {
 export function readerOf(view: View, entry: Task | Include): Reader {
   if (entry.loop?.control.computedVar !== undefined) view.scope.world.open = true;
   const { keywords, role } = entry;
+  for (const layer of keywords.vars) view.scope.layers.add(layer);
+  if (role !== undefined) view.scope.layers.add(role.params);
   const outsideLoop = visible(view, [
     ...keywords.vars.map(layerSources),
     ...(role === undefined ? [] : [roleSources(role)]),
@@ -113,6 +115,7 @@ function checkNames(context: Context, names: FreeNames, through: Use | undefined
 
 function checkUse(context: Context, use: Use, through: Use | undefined): void {
   const { view, layers, own } = context;
+  view.scope.readNames.add(use.name);
   const sources = sourcesOf(view, layers, use.name);
   const isGuarded = use.guarded || own.guarded.has(use.name);
   if (sources.length === 0) {

@@ -1,9 +1,11 @@
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
+import { clusterGroups } from '../../cluster/topology.ts';
 import { perKey } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
 import { isModelName } from '../../vars/names.ts';
+import type { Variables } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
 import { literalOfTerm } from '../read/text.ts';
 import type { Play, Role, Task } from '../tree.ts';
@@ -25,6 +27,8 @@ export interface World {
   readonly loading: Loading;
   /** Variables that tasks of this play and earlier ones registered or set. */
   readonly global: Sources;
+  /** The names among them that are registered results. */
+  readonly registered: Set<string>;
   /** True after an include or task with a computed name. Any variable may be defined from then on. */
   open: boolean;
   /** True if facts may have been gathered. */
@@ -47,6 +51,12 @@ export interface PlayScope {
   /** Variables of those hosts from the inventory. Absent without an inventory; any name may be defined then. */
   readonly inventory: Sources | undefined;
   readonly sources: Sources;
+  /** True if earlier tasks may have added control planes. */
+  readonly mayHaveMoreHosts: boolean;
+  /** The variables that the play reads, as far as it was walked. */
+  readonly readNames: Set<string>;
+  /** The variables of its blocks, tasks and includes, and the parameters of their roles. */
+  readonly layers: Set<Variables>;
   /** True if a vars_files entry has a computed name. Any name may be defined then. */
   open: boolean;
   /** Names and topics of the play's handlers. */
@@ -73,6 +83,7 @@ export function createWorld(loading: Loading, skipped: World['skipped'] = new Ma
   return {
     loading,
     global: new Map(),
+    registered: new Set(),
     open: false,
     facts: false,
     writesHere: false,
@@ -96,6 +107,9 @@ export function createPlayScope(world: World, play: Play): PlayScope {
     hosts,
     inventory: inventory === undefined ? undefined : inventorySources(inventory, hosts, play.baseDir),
     sources,
+    mayHaveMoreHosts: world.openGroups || world.addedGroups.has(clusterGroups.controlPlane),
+    readNames: new Set(),
+    layers: new Set(),
     open: false,
     handlers: { names: new Map(), patterns: [], open: false },
     checkedRoles: new Set(),
@@ -123,7 +137,7 @@ export function addRole(sources: Sources, role: Role): void {
 export function sourcesOf(view: View, layers: readonly Sources[], name: string): readonly Source[] {
   const { scope } = view;
   const { world } = scope;
-  if (isModelName(name)) return modelSources(name);
+  if (isModelName(name)) return [modelSource(name)];
   const given = world.loading.options.extraVars?.get(name);
   // Variables given with `-e` override all others.
   if (given !== undefined) return [{ type: typeOfTerm(given.term), at: given.term.at, term: given.term }];
@@ -137,9 +151,10 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
   return isBuiltIn(name) || isFact(world, name) ? [...found, anything] : found;
 }
 
-const modelSources = perKey((name: string): readonly Source[] => [
-  { type: typeOfSchema(name === 'hlb_cluster' ? ClusterModel : NodeModel) },
-]);
+/** Returns the source of `hlb_cluster` or `hlb_node`. */
+export const modelSource = perKey(
+  (name: string): Source => ({ type: typeOfSchema(name === 'hlb_cluster' ? ClusterModel : NodeModel) }),
+);
 
 /** A role of the play appears twice: as the task's own role and as one that the whole play sees. */
 function joined(sources: readonly Source[], more: readonly Source[]): readonly Source[] {

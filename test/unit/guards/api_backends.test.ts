@@ -115,7 +115,7 @@ describe('api_backends', () => {
       ...healthy,
       sockets: true,
       loaded: { ...healthy.loaded, w1: ['cp1'] },
-      variables: { cp1: { lb_servers }, cp2: { lb_servers }, cp3: { lb_servers } },
+      settings: { lb_servers },
     };
     expect(said(world)).toContain('pass: weakest node w1 keeps 1 of 1 backends (cp1)');
     expect(said(world, { cp1: { disrupts: ['api_server'] } })).toBe(
@@ -128,7 +128,7 @@ describe('api_backends', () => {
     const world: World = {
       ready: { cp1: 200 },
       loaded: { cp1: 'none', lb1: ['cp1'], w1: 'none' },
-      variables: { cp1: external, lb1: external, w1: external },
+      settings: external,
     };
     expect(said(world)).toBe('pass: weakest node lb1 keeps 1 of 1 backends (cp1), needs 1');
     expect(said(world, { lb1: { disrupts: ['node'] } })).toContain('refuse: lb1 would be without a balancer');
@@ -136,7 +136,7 @@ describe('api_backends', () => {
 
   it('does not let a service read a configuration that cannot be predicted', () => {
     const service = { lb_placement: 'service' };
-    const world: World = { ...healthy, variables: { w1: service } };
+    const world: World = { ...healthy, settings: service };
     expect(said(world, { w1: { lists: ['changed-file'] } })).toBe(
       'refuse: Which API servers w1 would list cannot be known in advance: a service of haproxy would read a configuration that a task of the rollout may have changed',
     );
@@ -155,7 +155,7 @@ describe('api_backends', () => {
     expect(said(written, { w1: { lists: ['file'] } })).toContain('pass');
     expect(said(written, { w1: { lists: ['changed-file'] } })).toContain('refuse');
     // A pod is the balancer there, whatever the service is for.
-    expect(said(world, { w2: { lists: ['changed-file'] } })).toContain('pass');
+    expect(said(healthy, { w2: { lists: ['changed-file'] } })).toContain('pass');
   });
 
   it('lets a node have its former list back only where that leaves it live servers', () => {
@@ -282,7 +282,7 @@ describe('api_backends', () => {
       configs: { lb1: text },
       loaded: { cp1: 'none', cp2: 'none', lb1: 'none', lb2: ['cp1', 'cp2'], w1: 'none' },
       apart: ['lb1', 'lb2'],
-      variables: { cp1: placed, cp2: placed, lb1: placed, lb2: placed, w1: placed },
+      settings: placed,
     };
     const { verdict, message } = ask(guard, {}, world, {}, 'after');
     expect([verdict, message.includes('node lb1 keeps 0 of 0')]).toEqual(['refuse', true]);
@@ -296,7 +296,7 @@ describe('api_backends', () => {
       ready: { cp1: 200, cp2: 200, cp3: 200 },
       loaded: { cp1: 'none', cp2: 'none', cp3: 'none', w1: 'none' },
       announcers: all,
-      variables: { cp1: placed, cp2: placed, cp3: placed, w1: placed },
+      settings: placed,
     };
     const pod = { disrupts: ['balancer'] } as const;
     expect(ask(guard, {}, world, { cp1: pod, cp2: pod }).verdict).toBe('pass');

@@ -26,7 +26,7 @@ describe('work that is delegated', () => {
     const alias: World = {
       ...world,
       loaded: { ...world.loaded, 'x-alias': 'none' },
-      variables: { 'x-alias': { ansible_host: '10.0.0.11', runs_balancer: false } },
+      variables: { 'x-alias': { ansible_host: '10.0.0.11' } },
     };
     expect(ask(quorum, {}, alias, { 'x-alias': node })).toMatchObject({ verdict: 'refuse' });
     expect(ask(backends, {}, alias, { 'x-alias': { lists: [[]] } }).message).toContain('Node cp1 would list no server');

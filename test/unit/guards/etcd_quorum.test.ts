@@ -72,7 +72,7 @@ describe('etcd_quorum', () => {
       { name: 'cp2', address: '10.0.0.12' },
       { name: 'cp3', address: '10.0.0.13' },
     ];
-    const world: World = { ...worldOf(etcd), variables: { cp1: { lb_servers }, cp2: { lb_servers } } };
+    const world: World = { ...worldOf(etcd), settings: { lb_servers } };
     expect(ask(guard, {}, world, { cp1: { disrupts: ['node'] } })).toMatchObject({
       verdict: 'refuse',
       numbers: { left: 1, away: ['cp1'] },

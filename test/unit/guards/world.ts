@@ -1,3 +1,5 @@
+import { ClusterSettings, HostSettings } from '../../../src/cluster/settings.ts';
+import { clusterModel, nodeModel } from '../../../src/cluster/topology.ts';
 import type { Json } from '../../../src/core/value.ts';
 import { writtenHash } from '../../../src/ha/config.ts';
 import type { Known } from '../../../src/host/facts.ts';
@@ -10,8 +12,8 @@ import type {
   Guard,
   GuardVerdict,
   HostSnapshot,
-  Snapshot,
   Situation,
+  Snapshot,
 } from '../../../src/module/guard.ts';
 
 /** Control planes cp1, cp2, … and workers w1, w2, … of a cluster, as they would answer. */
@@ -33,6 +35,8 @@ export interface World {
   readonly announcers?: readonly string[];
   /** By host: its answer to any question, for guards that ask one. */
   readonly told?: Readonly<Record<string, AnyFact>>;
+  /** The settings of the cluster. */
+  readonly settings?: Readonly<Record<string, unknown>>;
   readonly variables?: Readonly<Record<string, Readonly<Record<string, Json>>>>;
 }
 
@@ -45,13 +49,41 @@ function hostsOf(world: World): readonly string[] {
   return Object.keys(world.loaded).sort();
 }
 
+const groupOf = (name: string): string =>
+  name.startsWith('cp')
+    ? 'control_plane'
+    : name.startsWith('lb')
+      ? 'balancers'
+      : name.startsWith('w')
+        ? 'workers'
+        : 'others';
+
 function clusterOf(world: World): Cluster {
-  const hosts = hostsOf(world).map((name) => ({
+  const described = hostsOf(world).map((name) => ({
     name,
-    groups: [name.startsWith('cp') ? 'control_plane' : name.startsWith('lb') ? 'balancers' : 'workers'],
-    get: (variable: string): Json | undefined =>
-      world.variables?.[name]?.[variable] ?? (variable === 'ansible_host' ? addressOf(name) : undefined),
+    groups: [groupOf(name)],
+    ansibleHost: addressOf(name),
+    settings: HostSettings.parse({}),
+    places: {},
   }));
+  const inGroup = (group: string) => described.filter(({ groups }) => groups.includes(group));
+  const model = clusterModel({
+    settings: ClusterSettings.parse(world.settings ?? {}),
+    places: {},
+    inventoryFile: '/inventory.yml',
+    controlPlanes: inGroup('control_plane'),
+    workers: inGroup('workers'),
+    balancers: inGroup('balancers'),
+  });
+  const hosts = described.map((host) => {
+    const variables: Readonly<Record<string, Json>> = {
+      hlb_cluster: model,
+      hlb_node: nodeModel(model, host),
+      ansible_host: host.ansibleHost,
+      ...world.variables?.[host.name],
+    };
+    return { name: host.name, groups: host.groups, get: (variable: string) => variables[variable] };
+  });
   return {
     hosts,
     match: (pattern) =>

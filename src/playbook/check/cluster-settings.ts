@@ -1,0 +1,133 @@
+import { resolve } from 'node:path';
+import { missingHosts } from '../../cluster/setting-conflicts.ts';
+import { fileProblems } from '../../cluster/setting-files.ts';
+import { meantSetting, removedSettings } from '../../cluster/setting-names.ts';
+import { settings } from '../../cluster/settings.ts';
+import { clusterGroups } from '../../cluster/topology.ts';
+import type { Location } from '../../core/source.ts';
+import { toJson } from '../../core/value.ts';
+import { diagnosticOf, readCluster } from '../../inventory/cluster/read-cluster.ts';
+import { layersOutsidePlays } from '../../inventory/host-scope.ts';
+import type { Inventory } from '../../inventory/model.ts';
+import { hostsOf } from '../../inventory/relations.ts';
+import { constantOf } from '../../vars/constant.ts';
+import type { Term, Variables } from '../../vars/term.ts';
+import { readOnlyName } from '../../vars/variables.ts';
+import { formulasOf } from '../evaluated.ts';
+import type { Loading } from '../loading.ts';
+import { placeOfKey, placeOfRegister } from './name-place.ts';
+import { everyLayer } from './sources.ts';
+import type { PlayScope, World } from './world.ts';
+
+const readsModel = ({ readNames }: PlayScope): boolean => readNames.has('hlb_cluster') || readNames.has('hlb_node');
+
+/**
+ * Checks the settings of the cluster, if a play reads them. Returns the names that this check accounts for: the settings, and
+ * the variables that it has reported.
+ */
+export function checkClusterSettings(
+  world: World,
+  scopes: readonly PlayScope[],
+  texts: ReadonlyMap<string, string>,
+): ReadonlySet<string> {
+  const { inventory, extraVars = new Map() } = world.loading.options;
+  const first = scopes.find(readsModel);
+  if (inventory === undefined || first === undefined) return new Set();
+  checkValues(world.loading, inventory, extraVars, first.mayHaveMoreHosts);
+  return new Set([...settings.keys(), ...checkNames(world.loading, inventory, extraVars, scopes, texts)]);
+}
+
+function checkValues({ options, report }: Loading, inventory: Inventory, extra: Variables, mayGrow: boolean): void {
+  // Other lookups may run commands, so the run checks the settings that use them.
+  const { model, diagnostics, definitions, requests } = readCluster(inventory, {
+    extra,
+    workingDirectory: resolve('.'),
+    answer: (request) => {
+      const text = request.kind === 'env' ? options.env?.(request.name) : undefined;
+      return text === undefined ? undefined : { kind: 'text', text };
+    },
+    now: () => 0,
+    random: () => 0,
+  });
+  const isKnown = !mayGrow && requests.length === 0 && diagnostics.length === 0;
+  const problems = [...(isKnown ? missingHosts(model) : []), ...fileProblems(model, options)];
+  report.add([...diagnostics, ...problems.map((problem) => diagnosticOf(problem, definitions))]);
+}
+
+/** Reports variables of the cluster's hosts that nothing reads and that look like settings. Returns their names. */
+function checkNames(
+  { report }: Loading,
+  inventory: Inventory,
+  extra: Variables,
+  scopes: readonly PlayScope[],
+  texts: ReadonlyMap<string, string>,
+): readonly string[] {
+  const hosts = Object.values(clusterGroups).flatMap((group) => hostsOf(inventory, group));
+  const layers = new Set(hosts.flatMap((host) => layersOutsidePlays(inventory, host, extra)));
+  const terms = new Map([...layers].flatMap((layer) => [...layer].map(([name, { term }]) => [name, term] as const)));
+  const reported: string[] = [];
+  for (const [name, term] of terms) {
+    const value = constantOf(term);
+    const replacement = removedSettings.get(name);
+    const meant = meantSetting(name, value === undefined ? undefined : toJson(value));
+    if (replacement === undefined && meant === undefined) continue;
+    if (scopes.some(({ readNames }) => readNames.has(name)) || isReadByVariable(name, layers)) continue;
+    const at = placeOfName(name, term.at);
+    if (replacement !== undefined)
+      report.error('cluster/removed-setting', at, `"${name}" is no longer a setting`, replacement);
+    else if (meant !== undefined && ![...texts.values()].some((text) => hasWord(text, name))) {
+      const message = `Nothing reads the variable "${name}", and a setting has nearly the same name`;
+      const help = `Did you mean "${meant.setting}"? If the variable is your own, give it another name`;
+      report[meant.isSure ? 'error' : 'warning']('cluster/misspelled-setting', at, message, help);
+    } else continue;
+    reported.push(name);
+  }
+  return reported;
+}
+
+/** A template may also read a name through `hostvars`, so its text is searched. */
+function isReadByVariable(name: string, layers: ReadonlySet<Variables>): boolean {
+  const reads = (term: Term): boolean => formulasOf(term).some(({ text }) => hasWord(text, name));
+  return [...layers].some((layer) => [...layer.values()].some(({ term }) => reads(term)));
+}
+
+const hasWord = (text: string, word: string): boolean => text.includes(word) && text.split(/\W+/).includes(word);
+
+/** Finds the name before a value in YAML, or in `name=value`. */
+function placeOfName(name: string, value: Location): Location {
+  const { source, start } = value;
+  const key = start - name.length - 1;
+  return source.text.startsWith(`${name}=`, key) ? { source, start: key, end: start - 1 } : placeOfKey(name, value);
+}
+
+/**
+ * Refuses settings that a play defines where hlb does not read them. A play that reads the name itself uses it as a variable
+ * of its own, and so does a role with its defaults and vars.
+ */
+export function checkMisplacedSettings(scope: PlayScope): void {
+  const { world, play, sources, layers, readNames } = scope;
+  const { report, options } = world.loading;
+  for (const name of ['hlb_cluster', 'hlb_node'])
+    for (const { at } of world.global.get(name) ?? [])
+      if (at !== undefined) report.add([readOnlyName(name, placeOfKey(name, placeOfRegister(name, at)))]);
+  if (!readsModel(scope)) return;
+  const ofInventory = options.inventory === undefined || world.global.size === 0 ? [] : everyLayer(options.inventory);
+  const ofRoles = [...play.roles, ...scope.checkedRoles].flatMap((role) => [role.defaults, role.vars]);
+  for (const name of settings.keys()) {
+    if (readNames.has(name)) continue;
+    const places = [
+      ...[...(sources.get(name) ?? []), ...(world.global.get(name) ?? [])].map((source) => source.at),
+      ...[...layers].map((layer) => layer.get(name)?.term.at),
+      ...play.varsPrompt.map((prompt) => (prompt.name === name ? play.at : undefined)),
+    ].filter((at) => at !== undefined);
+    if (places.length === 0 || world.registered.has(name)) continue;
+    const allowed = new Set([...ofInventory, ...ofRoles].map((layer) => layer.get(name)?.term.at));
+    for (const at of places.filter((one) => !allowed.has(one)))
+      report.error(
+        'cluster/misplaced-setting',
+        placeOfKey(name, at),
+        `The setting "${name}" has no effect here`,
+        'Set it in the inventory, in group_vars or host_vars, or with -e',
+      );
+  }
+}

@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import { modelOf } from './described.ts';
+
+const hosts = `
+control_plane:
+  hosts:
+    CP1: {ansible_host: 192.0.2.11}
+    cp2: {ansible_host: 192.0.2.12, node_address: 10.0.0.12, node_name: second}
+workers:
+  hosts: {w1: , w2: }
+`;
+const withSettings = (settings: string, more = '') => modelOf(`${hosts}${more}all:\n  vars: {${settings}}\n`);
+const balancers = 'balancers:\n  hosts: {lb1: {ansible_host: "fd00::31"}, lb2: }\n';
+
+describe('The topology', () => {
+  it('has a balancer on every node by default, which lists every control plane', async () => {
+    const { cluster, node } = await withSettings('', 'others:\n  hosts: {bastion: }\n');
+    expect(cluster).toMatchObject({
+      cluster_name: 'hosts',
+      snapshots: `${cluster.inventory_dir}/snapshots/hosts`,
+      endpoint: '127.0.0.1:16443',
+      api_servers: [
+        { name: 'CP1', address: '192.0.2.11', port: 6443 },
+        { name: 'cp2', address: '10.0.0.12', port: 6443 },
+      ],
+      control_planes: [{ node_name: 'cp1' }, { node_name: 'second' }],
+      balancer_hosts: ['CP1', 'cp2', 'w1', 'w2'],
+    });
+    expect(node('cp2')).toMatchObject({ api_server: { name: 'cp2' }, other_api_servers: [{ name: 'CP1' }] });
+    expect(node('w1')).toMatchObject({ node_address: 'w1', is_node: true, is_control_plane: false, api_server: null });
+    expect(node('bastion')).toMatchObject({ is_node: false, runs_balancer: false });
+  });
+
+  it.each([
+    ['lb_placement: service, lb_port: 17443', '127.0.0.1:17443', ['CP1', 'cp2', 'w1', 'w2']],
+    ['lb_placement: external', '[fd00::31]:16443', ['lb1', 'lb2']],
+    ['lb_placement: external, control_plane_endpoint: "api.example.org:443"', 'api.example.org:443', ['lb1', 'lb2']],
+    ['lb_placement: kube_vip, vip_address: 192.0.2.10', '192.0.2.10:6443', []],
+    ['lb_placement: kube_vip, vip_address: 192.0.2.10, vip_name: api', 'api:6443', []],
+  ])('follows %s', async (settings, endpoint, balancer_hosts) => {
+    expect((await withSettings(settings, balancers)).cluster).toMatchObject({ endpoint, balancer_hosts });
+  });
+
+  it('skips the hosts of allow_unknown in patterns and among the balancers', async () => {
+    const { cluster, node } = await withSettings('allow_unknown: "w2, w1"', balancers);
+    expect(cluster.balancer_hosts).toEqual(['CP1', 'cp2']);
+    expect(cluster.patterns).toEqual({
+      nodes: 'control_plane:workers',
+      nodes_not_skipped: 'control_plane:workers:!w2:!w1',
+      workers_not_skipped: 'workers:!w2:!w1',
+      nodes_and_balancers: 'control_plane:workers:balancers',
+    });
+    expect(node('w1')).toMatchObject({ skipped: true, runs_balancer: true });
+  });
+
+  it('takes IPv6 ranges and forwarding from the address of a control plane', async () => {
+    const { cluster, node } = await modelOf('control_plane: {hosts: {cp1: {ansible_host: "fd00::11"}}}');
+    expect(cluster).toMatchObject({ ipv6: true, pod_subnet: 'fd00:10:244::/56', service_subnet: 'fd00:10:96::/112' });
+    expect(cluster.patterns).toMatchObject({ nodes: 'control_plane', workers_not_skipped: '!all' });
+    expect(node('cp1').node_sysctls).toMatchObject({ 'net.ipv6.conf.all.forwarding': '1' });
+  });
+
+  it('finds the own entry of a control plane in lb_servers by its address', async () => {
+    const { node } = await withSettings('lb_servers: [{name: a, address: 10.0.0.12}, {name: b, address: 10.0.0.13}]');
+    expect(node('cp2')).toMatchObject({ api_server: { name: 'a', port: 6443 }, other_api_servers: [{ name: 'b' }] });
+  });
+});
+
+describe('A mapping of settings', () => {
+  const text = `all:
+  vars:
+    kubelet_config: {maxPods: 150, podPidsLimit: 100, evictionHard: {a: 1, b: 2}}
+    kubeadm_config: {apiServer: {extraArgs: {v: 2, profiling: false}}, newField: {x: 1}}
+control_plane:
+  hosts: {cp1: }
+  vars:
+    kubeadm_config: {apiServer: {extraArgs: {v: null, tls-sni-cert-key: [a, b]}}}
+workers:
+  hosts:
+    w1:
+      kubelet_config: {podPidsLimit: null, evictionHard: {b: "{{ 1 + 2 }}"}}
+      kubelet_flags: [{name: v, value: 4}]
+`;
+
+  it('merges over all its definitions, where null removes a key', async () => {
+    const { cluster, node } = await modelOf(text);
+    expect(node('w1').kubelet_config).toEqual({ maxPods: 150, evictionHard: { a: 1, b: 3 } });
+    expect(cluster.common_kubelet_config).toEqual({ maxPods: 150 });
+  });
+
+  it("gets its flags in kubeadm's form, and keeps fields that hlb does not know", async () => {
+    const { cluster, node } = await modelOf(text);
+    const extraArgs = [
+      { name: 'profiling', value: 'false' },
+      { name: 'tls-sni-cert-key', value: 'a' },
+      { name: 'tls-sni-cert-key', value: 'b' },
+    ];
+    expect(cluster.kubeadm_config).toEqual({ apiServer: { extraArgs }, newField: { x: 1 } });
+    expect(node('w1').kubelet_flags).toEqual([{ name: 'v', value: '4' }]);
+  });
+
+  it('keeps the place of the definition that won for each field', async () => {
+    const { cluster, node } = await modelOf(text);
+    expect(cluster.places['kubeadm_config.newField']).toMatch(/hosts\.yml:4:72$/);
+    expect(node('w1').places['kubelet_config.evictionHard.a']).toMatch(/hosts\.yml:3:70$/);
+    expect(node('w1').places['kubelet_config.evictionHard.b']).toMatch(/hosts\.yml:12:59$/);
+  });
+});
