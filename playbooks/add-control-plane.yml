@@ -59,5 +59,11 @@
         node: "{{ hlb_node }}"
         timeout: "{{ hlb_cluster.return_seconds }}"
 
+    - name: Give the Node its labels, taints and serving certificate
+      import_role:
+        name: node_settings
+      vars:
+        node_settings_contact: "{{ membership.contact }}"
+
 - name: Add the new API servers to every balancer
   import_playbook: update-backends.yml

@@ -59,3 +59,9 @@
       when: hlb_node.runs_balancer
       vars:
         balancer_min_up: 1
+
+    - name: Give the Node its labels, taints and serving certificate
+      import_role:
+        name: node_settings
+      vars:
+        node_settings_contact: "{{ membership.contact }}"

@@ -91,6 +91,15 @@
   roles:
     - verify
 
+# Before the proof of the network, which needs the serving certificates to run commands in pods.
+- name: Give every Node its labels, taints and serving certificate
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  gather_facts: false
+  roles:
+    - role: node_settings
+      node_settings_contact: "{{ membership.contact }}"
+      when: membership.exists or not ansible_check_mode
+
 - name: Install the pod network and prove it
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false

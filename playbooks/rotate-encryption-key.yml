@@ -4,7 +4,7 @@
 #   hlb play rotate-encryption-key.yml -i inventory
 #   hlb play rotate-encryption-key.yml -i inventory -e rotate_after=0       whatever its age
 #
-# 1. Every API server gets the new key for reading. If Secrets were not encrypted before, each API server is restarted once.
+# 1. Every API server gets the new key for reading. If Secrets were not encrypted before, configure.yml restarts each one once.
 # 2. Every API server writes with the new key.
 # 3. All Secrets are rewritten, until etcd has none with another key.
 # 4. The old keys are removed from every API server, which must still be able to read the Secrets.
@@ -16,8 +16,6 @@
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - cluster
   tasks:
     - name: Read the present keys and choose the new one
       import_role:
@@ -26,29 +24,33 @@
     - name: Add the new key for reading
       import_role:
         name: encryption
-        tasks_from: load
+        tasks_from: write
       vars:
-        encryption_next: "{{ encryption_providers if encryption_key in encryption_providers else encryption_providers + [encryption_key] }}"
-      when: encryption_due
+        encryption_phase: decrypt
+      when: encryption_plan.due
 
+# configure.yml gives the flags and the mount to every API server whose host has the file.
 - name: Enable encryption in the API servers
   import_playbook: configure-apiserver.yml
-  when: encryption_due
+  when: hostvars[groups['control_plane'] | first].encryption_plan.needs_flags
   vars:
     apiserver_flags:
-      encryption-provider-config: "{{ encryption_file }}"
+      encryption-provider-config: "{{ hlb_cluster.encryption_file }}"
       encryption-provider-config-automatic-reload: "true"
-    apiserver_volumes: "{{ [] if encryption_mounted else [{'name': 'encryption', 'hostPath': encryption_file | dirname, 'mountPath': encryption_file | dirname, 'readOnly': true, 'pathType': 'Directory'}] }}"
+    apiserver_volumes:
+      - name: encryption
+        hostPath: "{{ hlb_cluster.encryption_file | dirname }}"
+        mountPath: "{{ hlb_cluster.encryption_file | dirname }}"
+        readOnly: true
+        pathType: Directory
 
 - name: Replace the key
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - cluster
   tasks:
     - name: Replace the key if it is due
-      when: encryption_due
+      when: encryption_plan.due
       block:
         - name: Wait until every API server can read the new key
           import_role:
@@ -58,26 +60,34 @@
         - name: Make every API server write with the new key
           import_role:
             name: encryption
-            tasks_from: load
+            tasks_from: write
           vars:
-            encryption_next: "{{ [encryption_key] + encryption_providers | reject('equalto', encryption_key) | list }}"
+            encryption_phase: encrypt
 
         - name: Wait until every API server writes with the new key
           import_role:
             name: encryption
             tasks_from: loaded
 
-        - name: Rewrite all Secrets
-          import_role:
-            name: encryption
-            tasks_from: rewrite
+        # The API server rejects a Secret that changes meanwhile, and the next attempt rewrites it.
+        - name: Rewrite all Secrets until etcd has none with another key
+          encrypted_secrets:
+            state: rewritten
+            key: "{{ encryption_plan.key }}"
+            address: "{{ hlb_node.node_address }}"
+            port: "{{ hlb_cluster.api_port }}"
+          run_once: true
+          register: encryption_rewritten
+          until: encryption_rewritten is success
+          retries: 10
+          delay: 2
 
         - name: Remove the old keys from every API server
           import_role:
             name: encryption
-            tasks_from: load
+            tasks_from: write
           vars:
-            encryption_next: "{{ [encryption_key, {'identity': {}}] }}"
+            encryption_phase: only
 
         - name: Wait until every API server has dropped the old keys
           import_role:
@@ -85,6 +95,8 @@
             tasks_from: loaded
 
         - name: Check that every API server can read the Secrets
-          import_role:
-            name: encryption
-            tasks_from: prove
+          encrypted_secrets:
+            state: readable
+            key: "{{ encryption_plan.key }}"
+            address: "{{ hlb_node.node_address }}"
+            port: "{{ hlb_cluster.api_port }}"

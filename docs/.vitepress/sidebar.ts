@@ -23,6 +23,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'network',
     'running-settings',
     'api-server-settings',
+    'labels-and-taints',
     'encryption-at-rest',
   ],
   Playbooks: [

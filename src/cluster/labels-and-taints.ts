@@ -9,8 +9,8 @@ export interface Taint {
   readonly effect: string;
 }
 
-type ClusterSettings = Pick<ClusterModel, 'pods_on_control_planes'>;
-type NodeSettings = Pick<NodeModel, 'is_control_plane' | 'node_labels' | 'node_taints'>;
+export type ClusterSettings = Pick<ClusterModel, 'pods_on_control_planes'>;
+export type NodeSettings = Pick<NodeModel, 'is_control_plane' | 'node_labels' | 'node_taints'>;
 
 /** The parts of a Node object that the comparison reads. */
 export interface LiveNode {

@@ -106,8 +106,21 @@ export const clusterConfiguration = passingThrough({
   caCertificateValidityPeriod: filledText.exactOptional(),
 });
 
+/** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
+const labelWord = '[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?';
+const expectedKey = 'a name such as disk or example.org/disk';
+const labelKey = z.string().regex(new RegExp(`^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?${labelWord}$`), expectedKey);
+const labelValue = textLike(
+  new RegExp(`^(${labelWord})?$`),
+  'at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends',
+);
+
+export const labels = z.record(labelKey, labelValue, {
+  error: ({ code }) => (code === 'invalid_key' ? expectedKey : undefined),
+});
+
 export const taint = z.strictObject({
-  key: filledText,
-  value: text.default(''),
+  key: labelKey,
+  value: labelValue.default(''),
   effect: z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']),
 });

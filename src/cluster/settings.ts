@@ -6,6 +6,7 @@ import {
   filledText,
   flags,
   integer,
+  labels,
   passingThrough,
   port,
   taint,
@@ -373,7 +374,7 @@ export const HostSettings = z.object({
       change: onJoin,
     },
   ),
-  node_labels: setting(z.record(z.string(), text).default({}), {
+  node_labels: setting(labels.default({}), {
     topic: 'Nodes',
     description: 'Labels of the Node.',
     change: throughApi,

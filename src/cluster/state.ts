@@ -130,12 +130,9 @@ export const MachineState = z.object({
   joined: flag('Whether its kubelet has joined a cluster'),
   clock_offset: clockOffset,
   can_ntp: flag('Whether systemd has a service that sets the clock'),
-  fullest_disk: z
-    .object({ path: z.string(), free_percent: z.int() })
-    .nullable()
-    .meta({
-      description: 'The `path` and `free_percent` of the fullest disk that a node writes to; null if df lists none',
-    }),
+  fullest_disk: z.object({ path: z.string(), free_percent: z.int() }).nullable().meta({
+    description: 'The `path` and `free_percent` of the fullest disk that a node writes to; null if df lists none',
+  }),
   ports_in_use: z.array(z.int()).meta({ description: 'Ports that the node needs and on which a program listens' }),
   unresolved_registry: text(
     "The registry of the balancer's image if the host needs it and cannot resolve it, or empty",

@@ -42,6 +42,12 @@ import container_image from './kubernetes/container_image.ts';
 import crictl_wait from './kubernetes/crictl_wait.ts';
 import due from './kubernetes/due.ts';
 import endpoint_configmaps from './kubernetes/endpoint_configmaps.ts';
+import encrypted_secrets from './kubernetes/encrypted_secrets.ts';
+import encryption_config from './kubernetes/encryption_config.ts';
+import encryption_info from './kubernetes/encryption_info.ts';
+import encryption_key from './kubernetes/encryption_key.ts';
+import encryption_loaded from './kubernetes/encryption_loaded.ts';
+import encryption_rotation from './kubernetes/encryption_rotation.ts';
 import etcd_member from './kubernetes/etcd_member.ts';
 import etcd_snapshot from './kubernetes/etcd_snapshot.ts';
 import haproxy_config from './kubernetes/haproxy_config.ts';
@@ -55,7 +61,9 @@ import kubeadm_join from './kubernetes/kubeadm_join.ts';
 import kubeadm_reset from './kubernetes/kubeadm_reset.ts';
 import kubeadm_token from './kubernetes/kubeadm_token.ts';
 import kubeadm_upgrade from './kubernetes/kubeadm_upgrade.ts';
+import kubelet_certificates from './kubernetes/kubelet_certificates.ts';
 import kubelet_standalone from './kubernetes/kubelet_standalone.ts';
+import labels_and_taints from './kubernetes/labels_and_taints.ts';
 import machine_findings from './kubernetes/machine_findings.ts';
 import machine_info from './kubernetes/machine_info.ts';
 import network_proof from './kubernetes/network_proof.ts';
@@ -116,6 +124,12 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     container_image,
     crictl_wait,
     due,
+    encrypted_secrets,
+    encryption_config,
+    encryption_info,
+    encryption_key,
+    encryption_loaded,
+    encryption_rotation,
     etcd_member,
     etcd_snapshot,
     haproxy_config,
@@ -132,7 +146,9 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     kubeadm_reset,
     kubeadm_token,
     kubeadm_upgrade,
+    kubelet_certificates,
     kubelet_standalone,
+    labels_and_taints,
     machine_findings,
     machine_info,
     network_proof,

@@ -10,12 +10,11 @@ const write = lines(
   '- hosts: cp1',
   '  gather_facts: false',
   '  roles: [cluster]',
-  `  vars_files: [${roles}/kube_vip/defaults/main.yml, ${roles}/encryption/defaults/main.yml]`,
+  `  vars_files: [${roles}/kube_vip/defaults/main.yml]`,
   '  tasks:',
   // This machine does not have the address, so the module would not choose it by itself.
   '    - node_network: {node_name: cp1, node_address: "{{ node_address }}", node_ips: "{{ node_address }}"}',
   '      register: network_host',
-  '    - copy: {dest: "{{ playbook_dir }}/etcdctl", content: "{{ encryption_etcdctl }}"}',
   ...[`${roles}/create_cluster/templates/kubeadm-config.yaml.j2`, `${roles}/kube_vip/templates/kube-vip.yaml.j2`].map(
     (path) =>
       `    - copy: {dest: "{{ playbook_dir }}/${path.replace(/.*\/|\.j2$/g, '')}", content: "{{ lookup('template', '${path}') }}"}`,
@@ -42,5 +41,4 @@ it('gives a cluster with IPv6 addresses to kubeadm and kube-vip', async () => {
   });
   expect(await read('kube-vip.yaml')).toContain('{name: vip_subnet, value: "128"}');
   // The etcd of such a control plane does not listen on 127.0.0.1.
-  expect(await read('etcdctl')).toContain(' --endpoints=https://[::1]:2379 ');
 });

@@ -24,22 +24,19 @@ async function bootstraps(
   placement: string,
   shape: Partial<LabShape>,
   endpointOf: (lab: TestLab) => string,
+  settings: object = {},
 ): Promise<TestLab> {
+  const given = ['-e', JSON.stringify({ lb_placement: placement, ...settings })];
   const rig = await setupHlb();
   const lab = await labFor('bootstrap', { shape: { workers: 1, ...shape }, fresh: true });
-  const first = await play(shipped('bootstrap.yml'), lab.inventory, ['-e', `lb_placement=${placement}`], rig);
+  const first = await play(shipped('bootstrap.yml'), lab.inventory, given, rig);
   expect(first, first.text).toMatchObject({ code: 0, failed: 0 });
   const nodes = lab.hosts.filter((host) => host.group !== 'balancers');
   expect(await answers(lab, endpointOf(lab))).toEqual(nodes.map(({ name }) => `${name} 200`));
-  const second = await play(shipped('bootstrap.yml'), lab.inventory, ['-e', `lb_placement=${placement}`], rig);
+  const second = await play(shipped('bootstrap.yml'), lab.inventory, given, rig);
   expect(second, second.text).toMatchObject({ code: 0, failed: 0, changed: 0 });
   // 10 were to say that something would change, or cannot be known.
-  const checked = await play(
-    shipped('bootstrap.yml'),
-    lab.inventory,
-    ['-e', `lb_placement=${placement}`, '--check', '--exit-code'],
-    rig,
-  );
+  const checked = await play(shipped('bootstrap.yml'), lab.inventory, [...given, '--check', '--exit-code'], rig);
   expect(checked, checked.text).toMatchObject({ code: 0, failed: 0 });
   return lab;
 }
@@ -57,7 +54,11 @@ describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
   });
 
   it('makes a cluster with the balancer as a service of every node', async () => {
-    const lab = await bootstraps('service', { controlPlanes: 1 }, () => '127.0.0.1:16443');
+    const settings = { node_labels: { disk: 'ssd' }, pods_on_control_planes: true };
+    const lab = await bootstraps('service', { controlPlanes: 1 }, () => '127.0.0.1:16443', settings);
+    const node = await lab.sh('cp1', 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get node cp1 --output=json');
+    expect(node.stdout).toContain('"disk": "ssd"');
+    expect(node.stdout).not.toContain('NoSchedule');
     const { stdout } = await lab.sh('w1', 'systemctl is-active haproxy-apiserver-lb');
     expect(stdout.trim()).toBe('active');
     await lab.down();

@@ -143,6 +143,22 @@
   elsewhere: test/lab/migrate-balancers.test.ts
 - haproxy_config: {}
   elsewhere: test/lab/bootstrap.test.ts
+- encrypted_secrets: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- encryption_config: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- encryption_info: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- encryption_key: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- encryption_loaded: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- encryption_rotation: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- kubelet_certificates: {}
+  skip: it needs real Kubernetes, whose kubelets ask for serving certificates
+- labels_and_taints: {}
+  elsewhere: test/lab/bootstrap.test.ts
 - kube_node: {}
   elsewhere: test/lab/cluster-modules.test.ts
 - kube_apply: {}

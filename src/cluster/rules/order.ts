@@ -13,6 +13,7 @@ const playbookOrder: readonly string[] = [
   'renew-certificates.yml',
   'restart-control-plane.yml',
   'upgrade.yml',
+  'rotate-encryption-key.yml',
 ];
 
 /** Sorts the due work of shipped playbooks. All other work, such as that of an operator's own checks, keeps its place. */

@@ -1,5 +1,6 @@
 import type { ClusterState, NodeState, Unreachable } from '../state.ts';
 import { apiServerDown } from './api-server-down.ts';
+import { changedLabels } from './changed-labels.ts';
 import { deletedNode } from './deleted-node.ts';
 import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
 import { type Finding, findingsOf } from './finding.ts';
@@ -32,6 +33,7 @@ const apiSteps: readonly (readonly Rule[])[] = [[deletedNode], [missingAnswer], 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
   unknownEtcdMembers,
+  changedLabels,
   movedBalancer,
   outOfService,
   expiringCertificates,

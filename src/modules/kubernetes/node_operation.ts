@@ -54,11 +54,9 @@ export default defineModule({
     cluster_version: z.string().meta({ description: 'For `upgrade`: the version in the configuration of the cluster' }),
     kubelet_version: z.string().meta({ description: 'For `upgrade`: the version of the running kubelet' }),
     command: z.string().meta({ description: 'For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`' }),
-    changes_minor_version: z
-      .boolean()
-      .meta({
-        description: 'For `upgrade`: whether the running kubelet has another minor version than the wanted one',
-      }),
+    changes_minor_version: z.boolean().meta({
+      description: 'For `upgrade`: whether the running kubelet has another minor version than the wanted one',
+    }),
   }),
   convergence: () => 'reads',
   observe: (p) => (restarts(p) ? componentQueries : p.operation === 'upgrade' ? versionQueries : [rebootQuery]),

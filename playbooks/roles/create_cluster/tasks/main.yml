@@ -1,3 +1,9 @@
+- name: Create the first key that encrypts the Secrets
+  import_role:
+    name: encryption
+    tasks_from: first_key
+  when: hlb_cluster.encrypt_secrets
+
 - name: Write kubeadm's configuration
   template:
     src: kubeadm-config.yaml.j2

@@ -48,6 +48,34 @@
   meta: end_host
   when: inventory_hostname not in due_found.working
 
+- name: List the pending requests of kubelets for serving certificates
+  kubelet_certificates:
+    nodes: "{{ (groups['control_plane'] + hlb_cluster.workers) | map('extract', hostvars, 'hlb_node') | list }}"
+    hosts: "{{ ansible_play_hosts }}"
+    approve: false
+  delegate_to: "{{ due_contact }}"
+  run_once: true
+  register: due_requests
+  when: due_contact != ''
+
+- name: Report the pending requests
+  due:
+    findings: "{{ due_requests.findings }}"
+  run_once: true
+  when: due_contact != ''
+
+- name: Compare the encryption of Secrets with the inventory
+  when: hlb_cluster.encrypt_secrets and hlb_node.is_control_plane
+  block:
+    - name: Read the encryption configuration
+      encryption_info:
+        path: "{{ hlb_cluster.encryption_file }}"
+      register: due_encryption
+
+    - name: Report Secrets that are not encrypted yet
+      due:
+        findings: "{{ due_encryption.findings }}"
+
 # These checks must be the last ones: they simulate a change of the balancer, after which the state of the host is uncertain.
 - name: Compare the balancer with the inventory
   when: due_found.working[inventory_hostname].compare_balancer

@@ -19,30 +19,13 @@
   register: join
   when: false in ansible_play_batch | map('extract', hostvars, ['membership_node', 'joined']) | list
 
-# An API server does not start without the keys that encrypt the Secrets.
-- name: Read the encryption configuration of the cluster
-  shell: test ! -e {{ encryption_file | quote }} || cat {{ encryption_file | quote }}
-  delegate_to: "{{ membership.contact }}"
-  register: join_keys
-  changed_when: false
-  disrupts: nothing
+- name: Give a control plane the keys that encrypt the Secrets
+  import_role:
+    name: encryption
+    tasks_from: copy
+  vars:
+    encryption_source: "{{ membership.contact }}"
   when: join_as_control_plane and not membership_node.joined
-  no_log: true
-
-- name: Create the directory of the encryption configuration
-  file:
-    path: "{{ encryption_file | dirname }}"
-    state: directory
-    mode: "0700"
-  when: join_keys.stdout | default('') | length > 0
-
-- name: Write the encryption configuration
-  copy:
-    dest: "{{ encryption_file }}"
-    content: "{{ join_keys.stdout }}\n"
-    mode: "0600"
-  when: join_keys.stdout | default('') | length > 0
-  no_log: true
 
 - name: Join the cluster
   kubeadm_join:

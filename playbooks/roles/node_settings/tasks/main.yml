@@ -1,0 +1,18 @@
+# Gives the Node of each host what the inventory says and only the API can set: labels, taints and a serving certificate.
+# The caller names a control plane whose API server is ready in "node_settings_contact".
+- name: Set the labels and taints of the Node
+  labels_and_taints:
+    edits: "{{ 'overwrite' if overwrite_edits | bool else 'keep' }}"
+  delegate_to: "{{ node_settings_contact }}"
+
+# A kubelet that has just started needs some seconds to send its request.
+- name: Approve the serving certificates of kubelets that match the inventory
+  kubelet_certificates:
+    nodes: "{{ (groups['control_plane'] + hlb_cluster.workers) | map('extract', hostvars, 'hlb_node') | list }}"
+    hosts: "{{ ansible_play_batch }}"
+  delegate_to: "{{ node_settings_contact }}"
+  run_once: true
+  register: node_settings_certificates
+  until: node_settings_certificates is success
+  retries: 30
+  delay: 3

@@ -1,0 +1,17 @@
+import { parseDocument } from 'yaml';
+import { type Provider, plainText, providersIn } from '../../cluster/encryption.ts';
+import { ok, type Result } from '../../core/result.ts';
+import { file } from '../../host/ask.ts';
+import type { FileFact, FileQuery } from '../../host/observation.ts';
+import { path, required } from '../../module/params.ts';
+
+export const pathParam = required(path(), 'The encryption configuration on the host');
+
+export const fileQuery = (at: string): FileQuery => file(at, { follow: true, contentLimit: 64 * 1024 });
+
+/** Returns the providers of the file; plain text if there is none. Errors of the parser are dropped, since they quote keys. */
+export function providersOf(fact: FileFact): Result<readonly Provider[], string> {
+  if (!fact.exists) return ok(plainText);
+  const document = parseDocument(new TextDecoder().decode(fact.content));
+  return providersIn(document.errors.length === 0 ? document.toJS() : undefined);
+}

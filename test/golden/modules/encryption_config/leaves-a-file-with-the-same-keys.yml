@@ -1,0 +1,32 @@
+why: only the layout differs
+params:
+  path: /etc/kubernetes/enc/config.yaml
+  phase: only
+  name: hlb-20231114T221320
+  secret: BBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBB=
+host:
+  - ask:
+      kind: file
+      path: /etc/kubernetes/enc/config.yaml
+    fact:
+      exists: true
+      content: |
+        # keys
+        apiVersion: apiserver.config.k8s.io/v1
+        kind: EncryptionConfiguration
+        resources:
+          - resources:
+              - secrets
+            providers:
+              - secretbox:
+                  keys:
+                    - name: hlb-20231114T221320
+                      secret: BBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBBB=
+              - identity: {}
+  - ask:
+      kind: file
+      path: /etc/kubernetes/enc
+    fact:
+      exists: true
+      type: directory
+      mode: "0700"

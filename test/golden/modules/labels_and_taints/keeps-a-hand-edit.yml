@@ -1,0 +1,19 @@
+why: only the operator decides to erase an edit
+params:
+  cluster:
+    pods_on_control_planes: false
+  node:
+    name: w1
+    node_name: w1
+    is_control_plane: false
+    node_labels:
+      zone: a
+host:
+  - ask:
+      kind: command
+    fact:
+      stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"c"},"annotations":{"hlb/labels-and-taints":"{\"label\":{\"zone\":\"a\"},\"taint\":{}}"}},"spec":{}}'
+result:
+  changes: []
+  edits:
+    - label zone was set to c by hand, and the inventory has a

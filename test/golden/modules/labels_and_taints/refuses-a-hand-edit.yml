@@ -1,0 +1,16 @@
+params:
+  cluster:
+    pods_on_control_planes: false
+  node:
+    name: w1
+    node_name: w1
+    is_control_plane: false
+    node_labels:
+      zone: a
+  edits: refuse
+host:
+  - ask:
+      kind: command
+    fact:
+      stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"c"},"annotations":{"hlb/labels-and-taints":"{\"label\":{\"zone\":\"a\"},\"taint\":{}}"}},"spec":{}}'
+refuse: label zone was set to c by hand

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { changedLabels } from '../../../../src/cluster/rules/changed-labels.ts';
+
+function work(wanted: string, live: string, recorded: string) {
+  const annotations = { 'hlb/labels-and-taints': JSON.stringify({ label: { zone: recorded }, taint: {} }) };
+  return changedLabels({
+    cluster: { pods_on_control_planes: false },
+    node: { is_control_plane: false, node_labels: { zone: wanted }, node_taints: [] },
+    kubeNode: { labels: { zone: live }, annotations, taints: [] },
+  });
+}
+
+it('a label as the inventory has it needs nothing', () => {
+  expect(work('a', 'a', 'a')).toEqual([]);
+});
+
+it('a label that has changed in the inventory is due', () => {
+  expect(work('b', 'a', 'a')).toEqual([{ playbook: 'configure.yml', reason: 'label zone: a -> b' }]);
+});
+
+it('a hand edit is only listed, with the line that keeps it and the option that erases it', () => {
+  expect(work('a', 'c', 'a')).toMatchObject([
+    { kind: 'optional', vars: { overwrite_edits: true }, reason: expect.stringContaining('node_labels: {zone: "c"}') },
+  ]);
+});
+
+it('a hand edit that the inventory has adopted is recorded', () => {
+  expect(work('c', 'c', 'a')).toEqual([{ playbook: 'configure.yml', reason: expect.stringContaining('record') }]);
+});
