@@ -17,7 +17,7 @@
   tasks:
     - name: Check that at least one snapshot is kept
       assert:
-        that: snapshots_kept | int >= 1
+        that: snapshots_kept >= 1
         fail_msg: "\"snapshots_kept\" is {{ snapshots_kept }}, expected 1 or more"
       run_once: true
 
@@ -78,7 +78,7 @@
       file:
         path: "{{ item }}"
         state: absent
-      loop: "{{ (all_snapshots.files | map(attribute='path') | sort(reverse=true))[snapshots_kept | int:] }}"
+      loop: "{{ (all_snapshots.files | map(attribute='path') | sort(reverse=true))[snapshots_kept:] }}"
       delegate_to: localhost
       vars: { ansible_become: false }
       run_once: true

@@ -58,7 +58,7 @@ describe('an inventory of control planes and workers alone', () => {
 
   it('reports every API server with its address', async () => {
     const local = `all: {vars: {ansible_connection: local}}\n${hosts}`;
-    const show = `- hosts: w1\n  gather_facts: false\n  roles: [${join(playbooks, 'roles/cluster')}]\n  tasks: [{debug: {msg: "{{ lb_servers | map(attribute='address') | join(' ') }} {{ control_plane_endpoint }}"}}]\n`;
+    const show = `- hosts: w1\n  gather_facts: false\n  tasks: [{debug: {msg: "{{ hlb_cluster.api_servers | map(attribute='address') | join(' ') }} {{ hlb_cluster.endpoint }}"}}]\n`;
     const rig = await setupHlb({ 'hosts.yml': local, 'site.yml': show });
     const ran = await rig.hlb(['play', 'site.yml', '-i', 'hosts.yml', '-v']);
     expect(ran.stdout).toContain('192.0.2.1 192.0.2.2 cp3 127.0.0.1:16443');

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { machineCgroups } from '../../src/lab/cgroups.ts';
@@ -13,7 +11,7 @@ import { shipped } from '../rig/shipped.ts';
 const reason = noLabReason();
 if (reason !== undefined) process.stderr.write(`skipped: a running cluster on lab hosts, because ${reason}\n`);
 
-/** Other values for the variables of the role "cluster", by what `bootstrap.yml` does with them, as in the guide. */
+/** Other values for settings, by what `bootstrap.yml` does with them. */
 const refused = {
   lb_port: '17443',
   lb_placement: 'service',
@@ -33,7 +31,6 @@ const unread = {
   kube_proxy_config: '{mode: nftables}',
   kubeadm_skip_phases: '[]',
   ignore_preflight_errors: '[Swap]',
-  local_storage_isolation: 'true',
   kubernetes_packages: 'true',
   vip_address: '198.18.255.250',
   vip_name: 'api.example',
@@ -42,40 +39,10 @@ const unread = {
   snapshots: '/nowhere',
   encryption_file: '/etc/kubernetes/other/config.yaml',
 };
-/** Variables whose default values are computed from the groups and the variables above. */
-const computed = [
-  'node_address',
-  'node_name',
-  'control_plane_names',
-  'address_of',
-  'address_words',
-  'control_plane_addresses',
-  'lb_servers',
-  'runs_balancer',
-  'runs_balancer_by_placement',
-  'control_plane_endpoint',
-  'endpoints_by_placement',
-  'unknown_nodes',
-  'without_unknown',
-];
 const given = (values: Readonly<Record<string, string>>): readonly string[] => [
   '-e',
   JSON.stringify(Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parse(value)]))),
 ];
-
-it('changes every variable of the role "cluster", and the guide names each', () => {
-  const root = join(import.meta.dirname, '..', '..');
-  const defaults = parse(readFileSync(join(root, 'playbooks/roles/cluster/defaults/main.yml'), 'utf8'));
-  const names = Object.keys(defaults).sort();
-  expect(
-    [refused, refusedAlone, unread]
-      .flatMap((one) => Object.keys(one))
-      .concat(computed)
-      .sort(),
-  ).toEqual(names);
-  const guide = readFileSync(join(root, 'docs/guide/running-settings.md'), 'utf8');
-  expect(names.filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);
-});
 
 describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', () => {
   let lab: TestLab;

@@ -41,6 +41,13 @@ describe('The topology', () => {
     expect((await withSettings(settings, balancers)).cluster).toMatchObject({ endpoint, balancer_hosts });
   });
 
+  it('lets a balancer listen on the loopback address, unless it serves other hosts', async () => {
+    const own = await withSettings('lb_placement: service', balancers);
+    expect(own.node('w1').balancer_address).toBe('127.0.0.1');
+    const { node } = await withSettings('lb_placement: external', balancers);
+    expect([node('lb1').balancer_address, node('lb2').balancer_address]).toEqual(['::', '0.0.0.0']);
+  });
+
   it('skips the hosts of allow_unknown in patterns and among the balancers', async () => {
     const { cluster, node } = await withSettings('allow_unknown: "w2, w1"', balancers);
     expect(cluster.balancer_hosts).toEqual(['CP1', 'cp2']);
