@@ -49,10 +49,14 @@
     guard:
       - api_backends: { allow_unknown: "{{ unknown_nodes }}" }
       - etcd_quorum
+  pre_tasks:
+    - name: Render the next manifest of the API server
+      import_role:
+        name: maintenance
+        tasks_from: apiserver-due
   roles:
     - cluster
     - role: maintenance
-      maintenance_look: apiserver-due.yml
       maintenance_operation: apiserver.yml
       maintenance_due: "{{ apiserver_due }}"
   tasks:

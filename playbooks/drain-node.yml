@@ -5,13 +5,13 @@
 #   hlb play playbooks/drain-node.yml -i inventory/mine.yml --limit worker1 -e take_back=true
 
 - name: Drain the nodes
-  hosts: control_plane:workers
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   serial: 1
+  vars_schema:
+    take_back: { type: bool, description: Whether the nodes are uncordoned instead of drained }
   vars:
     take_back: false
-  roles:
-    - cluster
   tasks:
     - name: Check that --limit names the nodes
       assert:
@@ -19,7 +19,29 @@
         fail_msg: Name the nodes to drain with --limit, such as "--limit worker1"
         quiet: true
 
-    - name: Drain or uncordon the node
+    - name: Find a control plane that reaches the cluster
       import_role:
         name: maintenance
-        tasks_from: drain
+        tasks_from: contact
+      vars:
+        maintenance_guarded: false
+
+    - name: Uncordon the node
+      kube_node:
+        name: "{{ hlb_node.node_name }}"
+        state: uncordoned
+      delegate_to: "{{ maintenance_contact }}"
+      when: take_back | bool
+
+    - name: Drain the node
+      import_role:
+        name: maintenance
+        tasks_from: evict
+      when: not take_back | bool
+
+    # With the annotation of hlb, the next maintenance would uncordon the node.
+    - name: Keep the node cordoned in later runs
+      command: kubectl --kubeconfig=/etc/kubernetes/admin.conf annotate node {{ hlb_node.node_name }} hlb/cordoned-
+      delegate_to: "{{ maintenance_contact }}"
+      disrupts: nothing
+      when: not take_back | bool and maintenance_evicted.own

@@ -5,17 +5,12 @@
 #   hlb play playbooks/reboot-nodes.yml -i inventory/mine.yml --limit worker1 -e reboot_all=true
 
 - name: Reboot the nodes
-  hosts: "control_plane:workers{{ without_unknown }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   rolling:
     batch: 1
     guard:
-      - api_backends: { allow_unknown: "{{ unknown_nodes }}" }
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
       - etcd_quorum
   roles:
-    - cluster
-    - role: maintenance
-      maintenance_look: reboot-due.yml
-      maintenance_operation: reboot.yml
-      maintenance_due: "{{ reboot_all | bool or reboot_required.stat.exists }}"
-      maintenance_evicts: true
+    - reboot

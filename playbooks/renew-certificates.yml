@@ -9,25 +9,11 @@
 - name: Renew certificates that have already expired
   hosts: control_plane
   gather_facts: false
-  roles:
-    - cluster
   tasks:
-    - name: Check the clock of the host
-      cluster_check:
-        before: changes
-      check_mode: false
-      any_errors_fatal: true
-
     - name: Renew expired certificates
-      kubeadm_certs:
-        renew_within: 0
-      register: expired
-
-    - name: Wait until the control plane is healthy
       import_role:
-        name: maintenance
-        tasks_from: healthy
-      when: expired.renewed | length > 0
+        name: certificates
+        tasks_from: expired
 
 - name: Renew the certificates of the control planes
   hosts: control_plane
@@ -35,11 +21,8 @@
   rolling:
     batch: 1
     guard:
-      - api_backends: { allow_unknown: "{{ unknown_nodes }}" }
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
       - etcd_quorum
   roles:
-    - cluster
-    - role: maintenance
-      maintenance_look: restart-due.yml
-      maintenance_operation: renew.yml
-      maintenance_due: "{{ expiring | length > 0 or restart.results | selectattr('due') | length > 0 }}"
+    - role: certificates
+      certificates_renew: true

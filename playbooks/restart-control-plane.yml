@@ -12,11 +12,8 @@
   rolling:
     batch: 1
     guard:
-      - api_backends: { allow_unknown: "{{ unknown_nodes }}" }
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
       - etcd_quorum
   roles:
-    - cluster
-    - role: maintenance
-      maintenance_look: restart-due.yml
-      maintenance_operation: restart.yml
-      maintenance_due: "{{ restart.results | selectattr('due') | length > 0 }}"
+    - role: certificates
+      certificates_renew: false

@@ -7,21 +7,11 @@
 # cordoned or drained yourself stay cordoned.
 
 - name: Put the nodes back into service
-  hosts: "control_plane:workers{{ without_unknown }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   # A node that does not recover must not delay the others.
   strategy: free
-  vars:
-    maintenance_is_due: false
   roles:
-    - cluster
-  tasks:
-    - name: Find a control plane that reaches the cluster
-      import_role:
-        name: maintenance
-        tasks_from: speaking
-
-    - name: Put the node back into service
-      import_role:
-        name: maintenance
-        tasks_from: return
+    - role: maintenance
+      maintenance_due: false
+      maintenance_guarded: false

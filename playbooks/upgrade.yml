@@ -13,44 +13,38 @@
 # After an interrupted run, run it again: it skips upgraded nodes. Then set "kubernetes_version" in the inventory.
 
 - name: Check that every node answers
-  hosts: "control_plane:workers{{ without_unknown }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - cluster
   tasks:
     - name: Check the node
       import_role:
-        name: maintenance
-        tasks_from: answering
+        name: upgrade
+        tasks_from: reachable
 
 - name: Check that the upgrade can begin
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - cluster
   tasks:
     - name: Check versions, etcd, nodes and certificate authorities
       import_role:
-        name: maintenance
-        tasks_from: upgrade-check
+        name: upgrade
+        tasks_from: check
 
 - name: Save a snapshot of etcd
   import_playbook: etcd-snapshot.yml
-  when: upgrade.cluster_version != kubernetes_version
+  when: upgrade_cluster_before.version.value != hlb_cluster.kubernetes_version
 
 - name: Install kubeadm and pull images on every node
-  hosts: "control_plane:workers{{ without_unknown }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - cluster
   tasks:
     - name: Install kubeadm and pull images
       import_role:
-        name: maintenance
-        tasks_from: upgrade-packages
+        name: upgrade
+        tasks_from: download
 
 - name: Upgrade the control planes
   hosts: control_plane
@@ -61,19 +55,13 @@
       - api_backends:
           # Another minor version of kubelet replaces the static pods of its node, including the balancer.
           allow_gap: true
-          allow_unknown: "{{ unknown_nodes }}"
+          allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
       - etcd_quorum
   roles:
-    - cluster
-    - role: maintenance
-      maintenance_look: upgrade-due.yml
-      maintenance_preparation: upgrade-ready.yml
-      maintenance_operation: upgrade.yml
-      maintenance_due: "{{ upgrade_due }}"
-      maintenance_evicts: true
+    - upgrade
 
 - name: Upgrade the workers
-  hosts: "workers{{ without_unknown }}"
+  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   gather_facts: false
   vars_schema:
     worker_batch: { type: int, description: How many workers are upgraded at once }
@@ -82,15 +70,9 @@
     guard:
       - api_backends:
           allow_gap: true
-          allow_unknown: "{{ unknown_nodes }}"
+          allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
       - nodes_ready:
           max_unavailable: "{{ worker_batch | default(1) }}"
-          ignore: "{{ unknown_nodes }}"
+          ignore: "{{ hlb_cluster.skipped_hosts }}"
   roles:
-    - cluster
-    - role: maintenance
-      maintenance_look: upgrade-due.yml
-      maintenance_preparation: upgrade-ready.yml
-      maintenance_operation: upgrade.yml
-      maintenance_due: "{{ upgrade_due }}"
-      maintenance_evicts: true
+    - upgrade

@@ -86,7 +86,7 @@ export const ClusterSettings = z.object({
   package_folder: setting(text.default(''), {
     topic: 'Cluster',
     description:
-      'A folder on the controller with the packages of kubeadm, kubelet and kubectl, for nodes that reach no repository.',
+      'A folder on the controller with the packages of kubeadm, kubelet and kubectl, for upgrades of nodes that reach no repository.',
     change: nextRun,
   }),
   snapshots: setting(filledText.exactOptional(), {
@@ -305,16 +305,6 @@ export const ClusterSettings = z.object({
     description: 'Whether the removal of a node deletes pods without a controller, which nothing recreates.',
     change: nextRun,
   }),
-  before_node: setting(text.default(''), {
-    topic: 'Maintenance',
-    description: 'The absolute path of a file with your own tasks, which run before the maintenance of each node.',
-    change: nextRun,
-  }),
-  after_node: setting(text.default(''), {
-    topic: 'Maintenance',
-    description: 'The absolute path of a file with your own tasks, which run after the maintenance of each node.',
-    change: nextRun,
-  }),
   renew_within: setting(integer(0).default(90), {
     topic: 'Maintenance',
     description: 'Days: certificates that expire within them are renewed.',
@@ -399,6 +389,16 @@ export const HostSettings = z.object({
     topic: 'Nodes',
     description: 'Kernel parameters, in addition to those for forwarding and bridges that hlb sets.',
     change: onBootstrap,
+  }),
+  before_node: setting(text.default(''), {
+    topic: 'Maintenance',
+    description: 'The absolute path of a file with your own tasks, which run before the maintenance of each node.',
+    change: nextRun,
+  }),
+  after_node: setting(text.default(''), {
+    topic: 'Maintenance',
+    description: 'The absolute path of a file with your own tasks, which run after the maintenance of each node.',
+    change: nextRun,
   }),
   kubelet_config: setting(passingThrough({}).default({}), {
     topic: 'Kubernetes',

@@ -5,7 +5,7 @@ import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { nextPackages, nextVersion } from '../rig/next-version.ts';
-import { playShipped, type Recap } from '../rig/shipped.ts';
+import { play, playShipped, type Recap, shipped } from '../rig/shipped.ts';
 
 // Maintenance of a cluster of doubles, in the cases that test/k8s does not run: refusals, repairs and `hlb plan`. The tests
 // use one lab, and each needs the state that the one before it leaves.
@@ -52,6 +52,40 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
   });
   afterAll(() => labGone(name));
 
+  it('drains the API server for an operation of your own, also with "balancer_hosts: []" in the inventory', async () => {
+    const states = "echo 'show stat' | socat - /run/haproxy-apiserver-lb/admin.sock";
+    const record = (step: string): object => ({
+      shell: `echo ${step} $(${states} | grep '^apiservers,cp2,' | cut -d, -f18) >> /root/steps`,
+      delegate_to: 'w1',
+      disrupts: 'nothing',
+    });
+    const role = { role: shipped('roles/maintenance'), maintenance_operation: '{{ playbook_dir }}/{{ step }}.yml' };
+    const rolling = { batch: 1, guard: ['api_backends', 'etcd_quorum'] };
+    const rig = await setupHlb({
+      'site.yml': JSON.stringify([{ hosts: 'cp2', gather_facts: false, rolling, roles: [role] }]),
+      'before.yml': JSON.stringify([record('before')]),
+      'works.yml': JSON.stringify([record('operation')]),
+      'fails.yml': JSON.stringify([{ name: 'Break', shell: 'echo no space >&2; false', disrupts: 'nothing' }]),
+      'after.yml': JSON.stringify([record('after')]),
+    });
+    // None of these names may replace a value that the role computes.
+    const vars = { balancer_hosts: [], maintenance_contact: 'nowhere', maintenance_serves_api: false };
+    const hooks = { before_node: `${rig.dir}/before.yml`, after_node: `${rig.dir}/after.yml` };
+    await rig.write('more.yml', JSON.stringify({ all: { vars }, control_plane: { vars: hooks } }));
+    const run = (step: string): Promise<Recap> =>
+      play('site.yml', cluster.lab.inventory, ['-i', 'more.yml', '-e', `step=${step}`], rig);
+
+    const worked = await run('works');
+    expect(worked, worked.text).toMatchObject({ code: 0 });
+    expect((await cluster.ok('w1', 'cat /root/steps')).split('\n')).toEqual(['before UP', 'operation DRAIN', 'after UP']);
+
+    const failed = await run('fails');
+    expect(failed, failed.text).toMatchObject({ code: 2 });
+    expect(failed.text).toContain('The task "Break" failed on cp2.');
+    expect(failed.text).toContain('was "no space". The API server of cp2 is ready, and back in service. Fix the cause');
+    expect(await cluster.ok('w1', states)).not.toContain('DRAIN');
+  });
+
   it('restarts components that are older than their certificates', async () => {
     const [untouched] = await started('kube-apiserver');
     await cluster.ok('cp2', 'touch /etc/kubernetes/pki/apiserver.crt');
@@ -97,7 +131,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     expect((await cluster.kubectl('get secret old')).code).toBe(0);
   });
 
-  it('drains only named nodes, and takes nodes back while the first control plane is unreachable', async () => {
+  it('drains only named nodes, and returns nodes to service while the first control plane is unreachable', async () => {
     const unnamed = await playbook('drain-node.yml');
     expect(unnamed).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('--limit worker1') });
     const schedulable = async (): Promise<boolean> =>
@@ -110,8 +144,8 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
       'cp3',
       "echo 'set server apiservers/cp2 state drain' | socat - /run/haproxy-apiserver-lb/admin.sock",
     );
-    const takenBack = await playbook('return-to-service.yml');
-    expect(takenBack, takenBack.text).toMatchObject({ code: 4 });
+    const returned = await playbook('return-to-service.yml');
+    expect(returned, returned.text).toMatchObject({ code: 4 });
     expect((await ranHlb(['status', '-i', cluster.lab.inventory])).stdout).not.toContain('DRAIN');
     await cluster.ok('cp1', 'systemctl start ssh');
     expect(await schedulable()).toBe(false);
@@ -135,7 +169,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     });
 
     await cluster.ok('w1', 'kubeadm reset -f');
-    const play = [
+    const site = [
       {
         hosts: 'cp3',
         gather_facts: false,
@@ -144,7 +178,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
         ],
       },
     ];
-    const rig = await setupHlb({ 'site.yml': JSON.stringify(play) });
+    const rig = await setupHlb({ 'site.yml': JSON.stringify(site) });
     const alone = await rig.hlb(['play', 'site.yml', '-i', cluster.lab.inventory]);
     expect(alone, alone.stdout + alone.stderr).toMatchObject({ code: 0 });
     await cluster.ok(

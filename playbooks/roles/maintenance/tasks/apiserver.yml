@@ -1,4 +1,4 @@
 - name: Restart the API server with its new manifest
   apiserver_restart:
     manifest: "{{ apiserver_next_manifest.stdout }}"
-    timeout: "{{ return_seconds }}"
+    timeout: "{{ hlb_cluster.return_seconds }}"

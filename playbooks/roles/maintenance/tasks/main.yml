@@ -1,23 +1,13 @@
-# Takes a node out of service, runs an operation that stops the node or its API server, and puts the node back. A playbook names
-# the operation and runs this role in a guarded rollout, one control plane at a time:
-#
-#   - hosts: control_plane
-#     rolling: {batch: 1, guard: [api_backends, etcd_quorum]}
-#     roles:
-#       - cluster
-#       - role: maintenance
-#         maintenance_look: restart-due.yml
-#         maintenance_operation: restart.yml
-#         maintenance_due: "{{ restart.results | selectattr('due') | length > 0 }}"
+# Takes a node out of service, runs an operation that stops the node or its API server, and puts the node back.
+# Run it in a guarded rollout; docs/guide/maintenance.md has an example, and defaults/main.yml lists the inputs.
 
-- name: Check whether the operation is due
-  include_tasks: "{{ maintenance_look }}"
-  when: maintenance_look | length > 0
-
-# Record the value, since the operation changes what "maintenance_due" reads.
+# The operation may change what "maintenance_due" reads.
 - name: Record whether the operation is due
   set_fact:
     maintenance_is_due: "{{ maintenance_due | bool }}"
+
+- name: Choose a control plane for requests to the cluster
+  import_tasks: contact.yml
 
 - name: Take the node out of service and run the operation
   include_tasks: work.yml
@@ -28,5 +18,5 @@
   include_tasks: return.yml
 
 - name: Run the tasks of "after_node"
-  include_tasks: "{{ after_node }}"
-  when: [maintenance_is_due, after_node | length > 0]
+  include_tasks: "{{ hlb_node.after_node }}"
+  when: [maintenance_is_due, hlb_node.after_node | length > 0]

@@ -1,30 +1,48 @@
-# The default file of Debian's package sets neither the cgroup driver nor the directory of network plugins.
-- name: Check whether containerd has a custom configuration
-  shell: |
-    file=/etc/containerd/config.toml
-    [ -e $file ] || exit 1
-    ! dpkg-query -W -f='${Conffiles}' containerd 2>/dev/null | grep -qF "$file $(md5sum < $file | cut -d' ' -f1)"
-  register: containerd_configured
+- name: Look for the configuration of containerd
+  stat:
+    path: /etc/containerd/config.toml
+    checksum_algorithm: md5
+    follow: true
+  register: node_containerd_file
+  check_mode: false
+
+- name: Read the checksum of the configuration in Debian's package
+  command:
+    argv: [dpkg-query, --show, "--showformat=${Conffiles}", containerd]
+    expand_argument_vars: false
+  register: node_containerd_package
   changed_when: false
   failed_when: false
   check_mode: false
 
-# The build of Debian 13 looks for network plugins in /usr/lib/cni, but kubernetes-cni and all others install to /opt/cni/bin.
-- name: Write the default configuration of containerd
-  shell: |
-    set -e
-    mkdir -p /etc/containerd && cd /etc/containerd
-    containerd config default > .config.toml
-    sed -i 's|/usr/lib/cni|/opt/cni/bin|' .config.toml
-    mv .config.toml config.toml
-  when: containerd_configured.rc != 0
-  notify: Restart containerd
+# The default file of Debian's package sets neither the cgroup driver nor the directory of network plugins.
+- name: Configure containerd unless it has a custom configuration
+  when: not node_containerd_file.stat.exists or node_containerd_file.stat.checksum in node_containerd_package.stdout | default('')
+  block:
+    - name: Read the default configuration of containerd
+      command: containerd config default
+      register: node_containerd_default
+      changed_when: false
+
+    - name: Create the directory of the configuration
+      file:
+        path: /etc/containerd
+        state: directory
+
+    # The build of Debian 13 looks for network plugins in /usr/lib/cni, but kubernetes-cni and all others install to /opt/cni/bin.
+    - name: Write the default configuration of containerd
+      copy:
+        dest: /etc/containerd/config.toml
+        content: |
+          {{ node_containerd_default.stdout | replace('/usr/lib/cni', '/opt/cni/bin') }}
+        mode: "0644"
+      notify: Restart containerd
 
 - name: Set the cgroup driver
   lineinfile:
     path: /etc/containerd/config.toml
     regexp: '^(\s*)SystemdCgroup\s*='
-    line: '\1SystemdCgroup = {{ "true" if cgroup_driver == "systemd" else "false" }}'
+    line: '\1SystemdCgroup = {{ "true" if hlb_cluster.cgroup_driver == "systemd" else "false" }}'
     backrefs: true
   notify: Restart containerd
 

@@ -4,14 +4,14 @@
   crictl_wait:
     pod: haproxy-apiserver-lb
     container: haproxy
-  register: former_balancer
-  when: replaces_balancer
+  register: upgrade_former_balancer
+  when: upgrade_replaces_balancer
 
 - name: Start a stand-in that keeps the port open
   balancer_stand_in:
     state: started
     image: "{{ hlb_cluster.lb_image }}"
-  when: replaces_balancer
+  when: upgrade_replaces_balancer
 
 - name: Restart kubelet
   systemd:
@@ -23,13 +23,13 @@
   crictl_wait:
     pod: haproxy-apiserver-lb
     container: haproxy
-  register: next_balancer
-  until: next_balancer is success and next_balancer.id != former_balancer.id
-  retries: "{{ return_seconds }}"
+  register: upgrade_next_balancer
+  until: upgrade_next_balancer is success and upgrade_next_balancer.id != upgrade_former_balancer.id
+  retries: "{{ hlb_cluster.return_seconds }}"
   delay: 1
-  when: replaces_balancer
+  when: upgrade_replaces_balancer
 
 - name: Stop the stand-in
   balancer_stand_in:
     state: stopped
-  when: replaces_balancer
+  when: upgrade_replaces_balancer

@@ -1,0 +1,16 @@
+- name: Check the clock of the host
+  cluster_check:
+    before: changes
+  any_errors_fatal: true
+  check_mode: false
+
+- name: Renew expired certificates
+  kubeadm_certs:
+    renew_within: 0
+  register: certificates_expired
+
+- name: Wait until the control plane is healthy
+  node_wait:
+    node: "{{ hlb_node }}"
+    timeout: "{{ hlb_cluster.return_seconds }}"
+  when: certificates_expired.renewed | length > 0

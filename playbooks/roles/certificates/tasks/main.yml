@@ -1,0 +1,14 @@
+# Makes the components of a control plane run with its current certificates.
+- name: Check whether certificates expire soon or are newer than their components
+  node_operation:
+    operation: "{{ 'renew_certificates' if certificates_renew else 'restart' }}"
+    all: "{{ restart_all }}"
+  register: certificates_plan
+
+- name: Restart the components while the control plane is out of service
+  import_role:
+    name: maintenance
+  vars:
+    maintenance_due: "{{ certificates_plan.due }}"
+    maintenance_operation: ../certificates/tasks/operation.yml
+    maintenance_evicts: false

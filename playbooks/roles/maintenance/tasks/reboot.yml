@@ -1,3 +1,0 @@
-- name: Reboot the node
-  reboot:
-    reboot_timeout: "{{ return_seconds }}"

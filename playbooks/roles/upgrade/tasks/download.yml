@@ -1,0 +1,27 @@
+- name: Install kubeadm
+  import_role:
+    name: packages
+  vars:
+    packages_names: [kubeadm]
+    packages_folder: "{{ hlb_cluster.package_folder }}"
+    packages_change_held: true
+
+# "kubeadm config images pull" asks the registry for all images, also for those that were loaded from files.
+- name: Get the images of the control plane
+  when: hlb_node.is_control_plane
+  block:
+    - name: List the images of the new version
+      command: >-
+        kubeadm config images list --kubernetes-version {{ hlb_cluster.kubernetes_version }}
+        --image-repository {{ hlb_cluster.kubeadm_config.imageRepository | default('registry.k8s.io') | quote }}
+      register: upgrade_images
+      changed_when: false
+      disrupts: nothing
+
+    - name: Pull missing images
+      container_image:
+        names: "{{ upgrade_images.stdout_lines }}"
+      register: upgrade_pulled
+      until: upgrade_pulled is success
+      retries: 5
+      delay: 5

@@ -1,0 +1,28 @@
+# Brings one node to the version of the inventory. upgrade.yml runs reachable.yml, check.yml and download.yml on all nodes first.
+- name: Choose a control plane for requests to the cluster
+  import_role:
+    name: maintenance
+    tasks_from: contact
+
+# After an interrupted run, the running version of kubelet may differ from the installed one.
+- name: Read the versions of the cluster and of the running kubelet
+  cluster_info:
+    gather: [version, nodes]
+    node_name: "{{ hlb_node.node_name }}"
+  delegate_to: "{{ maintenance_contact }}"
+  register: upgrade_versions
+
+- name: Check whether the node has to be upgraded
+  node_operation:
+    operation: upgrade
+    api: "{{ upgrade_versions }}"
+  register: upgrade_plan
+
+- name: Upgrade the node while it is out of service
+  import_role:
+    name: maintenance
+  vars:
+    maintenance_due: "{{ upgrade_plan.due }}"
+    maintenance_preparation: ../upgrade/tasks/preparation.yml
+    maintenance_operation: ../upgrade/tasks/operation.yml
+    maintenance_evicts: true
