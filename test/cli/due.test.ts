@@ -65,6 +65,16 @@ describe('hlb plan without a playbook', () => {
     expect(stdout).toContain('1. bootstrap.yml: cp1: it does not belong to the cluster yet\n');
   });
 
+  it('proposes the same if the inventory has variables with the names that due.yml uses', async () => {
+    const names = ['members', 'speakers', 'due_contact', 'due_found', 'due_host'].map((name) => `${name}=cp1`);
+    const { hlb } = await setupHlb({
+      hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]', '[all:vars]', ...names),
+    });
+    const { code, stdout, stderr } = await hlb(['plan', '-i', 'hosts']);
+    expect(code, stderr).toBe(0);
+    expect(stdout).toContain('1 playbook due, in this order:\n1. bootstrap.yml: cp1: ');
+  });
+
   it('names a host whose clock is wrong, instead of what seems to be broken then', async () => {
     const { hlb } = await setupHlb({ hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]') });
     const ahead = 'data:text/javascript,const{now}=Date;Date.now=()=>now()+3*864e5+6e4';

@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/rules/obstacles.ts';
+import { answered, type ClusterState, unanswered } from '../../../../src/cluster/state.ts';
+import { api, certificates, etcd, healthy, inventory, nodes, versions } from './states.ts';
+
+type Changes = Partial<Omit<StepView, 'api'>> & {
+  readonly host?: string;
+  readonly wanted?: string;
+  readonly api?: Partial<ClusterState>;
+};
+
+async function before(step: Step, { host = 'cp1', wanted = 'v1.34.9', ...changes }: Changes = {}): Promise<readonly string[]> {
+  const { cluster, node } = await inventory({ kubernetes_version: wanted });
+  const usual = { ...healthy(host), cluster, node: node(host), clockOffset: answered(0), joining: [], leaving: [] };
+  return obstaclesTo(step, { ...usual, ...changes, api: { ...api, ...changes.api } });
+}
+
+const saying = (...texts: readonly string[]): unknown => texts.map((text) => expect.stringContaining(text));
+const expired = certificates(300, { ca: -1 });
+
+describe('what forbids', () => {
+  it.each(steps)('%s is nothing in a healthy cluster', async (step) => {
+    expect(await before(step)).toEqual([]);
+  });
+
+  it('maintenance is listed together: the clock, another member that does not vote, an expired CA', async () => {
+    const changes = { clockOffset: answered(-90), certificates: expired, api: { etcd: etcd([1, 2, 3], [3]) } };
+    expect(await before('maintenance', changes)).toEqual(
+      saying('The clock of cp1 is 90 s behind', 'do not vote: cp3.', 'A certificate authority of cp1 has expired: ca.'),
+    );
+  });
+
+  it("maintenance is not the node's own member of etcd, nor etcd at all on a worker", async () => {
+    expect(await before('maintenance', { api: { etcd: etcd([1, 2, 3], [1]) } })).toEqual([]);
+    expect(await before('maintenance', { host: 'w1', api: { etcd: unanswered('silent') } })).toEqual([]);
+    expect(await before('maintenance', { api: { etcd: unanswered('silent') } })).toEqual(['silent']);
+  });
+
+  it.each<readonly [string, Changes, string]>([
+    ['a skipped minor version', { wanted: 'v1.36.0' }, 'v1.35 comes before v1.36.0'],
+    ['an older version', { wanted: 'v1.34.1' }, 'no way back to v1.34.1'],
+    ['a suffix', { wanted: 'v1.35.1-rc.1' }, 'expected a version such as'],
+    ['an old kubelet', { api: { nodes: nodes({ w1: { version: 'v1.31.0' } }) } }, 'the kubelet of w1 is v1.31.0'],
+    ['its own member of etcd', { api: { etcd: etcd([1, 2, 3], [1]) } }, 'the etcd member cp1 does not vote'],
+    ['a node that is not ready', { api: { nodes: nodes({ cp1: { ready: false } }) } }, 'cp1 is not ready'],
+    ['an expired CA', { certificates: expired }, 'has expired: ca'],
+  ])('an upgrade is %s', async (_, changes, text) => {
+    expect(await before('upgrade', { wanted: 'v1.35.1', ...changes })).toEqual(saying(text));
+  });
+
+  it('an upgrade is nothing on a node that has it already', async () => {
+    expect(await before('upgrade', { certificates: expired, api: { etcd: etcd([1, 2, 3], [3]) } })).toEqual([]);
+  });
+
+  it('kubeadm to run is an old kubeadm, which does not forbid the upgrade to begin', async () => {
+    const wanted = 'v1.35.1';
+    expect(await before('upgrade', { wanted })).toEqual([]);
+    expect(await before('kubeadm_upgrade', { wanted })).toEqual(saying('kubeadm is v1.34.9: install v1.35.1'));
+    expect(await before('kubeadm_upgrade', { wanted, versions: versions(wanted, 'v1.34.9') })).toEqual([]);
+  });
+
+  it('a join is a member that is down, unless it is the former one of the host that joins', async () => {
+    const sick = { etcd: etcd([1, 2, 3], [3]) };
+    expect(await before('join', { api: sick, joining: ['cp2'] })).toEqual(saying('2 healthy of 3 voting members'));
+    expect(await before('join', { api: sick, joining: ['cp3'] })).toEqual([]);
+    expect(await before('join', { api: sick })).toEqual([]);
+  });
+
+  it('a replacement is that no host joins, unless one has in an interrupted run', async () => {
+    const leaving = ['cp1'];
+    expect(await before('replacement', { leaving })).toEqual(saying('nobody would take the place of cp1'));
+    expect(await before('replacement', { leaving, joining: ['cp3'] })).toEqual([]);
+    expect(await before('replacement', { leaving, api: { etcd: etcd([1, 2, 3, 4]) } })).toEqual([]);
+    expect(await before('replacement', { leaving, api: { etcd: etcd([2, 3, 4]) } })).toEqual([]);
+  });
+});

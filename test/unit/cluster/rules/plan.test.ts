@@ -1,0 +1,278 @@
+import { describe, expect, it } from 'vitest';
+import { decideOperation, type Operation } from '../../../../src/cluster/rules/operations.ts';
+import { inOrderOfWork } from '../../../../src/cluster/rules/order.ts';
+import { type Judged, judgeCluster } from '../../../../src/cluster/rules/plan.ts';
+import {
+  answered,
+  type ClusterState,
+  type NodeState,
+  unanswered,
+  unaskedCluster,
+} from '../../../../src/cluster/state.ts';
+import { api, certificates, components, etcd, fresh, healthy, hosts, inventory, nodes, versions } from './states.ts';
+
+/** How a case differs from the healthy cluster. */
+interface Case {
+  readonly vars?: object;
+  readonly groups?: string;
+  readonly states?: Readonly<Record<string, Partial<NodeState> | 'unreachable'>>;
+  readonly api?: Partial<ClusterState>;
+}
+
+async function judged(one: Case): Promise<Judged> {
+  const { cluster, node } = await inventory(one.vars, one.groups);
+  const asked = [...new Set([...hosts, ...Object.keys(one.states ?? {})])].map((name) => {
+    const state = one.states?.[name];
+    return state === 'unreachable'
+      ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
+      : { node: node(name), state: { ...healthy(name), ...state } };
+  });
+  return judgeCluster(cluster, asked, { ...api, ...one.api });
+}
+
+/** Returns each finding as "kind host playbook: reason". */
+async function found(one: Case): Promise<readonly string[]> {
+  const { findings } = await judged(one);
+  return findings.map(({ kind, host, playbook = '-', reason }) => `${kind} ${host} ${playbook}: ${reason}`);
+}
+
+const starting = (text: string): unknown => expect.stringMatching(`^${text}`);
+const everywhere = (state: (name: string) => Partial<NodeState>) => Object.fromEntries(hosts.map((name) => [name, state(name)]));
+const down = { api_ready: false, problem: 'connection refused' };
+const external = { vars: { lb_placement: 'external' }, groups: 'balancers: {hosts: {lb: {ansible_host: 192.0.2.99}}}' };
+
+describe('what is broken', () => {
+  it('is nothing in a healthy cluster, where nothing is due either', async () => {
+    const working = { compare_balancer: true, compare_kube_vip: false };
+    expect(await judged({})).toEqual({
+      findings: [],
+      working: { cp1: working, cp2: working, cp3: working, w1: working },
+      ready: ['cp1', 'cp2', 'cp3'],
+    });
+  });
+
+  it('lists unreachable workers before unreachable control planes, each with its removal', async () => {
+    expect((await judged({ states: { cp2: 'unreachable', w1: 'unreachable' } })).findings).toMatchObject([
+      { playbook: 'remove-worker.yml', vars: { node: 'w1', gone: true }, reason: expect.stringContaining('allow_unknown=w1') },
+      { playbook: 'remove-control-plane.yml', vars: { node: 'cp2', gone: true }, kind: 'broken' },
+    ]);
+  });
+
+  it('skips an unreachable worker that allow_unknown names, and never a control plane', async () => {
+    const states = { cp2: 'unreachable', w1: 'unreachable' } as const;
+    expect(await found({ vars: { allow_unknown: ['w1', 'cp2'] }, states })).toEqual([starting('broken cp2')]);
+  });
+
+  it('has no playbook for an unreachable host that only runs a balancer', async () => {
+    const states = { ...everywhere(() => ({ endpoint: '192.0.2.99:16443' })), lb: 'unreachable' } as const;
+    expect(await found({ ...external, states })).toEqual([starting('broken lb -: it cannot be reached: no route')]);
+  });
+
+  it('names a wrong clock, and not the certificates that seem to have expired', async () => {
+    const cp2 = { ...down, clock_offset: 400 * 86_400, certificates: certificates(-100) };
+    expect(await found({ states: { cp2, w1: { clock_offset: -61 }, cp1: { clock_offset: 60 } } })).toEqual([
+      starting("broken cp2 -: its clock is 400 days ahead of this machine's"),
+      starting("broken w1 -: its clock is 61 s behind this machine's"),
+    ]);
+  });
+
+  it('names an endpoint that no migration can change', async () => {
+    const vars = { lb_placement: 'kube_vip', vip_address: '192.0.2.100' };
+    const reason = 'it reaches the cluster at 127.0.0.1:16443, and the inventory says 192.0.2.100:6443';
+    expect(await found({ vars })).toEqual(hosts.map((name) => starting(`broken ${name} -: ${reason}`)));
+  });
+
+  it.each([
+    ['a restart', { states: { cp2: down } }, 'restart-control-plane.yml: its API server is not ready: connection refused'],
+    ['a renewal', { states: { cp2: { ...down, certificates: certificates(-1) } } }, 'renew-certificates.yml: its API server'],
+    ['a removal', { states: { cp2: down }, api: { etcd: etcd([1, 3]) } }, 'remove-control-plane.yml: its member has left'],
+    ['a restart if etcd is silent', { states: { cp2: down }, api: { etcd: unanswered('no') } }, 'restart-control-plane.yml'],
+  ])('repairs an API server that is not ready with %s', async (_, one, text) => {
+    expect(await found(one)).toEqual([starting(`broken cp2 ${text}`)]);
+  });
+
+  it('says nothing of the workers while no API server is ready', async () => {
+    const states = { cp1: down, cp2: down, cp3: down, w1: { reboot_required: true } };
+    const { findings, working } = await judged({ states, api: unaskedCluster });
+    expect(findings.map(({ host }) => host)).toEqual(['cp1', 'cp2', 'cp3']);
+    expect(working).toEqual({});
+  });
+
+  it('names a kubelet that does not run, before the Node that it would make', async () => {
+    const deleted = { nodes: nodes({ w1: null }) };
+    expect(await found({ api: deleted })).toEqual([starting('broken w1 -: The cluster has no node "w1"')]);
+    expect(await found({ api: deleted, states: { w1: { kubelet_healthy: false } } })).toEqual([
+      starting('broken w1 -: its kubelet does not run'),
+    ]);
+  });
+
+  it('takes a missing answer neither for a deleted Node nor for a healthy one', async () => {
+    expect(await found({ api: { nodes: unanswered('kubectl timed out') } })).toEqual(
+      hosts.map((name) => `broken ${name} -: hlb cannot tell what is due: kubectl timed out`),
+    );
+    expect(await found({ states: { cp3: { certificates: unanswered('kubeadm failed') } } })).toEqual([
+      'broken cp3 -: hlb cannot tell what is due: kubeadm failed',
+    ]);
+  });
+
+  it('names a component without a manifest', async () => {
+    expect(await found({ states: { cp1: { components: components({ manifest: 'absent' }) } } })).toEqual([
+      starting('broken cp1 -: /etc/kubernetes/manifests has no manifest of kube-apiserver'),
+    ]);
+  });
+
+  it('names once the members of etcd that the inventory does not have', async () => {
+    expect(await found({ api: { etcd: etcd([1, 2, 3, 4]) } })).toEqual([
+      starting('broken cp1 -: etcd has members that are not in the group "control_plane": 192.0.2.4. '),
+    ]);
+  });
+});
+
+describe('what is due', () => {
+  it('is bootstrap.yml without a cluster, also if the inventory has a variable "members"', async () => {
+    const states = everywhere(fresh);
+    expect(await found({ vars: { members: ['alice'] }, states, api: unaskedCluster })).toEqual(
+      hosts.map((name) => `due ${name} bootstrap.yml: it does not belong to the cluster yet`),
+    );
+  });
+
+  it('adds new hosts to a cluster', async () => {
+    expect(await found({ states: { cp1: fresh('cp1'), w1: fresh('w1') } })).toEqual([
+      starting('due cp1 add-control-plane.yml'),
+      starting('due w1 add-worker.yml'),
+    ]);
+  });
+
+  it('compares the balancer of a host that is no node', async () => {
+    const states = { ...everywhere(() => ({ endpoint: '192.0.2.99:16443' })), lb: fresh('lb') };
+    expect(await judged({ ...external, states })).toMatchObject({
+      findings: [],
+      working: { lb: { compare_balancer: true }, w1: { compare_balancer: false } },
+    });
+  });
+
+  it.each([
+    [{ endpoint: '127.0.0.1:17443' }, 'at 127.0.0.1:17443, and the inventory says 127.0.0.1:16443 (lb_port)'],
+    [{ balancer: 'service' }, 'as service, and the inventory says static_pod (lb_placement)'],
+  ])('migrates a balancer with %o, and does not compare it', async (w1, text) => {
+    expect(await found({ states: { w1 } })).toEqual([`due w1 migrate-balancers.yml: its balancer runs ${text}`]);
+    expect((await judged({ states: { w1 } })).working['w1']).toMatchObject({ compare_balancer: false });
+  });
+
+  it('returns to service what a run has left out of it', async () => {
+    const vars = { lb_placement: 'kube_vip', vip_address: '192.0.2.100' };
+    const states = everywhere((name) => ({ endpoint: '192.0.2.100:6443', kube_vip: name === 'cp1' || name === 'cp3' }));
+    const one = { vars, states, api: { nodes: nodes({ w1: { cordoned_by_hlb: true } }) } };
+    expect(await found(one)).toEqual([
+      'due cp2 return-to-service.yml: kube-vip does not run there',
+      'due w1 return-to-service.yml: hlb has left it cordoned',
+    ]);
+    expect((await judged(one)).working).toMatchObject({ cp1: { compare_kube_vip: true }, cp2: { compare_kube_vip: false } });
+  });
+
+  it('judges the certificates of a control plane in the group "retiring" like those of the others', async () => {
+    const groups = 'retiring: {hosts: {cp3: }}';
+    expect(await found({ groups })).toEqual([]);
+    expect(await found({ groups, states: { cp3: { certificates: certificates(41) } } })).toEqual([
+      'due cp3 renew-certificates.yml: certificates expire in 41 days',
+    ]);
+  });
+
+  it('leaves to the operator certificates that kubeadm cannot renew, and an inventory that is older than the cluster', async () => {
+    expect(await found({ states: { cp1: { certificates: certificates(41, { renewable: false }) } } })).toEqual([
+      expect.stringMatching(/^optional cp1 -: certificates expire in 41 days, .*: apiserver$/),
+    ]);
+    const { findings } = await judged({ vars: { kubernetes_version: 'v1.33.0' } });
+    const command = 'set kubernetes_version: v1.34.9 in the inventory';
+    expect(findings).toMatchObject(hosts.map((host) => ({ host, kind: 'optional', command })));
+  });
+
+  it('has the order of the playbooks, in which the checks of an operator keep their places', () => {
+    const names = ['own.yml', 'upgrade.yml', 'add-worker.yml', 'other.yml', 'add-control-plane.yml', 'configure.yml'];
+    const work = [{ kind: 'broken', playbook: 'restart-control-plane.yml' }, ...names.map((playbook) => ({ kind: 'due', playbook }))];
+    expect(inOrderOfWork(work).map(({ playbook }) => playbook)).toEqual([
+      'restart-control-plane.yml',
+      'own.yml',
+      'configure.yml',
+      'add-control-plane.yml',
+      'other.yml',
+      'add-worker.yml',
+      'upgrade.yml',
+    ]);
+  });
+});
+
+describe('hlb plan and the playbook of an operation', () => {
+  const playbooks: Readonly<Record<Operation, string>> = {
+    renew_certificates: 'renew-certificates.yml',
+    restart: 'restart-control-plane.yml',
+    upgrade: 'upgrade.yml',
+    reboot: 'reboot-nodes.yml',
+  };
+  const decided = async (operation: Operation, host: string, state: Partial<NodeState>, more = {}, all = false) => {
+    const { cluster, node } = await inventory();
+    const view = { cluster, node: node(host), state: { ...healthy(host), ...state }, api: { ...api, ...more }, all };
+    return decideOperation(operation, view);
+  };
+  const renewed = { components: components({ files: [{ path: '/apiserver.crt', changed_at: 2000 }] }) };
+
+  it.each<readonly [string, Operation, string, Partial<NodeState>, Partial<ClusterState>, boolean]>([
+    ['91 days are left', 'renew_certificates', 'cp1', { certificates: certificates(91) }, {}, false],
+    ['90 days are left', 'renew_certificates', 'cp1', { certificates: certificates(90) }, {}, true],
+    ['the CA is external', 'renew_certificates', 'cp1', { certificates: certificates(9, { renewable: false }) }, {}, false],
+    ['all started after their certificates', 'restart', 'cp1', {}, {}, false],
+    ['a certificate changed at the start', 'restart', 'cp1', renewed, {}, true],
+    ['no container runs', 'restart', 'cp1', { components: components({ started_at: null }) }, {}, true],
+    ['a restart was interrupted', 'restart', 'cp1', { components: components({ manifest: 'stopped' }) }, {}, true],
+    ['all versions are the wanted one', 'upgrade', 'cp1', {}, {}, false],
+    ['the cluster is older', 'upgrade', 'cp1', {}, { version: answered('v1.34.1') }, true],
+    ['a static pod is older', 'upgrade', 'cp1', { versions: versions('v1.34.9', 'v1.34.1') }, {}, true],
+    ['the installed kubelet is older', 'upgrade', 'w1', { versions: versions('v1.34.1', null) }, {}, true],
+    ['the running kubelet is older', 'upgrade', 'w1', {}, { nodes: nodes({ w1: { version: 'v1.34.1' } }) }, true],
+    ['the kubelet is a custom build', 'upgrade', 'w1', {}, { nodes: nodes({ w1: { version: 'v1.34.9+own' } }) }, false],
+    ['no package asks for it', 'reboot', 'w1', {}, {}, false],
+    ['a package asks for it', 'reboot', 'w1', { reboot_required: true }, {}, true],
+  ])('agree where %s (%s)', async (_, operation, host, state, more, due) => {
+    const { findings } = await judged({ states: { [host]: state }, api: more });
+    expect(findings.some((one) => one.host === host && one.playbook === playbooks[operation])).toBe(due);
+    expect(await decided(operation, host, state, more)).toMatchObject({ ok: true, value: { due } });
+  });
+
+  it('leave the restart to a renewal, which also finishes an interrupted one', async () => {
+    expect(await found({ states: { cp1: { ...renewed, certificates: certificates(5) } } })).toEqual([
+      starting('due cp1 renew-certificates.yml'),
+    ]);
+    expect(await decided('renew_certificates', 'cp1', renewed)).toMatchObject({
+      value: {
+        due: true,
+        components: ['kube-apiserver'],
+        restarts: [
+          { component: 'etcd', if_older_than: ['/etcd.crt'] },
+          { component: 'kube-apiserver', if_older_than: ['/apiserver.crt'] },
+        ],
+      },
+    });
+  });
+
+  it('differ if the operator asks for all', async () => {
+    expect(await decided('reboot', 'w1', {}, {}, true)).toMatchObject({ value: { due: true } });
+    expect(await decided('restart', 'cp1', {}, {}, true)).toMatchObject({
+      value: { due: true, components: ['etcd', 'kube-apiserver'], restarts: [{ if_older_than: [] }, { if_older_than: [] }] },
+    });
+  });
+
+  it('upgrade the configuration of the cluster with the first control plane only', async () => {
+    const old = { versions: versions('v1.33.4', 'v1.33.4') };
+    const running = nodes({ cp1: { version: 'v1.33.4' } });
+    expect(await decided('upgrade', 'cp1', old, { version: answered('v1.33.4'), nodes: running })).toMatchObject({
+      value: { command: 'apply', changes_minor_version: true },
+    });
+    expect(await decided('upgrade', 'cp1', old)).toMatchObject({ value: { command: 'node', changes_minor_version: false } });
+  });
+
+  it('decide nothing without the facts', async () => {
+    expect(await decided('upgrade', 'w1', {}, { nodes: unanswered('timed out') })).toEqual({ ok: false, error: 'timed out' });
+    expect(await decided('upgrade', 'w1', {}, { nodes: nodes({ w1: null }) })).toMatchObject({ ok: false });
+    expect(await decided('restart', 'cp1', { components: components({ manifest: 'absent' }) })).toMatchObject({ ok: false });
+  });
+});
