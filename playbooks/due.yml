@@ -11,5 +11,4 @@
   gather_facts: false
   check_mode: true
   roles:
-    - cluster
     - due

@@ -19,7 +19,10 @@ const prepared = (name: string): MachineState => ({
 });
 
 /** Returns each finding as "host: reason | command". */
-async function found(changes: Readonly<Record<string, Partial<MachineState>>>, vars: object = {}): Promise<readonly string[]> {
+async function found(
+  changes: Readonly<Record<string, Partial<MachineState>>>,
+  vars: object = {},
+): Promise<readonly string[]> {
   const { cluster, node } = await inventory(vars);
   const asked = hosts.map((name) => ({ node: node(name), state: { ...prepared(name), ...changes[name] } }));
   return judgeMachines(cluster, asked).map(({ host, reason, command = '' }) => `${host}: ${reason} | ${command}`);

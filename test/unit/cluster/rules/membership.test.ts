@@ -35,11 +35,15 @@ describe('the first play of a playbook that joins hosts', () => {
     ['cgroup_driver', 'cgroupfs'],
     ['lb_placement', 'service'],
   ])('refuses another %s only on a running cluster', async (name, value) => {
-    expect(await decided(healthy, { [name]: value })).toMatch(new RegExp(`^The cluster runs with other settings.*${name}`));
+    expect(await decided(healthy, { [name]: value })).toMatch(
+      new RegExp(`^The cluster runs with other settings.*${name}`),
+    );
     expect(await decided(fresh, { [name]: value })).toBe('new');
   });
 
   it('accepts workers that are older than the control planes', async () => {
-    expect(await decided((name) => ({ ...healthy(name), ...(name === 'w1' ? { version: 'v1.33.0' } : {}) }))).toBe('existing');
+    expect(await decided((name) => ({ ...healthy(name), ...(name === 'w1' ? { version: 'v1.33.0' } : {}) }))).toBe(
+      'existing',
+    );
   });
 });

@@ -9,7 +9,10 @@ type Changes = Partial<Omit<StepView, 'api'>> & {
   readonly api?: Partial<ClusterState>;
 };
 
-async function before(step: Step, { host = 'cp1', wanted = 'v1.34.9', ...changes }: Changes = {}): Promise<readonly string[]> {
+async function before(
+  step: Step,
+  { host = 'cp1', wanted = 'v1.34.9', ...changes }: Changes = {},
+): Promise<readonly string[]> {
   const { cluster, node } = await inventory({ kubernetes_version: wanted });
   const usual = { ...healthy(host), cluster, node: node(host), clockOffset: answered(0), joining: [], leaving: [] };
   return obstaclesTo(step, { ...usual, ...changes, api: { ...api, ...changes.api } });

@@ -37,7 +37,8 @@ async function found(one: Case): Promise<readonly string[]> {
 }
 
 const starting = (text: string): unknown => expect.stringMatching(`^${text}`);
-const everywhere = (state: (name: string) => Partial<NodeState>) => Object.fromEntries(hosts.map((name) => [name, state(name)]));
+const everywhere = (state: (name: string) => Partial<NodeState>) =>
+  Object.fromEntries(hosts.map((name) => [name, state(name)]));
 const down = { api_ready: false, problem: 'connection refused' };
 const external = { vars: { lb_placement: 'external' }, groups: 'balancers: {hosts: {lb: {ansible_host: 192.0.2.99}}}' };
 
@@ -53,7 +54,11 @@ describe('what is broken', () => {
 
   it('lists unreachable workers before unreachable control planes, each with its removal', async () => {
     expect((await judged({ states: { cp2: 'unreachable', w1: 'unreachable' } })).findings).toMatchObject([
-      { playbook: 'remove-worker.yml', vars: { node: 'w1', gone: true }, reason: expect.stringContaining('allow_unknown=w1') },
+      {
+        playbook: 'remove-worker.yml',
+        vars: { node: 'w1', gone: true },
+        reason: expect.stringContaining('allow_unknown=w1'),
+      },
       { playbook: 'remove-control-plane.yml', vars: { node: 'cp2', gone: true }, kind: 'broken' },
     ]);
   });
@@ -83,10 +88,26 @@ describe('what is broken', () => {
   });
 
   it.each([
-    ['a restart', { states: { cp2: down } }, 'restart-control-plane.yml: its API server is not ready: connection refused'],
-    ['a renewal', { states: { cp2: { ...down, certificates: certificates(-1) } } }, 'renew-certificates.yml: its API server'],
-    ['a removal', { states: { cp2: down }, api: { etcd: etcd([1, 3]) } }, 'remove-control-plane.yml: its member has left'],
-    ['a restart if etcd is silent', { states: { cp2: down }, api: { etcd: unanswered('no') } }, 'restart-control-plane.yml'],
+    [
+      'a restart',
+      { states: { cp2: down } },
+      'restart-control-plane.yml: its API server is not ready: connection refused',
+    ],
+    [
+      'a renewal',
+      { states: { cp2: { ...down, certificates: certificates(-1) } } },
+      'renew-certificates.yml: its API server',
+    ],
+    [
+      'a removal',
+      { states: { cp2: down }, api: { etcd: etcd([1, 3]) } },
+      'remove-control-plane.yml: its member has left',
+    ],
+    [
+      'a restart if etcd is silent',
+      { states: { cp2: down }, api: { etcd: unanswered('no') } },
+      'restart-control-plane.yml',
+    ],
   ])('repairs an API server that is not ready with %s', async (_, one, text) => {
     expect(await found(one)).toEqual([starting(`broken cp2 ${text}`)]);
   });
@@ -167,7 +188,10 @@ describe('what is due', () => {
       'due cp2 return-to-service.yml: kube-vip does not run there',
       'due w1 return-to-service.yml: hlb has left it cordoned',
     ]);
-    expect((await judged(one)).working).toMatchObject({ cp1: { compare_kube_vip: true }, cp2: { compare_kube_vip: false } });
+    expect((await judged(one)).working).toMatchObject({
+      cp1: { compare_kube_vip: true },
+      cp2: { compare_kube_vip: false },
+    });
   });
 
   it('judges the certificates of a control plane in the group "retiring" like those of the others', async () => {
@@ -189,7 +213,10 @@ describe('what is due', () => {
 
   it('has the order of the playbooks, in which the checks of an operator keep their places', () => {
     const names = ['own.yml', 'upgrade.yml', 'add-worker.yml', 'other.yml', 'add-control-plane.yml', 'configure.yml'];
-    const work = [{ kind: 'broken', playbook: 'restart-control-plane.yml' }, ...names.map((playbook) => ({ kind: 'due', playbook }))];
+    const work = [
+      { kind: 'broken', playbook: 'restart-control-plane.yml' },
+      ...names.map((playbook) => ({ kind: 'due', playbook })),
+    ];
     expect(inOrderOfWork(work).map(({ playbook }) => playbook)).toEqual([
       'restart-control-plane.yml',
       'own.yml',
@@ -219,7 +246,14 @@ describe('hlb plan and the playbook of an operation', () => {
   it.each<readonly [string, Operation, string, Partial<NodeState>, Partial<ClusterState>, boolean]>([
     ['91 days are left', 'renew_certificates', 'cp1', { certificates: certificates(91) }, {}, false],
     ['90 days are left', 'renew_certificates', 'cp1', { certificates: certificates(90) }, {}, true],
-    ['the CA is external', 'renew_certificates', 'cp1', { certificates: certificates(9, { renewable: false }) }, {}, false],
+    [
+      'the CA is external',
+      'renew_certificates',
+      'cp1',
+      { certificates: certificates(9, { renewable: false }) },
+      {},
+      false,
+    ],
     ['all started after their certificates', 'restart', 'cp1', {}, {}, false],
     ['a certificate changed at the start', 'restart', 'cp1', renewed, {}, true],
     ['no container runs', 'restart', 'cp1', { components: components({ started_at: null }) }, {}, true],
@@ -257,7 +291,11 @@ describe('hlb plan and the playbook of an operation', () => {
   it('differ if the operator asks for all', async () => {
     expect(await decided('reboot', 'w1', {}, {}, true)).toMatchObject({ value: { due: true } });
     expect(await decided('restart', 'cp1', {}, {}, true)).toMatchObject({
-      value: { due: true, components: ['etcd', 'kube-apiserver'], restarts: [{ if_older_than: [] }, { if_older_than: [] }] },
+      value: {
+        due: true,
+        components: ['etcd', 'kube-apiserver'],
+        restarts: [{ if_older_than: [] }, { if_older_than: [] }],
+      },
     });
   });
 
@@ -267,12 +305,19 @@ describe('hlb plan and the playbook of an operation', () => {
     expect(await decided('upgrade', 'cp1', old, { version: answered('v1.33.4'), nodes: running })).toMatchObject({
       value: { command: 'apply', changes_minor_version: true },
     });
-    expect(await decided('upgrade', 'cp1', old)).toMatchObject({ value: { command: 'node', changes_minor_version: false } });
+    expect(await decided('upgrade', 'cp1', old)).toMatchObject({
+      value: { command: 'node', changes_minor_version: false },
+    });
   });
 
   it('decide nothing without the facts', async () => {
-    expect(await decided('upgrade', 'w1', {}, { nodes: unanswered('timed out') })).toEqual({ ok: false, error: 'timed out' });
+    expect(await decided('upgrade', 'w1', {}, { nodes: unanswered('timed out') })).toEqual({
+      ok: false,
+      error: 'timed out',
+    });
     expect(await decided('upgrade', 'w1', {}, { nodes: nodes({ w1: null }) })).toMatchObject({ ok: false });
-    expect(await decided('restart', 'cp1', { components: components({ manifest: 'absent' }) })).toMatchObject({ ok: false });
+    expect(await decided('restart', 'cp1', { components: components({ manifest: 'absent' }) })).toMatchObject({
+      ok: false,
+    });
   });
 });
