@@ -7,7 +7,5 @@ export const missingAnswer: Rule = ({ node, state, api }) => {
   const ofControlPlane = node.is_control_plane ? [state.certificates, state.components] : [];
   const needed: readonly Answer<unknown>[] = [api.nodes, api.version, state.versions, ...ofControlPlane];
   const missing = needed.find((one) => !one.answered);
-  return missing === undefined
-    ? undefined
-    : { kind: 'broken', reason: `hlb cannot tell what is due: ${missing.reason}` };
+  return missing === undefined ? undefined : { kind: 'broken', reason: `its state cannot be read: ${missing.reason}` };
 };

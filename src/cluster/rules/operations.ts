@@ -41,7 +41,7 @@ const nothing: Decision = {
   changes_minor_version: false,
 };
 
-/** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be told. */
+/** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be decided. */
 export function decideOperation(operation: Operation, view: OperationView): Result<Decision, string> {
   if (operation === 'reboot') return ok({ ...nothing, due: view.all || view.state.reboot_required });
   return operation === 'upgrade' ? upgrade(view) : restart(view, { renews: operation === 'renew_certificates' });

@@ -129,10 +129,10 @@ describe('what is broken', () => {
 
   it('takes a missing answer neither for a deleted Node nor for a healthy one', async () => {
     expect(await found({ api: { nodes: unanswered('kubectl timed out') } })).toEqual(
-      hosts.map((name) => `broken ${name} -: hlb cannot tell what is due: kubectl timed out`),
+      hosts.map((name) => `broken ${name} -: its state cannot be read: kubectl timed out`),
     );
     expect(await found({ states: { cp3: { certificates: unanswered('kubeadm failed') } } })).toEqual([
-      'broken cp3 -: hlb cannot tell what is due: kubeadm failed',
+      'broken cp3 -: its state cannot be read: kubeadm failed',
     ]);
   });
 
