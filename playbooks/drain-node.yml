@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Evicts the pods of nodes and cordons the nodes, until you put them back into service. Static pods stay.
 #
-#   hlb play playbooks/drain-node.yml -i inventory/mine.yml --limit worker1
-#   hlb play playbooks/drain-node.yml -i inventory/mine.yml --limit worker1 -e take_back=true
+#   hlb play drain-node.yml -i inventory --limit worker1
+#   hlb play drain-node.yml -i inventory --limit worker1 -e take_back=true
 
 - name: Drain the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"
@@ -39,8 +39,8 @@
         tasks_from: evict
       when: not take_back | bool
 
-    # With the annotation of hlb, the next maintenance would uncordon the node.
-    - name: Keep the node cordoned in later runs
+    # The next maintenance would uncordon a node that has hlb's annotation.
+    - name: Remove hlb's annotation, so that later runs keep the node cordoned
       command: kubectl --kubeconfig=/etc/kubernetes/admin.conf annotate node {{ hlb_node.node_name }} hlb/cordoned-
       delegate_to: "{{ maintenance_contact }}"
       disrupts: nothing

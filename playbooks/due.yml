@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Lists the playbooks that are due on the hosts of the inventory, and changes nothing.
 #
-#   hlb plan -i inventory       shows the answer
+#   hlb plan -i inventory       lists what is due
 #   hlb apply -i inventory      runs what is due
 #
 # Copy this playbook to add checks of your own with the module "due".

@@ -6,7 +6,7 @@
 #
 # A file name without a directory stands for a snapshot that etcd-snapshot.yml saved beside the inventory.
 #
-# 1. Every host must answer, and the snapshot must be readable and of this cluster.
+# 1. Every host must answer, and the snapshot must be readable and belong to this cluster.
 # 2. All API servers stop, then all members of etcd.
 # 3. Each member is restored from the same snapshot. Its old data is kept.
 # 4. etcd starts, then the API servers, the controller managers, the schedulers and every kubelet.
@@ -58,7 +58,7 @@
         state: verified
       register: verified
 
-    - name: Check that the snapshot is of this cluster
+    - name: Check that the snapshot belongs to this cluster
       assert:
         that: verified.own
         fail_msg: "\"{{ snapshot }}\" is a snapshot of another cluster: it does not hold the certificate authority of {{ inventory_hostname }}"
@@ -73,7 +73,7 @@
         component: etcd
         state: stopped
 
-    - name: Create the data of each member from the snapshot
+    - name: Restore each member from the snapshot
       etcd_snapshot:
         path: "{{ on_host }}"
         state: restored
@@ -105,7 +105,7 @@
       debug:
         msg: >-
           The cluster is at revision {{ verified.revision }} of the snapshot.
-          The former data of {{ inventory_hostname }} is in {{ restored.kept }}. Remove it when you no longer need it
+          The previous data of {{ inventory_hostname }} is in {{ restored.kept }}. Remove it when you no longer need it
       when: restored.kept is defined
 
 - name: Restart every kubelet

@@ -10,7 +10,7 @@
   hosts: control_plane
   gather_facts: false
   vars_schema:
-    snapshots_kept: { type: int, description: How many snapshots stay on this machine }
+    snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
   vars:
     snapshots_kept: 10
     on_host: /var/lib/hlb/etcd-snapshot.db

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Reboots the nodes whose packages require it (/run/reboot-required), one after another, control planes first.
 #
-#   hlb play playbooks/reboot-nodes.yml -i inventory/mine.yml
-#   hlb play playbooks/reboot-nodes.yml -i inventory/mine.yml --limit worker1 -e reboot_all=true
+#   hlb play reboot-nodes.yml -i inventory
+#   hlb play reboot-nodes.yml -i inventory --limit worker1 -e reboot_all=true
 
 - name: Reboot the nodes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Renews the certificates that expire within 90 days, and restarts the components that use them, one control plane after another.
 #
-#   hlb play playbooks/renew-certificates.yml -i inventory/mine.yml
-#   hlb play playbooks/renew-certificates.yml -i inventory/mine.yml -e renew_within=180
+#   hlb play renew-certificates.yml -i inventory
+#   hlb play renew-certificates.yml -i inventory -e renew_within=180
 
 # If the certificates of all API servers have expired, guards cannot query the cluster. So this play renews them without a
 # guard. It disrupts nothing, since API servers and etcd reload the files.

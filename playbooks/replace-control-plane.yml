@@ -7,7 +7,7 @@
 # 1. Put the new host into the group "control_plane", and leave the old one there.
 # 2. If the old machine is dead, its member of etcd is removed first, because a new one cannot join before that.
 # 3. The new host joins, and replaces the old one in every balancer.
-# 4. A living control plane is removed only then, so the cluster never has fewer control planes than before.
+# 4. If the old machine is alive, it is removed last, so the cluster never has fewer control planes than before.
 #
 # A machine that was reinstalled under its old name and address is not replaced: add-control-plane.yml joins it again.
 # After an interrupted run, run it again. Then take the old host out of the inventory.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Deletes a whole cluster: removes its data, certificates and balancers from every host. There is no way back.
+# Deletes a whole cluster: removes its data, certificates and balancers from every host. This cannot be undone.
 #
 #   hlb play reset.yml -i inventory                      asks for the cluster's name
 #   hlb play reset.yml -i inventory -e confirm=prod

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Restarts the API server, etcd, the controller manager and the scheduler, one control plane after another.
 #
-#   hlb play playbooks/restart-control-plane.yml -i inventory/mine.yml
-#   hlb play playbooks/restart-control-plane.yml -i inventory/mine.yml -e restart_all=true
+#   hlb play restart-control-plane.yml -i inventory
+#   hlb play restart-control-plane.yml -i inventory -e restart_all=true
 #
-# Only what was started before one of its certificates changed is restarted; "restart_all" restarts everything.
+# A component restarts only if one of its certificates has changed since it started. "restart_all" restarts all components.
 
 - name: Restart the control planes
   hosts: control_plane

@@ -2,7 +2,7 @@
 # Encrypts the Secrets of the cluster in etcd, or replaces their key if it is older than 90 days.
 #
 #   hlb play rotate-encryption-key.yml -i inventory
-#   hlb play rotate-encryption-key.yml -i inventory -e rotate_after=0       whatever its age
+#   hlb play rotate-encryption-key.yml -i inventory -e rotate_after=0       replaces the key regardless of its age
 #
 # 1. Every API server gets the new key for reading. If Secrets were not encrypted before, configure.yml restarts each one once.
 # 2. Every API server writes with the new key.
@@ -17,7 +17,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Read the present keys and choose the new one
+    - name: Read the current keys and choose the new one
       import_role:
         name: encryption
 

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Makes the API balancer of every node list the control planes of the inventory.
 #
-#   hlb play playbooks/update-backends.yml -i inventory/lab
-#   hlb play playbooks/update-backends.yml -i inventory/lab --check      what would change, and whether it may
+#   hlb play update-backends.yml -i inventory
+#   hlb play update-backends.yml -i inventory --check      shows the changes, and whether the guards allow them
 #
 # The list changes in two rollouts over all nodes. The first one adds the new API servers to every balancer. The second one
 # removes the old API servers, after the new ones are up on all nodes. If a change would leave a node without a live API server,

@@ -2,11 +2,11 @@
 # Upgrades the cluster to another version of Kubernetes: control planes one after another, then the workers.
 #
 #   hlb play upgrade.yml -i inventory -e kubernetes_version=v1.35.1
-#   hlb play upgrade.yml -i inventory -e kubernetes_version=v1.35.1 --limit control_plane     the workers another week
+#   hlb play upgrade.yml -i inventory -e kubernetes_version=v1.35.1 --limit control_plane     leaves the workers for a later run
 #
 # 1. hlb checks that all nodes answer, and checks the rules of version skew, etcd and the certificate authorities. Nothing has
 #    changed so far.
-# 2. A snapshot of etcd is saved and brought to this machine.
+# 2. A snapshot of etcd is saved and copied to this machine.
 # 3. Every node gets the new kubeadm, every control plane the new images. Nothing restarts.
 # 4. The control planes are upgraded one at a time, each drained in every balancer first. The workers follow.
 #

@@ -1,6 +1,6 @@
-# How the balancer that gets the configuration runs. During a migration, that is not yet as the inventory says.
+# The placement of the balancer to configure. During a migration, it differs from that of the inventory.
 balancer_placement: "{{ hlb_cluster.lb_placement }}"
-# Whether to keep the API servers and ports that the balancer has loaded, beside those of the inventory.
+# Whether to keep the API servers and ports that the balancer has loaded, in addition to those of the inventory.
 balancer_keep_loaded: false
 # More ports to listen on, for clients that still use them.
 balancer_other_ports: []

@@ -9,7 +9,7 @@
     group: "{{ item.owner }}"
   loop:
     - {path: /etc/kubernetes/haproxy, owner: "0"}
-    # The image's haproxy is user 99. On the node, that name has another number.
+    # The image's haproxy runs as user 99. A user of the same name on the node would have another ID.
     - {path: /run/haproxy-apiserver-lb, owner: "99"}
   loop_control:
     label: "{{ item.path }}"

@@ -1,1 +1,1 @@
-restart_all: { type: bool, description: Whether all parts of the control plane restart }
+restart_all: { type: bool, description: Whether all components of the control plane restart }

@@ -1,4 +1,4 @@
-# Makes the components of a control plane run with its current certificates.
+# Renews the certificates of a control plane, and restarts the components that use them.
 - name: Check whether certificates expire soon or are newer than their components
   node_operation:
     operation: "{{ 'renew_certificates' if certificates_renew else 'restart' }}"

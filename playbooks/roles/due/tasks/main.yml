@@ -118,5 +118,5 @@
     - name: Report a kube-vip that differs from the inventory
       due:
         playbook: bootstrap.yml
-        reason: its kube-vip has other settings than the inventory, or is of another version of hlb
+        reason: its kube-vip has other settings than the inventory, or was written by another version of hlb
       when: kube_vip_pod is changed

@@ -15,7 +15,7 @@
   assert:
     that: encryption_source_file.stat.exists or not encryption_own_file.stat.exists
     fail_msg: >-
-      {{ inventory_hostname }} has {{ hlb_cluster.encryption_file }}, and {{ encryption_source }} has not, so its keys belong to a former cluster.
+      {{ inventory_hostname }} has {{ hlb_cluster.encryption_file }}, but {{ encryption_source }} does not, so these keys belong to an earlier cluster.
       Move the file away, and keep it as long as you keep snapshots of that cluster
     quiet: true
 

@@ -1,4 +1,4 @@
-# An API server looks at the file once a minute.
+# An API server checks the file once a minute.
 - name: Wait until the API server has loaded the encryption configuration
   encryption_loaded:
     path: "{{ hlb_cluster.encryption_file }}"

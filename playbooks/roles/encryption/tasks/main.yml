@@ -26,7 +26,7 @@
   register: encryption_plan
   run_once: true
 
-- name: Generate the new key, or read that of an unfinished rotation
+- name: Generate a new key, or read the key of an unfinished rotation
   encryption_key:
     path: "{{ hlb_cluster.encryption_file }}"
     name: "{{ encryption_plan.key }}"

@@ -1,5 +1,5 @@
 # Gives every host of the play:
-#   living_control_plane        a control plane whose etcd answers, for all questions about the cluster and changes of it
+#   living_control_plane        a control plane whose etcd answers, to which tasks on the cluster are delegated
 #   living_control_plane_info   what cluster_info found there about etcd
 # It need not be the first one of the inventory, which may be dead.
 - name: Query etcd on every control plane
@@ -27,11 +27,11 @@
   assert:
     that: living_control_plane != ''
     fail_msg: >-
-      etcd answers on 0 of {{ groups['control_plane'] | length }} control planes, 1 must. See "hlb status".
-      Where its quorum is lost for good, take the machines that are gone out of the inventory and run etcd-restore.yml
+      etcd answers on 0 of {{ groups['control_plane'] | length }} control planes, and at least 1 must answer. See "hlb status".
+      If its quorum is permanently lost, remove the dead machines from the inventory and run etcd-restore.yml
   run_once: true
 
-- name: Record its answer
+- name: Record the state of etcd that this control plane reports
   set_fact:
     living_control_plane_info: "{{ hostvars[living_control_plane].living_control_plane_answer }}"
   run_once: true

@@ -1,6 +1,6 @@
 # The operation: a file of tasks, by its absolute path or relative to this role. It runs while the node is out of service.
 maintenance_operation: ""
-# A file of tasks that run before, while the node still serves.
+# A file of tasks that run before the operation, while the node still serves.
 maintenance_preparation: ""
 # Whether the operation is due on this node. If not, the role only puts the node back into service after an interrupted run.
 maintenance_due: true

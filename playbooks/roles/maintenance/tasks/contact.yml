@@ -10,7 +10,7 @@
   disrupts: nothing
   register: maintenance_answers
 
-- name: Choose the contact
+- name: Choose a control plane, preferably one that is ready
   set_fact:
     maintenance_contact: "{{ (maintenance_ready + maintenance_other_control_planes + [hlb_node.name]) | first }}"
   vars:

@@ -14,7 +14,7 @@
   register: maintenance_kube_vip
   when: hlb_cluster.lb_placement == 'kube_vip'
 
-# A running one stays as it is: return-to-service.yml visits all control planes at once, and only one of them may restart at a time.
+# A running kube-vip is not touched: return-to-service.yml visits all control planes at once, and only one of them may restart at a time.
 - name: Start kube-vip
   import_role:
     name: kube_vip

@@ -1,6 +1,6 @@
 # Gives every host of the play:
 #   membership_node   what node_info found on the host itself: joined, control_plane, node_name, version, ...
-#   membership        exists: whether there is a cluster; contact: a living control plane, for tokens and questions; ready: all
+#   membership        exists: whether there is a cluster; contact: a ready control plane for requests; ready: all such hosts
 # It stops the play before the first change if it is uncertain whether a cluster exists, because a second one would receive some
 # requests of every balancer. It also stops if the inventory differs from the running cluster in settings that only another
 # playbook can change. The rules are in src/cluster/rules/membership.ts.

@@ -5,7 +5,7 @@
   run_once: true
   when: membership.exists or not ansible_check_mode
 
-- name: Install the script that keeps the routes to the pods of other nodes
+- name: Install the script that maintains the routes to the pods of other nodes
   copy:
     src: hlb-pod-network
     dest: /usr/local/sbin/hlb-pod-network
@@ -28,7 +28,7 @@
         WantedBy: multi-user.target
   register: network_unit
 
-# Routes and rules stay while it restarts. A handler would run only after the proof.
+# Routes and rules stay while it restarts. A handler would run only after the test of the network.
 - name: Start and enable the service of the pod network
   systemd:
     name: hlb-pod-network

@@ -9,7 +9,7 @@
     node_ips: "{{ hlb_node.node_ips }}"
   register: network_host
 
-- name: Check that the pod network suits the nodes
+- name: Check that the pod network can work on the nodes
   pod_network:
     plugin: "{{ hlb_cluster.network_plugin }}"
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'network_host') | list }}"

@@ -1,4 +1,4 @@
-# Gives the cluster the pod network that check.yml has chosen, and proves that it works.
+# Gives the cluster the pod network that check.yml has chosen, and tests it.
 - name: Prepare the node for the pod network
   import_tasks: node.yml
 
@@ -16,7 +16,7 @@
   import_tasks: ready.yml
   when: network_choice.install == 'manifest'
 
-- name: Prove that pods start, reach each other and the API, and resolve names
+- name: Test that pods start, reach each other and the API, and resolve names
   network_proof:
     image: "{{ hlb_cluster.network_proof_image }}"
     timeout: "{{ hlb_cluster.network_proof_seconds }}"

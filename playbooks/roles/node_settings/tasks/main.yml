@@ -1,4 +1,4 @@
-# Gives the Node of each host what the inventory says and only the API can set: labels, taints and a serving certificate.
+# Sets the labels and taints of each Node from the inventory, and approves the serving certificate of its kubelet.
 # The caller names a control plane whose API server is ready in "node_settings_contact".
 - name: Set the labels and taints of the Node
   labels_and_taints:

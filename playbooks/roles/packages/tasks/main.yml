@@ -16,7 +16,7 @@
         mode: "0644"
       register: packages_repository
 
-- name: Bring the package files to the node
+- name: Provide the package files on the node
   when: packages_folder | length > 0
   block:
     - name: Create a directory for the package files

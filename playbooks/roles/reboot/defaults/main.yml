@@ -1,2 +1,2 @@
-# Reboots every node, not only those whose packages ask for it.
+# Reboots every node, not only those whose packages require it.
 reboot_all: false

@@ -1,1 +1,1 @@
-reboot_all: { type: bool, description: "Whether all nodes reboot, also those that do not ask for it" }
+reboot_all: { type: bool, description: "Whether all nodes reboot, even if their packages do not require it" }

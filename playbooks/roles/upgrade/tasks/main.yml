@@ -1,4 +1,4 @@
-# Brings one node to the version of the inventory. upgrade.yml runs reachable.yml, check.yml and download.yml on all nodes first.
+# Upgrades one node to the version in the inventory. upgrade.yml runs reachable.yml, check.yml and download.yml on all nodes first.
 - name: Choose a control plane for requests to the cluster
   import_role:
     name: maintenance
