@@ -2,16 +2,16 @@
 # Evicts the pods of nodes and cordons the nodes, until you put them back into service. Static pods stay.
 #
 #   hlb play drain-node.yml -i inventory --limit worker1
-#   hlb play drain-node.yml -i inventory --limit worker1 -e take_back=true
+#   hlb play drain-node.yml -i inventory --limit worker1 -e uncordon=true
 
 - name: Drain the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   serial: 1
   vars_schema:
-    take_back: { type: bool, description: Whether the nodes are uncordoned instead of drained }
+    uncordon: { type: bool, description: Whether the nodes are uncordoned instead of drained }
   vars:
-    take_back: false
+    uncordon: false
   tasks:
     - name: Check that --limit names the nodes
       assert:
@@ -31,17 +31,17 @@
         name: "{{ hlb_node.node_name }}"
         state: uncordoned
       delegate_to: "{{ maintenance_contact }}"
-      when: take_back | bool
+      when: uncordon | bool
 
     - name: Drain the node
       import_role:
         name: maintenance
         tasks_from: evict
-      when: not take_back | bool
+      when: not uncordon | bool
 
     # The next maintenance would uncordon a node that has hlb's annotation.
     - name: Remove hlb's annotation, so that later runs keep the node cordoned
       command: kubectl --kubeconfig=/etc/kubernetes/admin.conf annotate node {{ hlb_node.node_name }} hlb/cordoned-
       delegate_to: "{{ maintenance_contact }}"
       disrupts: nothing
-      when: not take_back | bool and maintenance_evicted.own
+      when: not uncordon | bool and maintenance_evicted.own

@@ -70,7 +70,7 @@ describe('the playbooks that come with hlb', () => {
         .split('\n')
         .filter((line) => /^ *when:|\{% if|{{.* if /.test(line)),
     );
-    const switches = /\b(kubernetes_packages|local_storage_isolation|restart_all|reboot_all|take_back)\b(?! \| bool)/;
+    const switches = /\b(kubernetes_packages|local_storage_isolation|restart_all|reboot_all|uncordon)\b(?! \| bool)/;
     expect(conditions.filter((line) => switches.test(line))).toEqual([]);
   });
 

@@ -149,7 +149,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     expect((await ranHlb(['status', '-i', cluster.lab.inventory])).stdout).not.toContain('DRAIN');
     await cluster.ok('cp1', 'systemctl start ssh');
     expect(await schedulable()).toBe(false);
-    await losesNothing('drain-node.yml', ['--limit', 'w1', '-e', 'take_back=true']);
+    await losesNothing('drain-node.yml', ['--limit', 'w1', '-e', 'uncordon=true']);
     expect(await schedulable()).toBe(true);
   });
 

@@ -78,7 +78,7 @@ const drain: Story = {
         await changes('drain-node.yml', '--limit', node);
         expect(await evictable()).not.toContain(node);
         expect((await nodesOf(cluster, 'cp2')).filter(({ cordoned }) => cordoned)).toMatchObject([{ name: node }]);
-        await changes('drain-node.yml', '--limit', node, '-e', 'take_back=true');
+        await changes('drain-node.yml', '--limit', node, '-e', 'uncordon=true');
       });
     } finally {
       await cluster.ok('cp1', 'systemctl start ssh');
