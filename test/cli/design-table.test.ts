@@ -37,6 +37,7 @@ describe('api_port on the group control_plane', () => {
   });
 });
 
+// test/unit/cluster/rules/plan.test.ts holds that its certificates are judged like those of the others.
 describe('A control plane in the group retiring', () => {
   it('is a control plane that the balancers no longer list', async () => {
     expect(await seenBy('cp2', 'hlb_node', inventory('[retiring]', 'cp2'))).toMatchObject({
