@@ -8,7 +8,13 @@ import { isRoot } from '../rig/users.ts';
 /** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl and ip. */
 async function project(file: string): Promise<HlbRig> {
   const rig = await setupHlb({
-    hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[all:vars]', 'lb_placement=kube_vip', 'vip_address=10.9.9.9'),
+    hosts: lines(
+      '[control_plane]',
+      'cp1 ansible_connection=local',
+      '[all:vars]',
+      'lb_placement=kube_vip',
+      'vip_address=10.9.9.9',
+    ),
     'play.yml': lines(
       '- hosts: control_plane',
       '  gather_facts: false',
@@ -46,6 +52,8 @@ describe('the role kube_vip', () => {
 
 /** What the earlier tasks of due.yml would have found on a healthy control plane. */
 const healthy = {
+  due_contact: '',
+  due_node: { joined: true },
   due_found: { findings: [], ready: [], working: { cp1: { compare_balancer: false, compare_kube_vip: true } } },
 };
 

@@ -117,8 +117,10 @@ export function etcd(numbers: readonly number[], down: readonly number[] = []): 
 /** The Nodes of all hosts; null deletes one. */
 export function nodes(changes: Readonly<Record<string, Partial<KubeNode> | null>> = {}): ClusterState['nodes'] {
   const usual: KubeNode = { ready: true, version, cordoned_by_hlb: false, labels: {}, annotations: {}, taints: [] };
+  const taints = [{ key: 'node-role.kubernetes.io/control-plane', value: '', effect: 'NoSchedule' }];
+  const of = (name: string): KubeNode => ({ ...usual, ...(name.startsWith('cp') ? { taints } : {}), ...changes[name] });
   const kept = hosts.filter((name) => changes[name] !== null);
-  return answered(Object.fromEntries(kept.map((name) => [name, { ...usual, ...changes[name] }])));
+  return answered(Object.fromEntries(kept.map((name) => [name, of(name)])));
 }
 
 export const api: ClusterState = { version: answered(version), nodes: nodes(), etcd: etcd([1, 2, 3]) };
