@@ -91,7 +91,7 @@
 
     - name: Wait until the old balancer has stopped
       wait_for:
-        port: 16444
+        port: "{{ hlb_node.lb_health_port }}"
         state: stopped
         timeout: 120
       when: migration.moves

@@ -408,7 +408,7 @@ export const HostSettings = z.object({
   }),
   kubelet_flags: setting(flags.default([]), {
     topic: 'Kubernetes',
-    description: 'Flags of kubelet that have no field in "kubelet_config", without their dashes.',
+    description: 'Flags of kubelet that have no field in "kubelet_config". They may be a mapping, such as {v: 2}.',
     change: configured,
   }),
   vip_interface: setting(filledText.default('eth0'), {
@@ -419,7 +419,7 @@ export const HostSettings = z.object({
   lb_health_port: setting(port.default(defaultPlace.healthPort), {
     topic: 'Balancers',
     description: 'The port on the loopback address at which a balancer reports its state.',
-    change: refused('The guards would not find the balancers that run.'),
+    change: refused('The guards would not find the balancers that run, and would stop every rollout.'),
   }),
 });
 export type HostSettings = z.output<typeof HostSettings>;

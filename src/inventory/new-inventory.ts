@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { ClusterSettings, settings } from '../cluster/settings.ts';
 
 /** A host of the new project. */
 export interface NewHost {
@@ -21,9 +22,13 @@ export interface NewProject {
 }
 
 /** Returns the text of `inventory.yml`. */
-export function inventoryText({ controlPlanes, workers, balancers = [], connection }: NewProject): string {
+export function inventoryText(
+  clusterName: string,
+  { controlPlanes, workers, balancers = [], connection }: NewProject,
+): string {
   const group = (name: string, hosts: readonly NewHost[]): string =>
     stringify({ [name]: { hosts: Object.fromEntries(hosts.map((host) => [host.name, hostVars(host)])) } });
+  const { kubernetes_version } = ClusterSettings.parse({});
   return [
     '# The hosts of the cluster. "hlb inventory --graph" shows what hlb reads here.\n',
     group('control_plane', controlPlanes),
@@ -31,10 +36,17 @@ export function inventoryText({ controlPlanes, workers, balancers = [], connecti
     group('workers', workers),
     '\n',
     ...(balancers.length === 0 ? [] : [group('balancers', balancers), '\n']),
-    stringify({ all: { vars: { ...connection, kubernetes_version: 'v1.34.9' } } }),
-    '    # Other settings, such as lb_placement and pod_subnet: "hlb playbooks copy bootstrap.yml" brings them with\n',
-    '    # their defaults in roles/cluster/defaults/main.yml.\n',
+    stringify({ all: { vars: { ...connection, cluster_name: clusterName, kubernetes_version } } }),
+    '\n    # Examples of common settings. "hlb doc settings" lists all of them, with their defaults.\n',
+    ...[...settings.values()].flatMap(({ name, example, description }) =>
+      example === undefined ? [] : ['\n', ...wrapped(description), `    # ${name}: ${example}\n`],
+    ),
   ].join('');
+}
+
+/** Returns a text as lines of a comment. Two signs tell them from the lines that the operator may uncomment. */
+function wrapped(text: string): readonly string[] {
+  return (text.match(/\S.{0,109}(?=\s|$)/g) ?? []).map((line) => `    ## ${line}\n`);
 }
 
 function hostVars({ address, nodeAddress, connection }: NewHost): Record<string, string | number> | null {

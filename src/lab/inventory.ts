@@ -60,7 +60,7 @@ export function writeInventory(path: string, { name, hosts, user, access, vars }
       `${head(name)}; "hlb lab down" removes it.\n${advice}\n${stringify(vars, { lineWidth: 0 })}`,
     );
   }
-  put('', path, inventoryText({ ...groups, connection: loginAs(user) }));
+  put('', path, inventoryText(name, { ...groups, connection: loginAs(user) }));
 }
 
 /** Removes the two files if the lab wrote them, and the folders that are empty then. Files of the user stay. */

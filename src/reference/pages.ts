@@ -10,10 +10,12 @@ import { holderName, type Keyword, keywords } from '../playbook/keywords.ts';
 import type { CodeEntry } from '../core/diagnostic.ts';
 import { guardPage, modulePage } from './module-page.ts';
 import type { Page } from './page.ts';
+import { settingsPage } from './settings-page.ts';
 
 /** Returns every page of the reference, by its path below docs/reference without the extension. */
 export function referencePages(explanations: ReadonlyMap<string, CodeEntry>): ReadonlyMap<string, Page> {
   return new Map<string, Page>([
+    ['settings', settingsPage()],
     ['modules', modulesPage()],
     ...builtinModules.map((module) => [`modules/${module.name}`, modulePage(module)] as const),
     ['guards', guardsPage()],

@@ -10,6 +10,14 @@ describe('hlb doc', () => {
     expect((await hlb(['doc', 'ansible.builtin.ping'])).stdout).toBe(stdout);
   });
 
+  it('prints all settings, or one', async () => {
+    const { hlb } = await setupHlb();
+    expect((await hlb(['doc', 'settings'])).stdout).toMatch(
+      /^kubelet_config\n.*\n {4}mapping; per host; default: \{\}\n/m,
+    );
+    expect((await hlb(['doc', 'api_port'])).stdout).toMatch(/^setting api_port\n.*default: 6443\n.*Refused\./s);
+  });
+
   it('prints everything that bears a name', async () => {
     const { hlb } = await setupHlb();
     const { stdout } = await hlb(['doc', 'vars']);
@@ -32,6 +40,16 @@ describe('hlb doc', () => {
 });
 
 describe('hlb schema', () => {
+  it('offers the settings and their values in files of variables', async () => {
+    const { hlb } = await setupHlb();
+    expect(JSON.parse((await hlb(['schema', 'vars'])).stdout)).toMatchObject({
+      properties: {
+        cgroup_driver: { anyOf: [{ enum: ['systemd', 'cgroupfs'] }, {}] },
+        kubeadm_config: { anyOf: [{ properties: { apiServer: { properties: { certSANs: {} } } } }, {}] },
+      },
+    });
+  });
+
   it('prints the schema of each kind of file', async () => {
     const { hlb } = await setupHlb();
     for (const kind of ['playbook', 'tasks', 'handlers', 'inventory', 'vars']) {

@@ -19,6 +19,24 @@ describe('hlb init', () => {
     expect(await hlb(['check', 'bootstrap.yml'])).toMatchObject({ code: 0 });
   });
 
+  it('names the cluster after its folder, and writes examples that hlb check accepts', async () => {
+    const { hlb, read, write } = await setupHlb();
+    await hlb(['init', 'prod', '--control-plane', 'cp1=192.0.2.11', '--workers', 'w1=192.0.2.21']);
+    await write('prod/inventory.yml', (await read('prod/inventory.yml')).replaceAll(/# (\w+: )/g, '$1'));
+    const { stdout } = await hlb(['vars', 'w1', 'hlb_cluster', '-i', 'prod/inventory.yml', '--json']);
+    expect(JSON.parse(stdout)).toMatchObject({
+      hlb_cluster: { value: { cluster_name: 'prod', common_kubelet_config: { maxPods: 200 } } },
+    });
+    expect(await hlb(['check', 'bootstrap.yml', '-i', 'prod/inventory.yml'])).toMatchObject({ code: 0 });
+  });
+
+  it('keeps snapshots and kubeconfigs out of git, and keeps the lines of an existing .gitignore', async () => {
+    const { hlb, read } = await setupHlb({ '.gitignore': '*.log\nkubeconfig' });
+    await hlb(['init', '--control-plane', 'cp1']);
+    const patterns = (await read('.gitignore')).split('\n').filter((line) => /^[^#]/.test(line));
+    expect(patterns).toEqual(['*.log', 'kubeconfig', 'snapshots/', '*.kubeconfig']);
+  });
+
   it('asks for the hosts on a terminal', async () => {
     const { onTerminal, read } = await setupHlb();
     const { child, said, ended } = onTerminal(['init']);

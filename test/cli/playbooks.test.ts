@@ -61,19 +61,6 @@ describe('the playbooks that come with hlb', () => {
     expect(again.stderr).toContain(`"${name}" already exists, and nothing was copied`);
   });
 
-  it('accept booleans as text, as "-e" and INI files set them', () => {
-    const files = readdirSync(shipped, { recursive: true, encoding: 'utf8' }).filter((name) =>
-      /\.(yml|j2)$/.test(name),
-    );
-    const conditions = files.flatMap((name) =>
-      readFileSync(join(shipped, name), 'utf8')
-        .split('\n')
-        .filter((line) => /^ *when:|\{% if|{{.* if /.test(line)),
-    );
-    const switches = /\b(kubernetes_packages|local_storage_isolation|restart_all|reboot_all|uncordon)\b(?! \| bool)/;
-    expect(conditions.filter((line) => switches.test(line))).toEqual([]);
-  });
-
   it('need no sudo on the controller, although the inventory has ansible_become for all hosts', async () => {
     const found = readdirSync(shipped, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.yml'))

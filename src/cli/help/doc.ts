@@ -1,3 +1,4 @@
+import { settings } from '../../cluster/settings.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { filters } from '../../expr/filters/registry.ts';
@@ -13,6 +14,7 @@ import { problem } from '../problem.ts';
 import { guardPage, modulePage } from '../../reference/module-page.ts';
 import { type Page, plainText } from '../../reference/page.ts';
 import { definitionPage, keywordPage } from '../../reference/pages.ts';
+import { settingPage, settingsPage } from '../../reference/settings-page.ts';
 import type { System } from '../../system/system.ts';
 
 /** Runs `hlb doc [NAME]`: prints all pages for a name, or lists all names. */
@@ -39,7 +41,10 @@ function pagesOf(name: string): readonly Page[] {
   const found = { filter: filters.get(name), test: tests.get(name), lookup: lookups.get(name) };
   const guard = builtinGuards.find((one) => one.name === name);
   const called = functions.find((one) => one.name === name);
+  const setting = settings.get(name);
   return [
+    ...(name === 'settings' ? [settingsPage()] : []),
+    ...(setting === undefined ? [] : [settingPage(setting)]),
     ...(module === undefined ? [] : [modulePage(module)]),
     ...(guard === undefined ? [] : [guardPage(guard)]),
     ...(keyword === undefined ? [] : [keywordPage(keyword)]),
@@ -51,6 +56,7 @@ function pagesOf(name: string): readonly Page[] {
 /** Returns the names of all pages, by kind. */
 export function allNames(): ReadonlyMap<string, readonly string[]> {
   return new Map<string, readonly string[]>([
+    ['settings', ['settings', ...settings.keys()]],
     ['modules', builtinModules.map((module) => module.name)],
     ['guards', builtinGuards.map((guard) => guard.name)],
     ['keywords', keywords.map((keyword) => keyword.name)],

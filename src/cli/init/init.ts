@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { loadInventory } from '../../inventory/load.ts';
@@ -11,7 +11,7 @@ import { runProgram } from '../../system/run-program.ts';
 import { projectFile } from '../settings/project-file.ts';
 import type { System } from '../../system/system.ts';
 import { convertInventory } from './convert.ts';
-import { firstPlaybook, readHosts, settingsText } from './project-text.ts';
+import { firstPlaybook, gitignoreText, readHosts, settingsText } from './project-text.ts';
 
 /** The options of `hlb init`. */
 export interface InitOptions {
@@ -25,7 +25,7 @@ export interface InitOptions {
 
 const inventoryFile = 'inventory.yml';
 
-/** Runs `hlb init`, which writes the files of a new project. Never overwrites a file. */
+/** Runs `hlb init`, which writes the files of a new project. Never overwrites a file, but adds lines to a .gitignore. */
 export async function init(folder: string, options: InitOptions, system: System): Promise<number> {
   const refuse = (diagnostics: readonly Diagnostic[]): number => {
     writeDiagnostics(diagnostics, { output: system.err, format: 'text', color: system.err.color });
@@ -46,8 +46,13 @@ export async function init(folder: string, options: InitOptions, system: System)
   const files: Record<string, string> =
     'inventory' in project
       ? { [projectFile]: settingsText(relative(resolve(folder), resolve(project.inventory)) || '.') }
-      : { [projectFile]: settingsText(inventoryFile), [inventoryFile]: inventoryText(project) };
+      : {
+          [projectFile]: settingsText(inventoryFile),
+          [inventoryFile]: inventoryText(basename(resolve(folder)), project),
+        };
   files['first.yml'] = firstPlaybook;
+  const gitignore = join(folder, '.gitignore');
+  files['.gitignore'] = gitignoreText(existsSync(gitignore) ? readFileSync(gitignore, 'utf8') : '');
   for (const [name, text] of Object.entries(files)) {
     const path = join(folder, name);
     mkdirSync(dirname(path), { recursive: true });

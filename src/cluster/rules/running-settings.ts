@@ -1,4 +1,5 @@
 import { addTo } from '../../core/lists-by-key.ts';
+import { type ClusterSettings, settings } from '../settings.ts';
 import type { NodeState } from '../state.ts';
 import type { Refusal } from './create-or-join.ts';
 import type { RuleCluster } from './rule.ts';
@@ -9,47 +10,40 @@ interface Setting {
   readonly running: (state: NodeState) => string | number;
   readonly what: string;
   /** The variables that determine the setting. */
-  readonly variables: string;
-  /** How to change the setting of a running cluster. */
-  readonly help: string;
+  readonly variables: readonly (keyof ClusterSettings)[];
 }
 
-const settings: readonly Setting[] = [
+const compared: readonly Setting[] = [
   {
     wanted: (cluster) => cluster.endpoint,
     running: (state) => state.endpoint,
     what: 'the endpoint of the cluster',
-    variables: 'lb_placement, lb_port, vip_address, vip_name, control_plane_endpoint',
-    help: 'migrate-balancers.yml moves the nodes to another "lb_port" while both are served; another address needs a new cluster',
+    variables: ['lb_placement', 'lb_port', 'vip_address', 'vip_name', 'control_plane_endpoint'],
   },
   {
     wanted: (cluster) => cluster.api_port,
     running: (state) => state.api_port,
     what: 'the port of the API server',
-    variables: 'api_port',
-    help: 'the API servers listen on the old one, and no balancer would find them',
+    variables: ['api_port'],
   },
   {
     wanted: (cluster) => cluster.kubernetes_version,
     // Workers may be older than the control planes.
     running: (state) => (state.control_plane ? state.version : ''),
     what: 'the version of Kubernetes',
-    variables: 'kubernetes_version',
-    help: 'upgrade.yml upgrades the nodes, one after the other',
+    variables: ['kubernetes_version'],
   },
   {
     wanted: (cluster) => cluster.cgroup_driver,
     running: (state) => state.cgroup_driver,
     what: 'the cgroup driver',
-    variables: 'cgroup_driver',
-    help: 'kubelet and containerd of a running node must change it together, without pods: drain and reinstall the node',
+    variables: ['cgroup_driver'],
   },
   {
     wanted: (cluster) => cluster.lb_placement,
     running: (state) => state.balancer,
     what: 'the placement of the balancer',
-    variables: 'lb_placement',
-    help: 'migrate-balancers.yml moves the balancers between static_pod and service, one node at a time',
+    variables: ['lb_placement'],
   },
 ];
 
@@ -59,7 +53,7 @@ const settings: readonly Setting[] = [
  */
 export function settingsRefusal(cluster: RuleCluster, states: ReadonlyMap<string, NodeState>): Refusal | undefined {
   const joined = [...states].filter(([, state]) => state.joined);
-  const problems = settings.flatMap(({ wanted, running, what, variables, help }) => {
+  const problems = compared.flatMap(({ wanted, running, what, variables }) => {
     const want = comparable(wanted(cluster));
     if (want === undefined) return [];
     const found = new Map<string, string[]>();
@@ -71,12 +65,18 @@ export function settingsRefusal(cluster: RuleCluster, states: ReadonlyMap<string
     const values = [...found].map(
       ([value, hosts]) => `${value} on ${hosts.slice(0, 3).join(', ')}${hosts.length > 3 ? ' …' : ''}`,
     );
-    return [{ message: `${what} is ${values.join(' and ')}, and the inventory says ${want} (${variables})`, help }];
+    return [
+      {
+        message: `${what} is ${values.join(' and ')}, and the inventory says ${want} (${variables.join(', ')})`,
+        variables,
+      },
+    ];
   });
   if (problems.length === 0) return undefined;
+  const effects = problems.flatMap(({ variables }) => variables.map((name) => settings.get(name)?.change.effect));
   return {
     message: `The cluster runs with other settings, which this playbook does not change: ${problems.map((one) => one.message).join('; ')}`,
-    help: `Set the variables to what runs. To change them: ${problems.map((one) => one.help).join('; ')}`,
+    help: ['Set the variables to what runs.', ...new Set(effects)].join(' ').replace(/\.$/, ''),
   };
 }
 

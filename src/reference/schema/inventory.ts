@@ -1,7 +1,9 @@
+import { settings } from '../../cluster/settings.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { type ConnectionVariable, connectionVariables } from '../../engine/connection/connection-variables.ts';
 import type { JsonSchema } from '../../module/params-schema.ts';
 import { draft } from '../../playbook/schema/playbook.ts';
+import { settingSchema } from '../settings-page.ts';
 
 /** Returns the JSON Schema of a YAML inventory. */
 export function inventorySchema(): JsonSchema {
@@ -39,7 +41,8 @@ export function variablesSchema(): JsonSchema {
 }
 
 function variables(): JsonSchema {
-  return { type: ['object', 'null'], properties: connectionProperties() };
+  const ofCluster = Object.fromEntries([...settings].map(([name, setting]) => [name, settingSchema(setting)]));
+  return { type: ['object', 'null'], properties: { ...connectionProperties(), ...ofCluster } };
 }
 
 function connectionProperties(): JsonObject {

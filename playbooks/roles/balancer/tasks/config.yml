@@ -4,6 +4,7 @@
     servers: "{{ hlb_cluster.api_servers }}"
     bind: "{{ hlb_node.balancer_address }}"
     port: "{{ hlb_cluster.lb_port }}"
+    health_port: "{{ hlb_node.lb_health_port }}"
     other_ports: "{{ balancer_other_ports }}"
     keep_loaded: "{{ balancer_keep_loaded }}"
     min_up: "{{ balancer_min_up }}"

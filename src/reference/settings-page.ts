@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { type Setting, settings, topics } from '../cluster/settings.ts';
+import { type JsonSchema, parametersOf } from '../module/params-schema.ts';
+import type { Page } from './page.ts';
+
+export function settingsPage(): Page {
+  const all = [...settings.values()];
+  return {
+    title: 'Settings',
+    parts: [
+      {
+        kind: 'text',
+        text: [
+          'Set them in the inventory, in `group_vars` or `host_vars`, or with `-e`.',
+          'A setting has one value in the whole cluster, unless it is marked "per host".',
+          'Mappings merge over all their definitions, and `null` removes a key.',
+        ].join('\n'),
+      },
+      ...topics.flatMap((topic): Page['parts'] => [
+        { kind: 'heading', text: topic },
+        {
+          kind: 'table',
+          head: ['setting', 'meaning', 'takes', 'another value on a running cluster'],
+          rows: all.filter((one) => one.topic === topic).map(settingRow),
+        },
+      ]),
+    ],
+  };
+}
+
+export function settingPage(setting: Setting): Page {
+  const [, description = '', takes = '', change = ''] = settingRow(setting);
+  const rows = [
+    ['takes', takes],
+    ['another value on a running cluster', change],
+  ];
+  return {
+    title: `setting ${setting.name}`,
+    parts: [
+      { kind: 'text', text: description },
+      { kind: 'table', head: [], rows },
+    ],
+  };
+}
+
+function settingRow(setting: Setting): readonly string[] {
+  const { name, description, perHost, computedDefault, schema, change } = setting;
+  const fallback = computedDefault ?? `\`${JSON.stringify(schema.parse(undefined))}\``;
+  const takes = [typeText(setting), ...(perHost ? ['per host'] : []), `default: ${fallback}`];
+  return [
+    `\`${name}\``,
+    description,
+    takes.join('; '),
+    change.kind === 'refused' ? `Refused. ${change.effect}` : change.effect,
+  ];
+}
+
+const asParameter = ({ schema }: Setting) => parametersOf({ params: z.object({ value: schema }) })[0];
+
+function typeText(setting: Setting): string {
+  const { type = '', schema = {} } = asParameter(setting) ?? {};
+  // The fields of Kubernetes' configurations are too many for a cell.
+  return schema['type'] === 'object' && schema['additionalProperties'] !== false ? 'mapping' : type;
+}
+
+/**
+ * Returns the schema from which an editor completes a setting. It rejects nothing: the value may be a template, or a variable of
+ * the same name in a playbook that has nothing to do with a cluster.
+ */
+export function settingSchema(setting: Setting): JsonSchema {
+  return {
+    description: `${setting.description} ${setting.change.effect}`,
+    anyOf: [asParameter(setting)?.schema ?? {}, {}],
+  };
+}
