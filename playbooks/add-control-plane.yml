@@ -26,6 +26,11 @@
         name: network
         tasks_from: check
 
+    - name: Check the settings
+      import_role:
+        name: settings
+        tasks_from: check-join
+
     # kubeadm adds a member only if all others are healthy.
     - name: Check that all members of etcd are healthy
       cluster_check:
@@ -40,7 +45,6 @@
   serial: 1
   max_fail_percentage: 0
   roles:
-    - cluster
     - node
     - role: balancer
       when: hlb_node.runs_balancer

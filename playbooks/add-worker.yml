@@ -35,11 +35,15 @@
         name: network
         tasks_from: check
 
+    - name: Check the settings
+      import_role:
+        name: settings
+        tasks_from: check-join
+
 - name: Join the new workers and verify them
   hosts: joining
   gather_facts: false
   roles:
-    - cluster
     - node
     - role: balancer
       when: hlb_node.runs_balancer

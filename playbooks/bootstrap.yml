@@ -20,11 +20,15 @@
         name: network
         tasks_from: check
 
+    - name: Check the settings
+      import_role:
+        name: settings
+        tasks_from: check-join
+
 - name: Prepare every node
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:
-    - cluster
     - node
 
 - name: Install the API balancers
@@ -42,7 +46,6 @@
   # If the cluster cannot be created, the other hosts cannot join it.
   any_errors_fatal: true
   roles:
-    - cluster
     - role: create_cluster
       when: not membership.exists and inventory_hostname == membership.contact
 
@@ -51,7 +54,6 @@
   gather_facts: false
   serial: 1
   roles:
-    - cluster
     - role: join
       join_as_control_plane: true
 
@@ -59,7 +61,6 @@
   hosts: workers
   gather_facts: false
   roles:
-    - cluster
     - join
 
 # A host receives the CA of the cluster when it joins.

@@ -31,18 +31,8 @@
 
 # configure.yml gives the flags and the mount to every API server whose host has the file.
 - name: Enable encryption in the API servers
-  import_playbook: configure-apiserver.yml
+  import_playbook: configure.yml
   when: hostvars[groups['control_plane'] | first].encryption_plan.needs_flags
-  vars:
-    apiserver_flags:
-      encryption-provider-config: "{{ hlb_cluster.encryption_file }}"
-      encryption-provider-config-automatic-reload: "true"
-    apiserver_volumes:
-      - name: encryption
-        hostPath: "{{ hlb_cluster.encryption_file | dirname }}"
-        mountPath: "{{ hlb_cluster.encryption_file | dirname }}"
-        readOnly: true
-        pathType: Directory
 
 - name: Replace the key
   hosts: control_plane

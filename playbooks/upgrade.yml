@@ -6,6 +6,7 @@
 #
 # 1. hlb checks that all nodes answer, and checks the rules of version skew, etcd and the certificate authorities. Nothing has
 #    changed so far.
+#    It also refuses to erase a hand edit, unless "-e overwrite_edits=true" is given.
 # 2. A snapshot of etcd is saved and copied to this machine.
 # 3. Every node gets the new kubeadm, every control plane the new images. Nothing restarts.
 # 4. The control planes are upgraded one at a time, each drained in every balancer first. The workers follow.
@@ -31,6 +32,18 @@
       import_role:
         name: upgrade
         tasks_from: check
+
+- name: Check that the upgrade keeps all settings
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Look for hand edits, and for changes of the inventory that are not applied
+      import_role:
+        name: settings
+        tasks_from: check
+      vars:
+        settings_before: upgrade
 
 - name: Save a snapshot of etcd
   import_playbook: etcd-snapshot.yml

@@ -161,7 +161,12 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
   const kubernetes =
     version === undefined
       ? // The doubles are installed already, and run no pods.
-        { kubernetes_packages: false, network_plugin: 'none', kube_proxy: false }
+        {
+          kubernetes_packages: false,
+          network_plugin: 'none',
+          kube_proxy: false,
+          kubeadm_config: { dns: { disabled: true } },
+        }
       : {
           kubernetes_version: version,
           pod_subnet: labSubnets.pods,

@@ -5,7 +5,6 @@ export const kubeletKubeconfig = '/etc/kubernetes/kubelet.conf';
 export const bootstrapKubeconfig = '/etc/kubernetes/bootstrap-kubelet.conf';
 export const adminKubeconfig = '/etc/kubernetes/admin.conf';
 export const standaloneDropIn = '/etc/systemd/system/kubelet.service.d/20-standalone.conf';
-export const criSocket = 'unix:///run/containerd/containerd.sock';
 
 /**
  * Returns the flag that makes kubeadm ignore the named preflight errors; none if the list is empty. Modules refuse the

@@ -39,6 +39,7 @@ import cluster_findings from './kubernetes/cluster_findings.ts';
 import cluster_info from './kubernetes/cluster_info.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
 import container_image from './kubernetes/container_image.ts';
+import cluster_config from './kubernetes/cluster_config.ts';
 import crictl_wait from './kubernetes/crictl_wait.ts';
 import due from './kubernetes/due.ts';
 import endpoint_configmaps from './kubernetes/endpoint_configmaps.ts';
@@ -56,12 +57,14 @@ import kube_apply from './kubernetes/kube_apply.ts';
 import kube_node from './kubernetes/kube_node.ts';
 import kube_wait from './kubernetes/kube_wait.ts';
 import kubeadm_certs from './kubernetes/kubeadm_certs.ts';
+import kubeadm_config from './kubernetes/kubeadm_config.ts';
 import kubeadm_init from './kubernetes/kubeadm_init.ts';
 import kubeadm_join from './kubernetes/kubeadm_join.ts';
 import kubeadm_reset from './kubernetes/kubeadm_reset.ts';
 import kubeadm_token from './kubernetes/kubeadm_token.ts';
 import kubeadm_upgrade from './kubernetes/kubeadm_upgrade.ts';
 import kubelet_certificates from './kubernetes/kubelet_certificates.ts';
+import kubelet_info from './kubernetes/kubelet_info.ts';
 import kubelet_standalone from './kubernetes/kubelet_standalone.ts';
 import labels_and_taints from './kubernetes/labels_and_taints.ts';
 import machine_findings from './kubernetes/machine_findings.ts';
@@ -122,6 +125,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     cluster_info,
     cluster_membership,
     container_image,
+    cluster_config,
     crictl_wait,
     due,
     encrypted_secrets,
@@ -141,12 +145,14 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     kube_node,
     kube_wait,
     kubeadm_certs,
+    kubeadm_config,
     kubeadm_init,
     kubeadm_join,
     kubeadm_reset,
     kubeadm_token,
     kubeadm_upgrade,
     kubelet_certificates,
+    kubelet_info,
     kubelet_standalone,
     labels_and_taints,
     machine_findings,

@@ -94,14 +94,16 @@ export function clusterConfiguration(cluster: ClusterConfig): Json {
   };
 }
 
-export async function storeConfig(api: ApiClient, cluster: ClusterConfig, kubelet: Json): Promise<void> {
-  const data = { ClusterConfiguration: stringify(clusterConfiguration(cluster)) };
-  await putObject(api, inSystem('configmaps'), configMap('kubeadm-config', 'kube-system', data));
-  await putObject(
-    api,
-    inSystem('configmaps'),
-    configMap('kubelet-config', 'kube-system', { kubelet: stringify(kubelet) }),
-  );
+export const configMapsOf = (cluster: ClusterConfig, kubelet: Json) => ({
+  kubeadm: configMap('kubeadm-config', 'kube-system', {
+    ClusterConfiguration: stringify(clusterConfiguration(cluster)),
+  }),
+  kubelet: configMap('kubelet-config', 'kube-system', { kubelet: stringify(kubelet) }),
+});
+
+export async function storeConfig(api: ApiClient, cluster: ClusterConfig, kubelet: Json, only = 'all'): Promise<void> {
+  for (const [name, map] of Object.entries(configMapsOf(cluster, kubelet)))
+    if (only === 'all' || only === name) await putObject(api, inSystem('configmaps'), map);
 }
 
 export async function fetchConfig(

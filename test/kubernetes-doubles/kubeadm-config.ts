@@ -45,6 +45,8 @@ export interface NodeConfig {
   readonly ignore: readonly string[];
   /** KubeletConfiguration's own fields, as given. */
   readonly kubelet: Json;
+  /** The directory of the patches. */
+  readonly patches: string | undefined;
   readonly kubeletExtraArgs: Readonly<Record<string, string>>;
   readonly taints: readonly Json[] | undefined;
 }
@@ -183,6 +185,7 @@ export function kubeadmInput(flags: Parsed): KubeadmInput {
       bindPort: typeof bindPort === 'number' ? bindPort : 6443,
       ignore: ignored.map((name) => name.toLowerCase()),
       kubelet: documents.get('KubeletConfiguration') ?? {},
+      patches: textAt(own, 'patches', 'directory') ?? option(flags, 'patches'),
       kubeletExtraArgs: extraArgs(at(own, 'nodeRegistration')),
       taints: taints === undefined ? undefined : listAt(own, 'nodeRegistration', 'taints'),
     },

@@ -243,7 +243,7 @@ export async function init(input: KubeadmInput, withUpload: boolean): Promise<vo
   systemctl('stop', 'kubelet');
   writeKubeletFlags(node);
   writeInstanceConfig();
-  writeKubeletConfig(kubeletConfiguration(cluster, node.kubelet));
+  writeKubeletConfig(kubeletConfiguration(cluster, node.kubelet), node);
   startKubelet();
   print(
     `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${manifestDir}"`,

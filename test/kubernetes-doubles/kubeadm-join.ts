@@ -96,7 +96,7 @@ function startKubeletPhase({ node, trust, kubelet }: Found, token: string, isCon
   if (!existsSync(`${pkiDir}/ca.crt`)) writeNew(`${pkiDir}/ca.crt`, trust.ca ?? '', 0o644);
   systemctl('stop', 'kubelet');
   writeInstanceConfig();
-  writeKubeletConfig(kubelet);
+  writeKubeletConfig(kubelet, node);
   writeKubeletFlags(node);
   startKubelet();
 }

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { stringify } from 'yaml';
-import type { Json } from './json.ts';
+import { parse, stringify } from 'yaml';
+import { type Json, objectAt, toJson } from './json.ts';
 import { authority, writeNew } from './kubeadm-certs.ts';
 import type { NodeConfig } from './kubeadm-config.ts';
 import { pauseTag } from './kubeadm-manifests.ts';
@@ -86,9 +86,17 @@ export function writeInstanceConfig(): void {
   print('[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"');
 }
 
-export function writeKubeletConfig(config: Json): void {
+/** Applies the patches of kubelet. Only top-level fields are merged, and the doubles know no other target. */
+export function patchedKubelet(config: Json, { patches }: NodeConfig): string {
+  const names =
+    patches === undefined ? [] : readdirSync(patches).filter((name) => name.startsWith('kubeletconfiguration'));
+  const parts = names.sort().map((name) => objectAt(toJson(parse(readFileSync(`${patches}/${name}`, 'utf8')))));
+  return stringify(Object.assign({}, config, ...parts));
+}
+
+export function writeKubeletConfig(config: Json, node: NodeConfig): void {
   print('[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"');
-  writeNew('/var/lib/kubelet/config.yaml', stringify(config), 0o644);
+  writeNew('/var/lib/kubelet/config.yaml', patchedKubelet(config, node), 0o644);
 }
 
 export function writeKubeletFlags(node: NodeConfig): void {

@@ -120,11 +120,11 @@ async function upgradeComponents(cluster: ClusterConfig, node: NodeConfig): Prom
   }
 }
 
-function upgradeKubelet(cluster: ClusterConfig, kubelet: Json): void {
+function upgradeKubelet(cluster: ClusterConfig, kubelet: Json, node: NodeConfig): void {
   mkdirSync(`${temporary}/kubeadm-kubelet-config`, { recursive: true });
   print(`[upgrade] Backing up kubelet config file to ${temporary}/kubeadm-kubelet-config/config.yaml`);
   writeFileSync(`${temporary}/kubeadm-kubelet-config/config.yaml`, readFileSync('/var/lib/kubelet/config.yaml'));
-  writeKubeletConfig(kubeletConfiguration(cluster, kubelet));
+  writeKubeletConfig(kubeletConfiguration(cluster, kubelet), node);
   print('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
 }
 
@@ -146,7 +146,7 @@ export async function upgrade(flags: Parsed, node: NodeConfig): Promise<void> {
       await upgradeComponents(cluster, node);
       print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
     } else print('[upgrade/control-plane] Skipping phase. Not a control plane node.');
-    return upgradeKubelet(cluster, kubelet);
+    return upgradeKubelet(cluster, kubelet, node);
   }
   print('[preflight] Running pre-flight checks.');
   readConfigLines('upgrade/config');
@@ -175,6 +175,6 @@ export async function upgrade(flags: Parsed, node: NodeConfig): Promise<void> {
   if (isOn(flags, 'dry-run')) return print('[upgrade/successful] Finished dryrunning successfully!');
   await upgradeComponents(wanted, node);
   await patiently(() => storeConfig(api, wanted, kubelet));
-  upgradeKubelet(wanted, kubelet);
+  upgradeKubelet(wanted, kubelet, node);
   print(`\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${target}".`);
 }

@@ -1,11 +1,20 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { stringify } from 'yaml';
 import { FlagError, isOn, option, type Parsed, parseFlags } from './flags.ts';
 import { ensureLeaf, leaves } from './kubeadm-certs.ts';
+import { apiOf, configMapsOf, kubeletConfiguration, storeConfig } from './kubeadm-cluster.ts';
 import { type KubeadmInput, kubeadmInput, type NodeConfig, readDocuments } from './kubeadm-config.ts';
 import { certsPhase, init, kubeconfigPhase, uploadCertsPhase } from './kubeadm-init.ts';
 import { join } from './kubeadm-join.ts';
-import { kubeconfigUsers } from './kubeadm-kubelet.ts';
-import { componentManifest, components, imageList, manifestDir, writeManifest } from './kubeadm-manifests.ts';
+import { kubeconfigUsers, patchedKubelet } from './kubeadm-kubelet.ts';
+import {
+  componentManifest,
+  components,
+  etcdManifest,
+  imageList,
+  manifestDir,
+  writeManifest,
+} from './kubeadm-manifests.ts';
 import { initChecks, preflight, pullImages } from './kubeadm-preflight.ts';
 import { certs } from './kubeadm-renew.ts';
 import { reset } from './kubeadm-reset.ts';
@@ -78,10 +87,26 @@ function version(flags: Parsed): void {
   );
 }
 
+/** `kubeadm init phase … --dry-run` writes into a directory of its own, and prints objects. */
+function dryRun(name: string | undefined, { cluster, node }: KubeadmInput): void {
+  const write = (file: string, text: string): void =>
+    writeFileSync(`${process.env['KUBEADM_INIT_DRYRUN_DIR']}/${file}.yaml`, text);
+  const kubelet = kubeletConfiguration(cluster, node.kubelet);
+  if (name === 'control-plane') for (const one of components) write(one, componentManifest(one, cluster, node));
+  else if (name === 'etcd')
+    write('etcd', etcdManifest(cluster, node, [`${node.nodeName}=https://${node.advertiseAddress}:2380`]));
+  else if (name === 'kubelet-start') write('config', patchedKubelet(kubelet, node));
+  else if (name === 'upload-config')
+    for (const map of Object.values(configMapsOf(cluster, kubelet)))
+      print(`[dryrun] Attached object:\n${stringify(map)}`);
+  else throw new Exit(1, `error: the double of kubeadm has no dry run of the phase "${name}"`);
+}
+
 /** `kubeadm init phase …`: the phases that people run by themselves. */
 async function phase(flags: Parsed, input: KubeadmInput): Promise<void> {
   const [, , name, what = 'all'] = flags.rest;
   const { cluster, node } = input;
+  if (isOn(flags, 'dry-run')) return dryRun(name, input);
   switch (name ?? '') {
     case 'preflight':
       print('[preflight] Running pre-flight checks');
@@ -101,6 +126,8 @@ async function phase(flags: Parsed, input: KubeadmInput): Promise<void> {
       print(`[control-plane] Creating static Pod manifest for "${component}"`);
       return writeManifest(component, componentManifest(component, cluster, node));
     }
+    case 'upload-config':
+      return storeConfig(apiOf(), cluster, kubeletConfiguration(cluster, node.kubelet), what);
     case 'upload-certs':
       if (!isOn(flags, 'upload-certs')) return print('[upload-certs] Skipping phase. Please see --upload-certs');
       return uploadCertsPhase(input.certificateKey ?? certificateKey(), option(flags, 'kubeconfig'));

@@ -14,8 +14,10 @@ export interface DueWork {
   /** Variables for the playbook. */
   readonly vars: JsonObject;
   /** See the parameter `kind` of the module. */
-  readonly kind: 'due' | 'broken' | 'optional';
-  readonly hosts: readonly { readonly host: string; readonly reason: string }[];
+  readonly kind: Finding['kind'];
+  /** For hand edits: the lines of inventory that would keep them. */
+  readonly keep?: readonly string[];
+  readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change'>[];
 }
 
 const Reported = z.object({ findings: z.array(Finding) });
@@ -38,15 +40,20 @@ export function createDueCollector(): {
       const { data } = Reported.safeParse(event.result);
       if (event.outcome !== 'ok' || data === undefined) return;
       for (const one of data.findings)
-        addTo(groups, JSON.stringify([one.kind, one.playbook ?? '', one.command ?? '', one.vars ?? {}]), one);
+        addTo(groups, JSON.stringify([one.kind, one.playbook ?? '', one.command ?? '', one.vars ?? {}, one.keep]), one);
     },
     work: () => inOrderOfWork([...groups.values()].flatMap(workOf)),
   };
 }
 
 function workOf(findings: readonly Finding[]): readonly DueWork[] {
-  const hosts = findings.map(({ host, reason }) => ({ host, reason }));
-  return findings.slice(0, 1).map(({ playbook, command, vars = {}, kind }) => ({
+  const hosts = findings.map(({ host, reason, change }) => ({
+    host,
+    reason,
+    ...(change === undefined ? {} : { change }),
+  }));
+  return findings.slice(0, 1).map(({ playbook, command, vars = {}, kind, keep }) => ({
+    ...(keep === undefined ? {} : { keep }),
     ...(playbook === undefined ? {} : { playbook }),
     ...(command === undefined || command === '' ? {} : { command }),
     vars,

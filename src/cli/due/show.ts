@@ -29,7 +29,9 @@ export async function showDue(options: ShowDueOptions, given: string, system: Sy
     );
   else print(found, given, options, system);
   if (isBroken(found)) return exitCodes.refused;
-  return options.exitCode === true && dueIn(found).length > 0 ? exitCodes.pending : exitCodes.ok;
+  return options.exitCode === true && found.work.some(({ kind }) => kind === 'due' || kind === 'drift')
+    ? exitCodes.pending
+    : exitCodes.ok;
 }
 
 /** Runs `hlb doctor`, which lists what the hosts lack for hlb's playbooks. */
@@ -101,12 +103,13 @@ function print(
 }
 
 function dueJson(one: PreviewedWork, given: string): object {
-  const { playbook, vars, kind, hosts, margin } = one;
+  const { playbook, vars, kind, hosts, keep, margin } = one;
   return {
     playbook: playbook ?? null,
     vars,
     kind,
     hosts,
+    keep: keep ?? null,
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,
     command: commandOf(one, given) ?? null,

@@ -33,12 +33,14 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
   }
   const due = work.filter((one) => one.kind === 'due');
   const optional = work.filter((one) => one.kind === 'optional');
+  const drift = work.filter((one) => one.kind === 'drift');
   return [
     ...(due.length === 0
       ? [paint('green', 'Nothing is due.')]
       : [`${counted(due.length, 'playbook')} due, in this order:`]),
     ...due.flatMap((one, index) => itemLines(one, options, `${index + 1}. `, paint)),
     ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', options].filter(Boolean).join(' ')}`]),
+    ...driftLines(drift, options, paint),
     ...(optional.length === 0
       ? []
       : ['', '"hlb apply" leaves this to you:', ...optional.flatMap((one) => itemLines(one, options, '  ', paint))]),
@@ -59,14 +61,31 @@ export function doctorText(work: readonly DueWork[], options: string, paint: Pai
   });
 }
 
+function driftLines(drift: readonly DueWork[], options: string, paint: Paint): readonly string[] {
+  if (drift.length === 0) return [];
+  const commands = new Set(drift.flatMap((one) => commandOf(one, options) ?? []));
+  return [
+    '',
+    paint('yellow', 'Drift, which "hlb apply" does not erase:'),
+    ...drift.flatMap(({ keep = [], ...one }) => [
+      ...reasonsOf(one).flatMap((reason) => wrapped(`  ${reason}`, '    ', paint)),
+      ...(keep.length === 0 ? [] : ['    To keep that, merge these lines into the inventory:']),
+      ...keep.map((line) => `      ${line}`),
+    ]),
+    ...[...commands].map((command) => `  To erase the hand edits: ${command}`),
+  ];
+}
+
 function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
   const command = commandOf(one, options);
   const { lowest, refused } = one.margin ?? {};
   const reasons = reasonsOf(one);
+  // Changed settings are a list below the name of their playbook.
+  const inHeading = one.hosts[0]?.change === undefined ? 1 : 0;
   const text = [
-    `${lead}${[one.playbook, reasons[0]].filter((part) => part !== undefined).join(': ')}`,
-    ...reasons.slice(1).map((reason) => `${indent}${reason}`),
+    `${lead}${[one.playbook, ...reasons.slice(0, inHeading)].filter((part) => part !== undefined).join(': ')}`,
+    ...reasons.slice(inHeading).map((reason) => `${indent}${reason}`),
     ...(lowest === undefined || refused !== undefined
       ? []
       : [`${indent}lowest margin: ${counted(lowest.live, 'live API server')} behind the balancer of ${lowest.node}`]),
@@ -78,9 +97,22 @@ function itemLines(one: PreviewedWork, options: string, lead: string, paint: Pai
   ];
 }
 
-/** Groups hosts with the same reason: `cp1, cp2: certificates expire in 41 days`. */
+/**
+ * Groups hosts with the same reason: `cp1, cp2: certificates expire in 41 days`. A changed setting comes first in its line:
+ * `kubelet maxPods: 110 -> 200 on 12 workers; restarts kubelet`.
+ */
 function reasonsOf({ hosts }: DueWork): readonly string[] {
-  const byReason = new Map<string, string[]>();
-  for (const { host, reason } of hosts) addTo(byReason, reason, host);
-  return [...byReason].map(([reason, names]) => `${someNames(inOrder(names), 5)}: ${reason}`);
+  const byReason = new Map<string, DueWork['hosts'][number][]>();
+  for (const one of hosts) addTo(byReason, one.reason, one);
+  return [...byReason].map(([reason, all]) => {
+    const names = inOrder(all.map(({ host }) => host));
+    const change = all[0]?.change;
+    if (change === undefined) return `${someNames(names, 5)}: ${reason}`;
+    if (change.of === 'cluster') return `${reason}; ${change.effect}`;
+    const counts = ['control plane', 'worker'].flatMap((role) => {
+      const count = all.filter((one) => one.change?.of === role).length;
+      return count === 0 ? [] : counted(count, role);
+    });
+    return `${reason} on ${names.length <= 2 ? names.join(' and ') : counts.join(' and ')}; ${change.effect}`;
+  });
 }

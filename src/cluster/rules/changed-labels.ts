@@ -7,7 +7,7 @@ import {
   linesThatKeep,
   type NodeSettings,
 } from '../labels-and-taints.ts';
-import type { Work } from './finding.ts';
+import { handEdits, type Work } from './finding.ts';
 
 interface View {
   readonly cluster: ClusterSettings;
@@ -21,12 +21,10 @@ const playbook = 'configure.yml';
 export const changedLabels = ({ cluster, node, kubeNode }: View): readonly Work[] => {
   if (kubeNode === undefined) return [];
   const { changes, edits, record } = compareNode(cluster, node, kubeNode);
-  const due = changes.map((change): Work => ({ playbook, reason: describeChange(change) }));
+  const change = { of: node.is_control_plane ? 'control plane' : 'worker', effect: 'restarts nothing' } as const;
+  const due = changes.map((one): Work => ({ playbook, reason: describeChange(one), change }));
   // With an outdated record, the next change of the inventory would look like a hand edit.
   if (changes.length === 0 && record !== undefined)
     due.push({ playbook, reason: 'hlb has to record which labels and taints it manages there' });
-  if (edits.length === 0) return due;
-  const lines = linesThatKeep(node, edits).join('; ');
-  const reason = `${edits.map(describeEdit).join('; ')}. To keep that, set for the host: ${lines}`;
-  return [...due, { kind: 'optional', playbook, vars: { overwrite_edits: true }, reason }];
+  return [...due, ...handEdits(edits.map(describeEdit), linesThatKeep(node, edits))];
 };

@@ -3,11 +3,15 @@ import { z } from 'zod';
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
   host: z.string(),
-  kind: z.enum(['due', 'broken', 'optional']),
+  kind: z.enum(['due', 'broken', 'optional', 'drift']),
   reason: z.string(),
   playbook: z.string().exactOptional(),
   command: z.string().exactOptional(),
   vars: z.record(z.string(), z.json()).exactOptional(),
+  /** For a changed setting: whose it is, and what applying it does, such as "restarts kubelet". */
+  change: z.object({ of: z.enum(['control plane', 'worker', 'cluster']), effect: z.string() }).exactOptional(),
+  /** For a hand edit: the lines of inventory that would keep it. */
+  keep: z.array(z.string()).exactOptional(),
 });
 export type Finding = z.output<typeof Finding>;
 
@@ -25,3 +29,13 @@ export function findingsOf<View extends { readonly node: { readonly name: string
     ),
   );
 }
+
+/** Reports hand edits, each in one sentence, with the lines of inventory that keep all of them. */
+export const handEdits = (reasons: readonly string[], keep: readonly string[]): readonly Work[] =>
+  reasons.map((reason) => ({
+    kind: 'drift',
+    reason,
+    keep: [...keep],
+    playbook: 'configure.yml',
+    vars: { overwrite_edits: true },
+  }));

@@ -1,7 +1,5 @@
 /** The shipped playbooks that can be due, in the order in which `hlb apply` runs them. */
 const playbookOrder: readonly string[] = [
-  // First, so that new nodes and an upgrade get the settings of the inventory.
-  'configure.yml',
   'add-control-plane.yml',
   'add-worker.yml',
   'migrate-balancers.yml',
@@ -10,6 +8,8 @@ const playbookOrder: readonly string[] = [
   // The guards of the playbooks below count the API servers that are in service in every balancer.
   'update-backends.yml',
   'return-to-service.yml',
+  // Before the playbooks that let kubeadm use the settings that the cluster stores.
+  'configure.yml',
   'renew-certificates.yml',
   'restart-control-plane.yml',
   'upgrade.yml',

@@ -32,8 +32,10 @@ export function finishedCall(planned: Planned, applied: Applied, diffs: readonly
   const failedAt = applied.outcomes.findIndex((outcome) => outcome.status === 'failed');
   const failedChange = applied.changes[failedAt];
   const failedOutcome = applied.outcomes[failedAt];
+  // The steps of a transaction are the module's own, so it may say what their failure means.
+  const isExplained = failedChange?.kind === 'transaction' && own['failed'] === true;
   const failure: Failure | undefined =
-    failedChange !== undefined && failedOutcome?.status === 'failed'
+    failedChange !== undefined && failedOutcome?.status === 'failed' && !isExplained
       ? changeFailure(failedChange, failedOutcome, call.task.at)
       : own['failed'] === true
         ? { reason: 'command-failed', message: messageOf(own), retry: 'permanent', at: call.task.at }

@@ -1,18 +1,18 @@
 import { z } from 'zod';
+import { components } from '../../cluster/kubeadm-config/files.ts';
 import { containers, file, unit } from '../../host/ask.ts';
-import type { Change, Transaction, WaitUntil } from '../../host/change.ts';
-import { contentOf } from '../../host/content.ts';
+import type { Change, Transaction } from '../../host/change.ts';
 import { quote } from '../../host/quote.ts';
-import { removePath, runShell, writeFile } from '../../module/change.ts';
+import { runShell } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { choice, int, list, optional, path, text, withDefault } from '../../module/params.ts';
+import { choice, int, list, path, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import {
   componentDisrupts,
-  components,
-  healthOf,
+  healthy,
   manifestQueryOf,
   manifestText,
+  stopped,
   stoppedQueryOf,
 } from '../lib/control-plane.ts';
 
@@ -29,19 +29,11 @@ const params = z
       [],
       'Restart only if one of these files, such as a renewed certificate, changed after the container was started',
     ),
-    manifest: optional(
-      text(),
-      'Restart the component with this manifest if the present one differs; the present one is restored if the component does not become healthy',
-    ),
     timeout: withDefault(int({ min: 1 }), 300, 'Seconds that it may take to stop, and again to be healthy'),
   })
   .refine((p) => ['restarted', 'plan'].includes(p.state) || p.if_older_than.length === 0, {
     error: 'Only a restart can depend on the age of files',
     path: ['if_older_than'],
-  })
-  .refine((p) => p.manifest === undefined || (p.state === 'restarted' && p.if_older_than.length === 0), {
-    error: 'Another manifest needs a restart, whatever the age of files',
-    path: ['manifest'],
   });
 type Params = z.output<typeof params>;
 
@@ -53,9 +45,6 @@ const fileQuery = (one: string) => file(one, { follow: true, exact: true });
 const runningOf = (p: Params, seen: Seen) =>
   seen(containers(p.component)).containers.find((one) => one.name === p.component && one.state === 'running');
 
-/** Succeeds only if crictl answers and lists no container. */
-const goneScript = 'c=$(crictl ps -q --name "^$1\\$") && [ -z "$c" ]';
-
 /**
  * Stops the pod with one script on the host, which continues if the connection is lost. If the pod does not stop, its
  * manifest is restored. `isOut` is true if an earlier script was killed and has left the manifest outside the
@@ -66,69 +55,13 @@ function stopping(p: Params, isOut: boolean): Transaction {
   return {
     kind: 'transaction',
     summary: `${p.state === 'stopped' ? 'stop' : 'restart'} ${p.component}`,
-    do: [...taking(p, isOut), ...(p.state === 'stopped' ? [] : [{ kind: 'rename', from: to, to: from } as const])],
+    do: [
+      ...(isOut ? [] : [{ kind: 'rename', from, to } as const]),
+      stopped(p.component, p.timeout),
+      ...(p.state === 'stopped' ? [] : [{ kind: 'rename', from: to, to: from } as const]),
+    ],
     verify: [],
     undo: [runShell(`[ ! -e ${quote(to)} ] || mv -f ${quote(to)} ${quote(from)}`)],
-  };
-}
-
-/** Takes the manifest out of the directory and waits until the pod has stopped. */
-function taking(p: Params, isOut: boolean): readonly Change[] {
-  const gone: WaitUntil = {
-    kind: 'wait-until',
-    until: { kind: 'command', argv: ['sh', '-c', goneScript, 'sh', p.component], code: 0 },
-    timeoutMs: p.timeout * 1000,
-    intervalMs: 200,
-    summary: `wait until ${p.component} has stopped`,
-    onTimeout: ['crictl', 'ps', '--name', p.component],
-  };
-  return [...(isOut ? [] : [{ kind: 'rename', from: manifest(p).path, to: away(p).path } as const]), gone];
-}
-
-/**
- * Restarts the pod with another manifest. The former one is kept outside the directory until the pod is healthy, and
- * comes back if it is not.
- */
-function replacing(p: Params, seen: Seen, next: string, isOut: boolean): readonly Change[] {
-  const [from, to] = [manifest(p).path, away(p).path];
-  const former = manifestText(p.component, seen) ?? '';
-  return [
-    {
-      kind: 'transaction',
-      summary: `restart ${p.component} with another manifest`,
-      do: [...taking(p, isOut), writeFile(from, contentOf(next), { mode: 0o600 })],
-      verify: [healthy(p, next)],
-      undo: [runShell(`mv -f ${quote(to)} ${quote(from)}`), healthy(p, former)],
-    },
-    removePath(to),
-  ];
-}
-
-/**
- * Waits until the component itself reports that it is healthy, without using a balancer. All old containers were gone
- * before, so a running one is new.
- */
-function healthy(p: Params, text: string): WaitUntil {
-  const answers = healthOf(p.component, text);
-  return {
-    kind: 'wait-until',
-    until: {
-      kind: 'all',
-      of: [
-        { kind: 'container', pod: p.component, container: p.component, stableMs: 1000 },
-        { kind: 'successive', times: 2, of: answers },
-      ],
-    },
-    timeoutMs: p.timeout * 1000,
-    intervalMs: 500,
-    summary: `wait until ${p.component} runs and ${answers.url} answers ${answers.statuses.join(' or ')}`,
-    onTimeout: [
-      'sh',
-      '-c',
-      'crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\\$" | head -n 1)" 2>&1',
-      'sh',
-      p.component,
-    ],
   };
 }
 
@@ -143,18 +76,13 @@ function changedSince(p: Params, seen: Seen, startedAt: number): readonly string
 function restart(p: Params, seen: Seen, isOut: boolean): Plan {
   const running = runningOf(p, seen);
   const present = manifestText(p.component, seen) ?? '';
-  if (p.manifest !== undefined) {
-    if (p.manifest === present && running !== undefined && !isOut)
-      return plan([], { why: `${p.component} has this manifest` });
-    return plan(replacing(p, seen, p.manifest, isOut));
-  }
   if (p.if_older_than.length > 0 && running !== undefined && !isOut) {
     const changed = changedSince(p, seen, running.createdAt);
     if (typeof changed === 'string')
       return refuse(`There is no "${changed}" to compare the age of ${p.component} with`);
     if (changed.length === 0) return plan([], { why: `${p.component} was started after these files changed` });
   }
-  return plan([stopping(p, isOut), healthy(p, present)]);
+  return plan([stopping(p, isOut), healthy(p.component, present, p.timeout)]);
 }
 
 /** Reports whether `restarted` would change something. */
@@ -175,7 +103,6 @@ export default defineModule({
     'apiserver_restart: {}',
     'apiserver_restart:\n  component: etcd\n  if_older_than: [/etc/kubernetes/pki/etcd/server.crt]',
     'apiserver_restart:\n  component: etcd\n  state: stopped',
-    'apiserver_restart:\n  manifest: "{{ wanted.stdout }}"',
   ],
   params,
   returns: z.object({
@@ -185,7 +112,7 @@ export default defineModule({
   }),
   convergence: (p) => {
     if (p.state === 'plan') return 'reads';
-    return p.state === 'restarted' && p.if_older_than.length === 0 && p.manifest === undefined ? 'always' : 'converges';
+    return p.state === 'restarted' && p.if_older_than.length === 0 ? 'always' : 'converges';
   },
   observe: (p) => [manifest(p), away(p), kubelet, containers(p.component), ...p.if_older_than.map(fileQuery)],
   plan: (p, seen) => {
@@ -210,7 +137,10 @@ export default defineModule({
     }
     if (p.state === 'restarted') return restart(p, seen, isOut);
     if (p.state === 'started')
-      return plan([...(isOut ? [putBack(p)] : []), healthy(p, manifestText(p.component, seen) ?? '')]);
+      return plan([
+        ...(isOut ? [putBack(p)] : []),
+        healthy(p.component, manifestText(p.component, seen) ?? '', p.timeout),
+      ]);
     return plan([stopping(p, isOut)]);
   },
   result: (p, seen, _plan, done) => {

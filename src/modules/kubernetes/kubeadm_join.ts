@@ -1,17 +1,31 @@
+import { stringify } from 'yaml';
 import { z } from 'zod';
+import { criSocket, kubeadmApi } from '../../cluster/kubeadm-config/documents.ts';
 import { endpointText } from '../../core/address.ts';
+import { jsonFields } from '../../core/value.ts';
 import { clusterCa, ofThisCluster } from '../../ha/certificate.ts';
-import { command, file } from '../../host/ask.ts';
+import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import { quote } from '../../host/quote.ts';
 import { runShell, writeFile } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, filledText, float, int, list, optional, required, withDefault } from '../../module/params.ts';
+import { defineModule, type Plan } from '../../module/define.ts';
+import {
+  bool,
+  dict,
+  filledText,
+  float,
+  int,
+  json,
+  list,
+  optional,
+  path,
+  required,
+  withDefault,
+} from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import {
   bootstrapKubeconfig,
-  criSocket,
   kubeletKubeconfig,
   manifestsDirectory,
   preflightFlag,
@@ -29,12 +43,12 @@ const params = z
     }),
     advertise_address: optional(filledText(), "The node's own address; control planes need it"),
     api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
-    node_name: optional(filledText(), 'Name of the node, if it differs from the host name'),
-    node_ips: optional(
-      filledText(),
-      'Addresses of the node, such as "10.0.0.11,fd00::11"; without them kubelet uses the one of the default route, IPv4 first',
+    node_registration: withDefault(
+      dict(json()),
+      { criSocket },
+      "kubeadm's `nodeRegistration`: name, taints and kubelet's flags, as `kubeadm_config` reports them",
     ),
-    cri_socket: withDefault(filledText(), criSocket, 'Socket of the container runtime'),
+    patches: optional(path(), 'Directory on the host with patches for the static pods and for kubelet'),
     discovery_timeout: withDefault(
       filledText(),
       '30s',
@@ -68,55 +82,34 @@ const certificate = file('/var/lib/kubelet/pki/kubelet-client-current.pem');
 const ca = file(clusterCa);
 const etcdManifest = file(`${manifestsDirectory}/etcd.yaml`);
 const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
-const version = command(['kubeadm', 'version', '-o', 'short'], {
-  answers: [{ code: 0, says: String.raw`^v\d+\.\d+` }],
-});
 
-/** The API version v1beta4 exists since Kubernetes 1.31 and has named time-outs. Older versions read v1beta3. */
-function isBeta4(seen: Seen): boolean {
-  const match = /v(\d+)\.(\d+)/.exec(seen(version).stdout);
-  return match === null || Number(match[1]) > 1 || Number(match[2]) >= 31;
+/** https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-JoinConfiguration */
+function configOf(p: Params): string {
+  const controlPlane = {
+    certificateKey: p.certificate_key,
+    localAPIEndpoint: { advertiseAddress: p.advertise_address, bindPort: p.api_port },
+  };
+  return stringify(
+    {
+      apiVersion: kubeadmApi,
+      kind: 'JoinConfiguration',
+      discovery: { bootstrapToken: { apiServerEndpoint: p.endpoint, token: p.token, caCertHashes: [p.ca_cert_hash] } },
+      timeouts: { discovery: p.discovery_timeout },
+      nodeRegistration: jsonFields(p.node_registration),
+      patches: p.patches === undefined ? undefined : { directory: p.patches },
+      controlPlane: p.control_plane ? controlPlane : undefined,
+    },
+    { compat: 'yaml-1.1' },
+  );
 }
 
-function configOf(p: Params, beta4: boolean): string {
-  return `${[
-    `apiVersion: kubeadm.k8s.io/${beta4 ? 'v1beta4' : 'v1beta3'}`,
-    'kind: JoinConfiguration',
-    'discovery:',
-    '  bootstrapToken:',
-    `    apiServerEndpoint: ${JSON.stringify(p.endpoint)}`,
-    `    token: ${JSON.stringify(p.token)}`,
-    `    caCertHashes: [${JSON.stringify(p.ca_cert_hash)}]`,
-    ...(beta4 ? [] : [`  timeout: ${p.discovery_timeout}`]),
-    ...(beta4 ? ['timeouts:', `  discovery: ${p.discovery_timeout}`] : []),
-    'nodeRegistration:',
-    `  criSocket: ${JSON.stringify(p.cri_socket)}`,
-    ...(p.node_name === undefined ? [] : [`  name: ${JSON.stringify(p.node_name)}`]),
-    ...(p.node_ips === undefined ? [] : kubeletArguments(p.node_ips, beta4)),
-    ...(p.control_plane
-      ? [
-          'controlPlane:',
-          `  certificateKey: ${JSON.stringify(p.certificate_key ?? '')}`,
-          '  localAPIEndpoint:',
-          `    advertiseAddress: ${JSON.stringify(p.advertise_address ?? '')}`,
-          `    bindPort: ${p.api_port}`,
-        ]
-      : []),
-  ].join('\n')}\n`;
-}
-
-function kubeletArguments(nodeIps: string, beta4: boolean): readonly string[] {
-  const value = JSON.stringify(nodeIps);
-  return ['  kubeletExtraArgs:', beta4 ? `  - {name: node-ip, value: ${value}}` : `    node-ip: ${value}`];
-}
-
-function join(p: Params, seen: Seen): Plan {
+function join(p: Params): Plan {
   // The file contains the token and the key, so it is removed even if kubeadm fails.
   const argv = ['kubeadm', 'join', '--config', configPath, ...preflightFlag(p.ignore_preflight_errors)];
   const script = `${argv.map(quote).join(' ')}; code=$?; rm -f ${configPath}; exit $code`;
   return plan([
     { kind: 'make-directory', path: '/etc/kubernetes', parents: true },
-    writeFile(configPath, contentOf(configOf(p, isBeta4(seen))), { mode: 0o600 }),
+    writeFile(configPath, contentOf(configOf(p)), { mode: 0o600 }),
     runShell(script, {
       detach: true,
       timeoutMs: p.timeout * 1000,
@@ -170,7 +163,7 @@ export default defineModule({
   }),
   farReaching: true,
   convergence: () => 'converges',
-  observe: () => [kubeconfig, bootstrap, dropIn, certificate, ca, etcdManifest, apiManifest, version],
+  observe: () => [kubeconfig, bootstrap, dropIn, certificate, ca, etcdManifest, apiManifest],
   plan: (p, seen) => {
     const joined = seen(kubeconfig).exists;
     const complete = joined && (!p.control_plane || (seen(etcdManifest).exists && seen(apiManifest).exists));
@@ -199,7 +192,7 @@ export default defineModule({
         },
       );
     }
-    return join(p, seen);
+    return join(p);
   },
   result: (p) => ({ control_plane: p.control_plane }),
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),

@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { criSocket } from '../../cluster/kubeadm-config/documents.ts';
+import { hlbDirectory } from '../../cluster/kubeadm-config/files.ts';
 import { clusterCa } from '../../ha/certificate.ts';
 import { etcdLookOf, etcdQuery } from '../../ha/etcd-status.ts';
 import { removalOf } from '../../ha/quorum.ts';
@@ -12,7 +14,6 @@ import { flagIn, manifestQueryOf } from '../lib/control-plane.ts';
 import {
   adminKubeconfig,
   bootstrapKubeconfig,
-  criSocket,
   kubeletConfig,
   kubeletKubeconfig,
   manifestsDirectory,
@@ -101,6 +102,7 @@ export default defineModule({
     return plan([
       reset(p),
       runShell(clean, { summary: 'check that no files of the cluster are left', quiet: true }),
+      { ...removePath(hlbDirectory), quiet: true },
       ...cleaning,
     ]);
   },

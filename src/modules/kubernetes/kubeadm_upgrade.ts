@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { patchesDirectory } from '../../cluster/kubeadm-config/files.ts';
 import { needsKubeadm } from '../../cluster/rules/pending-upgrade.ts';
 import { etcdProblems, kubeadmProblems } from '../../cluster/rules/upgrade-obstacles.ts';
 import { answered, notAsked, type Versions } from '../../cluster/state.ts';
@@ -47,6 +48,7 @@ type Params = z.output<typeof params>;
 
 const apiServer = manifestQueryOf('kube-apiserver');
 const admin = file(adminKubeconfig);
+const patches = file(patchesDirectory);
 
 /** A worker has only its kubelet's kubeconfig, which may read the configuration of the cluster. */
 const kubeconfigOf = (seen: Seen): string => (seen(admin).exists ? adminKubeconfig : kubeletKubeconfig);
@@ -54,7 +56,7 @@ const configQuery = (seen: Seen): CommandQuery => clusterVersionQuery(kubeconfig
 const nodesQuery = kubeNodesQuery(undefined);
 
 function queries(p: Params, seen: Seen): readonly Observation[] {
-  const first = [admin, ...versionQueries];
+  const first = [admin, patches, ...versionQueries];
   if (seen.maybe(admin) === undefined || seen.maybe(apiServer) === undefined) return first;
   return [
     ...first,
@@ -105,6 +107,8 @@ function upgrade(p: Params, seen: Seen): readonly Change[] {
   const flags = [
     `--etcd-upgrade=${p.etcd_upgrade}`,
     `--certificate-renewal=${p.certificate_renewal}`,
+    // Without it, kubeadm writes manifests and kubelet's file without the patches.
+    ...(seen(patches).exists ? [`--patches=${patchesDirectory}`] : []),
     ...preflightFlag(p.ignore_preflight_errors),
   ];
   const words = p.command === 'apply' ? ['apply', version, '--yes'] : ['node'];

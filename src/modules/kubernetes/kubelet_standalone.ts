@@ -1,17 +1,12 @@
 import { z } from 'zod';
+import { criSocket } from '../../cluster/kubeadm-config/documents.ts';
 import { containers, file, port, unit } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import {
-  criSocket,
-  kubeletConfig,
-  kubeletKubeconfig,
-  manifestsDirectory,
-  standaloneDropIn,
-} from '../../module/kubernetes.ts';
+import { kubeletConfig, kubeletKubeconfig, manifestsDirectory, standaloneDropIn } from '../../module/kubernetes.ts';
 import { bool, choice, filledText, float, int, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 

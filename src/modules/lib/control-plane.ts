@@ -1,14 +1,12 @@
+import type { Component } from '../../cluster/kubeadm-config/files.ts';
 import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
+import type { WaitUntil } from '../../host/change.ts';
 import type { Condition } from '../../host/condition.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import type { Disrupts, Seen } from '../../module/define.ts';
 import { manifestsDirectory } from '../../module/kubernetes.ts';
-
-/** The static pods that kubeadm creates on a control plane, in the order in which it upgrades them. */
-export const components = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
-export type Component = (typeof components)[number];
 
 export function manifestQueryOf(component: Component): FileQuery {
   return file(`${manifestsDirectory}/${component}.yaml`, { contentLimit: 64 * 1024 });
@@ -61,11 +59,13 @@ export function healthOf(component: Component, manifest: string): HttpCondition 
       return { ...answers(url, flag('anonymous-auth', 'true') === 'false' ? [200, 401] : [200]), ...ofThisCluster };
     }
     case 'etcd':
-      return answers(`${flag('listen-metrics-urls', 'http://127.0.0.1:2381').split(',')[0]}/health`);
+      return answers(
+        `${flag('listen-metrics-urls', 'http://127.0.0.1:2381').split(',')[0]?.replace('//0.0.0.0', '//127.0.0.1')}/health`,
+      );
     case 'kube-controller-manager':
-      return answers(at(localOf(flag('bind-address', '127.0.0.1')), '10257', '/healthz'));
+      return answers(at(localOf(flag('bind-address', '127.0.0.1')), flag('secure-port', '10257'), '/healthz'));
     case 'kube-scheduler':
-      return answers(at(localOf(flag('bind-address', '127.0.0.1')), '10259', '/healthz'));
+      return answers(at(localOf(flag('bind-address', '127.0.0.1')), flag('secure-port', '10259'), '/healthz'));
   }
 }
 
@@ -75,3 +75,46 @@ function answers(url: string, statuses: readonly number[] = [200]): HttpConditio
 }
 
 const localOf = (address: string): string => (address === '0.0.0.0' || address === '::' ? '127.0.0.1' : address);
+
+/** Succeeds only if crictl answers and lists no container. */
+const goneScript = 'c=$(crictl ps -q --name "^$1\\$") && [ -z "$c" ]';
+
+/** Waits until kubelet has stopped a component whose manifest is gone. */
+export function stopped(component: Component, seconds: number): WaitUntil {
+  return {
+    kind: 'wait-until',
+    until: { kind: 'command', argv: ['sh', '-c', goneScript, 'sh', component], code: 0 },
+    timeoutMs: seconds * 1000,
+    intervalMs: 200,
+    summary: `wait until ${component} has stopped`,
+    onTimeout: ['crictl', 'ps', '--name', component],
+  };
+}
+
+/**
+ * Waits until the component itself reports that it is healthy, without using a balancer. Call it after `stopped`, so that
+ * a running container is a new one.
+ */
+export function healthy(component: Component, manifest: string, seconds: number): WaitUntil {
+  const check = healthOf(component, manifest);
+  return {
+    kind: 'wait-until',
+    until: {
+      kind: 'all',
+      of: [
+        { kind: 'container', pod: component, container: component, stableMs: 1000 },
+        { kind: 'successive', times: 2, of: check },
+      ],
+    },
+    timeoutMs: seconds * 1000,
+    intervalMs: 500,
+    summary: `wait until ${component} runs and ${check.url} answers ${check.statuses.join(' or ')}`,
+    onTimeout: [
+      'sh',
+      '-c',
+      'crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\\$" | head -n 1)" 2>&1',
+      'sh',
+      component,
+    ],
+  };
+}

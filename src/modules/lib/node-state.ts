@@ -1,3 +1,4 @@
+import { type Component, components } from '../../cluster/kubeadm-config/files.ts';
 import {
   type Answer,
   answered,
@@ -11,7 +12,7 @@ import { attempt, command, containers, file } from '../../host/ask.ts';
 import type { CommandFact, Observation } from '../../host/observation.ts';
 import type { Seen } from '../../module/define.ts';
 import { daysLeft, expirationOf, expirationQuery, places } from './certificates.ts';
-import { type Component, components, imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
+import { imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
 import { complaintOf } from './kubectl.ts';
 
 /** The parts of a node's state, each with its questions, so that a module asks only for those that its rules read. */

@@ -76,6 +76,14 @@
       due:
         findings: "{{ due_encryption.findings }}"
 
+- name: Compare the settings with the inventory
+  import_role:
+    name: settings
+    tasks_from: report
+  vars:
+    settings_contact: "{{ due_contact }}"
+  when: due_contact != '' and hlb_node.is_node
+
 # These checks must be the last ones: they simulate a change of the balancer, after which the state of the host is uncertain.
 - name: Compare the balancer with the inventory
   when: due_found.working[inventory_hostname].compare_balancer

@@ -3,7 +3,7 @@
 # it belongs to another machine with the same host name, and must not be deleted.
 - name: Remove the former member of the host from etcd
   etcd_member:
-    member: "{{ node_address }}"
+    member: "{{ hlb_node.node_address }}"
     state: absent
   delegate_to: "{{ membership.contact }}"
   when: join_as_control_plane
@@ -12,9 +12,9 @@
   kube_node:
     name: "{{ membership_node.node_name }}"
   delegate_to: "{{ membership.contact }}"
-  register: former_node
-  until: not former_node.ready | default(false)
-  failed_when: former_node.ready | default(false)
+  register: join_former_node
+  until: not join_former_node.ready | default(false)
+  failed_when: join_former_node.ready | default(false)
   retries: 24
   delay: 5
 

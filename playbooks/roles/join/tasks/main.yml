@@ -1,9 +1,15 @@
 - name: Resolve the shared name to the shared address
   lineinfile:
     path: /etc/hosts
-    regexp: '\s{{ vip_name | regex_escape }}$'
-    line: "{{ vip_address }} {{ vip_name }}"
-  when: lb_placement == 'kube_vip' and vip_name | length > 0
+    regexp: '\s{{ hlb_cluster.vip_name | regex_escape }}$'
+    line: "{{ hlb_cluster.vip_address }} {{ hlb_cluster.vip_name }}"
+  when: hlb_cluster.lb_placement == 'kube_vip' and hlb_cluster.vip_name | length > 0
+
+- name: Write the files and patches that the other nodes have
+  import_role:
+    name: settings
+    tasks_from: stage
+  when: not membership_node.joined
 
 - name: Remove an earlier installation of the host from the cluster
   include_tasks: forget.yml
@@ -16,7 +22,7 @@
   delegate_to: "{{ membership.contact }}"
   run_once: true
   no_log: true
-  register: join
+  register: join_secrets
   when: false in ansible_play_batch | map('extract', hostvars, ['membership_node', 'joined']) | list
 
 - name: Give a control plane the keys that encrypt the Secrets
@@ -29,19 +35,25 @@
 
 - name: Join the cluster
   kubeadm_join:
-    endpoint: "{{ control_plane_endpoint }}"
-    token: "{{ join.token }}"
-    ca_cert_hash: "{{ join.ca_cert_hash }}"
+    endpoint: "{{ hlb_cluster.endpoint }}"
+    token: "{{ join_secrets.token }}"
+    ca_cert_hash: "{{ join_secrets.ca_cert_hash }}"
     control_plane: "{{ join_as_control_plane }}"
-    certificate_key: "{{ join.certificate_key if join_as_control_plane else omit }}"
-    advertise_address: "{{ node_address if join_as_control_plane else omit }}"
-    api_port: "{{ api_port }}"
-    node_ips: "{{ network_host.node_ips or omit }}"
-    ignore_preflight_errors: "{{ ignore_preflight_errors }}"
+    certificate_key: "{{ join_secrets.certificate_key if join_as_control_plane else omit }}"
+    advertise_address: "{{ hlb_node.node_address if join_as_control_plane else omit }}"
+    api_port: "{{ hlb_cluster.api_port }}"
+    node_registration: "{{ settings_staged.node_registration }}"
+    patches: "{{ settings_staged.patches }}"
+    ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
   when: not membership_node.joined
+
+- name: Record the settings of the node
+  kubeadm_config:
+    state: recorded
+  when: not membership_node.joined and not ansible_check_mode
 
 # Also on the control plane that created the cluster: an interrupted run may have left super-admin.conf in its pod.
 - name: Announce the shared address from every control plane
   import_role:
     name: kube_vip
-  when: lb_placement == 'kube_vip' and join_as_control_plane
+  when: hlb_cluster.lb_placement == 'kube_vip' and join_as_control_plane

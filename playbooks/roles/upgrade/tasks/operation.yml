@@ -4,6 +4,12 @@
     command: "{{ upgrade_plan.command }}"
     version: "{{ hlb_cluster.kubernetes_version }}"
 
+- name: Record the settings as the new kubeadm has written them
+  import_role:
+    name: settings
+    tasks_from: record
+  when: not ansible_check_mode
+
 - name: Install kubelet and kubectl
   import_role:
     name: packages

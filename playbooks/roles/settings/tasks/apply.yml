@@ -1,0 +1,40 @@
+# A task that finds no difference only updates the record of what was applied.
+- name: Configure the control plane
+  when: hlb_node.is_control_plane
+  block:
+    - name: Configure etcd
+      kubeadm_config:
+        state: applied
+        part: etcd
+        overwrite_edits: "{{ overwrite_edits }}"
+
+    - name: Configure the API server
+      kubeadm_config:
+        state: applied
+        part: kube-apiserver
+        overwrite_edits: "{{ overwrite_edits }}"
+
+    - name: Configure the controller manager
+      kubeadm_config:
+        state: applied
+        part: kube-controller-manager
+        overwrite_edits: "{{ overwrite_edits }}"
+
+    - name: Configure the scheduler
+      kubeadm_config:
+        state: applied
+        part: kube-scheduler
+        overwrite_edits: "{{ overwrite_edits }}"
+
+- name: Configure kubelet
+  kubeadm_config:
+    state: applied
+    part: kubelet
+    overwrite_edits: "{{ overwrite_edits }}"
+
+# Last, so that an upgrade never gets a patch that was rolled back.
+- name: Write the patches and the remaining files
+  kubeadm_config:
+    state: applied
+    part: files
+    overwrite_edits: "{{ overwrite_edits }}"

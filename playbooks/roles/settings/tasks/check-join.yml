@@ -1,0 +1,18 @@
+# Stops a play that joins hosts before its first change if kubeadm rejects the settings, or if the cluster cannot take them.
+- name: Check the settings against the running cluster
+  cluster_config:
+    state: compared
+    before: join
+    node: "{{ hostvars[membership.contact].hlb_node }}"
+  delegate_to: "{{ membership.contact }}"
+  run_once: true
+  any_errors_fatal: true
+  when: membership.exists
+
+# A host without kubeadm passes here. stage.yml validates its settings once the packages are installed.
+- name: Validate the settings of a new node
+  kubeadm_config:
+    state: compared
+    before: join
+  any_errors_fatal: true
+  when: not membership_node.joined

@@ -1,0 +1,38 @@
+# Runs after the nodes have their settings, so that the cluster never stores a value that they have rejected.
+- name: Configure kube-proxy and CoreDNS, and store the settings in the cluster
+  cluster_config:
+    state: applied
+    overwrite_edits: "{{ overwrite_edits }}"
+    node: "{{ hostvars[settings_contact].hlb_node }}"
+  delegate_to: "{{ settings_contact }}"
+  run_once: true
+
+- name: Give the Node its labels, taints and serving certificate
+  import_role:
+    name: node_settings
+  vars:
+    node_settings_contact: "{{ settings_contact }}"
+  when: settings_node.joined
+
+- name: Read back the settings of a kubelet that has restarted
+  when: "'kubelet' in settings_node.due and not ansible_check_mode"
+  block:
+    - name: Ask kubelet for its configuration
+      kubelet_info:
+        node_name: "{{ hlb_node.node_name }}"
+      delegate_to: "{{ settings_contact }}"
+      register: settings_kubelet
+      until: settings_kubelet.config is not none
+      retries: 20
+      delay: 3
+
+    - name: Compare it with the inventory
+      kubeadm_config:
+        state: compared
+        effective_kubelet: "{{ settings_kubelet.config }}"
+      register: settings_effective
+
+    - name: Stop at settings that are not in effect
+      fail:
+        msg: "{{ settings_effective.overridden | join('\n') }}"
+      when: settings_effective.overridden | length > 0

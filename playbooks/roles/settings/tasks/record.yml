@@ -1,0 +1,9 @@
+# Runs right after kubeadm has written the configuration, so that later comparisons can tell hand edits from it.
+- name: Record the settings of the node
+  kubeadm_config:
+    state: recorded
+
+- name: Record the settings that the cluster stores
+  cluster_config:
+    state: recorded
+  when: hlb_node.is_control_plane

@@ -1,0 +1,5 @@
+- name: Validate the settings, and write the files and patches that kubeadm needs
+  kubeadm_config:
+    state: staged
+    node_ips: "{{ network_host.node_ips }}"
+  register: settings_staged

@@ -1,0 +1,178 @@
+import { Document, isCollection, stringify, visit } from 'yaml';
+import { isJsonObject, type Json } from '../../core/value.ts';
+import type { Difference } from '../differences.ts';
+import type { Target } from './comparison.ts';
+import { documentOf, type Entry, type Path, pathOf } from './fields.ts';
+
+const titles: Readonly<Partial<Record<Target, string>>> = {
+  'kubeadm-config': 'ConfigMap kubeadm-config',
+  'kubelet-config': 'ConfigMap kubelet-config',
+  coredns: 'CoreDNS',
+};
+
+export const titleOf = (target: Target): string => titles[target] ?? target;
+
+/** Names a field as an operator knows it, such as `kubelet maxPods` or `etcd --quota-backend-bytes`. */
+export function fieldName(target: Target, field: string): string {
+  const [kind, ...rest] = pathOf(field);
+  const name = rest.join('.').replaceAll('.[', '[');
+  if (kind === 'file') return `file ${name}`;
+  if (kind === 'certificate') return `name ${rest[1]} in the certificate ${rest[0]}`;
+  if (kind === 'flag') return `${target} --${name}`;
+  return [titleOf(target), kind === 'field' ? '' : kind, name].filter((part) => part !== '').join(' ');
+}
+
+/** Hand edits come from no vault, so the redactor of a run does not know their secrets. */
+function withoutSecrets(value: Json, name: string): Json {
+  if (Array.isArray(value)) return value.map((one) => withoutSecrets(one, name));
+  if (isJsonObject(value)) {
+    const owner = typeof value['name'] === 'string' ? value['name'] : name;
+    const inner = Object.entries(value).map(([key, one]) => [key, withoutSecrets(one, key === 'value' ? owner : key)]);
+    return Object.fromEntries(inner);
+  }
+  if (typeof value !== 'string') return value;
+  if (/(password|secret|token|[_-]key(_id)?)$/i.test(name) && !value.startsWith('/')) return 'HIDDEN';
+  return value.replace(/(:\/\/[^/:@\s]*):[^/@\s]*@/g, '$1:HIDDEN@');
+}
+
+const shown = (value: Json, path: Path): Json => withoutSecrets(value, path.at(-1) ?? '');
+
+export function valueText(value: Json | undefined, field: string): string {
+  if (value === undefined) return '(not set)';
+  const path = pathOf(field);
+  const safe = shown(value, path);
+  const inner = path[0] === 'env' && isJsonObject(safe) ? (safe['value'] ?? safe) : safe;
+  if (typeof inner === 'string') return inner === '' ? '""' : inner;
+  return stringify(inner, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim();
+}
+
+/** Returns a line such as `kubelet maxPods: 110 -> 200`. */
+export function changeText(target: Target, { field, live, wanted }: Difference<Json>): string {
+  const name = fieldName(target, field);
+  if (!['file', 'certificate', 'volume', 'add-on'].includes(pathOf(field)[0] ?? '') || isMoved(live, wanted))
+    return `${name}: ${valueText(live, field)} -> ${valueText(wanted, field)}`;
+  return `${name}: ${live === undefined ? 'added' : wanted === undefined ? 'removed' : 'changed'}`;
+}
+
+const isMoved = (...values: readonly (Json | undefined)[]): boolean =>
+  values.every((value) => value !== undefined && isJsonObject(value));
+
+export function editText(target: Target, { field, live, wanted }: Difference<Json>): string {
+  const name = fieldName(target, field);
+  const [kind] = pathOf(field);
+  if (live === undefined) return `${name} was removed by hand`;
+  if (kind === 'file') return `${name} was written by hand`;
+  if (wanted === undefined && (kind === 'certificate' || kind === 'volume')) return `${name} was added by hand`;
+  const instead = wanted === undefined ? '' : ` instead of ${valueText(wanted, field)}`;
+  return `${name} was set to ${valueText(live, field)} by hand${instead}`;
+}
+
+const sections: Readonly<Partial<Record<Target, Path>>> = {
+  etcd: ['kubeadm_config', 'etcd', 'local'],
+  'kube-apiserver': ['kubeadm_config', 'apiServer'],
+  'kube-controller-manager': ['kubeadm_config', 'controllerManager'],
+  'kube-scheduler': ['kubeadm_config', 'scheduler'],
+};
+const documents: Readonly<Partial<Record<Target, string>>> = {
+  kubelet: 'kubelet_config',
+  'kubelet-config': 'kubelet_config',
+  'kubeadm-config': 'kubeadm_config',
+  'kube-proxy': 'kube_proxy_config',
+};
+const lists: Readonly<Record<string, string>> = {
+  env: 'extraEnvs',
+  volume: 'extraVolumes',
+  apiserver: 'certSANs',
+  'etcd-server': 'serverCertSANs',
+  'etcd-peer': 'peerCertSANs',
+};
+
+/** Where a hand edit can be kept: in a setting, as an item of a setting's list, or in a patch. */
+type Keeping = { readonly as: 'setting' | 'item' | 'patch'; readonly entry: Entry } | undefined;
+
+function keeping(target: Target, { field, live }: Difference<Json>, isGiven: (path: Path) => boolean): Keeping {
+  const [kind = '', ...rest] = pathOf(field);
+  const [name = '', second = ''] = rest;
+  const value = shown(live ?? null, rest);
+  const [section, document] = [sections[target], documents[target]];
+  // Null takes back what the inventory says. What kubeadm writes by itself cannot be taken back.
+  const setting = (...path: Path): Keeping =>
+    live !== undefined || isGiven(path) ? { as: 'setting', entry: [path, value] } : undefined;
+  const item = (list: string | undefined, one: Json): Keeping =>
+    live === undefined ? undefined : { as: 'item', entry: [[...(section ?? []), list ?? ''], one] };
+  const patch = (path: Path, one: Json): Keeping => ({ as: 'patch', entry: [['spec', ...path], one] });
+  if (kind === 'file') return undefined;
+  if (kind === 'add-on')
+    return {
+      as: 'setting',
+      entry: target === 'coredns' ? [['kubeadm_config', 'dns', 'disabled'], true] : [['kube_proxy'], false],
+    };
+  if (kind === 'flag') return section ? setting(...section, 'extraArgs', name) : setting('kubelet_flags', name);
+  if (kind === 'field' && document !== undefined) return setting(document, ...rest);
+  if (target === 'coredns') return patch(['template', 'spec', 'containers', '[coredns]', 'image'], value);
+  if (section === undefined) return undefined;
+  if (kind === 'image') return patch(['containers', `[${target}]`, 'image'], value);
+  if (kind === 'field') return { as: 'patch', entry: [rest, value] };
+  if (kind === 'certificate') return item(lists[name], second);
+  return kind === 'volume' && target === 'etcd' ? etcdVolume(value) : item(lists[kind], value);
+}
+
+/** etcd has no "extraVolumes". */
+function etcdVolume(volume: Json): Keeping {
+  if (!isJsonObject(volume)) return undefined;
+  const { name = '', hostPath: path = '', pathType: type = '', mountPath = '', readOnly = false } = volume;
+  const spec = {
+    containers: [{ name: 'etcd', volumeMounts: [{ name, mountPath, readOnly }] }],
+    volumes: [{ name, hostPath: { path, type } }],
+  };
+  return { as: 'patch', entry: [['spec'], spec] };
+}
+
+/** Writes YAML whose innermost collections are on one line. */
+function yamlLines(value: Json): readonly string[] {
+  const document = new Document(value, { compat: 'yaml-1.1' });
+  visit(document, (_key, node, parents) => {
+    if (isCollection(node) && parents.length > 5) node.flow = true;
+  });
+  return document.toString({ lineWidth: 0, flowCollectionPadding: false }).trimEnd().split('\n');
+}
+
+/**
+ * Returns the lines to merge into the inventory so that it agrees with hand edits. `places` are those of the model. Edits
+ * that no setting can express are named in comments.
+ */
+export function linesThatKeep(
+  edits: readonly { readonly target: Target; readonly difference: Difference<Json> }[],
+  places: Readonly<Record<string, string>>,
+): readonly string[] {
+  const all = edits.map((edit) => ({
+    ...edit,
+    kept: keeping(edit.target, edit.difference, (path) => path.join('.') in places),
+  }));
+  const entries = (as: string, of = all): readonly Entry[] =>
+    of.flatMap(({ kept }) => (kept?.as === as ? [kept.entry] : []));
+  const items = entries('item');
+  const withLists = items.map(
+    ([path]): Entry => [path, items.filter(([other]) => other.join() === path.join()).map(([, value]) => value)],
+  );
+  const settings = [...entries('setting'), ...withLists];
+  const patched = [...new Set(all.filter(({ kept }) => kept?.as === 'patch').map(({ target }) => target))];
+  return [
+    ...(settings.length === 0 ? [] : yamlLines(documentOf(settings))),
+    ...(patched.length === 0 || 'kubeadm_patches' in places ? [] : ['kubeadm_patches: patches']),
+    ...patched.flatMap((target) => {
+      const own = all.filter((one) => one.target === target);
+      const file = `${target === 'coredns' ? 'corednsdeployment' : target}-kept.yaml`;
+      const patch = yamlLines(documentOf(entries('patch', own)));
+      return [`# In the folder of patches, the file ${file}:`, ...patch.map((line) => `#   ${line}`)];
+    }),
+    ...all.flatMap(({ target, difference: { field, live }, kept }) => {
+      if (kept !== undefined) return [];
+      const [kind, path] = pathOf(field);
+      if (kind !== 'file') return [`# No line can keep the edit of ${fieldName(target, field)}.`];
+      return [
+        live === undefined ? `# Remove ${path} from the inventory.` : `# Copy ${path} over the inventory's file.`,
+      ];
+    }),
+  ];
+}

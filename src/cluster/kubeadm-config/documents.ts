@@ -1,0 +1,158 @@
+import { wantedTaints } from '../labels-and-taints.ts';
+import type { ClusterModel, NodeModel } from '../model.ts';
+import type { Flag } from '../setting-types.ts';
+import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
+
+// kubeadm's configuration, as objects. Creating, joining, changing and upgrading a cluster all start from these.
+// https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/
+
+export const kubeadmApi = 'kubeadm.k8s.io/v1beta4';
+export const criSocket = 'unix:///run/containerd/containerd.sock';
+
+/** What the configuration depends on besides the inventory. */
+export interface Situation {
+  readonly version: string;
+  /** Only migrate-balancers.yml moves the endpoint of a running cluster. */
+  readonly endpoint: string;
+  readonly files: readonly ShippedFile[];
+  /** Whether the control plane has `encryption_file`. An API server does not start without the file that it names. */
+  readonly hasEncryptionFile: boolean;
+  /** Replaces /etc/kubernetes/pki. */
+  readonly certificatesDir?: string;
+  /** The values that only a running member of etcd knows. */
+  readonly etcd?: { readonly imageTag: string; readonly flags: readonly Flag[] };
+}
+
+/** Returns every name by which a node may reach an API server, now or through a balancer that is placed elsewhere later. */
+export function apiServerNames(cluster: ClusterModel): readonly string[] {
+  const host = cluster.endpoint.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
+  const given = cluster.kubeadm_config.apiServer?.certSANs ?? [];
+  const names = ['127.0.0.1', '::1', 'localhost', host, cluster.vip_address, cluster.vip_name, ...given];
+  return [...new Set(names)].filter((name) => name !== '');
+}
+
+/** Reports whether the cluster gets an add-on of kubeadm. */
+export function hasAddOn(cluster: ClusterModel, addOn: 'kube-proxy' | 'coredns'): boolean {
+  const isSkipped = cluster.kubeadm_skip_phases.some((phase) => ['addon', `addon/${addOn}`].includes(phase));
+  return !isSkipped && (addOn === 'kube-proxy' ? cluster.kube_proxy : cluster.kubeadm_config.dns?.disabled !== true);
+}
+
+function withVolumes(cluster: ClusterModel, component: Component, situation: Situation, more: readonly string[] = []) {
+  const given = sectionOf(cluster, component);
+  const added = addedVolumes(cluster, component, situation.files, more);
+  return { ...given, extraVolumes: [...(given.extraVolumes ?? []), ...added] };
+}
+
+function apiServer(cluster: ClusterModel, situation: Situation): object {
+  const given = sectionOf(cluster, 'kube-apiserver').extraArgs ?? [];
+  const isGiven = (flag: string): boolean => given.some(({ name }) => name === flag);
+  const encrypts = situation.hasEncryptionFile && !isGiven('encryption-provider-config');
+  const ofEncryption = [
+    { name: 'encryption-provider-config', value: cluster.encryption_file },
+    { name: 'encryption-provider-config-automatic-reload', value: 'true' },
+  ].filter(({ name }) => encrypts && !isGiven(name));
+  return {
+    ...withVolumes(cluster, 'kube-apiserver', situation, encrypts ? [cluster.encryption_file] : []),
+    certSANs: apiServerNames(cluster),
+    extraArgs: [...given, ...ofEncryption],
+  };
+}
+
+export function clusterConfiguration(cluster: ClusterModel, situation: Situation): object {
+  const given = cluster.kubeadm_config;
+  const { etcd } = situation;
+  const extraArgs = [...(etcd?.flags ?? []), ...(given.etcd?.local?.extraArgs ?? [])];
+  return {
+    apiVersion: kubeadmApi,
+    kind: 'ClusterConfiguration',
+    ...given,
+    certificatesDir: situation.certificatesDir,
+    kubernetesVersion: situation.version,
+    controlPlaneEndpoint: situation.endpoint,
+    networking: { ...given.networking, podSubnet: cluster.pod_subnet, serviceSubnet: cluster.service_subnet },
+    apiServer: apiServer(cluster, situation),
+    controllerManager: withVolumes(cluster, 'kube-controller-manager', situation),
+    scheduler: withVolumes(cluster, 'kube-scheduler', situation),
+    etcd: { ...given.etcd, local: { imageTag: etcd?.imageTag, ...given.etcd?.local, extraArgs } },
+    dns: { ...given.dns, disabled: !hasAddOn(cluster, 'coredns') },
+    proxy: { ...given.proxy, disabled: !hasAddOn(cluster, 'kube-proxy') },
+  };
+}
+
+/** Returns the `nodeRegistration` of init and join. `nodeIps` is empty if kubelet chooses the address of the Node. */
+export function nodeRegistration(cluster: ClusterModel, node: NodeModel, nodeIps: string) {
+  return {
+    name: node.node_name,
+    criSocket,
+    imagePullPolicy: 'IfNotPresent',
+    kubeletExtraArgs: [...(nodeIps === '' ? [] : [{ name: 'node-ip', value: nodeIps }]), ...node.kubelet_flags],
+    taints: wantedTaints(cluster, node).map(({ key, value = '', effect }) => ({ key, value, effect })),
+  };
+}
+
+/**
+ * Returns the text of a file for kubeadm's `--config`.
+ *
+ * `kubelet` chooses the KubeletConfiguration. kubeadm stores the `common` one in the cluster, and a patch adds the fields
+ * of each node to it. It validates no patch, so a check needs that of the `node`.
+ */
+export function kubeadmInput(
+  cluster: ClusterModel,
+  node: NodeModel,
+  situation: Situation,
+  options: { readonly kubelet: 'common' | 'node'; readonly patches: string; readonly nodeIps?: string },
+): string {
+  // On a worker, the address is not used, but kubeadm would look for a default route without one.
+  const advertiseAddress = node.is_control_plane ? node.node_address : cluster.control_planes[0]?.address;
+  const documents = [
+    {
+      apiVersion: kubeadmApi,
+      kind: 'InitConfiguration',
+      localAPIEndpoint: { advertiseAddress, bindPort: cluster.api_port },
+      nodeRegistration: nodeRegistration(cluster, node, options.nodeIps ?? ''),
+      patches: { directory: options.patches },
+    },
+    clusterConfiguration(cluster, situation),
+    {
+      apiVersion: 'kubelet.config.k8s.io/v1beta1',
+      kind: 'KubeletConfiguration',
+      cgroupDriver: cluster.cgroup_driver,
+      failSwapOn: false,
+      ...(options.kubelet === 'common' ? cluster.common_kubelet_config : node.kubelet_config),
+    },
+    { apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', ...cluster.kube_proxy_config },
+  ];
+  return documents.map((document) => `${JSON.stringify(document, null, 2)}\n`).join('---\n');
+}
+
+const settingOfKind: Readonly<Record<string, string>> = {
+  ClusterConfiguration: 'kubeadm_config',
+  KubeletConfiguration: 'kubelet_config',
+  KubeProxyConfiguration: 'kube_proxy_config',
+};
+
+/**
+ * Explains why kubeadm rejected the configuration, with the places in the inventory of the fields that it names.
+ * `stderr` is that of `kubeadm config validate`; the forms are those of 1.33 and 1.34.
+ */
+export function rejection(stderr: string, places: Readonly<Record<string, string>>): string {
+  const said = stderr
+    .split('\n')
+    .filter((line) => line.trim() !== '' && !/^[IW]\d{4} |^To see the stack trace/.test(line))
+    .join(' ')
+    .replace(/^error: /, '');
+  const setting = settingOfKind[/Kind:"(\w+)"/.exec(said)?.[1] ?? ''] ?? 'kubeadm_config';
+  const placed = (field: string): string => {
+    const path = `${setting}.${field.replace(/\[(\d+)\]/g, '.$1')}`.split('.');
+    const known = path.map((_, index) => places[path.slice(0, path.length - index).join('.')]);
+    const place = known.slice(0, -1).find((one) => one !== undefined);
+    return `${path.join('.')}${place === undefined ? '' : ` (${place})`}`;
+  };
+  const unknown = [...said.matchAll(/unknown field "([^"]+)"/g)].map(([, field = '']) => placed(field));
+  if (unknown.length > 0) return `kubeadm does not know the field ${unknown.join(', nor ')}`;
+  const [, found, field, type] =
+    /cannot unmarshal (.+?) into Go struct field \w*\.(\S+) of type (\S+)/.exec(said) ?? [];
+  if (field !== undefined) return `kubeadm expected ${type} for ${placed(field)}, found ${found}`;
+  const invalid = /([\w.[\]]+): (?:Invalid|Required|Unsupported) value/.exec(said)?.[1];
+  return `kubeadm rejects ${invalid === undefined ? 'the settings' : placed(invalid)}: ${said}`;
+}

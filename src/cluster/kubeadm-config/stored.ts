@@ -1,0 +1,105 @@
+import { z } from 'zod';
+import { err, ok, type Result } from '../../core/result.ts';
+import type { Json } from '../../core/value.ts';
+import type { Fields } from '../differences.ts';
+import type { ClusterModel } from '../model.ts';
+import { type ClusterTarget, type Comparison, compare } from './comparison.ts';
+import { hasAddOn } from './documents.ts';
+import { clusterEntries, documentIn, type Entry, fieldsOf, leaves, Mapping, pathOf } from './fields.ts';
+
+/** The configuration that a cluster stores, either as it is or as kubeadm renders it. An absent add-on is undefined. */
+export interface Stored {
+  readonly clusterConfiguration: string;
+  readonly kubeletConfiguration: string;
+  readonly kubeProxy: { readonly configuration: string; readonly image: string } | undefined;
+  /** `patches` is a hash of the patches of its Deployment; empty without any. */
+  readonly coreDns: { readonly image: string; readonly patches: string } | undefined;
+}
+
+export const ConfigMap = z.object({ data: z.record(z.string(), z.string()) });
+export const Workload = z.object({
+  spec: z.object({
+    template: z.object({
+      spec: z.object({ containers: z.tuple([z.object({ name: z.string(), image: z.string() })], z.unknown()) }),
+    }),
+  }),
+});
+
+export const imageOf = (workload: z.output<typeof Workload>): string => workload.spec.template.spec.containers[0].image;
+
+/**
+ * Reads the objects that kubeadm prints with `--dry-run` and `--print-manifest`. Its own lines begin with a bracket, and
+ * separate objects like "---".
+ */
+export function renderedByKubeadm(output: string, patches: string): Stored | undefined {
+  const objects = output.split(/^(?:---|\[[\w/-]+\] .*)$/m).flatMap((text) => documentIn(text, Mapping) ?? []);
+  const find = (kind: string, name: string): unknown =>
+    objects.find(
+      (one) =>
+        z.object({ kind: z.literal(kind), metadata: z.object({ name: z.literal(name) }) }).safeParse(one).success,
+    );
+  const data = (name: string, key: string) => ConfigMap.safeParse(find('ConfigMap', name)).data?.data[key];
+  const clusterConfiguration = data('kubeadm-config', 'ClusterConfiguration');
+  const kubeletConfiguration = data('kubelet-config', 'kubelet');
+  if (clusterConfiguration === undefined || kubeletConfiguration === undefined) return undefined;
+  const configuration = data('kube-proxy', 'config.conf');
+  const proxy = Workload.safeParse(find('DaemonSet', 'kube-proxy')).data;
+  const dns = Workload.safeParse(find('Deployment', 'coredns')).data;
+  return {
+    clusterConfiguration,
+    kubeletConfiguration,
+    kubeProxy: proxy && configuration !== undefined ? { configuration, image: imageOf(proxy) } : undefined,
+    coreDns: dns && { image: imageOf(dns), patches },
+  };
+}
+
+/** Returns the fields of each stored configuration, or the name of the ConfigMap that cannot be read. */
+export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, Fields<Json>>, string> {
+  const [cluster, kubelet, proxy] = [
+    stored.clusterConfiguration,
+    stored.kubeletConfiguration,
+    stored.kubeProxy?.configuration ?? '{}',
+  ].map((text) => documentIn(text, Mapping));
+  if (cluster === undefined) return err('kubeadm-config');
+  if (kubelet === undefined) return err('kubelet-config');
+  if (proxy === undefined) return err('kube-proxy');
+  const addOn = (one: { readonly image: string } | undefined, more: readonly Entry[]): Fields<Json> =>
+    fieldsOf(one === undefined ? [] : [[['add-on'], true], [['image'], one.image], ...more]);
+  return ok(
+    new Map([
+      ['kube-proxy', addOn(stored.kubeProxy, leaves(proxy))],
+      ['coredns', addOn(stored.coreDns, leaves(stored.coreDns?.patches ?? '', ['file', 'corednsdeployment*']))],
+      ['kubeadm-config', fieldsOf(clusterEntries(cluster))],
+      ['kubelet-config', fieldsOf(leaves(kubelet))],
+    ]),
+  );
+}
+
+const withoutTag = (image: Json | undefined): string =>
+  typeof image === 'string' ? image.replace(/:[^:/]+$/, '') : '';
+
+/** Compares what the cluster stores with the inventory, in the order in which configure.yml applies it. */
+export function compareStored(
+  cluster: ClusterModel,
+  fields: {
+    readonly live: ReadonlyMap<ClusterTarget, Fields<Json>>;
+    readonly wanted: ReadonlyMap<ClusterTarget, Fields<Json>>;
+    readonly applied: ReadonlyMap<ClusterTarget, Fields<Json> | undefined>;
+  },
+): readonly Comparison<ClusterTarget>[] {
+  return [...fields.wanted].flatMap(([target, wanted]): readonly Comparison<ClusterTarget>[] => {
+    const own = { live: fields.live.get(target) ?? new Map(), wanted, applied: fields.applied.get(target) };
+    if (target !== 'kube-proxy' && target !== 'coredns') return [compare(target, own)];
+    // An add-on that is turned off belongs to the operator.
+    if (!hasAddOn(cluster, target)) return [];
+    const all = compare(target, own, (field) => target === 'kube-proxy' && pathOf(field)[0] === 'field');
+    const hasOwnTag = target === 'coredns' && cluster.kubeadm_config.dns?.imageTag !== undefined;
+    const differences = all.differences.filter((one) => {
+      const [kind] = pathOf(one.field);
+      if (own.live.size === 0) return kind === 'add-on';
+      // Another tag comes with an upgrade, after its last control plane.
+      return kind !== 'image' || one.edited || hasOwnTag || withoutTag(one.live) !== withoutTag(one.wanted);
+    });
+    return [{ ...all, differences }];
+  });
+}

@@ -1,0 +1,168 @@
+import type { Json, JsonObject } from '../../core/value.ts';
+import type { Difference } from '../differences.ts';
+import { type Comparison, changesOf, editsOf, type Target } from '../kubeadm-config/comparison.ts';
+import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from '../kubeadm-config/describe.ts';
+import { fieldsOf, flagEntries, leaves, pathOf } from '../kubeadm-config/fields.ts';
+import { invalidCheckpoints } from '../kubeadm-config/node.ts';
+import type { Flag } from '../setting-types.ts';
+import { handEdits, type Work } from './finding.ts';
+import { fixedSetting } from './fixed-settings.ts';
+
+/** How the configuration of a node, or the one that the cluster stores, differs from the inventory. */
+export interface Compared {
+  readonly of: 'control plane' | 'worker' | 'cluster';
+  readonly comparisons: readonly Comparison[];
+  /** The places of the settings in the inventory. */
+  readonly places: Readonly<Record<string, string>>;
+  /** The installed kubeadm, the version that runs, and that of the inventory. */
+  readonly versions: { readonly kubeadm: string; readonly running: string; readonly wanted: string };
+  /** True if kubeadm renders for another version than the one that runs. Only hand edits can be told then. */
+  readonly isBetweenVersions: boolean;
+  readonly kubelet?: {
+    /** What the inventory says, and what kubelet reports at /configz, if it has answered. */
+    readonly given: JsonObject;
+    readonly effective: JsonObject | undefined;
+    readonly foreignFlags: readonly Flag[];
+  };
+}
+
+const playbook = 'configure.yml';
+
+const editsIn = (comparisons: readonly Comparison[]) =>
+  comparisons.flatMap((one) => editsOf(one).map((difference) => ({ target: one.target, difference })));
+
+function refusals({ comparisons, isBetweenVersions }: Compared, overwriteEdits: boolean): readonly string[] {
+  if (isBetweenVersions) return [];
+  return comparisons.flatMap((one) =>
+    changesOf(one, overwriteEdits).flatMap((change) => fixedSetting(one.target, change) ?? []),
+  );
+}
+
+function effectOf(target: Target, change: Difference<Json>): string {
+  if (target === 'kubelet' && invalidCheckpoints([change]).length > 0) return 'drains the node and restarts kubelet';
+  if (target === 'files') return 'restarts nothing';
+  if (target === 'kubeadm-config' || target === 'kubelet-config') return 'joins, upgrades and renewals use it';
+  return pathOf(change.field)[0] === 'add-on' ? `installs ${titleOf(target)}` : `restarts ${titleOf(target)}`;
+}
+
+/** The fields of kubeadm's ConfigMaps that the nodes list themselves, with what they restart. */
+const isListedByNodes = (target: Target, { field }: Difference<Json>): boolean =>
+  target === 'kubelet-config' ||
+  (target === 'kubeadm-config' &&
+    ['apiServer', 'controllerManager', 'scheduler', 'etcd'].includes(pathOf(field)[1] ?? ''));
+
+function changes({ of, comparisons, kubelet }: Compared): readonly Work[] {
+  const effective = fieldsOf(leaves(kubelet?.effective ?? {}));
+  return comparisons.flatMap(({ target, ...rest }) => {
+    const all = changesOf({ target, ...rest }, false);
+    const own = all.filter((change) => !isListedByNodes(target, change));
+    const lines = own.map((change): Work => {
+      // The default of a field is not in kubelet's file.
+      const live = change.live ?? (target === 'kubelet' ? effective.get(change.field) : undefined);
+      const reason = changeText(target, { ...change, live });
+      return { playbook, reason, change: { of, effect: effectOf(target, change) } };
+    });
+    const effect = 'joins and upgrades use it';
+    const stored: Work = { playbook, reason: `${titleOf(target)} gets the new settings`, change: { of, effect } };
+    return own.length < all.length ? [...lines, stored] : lines;
+  });
+}
+
+/** Says which fields of the inventory are in kubelet's file, but not in effect. */
+export function overriddenFields({ comparisons, kubelet }: Compared): readonly string[] {
+  if (kubelet?.effective === undefined) return [];
+  const effective = fieldsOf(leaves(kubelet.effective));
+  const pending = comparisons.find(({ target }) => target === 'kubelet')?.differences ?? [];
+  return [...fieldsOf(leaves(kubelet.given))].flatMap(([field, given]) => {
+    const running = effective.get(field);
+    // kubelet fills in the items of lists, and leaves out false and 0.
+    const isSame = Array.isArray(given) || running === given || (running === undefined && !given);
+    if (isSame || pending.some((one) => one.field === field)) return [];
+    const values = `is ${valueText(running, field)} although its file says ${valueText(given, field)}`;
+    return `${fieldName('kubelet', field)} ${values}. A flag or a drop-in overrides the file, see "systemctl cat kubelet"`;
+  });
+}
+
+function foreignFlags({ kubelet, places }: Compared): readonly Work[] {
+  const edits = [...fieldsOf(flagEntries(kubelet?.foreignFlags ?? []))].map(([field, live]) => ({
+    target: 'kubelet' as const,
+    difference: { field, live, wanted: undefined, edited: true },
+  }));
+  const keep = [...linesThatKeep(edits, places)];
+  // They are in files that neither hlb nor kubeadm writes.
+  return edits.map(({ target, difference }) => ({
+    kind: 'drift',
+    reason: `${editText(target, difference)}, in a file that "systemctl cat kubelet" names`,
+    keep,
+  }));
+}
+
+/** What `hlb plan` says about settings: changes of the inventory, changes that are refused, and hand edits. */
+export function settingsWork(compared: Compared): readonly Work[] {
+  const { comparisons, places, versions, isBetweenVersions } = compared;
+  const refused = refusals(compared, false);
+  if (refused.length > 0) return refused.map((reason) => ({ kind: 'broken', reason }));
+  const edits = editsIn(comparisons);
+  const notCompared: Work = {
+    kind: 'optional',
+    reason: `its settings cannot be applied, because it runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Install kubeadm ${versions.running}, or upgrade`,
+  };
+  return [
+    ...(isBetweenVersions ? [] : changes(compared)),
+    ...(isBetweenVersions && versions.running === versions.wanted && versions.kubeadm !== versions.wanted
+      ? [notCompared]
+      : []),
+    ...handEdits(
+      edits.map(({ target, difference }) => editText(target, difference)),
+      linesThatKeep(edits, places),
+    ),
+    ...foreignFlags(compared),
+    ...overriddenFields(compared).map((reason): Work => ({ kind: 'drift', reason })),
+  ];
+}
+
+function erasedEdits(comparisons: readonly Comparison[], places: Compared['places'], by: string): readonly string[] {
+  const edits = editsIn(comparisons);
+  if (edits.length === 0) return [];
+  return [
+    [
+      `${by} would erase hand edits:`,
+      ...edits.map(({ target, difference }) => `  ${editText(target, difference)}`),
+      'To keep them, merge these lines into the inventory and run "hlb apply":',
+      ...linesThatKeep(edits, places).map((line) => `  ${line}`),
+      'To erase them, add "-e overwrite_edits=true"',
+    ].join('\n'),
+  ];
+}
+
+/** Lists what forbids configure.yml, upgrade.yml or a playbook that joins nodes to begin. */
+export function settingsObstacles(
+  before: 'configure' | 'upgrade' | 'join',
+  compared: Compared,
+  overwriteEdits: boolean,
+): readonly string[] {
+  const { comparisons, places, versions, isBetweenVersions } = compared;
+  // A dead control plane must be replaced even if settings are due.
+  if (before === 'join') return refusals(compared, false);
+  if (before === 'configure') {
+    if (isBetweenVersions)
+      return [
+        `It runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Finish the upgrade first: hlb play upgrade.yml`,
+      ];
+    // A configuration is written as a whole. Edits of those that stay are no obstacle.
+    const rewritten = overwriteEdits ? [] : comparisons.filter((one) => changesOf(one, false).length > 0);
+    return [...refusals(compared, overwriteEdits), ...erasedEdits(rewritten, places, 'The change')];
+  }
+  const edits = erasedEdits(overwriteEdits ? [] : comparisons, places, 'The upgrade');
+  const refused = refusals(compared, overwriteEdits);
+  // An upgrade that has begun must be able to end, and configure.yml cannot run in the middle of it.
+  if (isBetweenVersions || versions.kubeadm === versions.wanted) return [...refused, ...edits];
+  // kubeadm upgrades with the settings that the cluster stores, and would take back those that only some nodes have.
+  const due = changes(compared).map(({ reason }) => `  ${reason}`);
+  const advice = [
+    'The inventory has changes that are not applied:',
+    ...due,
+    'Run configure.yml first, as "hlb apply" does',
+  ];
+  return [...refused, ...edits, ...(due.length === 0 || refused.length > 0 ? [] : [advice.join('\n')])];
+}

@@ -1,0 +1,285 @@
+import { z } from 'zod';
+import { type ClusterTarget, type Comparison, changesOf, editsOf } from '../../cluster/kubeadm-config/comparison.ts';
+import { hasAddOn, kubeadmInput, rejection } from '../../cluster/kubeadm-config/documents.ts';
+import { titleOf } from '../../cluster/kubeadm-config/describe.ts';
+import { documentIn, recordIn, recordText } from '../../cluster/kubeadm-config/fields.ts';
+import {
+  ConfigMap,
+  compareStored,
+  imageOf,
+  renderedByKubeadm,
+  type Stored,
+  storedFields,
+  Workload,
+} from '../../cluster/kubeadm-config/stored.ts';
+import { type Compared, settingsObstacles } from '../../cluster/rules/settings.ts';
+import { versionIn } from '../../cluster/versions.ts';
+import { err, ok, type Result } from '../../core/result.ts';
+import { file } from '../../host/ask.ts';
+import type { Change } from '../../host/change.ts';
+import { hashOf } from '../../host/content.ts';
+import type { Observation } from '../../host/observation.ts';
+import { runShell } from '../../module/change.ts';
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { adminKubeconfig } from '../../module/kubernetes.ts';
+import { choice, required } from '../../module/params.ts';
+import { plan, refuse } from '../../module/plan.ts';
+import {
+  comparedPlan,
+  findingsField,
+  findingsFor,
+  kubeadmVersion,
+  rejected,
+  renderQuery,
+  rollbackMessage,
+  type Sources,
+  settingsParams,
+  sourceNeeds,
+  sourcesOf,
+  withKubeadmInput,
+} from '../lib/kubeadm-render.ts';
+import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { coreDnsReconfigured, inSystem, kubeProxyReconfigured } from './cluster_config/add-ons.ts';
+
+const params = z.strictObject({
+  state: required(
+    choice(['compared', 'applied', 'recorded']),
+    '`compared` only reports. `applied` changes what differs. `recorded` notes what kubeadm has just written, so that it is no hand edit',
+  ),
+  ...settingsParams,
+});
+type Params = z.output<typeof params>;
+
+/** The ConfigMap in which hlb records what it applied, with one key for each configuration. */
+const recordName = 'hlb-applied';
+
+const get = (kind: string, name: string) =>
+  kubectlQuery(adminKubeconfig, [...inSystem, 'get', kind, name, '--ignore-not-found', '-o', 'json']);
+const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', recordName].map((name) => get('configmap', name));
+const workloadOf = (addOn: 'kube-proxy' | 'coredns') => get(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
+const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
+/** The pod of a node that is switched off is not ready. It reads the ConfigMap when the node is back. */
+const proxyNodes = kubectlQuery(adminKubeconfig, [
+  ...inSystem,
+  'get',
+  'pods',
+  '-l',
+  'k8s-app=kube-proxy',
+  '-o',
+  'json',
+]);
+const ProxyPods = z.object({
+  items: z.array(
+    z.object({
+      spec: z.object({ nodeName: z.string().optional() }),
+      status: z.object({ conditions: z.array(z.object({ type: z.string(), status: z.string() })).default([]) }),
+    }),
+  ),
+});
+
+const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
+
+interface Live {
+  readonly stored: Stored;
+  readonly running: z.output<typeof Running>;
+  readonly record: Readonly<Record<string, string>>;
+}
+
+function liveOf(p: Params, seen: Seen): Result<Live, string> {
+  const answers = maps.map((query) => kubectlObject(seen(query), ConfigMap));
+  const workloads = new Map(addOnsOf(p).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
+  const failed = [...answers, ...workloads.values()].find((one) => !one.ok);
+  if (failed?.ok === false) return err(`kubectl did not read the configuration of the cluster: ${failed.error}`);
+  const [cluster, kubelet, proxy, record = {}] = answers.map((one) => (one.ok ? one.value?.data : undefined));
+  const image = (addOn: 'kube-proxy' | 'coredns'): string | undefined => {
+    const found = workloads.get(addOn);
+    return found?.ok === true && found.value !== undefined ? imageOf(found.value) : undefined;
+  };
+  const clusterConfiguration = cluster?.['ClusterConfiguration'] ?? '';
+  const running = documentIn(clusterConfiguration, Running);
+  if (running === undefined)
+    return err('Expected a ClusterConfiguration with a version in the ConfigMap kubeadm-config');
+  const [ofProxy, ofDns, configuration] = [image('kube-proxy'), image('coredns'), proxy?.['config.conf']];
+  const stored = {
+    clusterConfiguration,
+    kubeletConfiguration: kubelet?.['kubelet'] ?? '',
+    kubeProxy: ofProxy === undefined || configuration === undefined ? undefined : { configuration, image: ofProxy },
+    // A Deployment does not tell which patches made it.
+    coreDns: ofDns === undefined ? undefined : { image: ofDns, patches: record['coredns-patches'] ?? '' },
+  };
+  return ok({ stored, running, record });
+}
+
+function patchesHash({ patches }: Sources): string {
+  const own = patches.filter(({ name }) => name.startsWith('corednsdeployment'));
+  return own.length === 0 ? '' : hashOf('sha256', JSON.stringify(own));
+}
+
+const minorOf = (text: string): number | undefined => versionIn(text)?.minor;
+
+function inputOf(p: Params, sources: Sources, seen: Seen, { running }: Live): string {
+  const kubeadm = seen(kubeadmVersion).stdout.trim();
+  const situation = {
+    version: minorOf(kubeadm) === minorOf(running.kubernetesVersion) ? running.kubernetesVersion : kubeadm,
+    endpoint: running.controlPlaneEndpoint,
+    files: sources.files,
+    hasEncryptionFile: seen(file(p.cluster.encryption_file)).exists,
+  };
+  return kubeadmInput(p.cluster, p.node, situation, { kubelet: 'common', patches: 'patches' });
+}
+
+function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
+  // In a dry run, kubeadm looks for its kubeconfig in the directory of its output.
+  const body = [
+    `ln -s ${adminKubeconfig} out/admin.conf`,
+    'phase upload-config all --dry-run',
+    ...addOnsOf(p).map((one) => `echo ---; phase addon ${one} --print-manifest`),
+  ];
+  return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'));
+}
+
+function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [proxyNodes] : [];
+  const first = [kubeadmVersion, file(p.cluster.encryption_file), ...maps, ...addOnsOf(p).map(workloadOf), ...pods];
+  if (p.state === 'recorded' || first.some((one) => seen.maybe(one) === undefined)) return first;
+  const live = liveOf(p, seen);
+  return live.ok && seen(kubeadmVersion).code === 0 ? [...first, renderQueryOf(p, sources, seen, live.value)] : first;
+}
+
+interface ComparedCluster extends Compared {
+  readonly comparisons: readonly Comparison<ClusterTarget>[];
+  readonly live: Live;
+  readonly wanted: Stored;
+}
+
+const unreadable = (name: string): string => `Expected YAML in the ConfigMap ${name}, but it is missing or damaged`;
+
+/** Returns a string if the settings are rejected, or if the cluster gave no answer. */
+function compared(p: Params, sources: Sources, seen: Seen): ComparedCluster | string {
+  const live = liveOf(p, seen);
+  if (!live.ok) return live.error;
+  if (seen(kubeadmVersion).code !== 0) return 'Expected kubeadm on a control plane, found none';
+  const places = { ...p.cluster.places, ...p.node.places };
+  const { code, stdout, stderr } = seen(renderQueryOf(p, sources, seen, live.value));
+  if (code === rejected) return rejection(stderr, places);
+  const wanted = renderedByKubeadm(stdout, patchesHash(sources));
+  if (wanted === undefined)
+    return 'Expected the ConfigMaps kubeadm-config and kubelet-config in the dry run of kubeadm';
+  const [ofLive, ofWanted] = [storedFields(live.value.stored), storedFields(wanted)];
+  if (!ofLive.ok) return unreadable(ofLive.error);
+  if (!ofWanted.ok) return `kubeadm did not render the ConfigMap ${ofWanted.error}`;
+  const applied = new Map([...ofLive.value.keys()].map((one) => [one, recordIn(live.value.record[one])]));
+  const [kubeadm, running] = [seen(kubeadmVersion).stdout.trim(), live.value.running.kubernetesVersion];
+  const ofProxy = minorOf(live.value.stored.kubeProxy?.image ?? '') ?? minorOf(running);
+  return {
+    of: 'cluster',
+    comparisons: compareStored(p.cluster, { live: ofLive.value, wanted: ofWanted.value, applied }),
+    places,
+    versions: { kubeadm, running, wanted: p.cluster.kubernetes_version },
+    // kubeadm upgrades the add-ons with the last control plane.
+    isBetweenVersions: minorOf(kubeadm) !== minorOf(running) || ofProxy !== minorOf(running),
+    live: live.value,
+    wanted,
+  };
+}
+
+function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
+  if (entries.every(([key, text]) => (live.record[key] ?? '') === text)) return [];
+  const data = { ...live.record, ...Object.fromEntries(entries) };
+  const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: recordName, namespace: 'kube-system' }, data };
+  const words = ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true', '--filename=-'];
+  const summary = `record the settings in the ConfigMap ${recordName}`;
+  return [kubectlRun(adminKubeconfig, words, { stdin: JSON.stringify(map), summary, quiet: true })];
+}
+
+function recording(p: Params, sources: Sources, seen: Seen): Plan {
+  const live = liveOf(p, seen);
+  if (!live.ok) return refuse(live.error);
+  const { stored } = live.value;
+  const patches = patchesHash(sources);
+  const fields = storedFields({ ...stored, coreDns: stored.coreDns && { ...stored.coreDns, patches } });
+  if (!fields.ok) return refuse(unreadable(fields.error));
+  const texts = [...fields.value].map(([target, one]) => [target, recordText(one)] as const);
+  return plan(recorded(live.value, [...texts, ['coredns-patches', patches]]));
+}
+
+function changing(
+  p: Params,
+  sources: Sources,
+  seen: Seen,
+  cluster: ComparedCluster,
+  target: ClusterTarget,
+): Change | string {
+  const phase = (words: string): Change => {
+    const { script, env } = withKubeadmInput(
+      inputOf(p, sources, seen, cluster.live),
+      sources.patches,
+      `phase ${words}`,
+    );
+    return runShell(script, {
+      env,
+      summary: `kubeadm init phase ${words}`,
+      touches: ['kubernetes'],
+      timeoutMs: 300_000,
+    });
+  };
+  const [{ kubeProxy: former, coreDns }, next] = [cluster.live.stored, cluster.wanted.kubeProxy];
+  const seconds = p.cluster.return_seconds;
+  if (target === 'kubeadm-config') return phase('upload-config kubeadm');
+  if (target === 'kubelet-config') return phase('upload-config kubelet');
+  if (target === 'coredns')
+    return coreDns ? coreDnsReconfigured(phase('addon coredns'), seconds) : phase('addon coredns');
+  if (former === undefined || next === undefined) return phase('addon kube-proxy');
+  const pods = kubectlObject(seen(proxyNodes), ProxyPods);
+  if (!pods.ok || pods.value === undefined)
+    return `kubectl did not list the pods of kube-proxy: ${pods.ok ? 'it printed nothing' : pods.error}`;
+  const nodes = pods.value.items
+    .filter(({ status }) => status.conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True'))
+    .flatMap(({ spec }) => spec.nodeName ?? []);
+  return kubeProxyReconfigured({ former, next, nodes: nodes.toSorted(), seconds });
+}
+
+function applying(p: Params, sources: Sources, seen: Seen): Plan {
+  const cluster = compared(p, sources, seen);
+  if (typeof cluster === 'string') return refuse(cluster);
+  const obstacles = settingsObstacles('configure', cluster, p.overwrite_edits);
+  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  const due = cluster.comparisons.filter((one) => changesOf(one, p.overwrite_edits).length > 0);
+  const changes = due.map(({ target }) => changing(p, sources, seen, cluster, target));
+  const problem = changes.find((one) => typeof one === 'string');
+  if (problem !== undefined) return refuse(problem);
+  const settled = cluster.comparisons.filter((one) => due.includes(one) || editsOf(one).length === 0);
+  const texts = settled.flatMap((one) => [
+    [one.target, recordText(due.includes(one) ? one.wanted : one.live)] as const,
+    ...(one.target === 'coredns' ? [['coredns-patches', patchesHash(sources)] as const] : []),
+  ]);
+  return plan([...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)]);
+}
+
+/** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
+export default defineModule({
+  name: 'cluster_config',
+  summary: "Compares kubeadm's ConfigMaps, kube-proxy and CoreDNS with the inventory, and changes them with a rollback",
+  examples: ['cluster_config:\n  state: compared\n  before: upgrade', 'cluster_config:\n  state: applied'],
+  params,
+  returns: z.object({ findings: findingsField }),
+  convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
+  needs: (p: Params) => sourceNeeds(p),
+  observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
+  plan: (p, seen, inputs) => {
+    const sources = sourcesOf(p, inputs);
+    if (p.state === 'compared') return comparedPlan(p, compared(p, sources, seen));
+    return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
+  },
+  result: (p, seen, made, done, inputs) => {
+    const at = done.findIndex(({ status }) => status === 'failed');
+    const [change, outcome] = [made.kind === 'plan' ? made.changes[at] : undefined, done[at]];
+    if (change?.kind === 'transaction' && outcome?.status === 'failed') {
+      const addOn = titleOf(change.summary.includes('kube-proxy') ? 'kube-proxy' : 'coredns');
+      return { findings: [], failed: true, msg: rollbackMessage(addOn, outcome.stderr) };
+    }
+    return { findings: p.state === 'compared' ? findingsFor(p, compared(p, sourcesOf(p, inputs), seen)) : [] };
+  },
+  disrupts: () => ['nothing'],
+  mayDisrupt: () => ['nothing'],
+});

@@ -1,0 +1,225 @@
+import { X509Certificate } from 'node:crypto';
+import type { Comparison, NodeTarget } from '../../../cluster/kubeadm-config/comparison.ts';
+import { kubeadmInput, rejection, type Situation } from '../../../cluster/kubeadm-config/documents.ts';
+import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../../cluster/kubeadm-config/fields.ts';
+import { type Component, components, hlbDirectory, patchesDirectory } from '../../../cluster/kubeadm-config/files.ts';
+import {
+  compareNode,
+  type Documents,
+  foreignKubeletFlags,
+  kubeletFlagsIn,
+  namedCertificates,
+  nodeFields,
+  wantedCertificateNames,
+  wantedKubeletFlags,
+} from '../../../cluster/kubeadm-config/node.ts';
+import type { Compared } from '../../../cluster/rules/settings.ts';
+import { versionIn, versionText } from '../../../cluster/versions.ts';
+import { err, ok, type Result } from '../../../core/result.ts';
+import type { JsonObject } from '../../../core/value.ts';
+import { command, directory, file } from '../../../host/ask.ts';
+import { contentOf } from '../../../host/content.ts';
+import type { CommandQuery, FileQuery, Observation } from '../../../host/observation.ts';
+import type { Seen } from '../../../module/define.ts';
+import { kubeletConfig, kubeletKubeconfig } from '../../../module/kubernetes.ts';
+import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../lib/control-plane.ts';
+import { kubeadmVersion, rejected, renderQuery, type SettingsParams, type Sources } from '../../lib/kubeadm-render.ts';
+
+export const kubeletFlagsFile = '/var/lib/kubelet/kubeadm-flags.env';
+export const recordPath = (target: NodeTarget): string => `${hlbDirectory}/applied/${target}.json`;
+
+const withText = (path: string): FileQuery => file(path, { follow: true, contentLimit: 256 * 1024 });
+const withHash = (path: string): FileQuery => file(path, { follow: true, hashes: ['sha256'] });
+
+export const joined = file(kubeletKubeconfig);
+const patchFiles = directory(patchesDirectory, { depth: 1, hashes: ['sha256'] });
+const kubeletVersion = command(['kubelet', '--version'], {
+  answers: [{ code: 0, says: String.raw`^Kubernetes v1\.\d+\.\d+` }],
+});
+/** One word per line; nothing if kubelet does not run. */
+const kubeletCommandLine = command([
+  'sh',
+  '-c',
+  String.raw`tr '\0' '\n' 2>/dev/null <"/proc/$(systemctl show --property MainPID --value kubelet)/cmdline"; true`,
+]);
+
+const componentsOf = (p: SettingsParams): readonly Component[] => (p.node.is_control_plane ? components : []);
+const targetsOf = (p: SettingsParams): readonly NodeTarget[] => [...componentsOf(p), 'kubelet', 'files'];
+
+function textAt(seen: Seen, path: string): string | undefined {
+  const fact = seen(withText(path));
+  return fact.exists && fact.content !== undefined ? new TextDecoder().decode(fact.content) : undefined;
+}
+
+/** The files of the inventory, and those that hlb shipped earlier. */
+function shippedPaths(sources: Sources, seen: Seen): readonly string[] {
+  const recorded = [...(recordIn(textAt(seen, recordPath('files')))?.keys() ?? [])].map((one) => pathOf(one)[1] ?? '');
+  const earlier = recorded.filter((path) => path.startsWith('/etc/kubernetes/') && !path.startsWith(patchesDirectory));
+  return [...new Set([...sources.files.map(({ path }) => path), ...earlier])];
+}
+
+/** The questions about the files that hlb ships. Hosts that have not joined answer them too. */
+export function fileQueries(p: SettingsParams, sources: Sources, seen: Seen): readonly Observation[] {
+  const record = withText(recordPath('files'));
+  const first = [joined, kubeadmVersion, patchFiles, record, file(p.cluster.encryption_file)];
+  return seen.maybe(record) === undefined ? first : [...first, ...shippedPaths(sources, seen).map(withHash)];
+}
+
+export function liveHashes(sources: Sources, seen: Seen): Documents['hashes'] {
+  const facts = [
+    ...shippedPaths(sources, seen).map((path) => ({ path, file: seen(withHash(path)) })),
+    ...seen(patchFiles).entries.map((one) => ({ ...one, path: `${patchesDirectory}/${one.path}` })),
+  ];
+  return new Map(facts.flatMap(({ path, file: fact }) => (fact.exists ? [[path, fact.hashes.sha256 ?? '']] : [])));
+}
+
+/** Returns the shipped files and the patches, by their path on the host. */
+export const wantedFiles = ({ files, patches }: Sources) =>
+  new Map([
+    ...files.map(({ path, content }) => [path, content] as const),
+    ...patches.map(({ name, text }) => [`${patchesDirectory}/${name}`, contentOf(text)] as const),
+  ]);
+
+export function liveQueries(p: SettingsParams): readonly Observation[] {
+  const certificates = p.node.is_control_plane ? namedCertificates.map(({ base }) => `${base}.crt`) : [];
+  return [
+    kubeletVersion,
+    kubeletCommandLine,
+    ...componentsOf(p).flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]),
+    ...[kubeletConfig, kubeletFlagsFile, ...certificates, ...targetsOf(p).map(recordPath)].map(withText),
+  ];
+}
+
+function namesIn(pem: string | undefined): readonly string[] {
+  try {
+    return (new X509Certificate(pem ?? '').subjectAltName ?? '')
+      .split(', ')
+      .flatMap((one) => /^(?:DNS|IP Address):(.+)/.exec(one)?.[1] ?? []);
+  } catch {
+    // The rule about certificates reports a damaged one.
+    return [];
+  }
+}
+
+export function liveDocuments(p: SettingsParams, sources: Sources, seen: Seen): Documents {
+  return {
+    manifests: new Map(componentsOf(p).map((one) => [one, manifestText(one, seen) ?? ''])),
+    kubeletConfig: textAt(seen, kubeletConfig) ?? '',
+    kubeletFlags: kubeletFlagsIn(textAt(seen, kubeletFlagsFile) ?? ''),
+    certificateNames: new Map(
+      p.node.is_control_plane
+        ? namedCertificates.map(({ phase, base }) => [phase, namesIn(textAt(seen, `${base}.crt`))])
+        : [],
+    ),
+    hashes: liveHashes(sources, seen),
+  };
+}
+
+function versionsOf(p: SettingsParams, seen: Seen): Pick<Compared, 'versions' | 'isBetweenVersions'> {
+  const kubeadm = versionIn(seen(kubeadmVersion).stdout);
+  const ofPods = componentsOf(p).flatMap((one) =>
+    one === 'etcd' ? [] : (versionIn(imageIn(manifestText(one, seen) ?? '') ?? '') ?? []),
+  );
+  const running = ofPods[0] ?? versionIn(seen(kubeletVersion).stdout);
+  const text = (version: typeof running): string => (version === undefined ? 'missing' : versionText(version));
+  return {
+    versions: { kubeadm: text(kubeadm), running: text(running), wanted: p.cluster.kubernetes_version },
+    isBetweenVersions: kubeadm?.minor !== running?.minor || ofPods.some((one) => text(one) !== text(running)),
+  };
+}
+
+/** The situation of a cluster that does not exist yet. */
+export const newSituation = ({ cluster }: SettingsParams, { files }: Sources, seen: Seen): Situation => ({
+  version: cluster.kubernetes_version,
+  endpoint: cluster.endpoint,
+  files,
+  hasEncryptionFile: seen(file(cluster.encryption_file)).exists,
+});
+
+/**
+ * A worker has the certificate of the CA without its key. The phases of "kubeadm init" take that for an external CA and ask
+ * for the certificates of a control plane, so they are shown this directory, which does not exist.
+ */
+const noCertificates = `${hlbDirectory}/no-pki`;
+
+/** Returns kubeadm's input for a node that has joined. Between two versions, it is the one of the upgrade. */
+export function inputOf(p: SettingsParams, sources: Sources, seen: Seen): string {
+  const { versions, isBetweenVersions } = versionsOf(p, seen);
+  const pod = p.node.is_control_plane ? podIn(manifestText('etcd', seen) ?? '') : undefined;
+  const imageTag = /:([^:/]+)$/.exec(pod?.spec.containers[0].image ?? '')?.[1] ?? '';
+  const situation = {
+    ...newSituation(p, sources, seen),
+    version: isBetweenVersions ? versions.kubeadm : versions.running,
+    ...(p.node.is_control_plane ? {} : { certificatesDir: noCertificates }),
+    ...(pod === undefined ? {} : { etcd: { imageTag, flags: flagsOfPod(pod).filter(isFlagOfJoin) } }),
+  };
+  return kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' });
+}
+
+/** On a host that has not joined, kubeadm only validates, since the host may lack what its phases need. */
+export function renderQueryOf(p: SettingsParams, sources: Sources, seen: Seen): CommandQuery {
+  if (!seen(joined).exists) {
+    const situation = { ...newSituation(p, sources, seen), version: seen(kubeadmVersion).stdout.trim() };
+    return renderQuery(kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' }), [], '');
+  }
+  const phases = [...(p.node.is_control_plane ? ['control-plane all', 'etcd local'] : []), 'kubelet-start'];
+  const body = `${phases.map((one) => `phase ${one} --dry-run >/dev/null\n`).join('')}\
+for name in config ${componentsOf(p).join(' ')}; do printf '%s ' $name; base64 <out/$name.yaml | tr -d '\\n'; echo; done`;
+  return renderQuery(inputOf(p, sources, seen), sources.patches, body, '^[a-z-]+ [A-Za-z0-9+/=]+$');
+}
+
+/** Returns why kubeadm rejects the settings; undefined if it accepts them or is not installed. */
+export function rejectionOf(p: SettingsParams, sources: Sources, seen: Seen): string | undefined {
+  if (sources.tooLarge !== undefined) return `Expected patches of at most 64 KiB, found the larger ${sources.tooLarge}`;
+  if (seen(kubeadmVersion).code !== 0) return undefined;
+  const { code, stderr } = seen(renderQueryOf(p, sources, seen));
+  return code === rejected ? rejection(stderr, { ...p.cluster.places, ...p.node.places }) : undefined;
+}
+
+export interface ComparedNode extends Compared {
+  readonly comparisons: readonly Comparison<NodeTarget>[];
+  readonly wanted: Documents;
+}
+
+export const unreadable = (what: string): string =>
+  `Expected ${what} to be the YAML that kubeadm writes, but it is missing or damaged`;
+
+/** Compares a node that has joined, and whose kubeadm has accepted the settings. */
+export function comparedNode(
+  p: SettingsParams & { readonly effective_kubelet?: JsonObject | undefined },
+  sources: Sources,
+  seen: Seen,
+): Result<ComparedNode, string> {
+  if (seen(kubeadmVersion).code !== 0) return err('Expected kubeadm on a node of the cluster, found none');
+  const lines = seen(renderQueryOf(p, sources, seen)).stdout.split('\n');
+  const rendered = (name: string): string =>
+    Buffer.from(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length + 1) ?? '', 'base64').toString();
+  const live = liveDocuments(p, sources, seen);
+  const wanted: Documents = {
+    manifests: new Map(componentsOf(p).map((one) => [one, rendered(one)])),
+    kubeletConfig: rendered('config').replaceAll(noCertificates, '/etc/kubernetes/pki'),
+    kubeletFlags: wantedKubeletFlags(p.node, live.kubeletFlags),
+    certificateNames: wantedCertificateNames(p.cluster),
+    hashes: new Map([...wantedFiles(sources)].map(([path, { sha256 }]) => [path, sha256])),
+  };
+  const subject = { cluster: p.cluster, node: p.node, files: sources.files };
+  const [ofLive, ofWanted] = [nodeFields(subject, live), nodeFields(subject, wanted)];
+  if (!ofLive.ok) return err(unreadable(ofLive.error));
+  if (!ofWanted.ok) return err(`kubeadm did not render ${ofWanted.error}`);
+  const applied = new Map(targetsOf(p).map((target) => [target, recordIn(textAt(seen, recordPath(target)))]));
+  const commandLine = seen(kubeletCommandLine).stdout.split('\n');
+  return ok({
+    of: p.node.is_control_plane ? 'control plane' : 'worker',
+    comparisons: compareNode({ live: ofLive.value, wanted: ofWanted.value, applied }),
+    places: { ...p.cluster.places, ...p.node.places },
+    ...versionsOf(p, seen),
+    kubelet: {
+      given: p.node.kubelet_config,
+      effective: p.effective_kubelet,
+      foreignFlags: foreignKubeletFlags(p.node, commandLine, live.kubeletFlags),
+    },
+    wanted,
+  });
+}
+
+export const recordedText = (seen: Seen, target: NodeTarget): string | undefined => textAt(seen, recordPath(target));
