@@ -32,7 +32,7 @@ describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
   it('runs after bootstrap.yml in the same run, and changes nothing', async () => {
     const ran = await ranHlb(['play', shipped('bootstrap.yml'), shipped('migrate-balancers.yml'), '-i', lab.inventory]);
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
-    expect(ran.stdout).toContain('Open the new port in the running balancer');
+    expect(ran.stdout).toContain('PLAY [Replace the balancers]');
     expect(ran.stdout).not.toMatch(/changed=[1-9]/);
   });
 
