@@ -77,11 +77,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
 
     const worked = await run('works');
     expect(worked, worked.text).toMatchObject({ code: 0 });
-    expect((await cluster.ok('w1', 'cat /root/steps')).split('\n')).toEqual([
-      'before UP',
-      'operation DRAIN',
-      'after UP',
-    ]);
+    expect(await cluster.ok('w1', 'cat /root/steps')).toBe('before UP\noperation DRAIN\nafter UP\n');
 
     const failed = await run('fails');
     expect(failed, failed.text).toMatchObject({ code: 2 });
