@@ -4,7 +4,7 @@
 #   hlb play add-control-plane.yml -i inventory
 #
 # 1. Every host must answer, and every other member of etcd must be healthy.
-# 2. The new host joins through any living control plane. If it was reinstalled, its former member of etcd and its former Node
+# 2. The new host joins through any ready control plane. If it was reinstalled, its former member of etcd and its former Node
 #    are removed first.
 # 3. Its member of etcd must vote, and its API server must answer /readyz itself.
 # 4. Then it is added to the balancer of every node.

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Creates a cluster with several control planes, in which every node can reach all API servers.
-# It ends with a proof that pods start, reach each other and the API, and resolve names.
+# It ends with a test that pods start, reach each other and the API, and resolve names.
 #
-#   hlb play playbooks/bootstrap.yml -i inventory/lab
+#   hlb play bootstrap.yml -i inventory
 #
 # A second run changes nothing. After an interrupted run, run it again.
 # If any host of the inventory belongs to a cluster, the others join it, regardless of their order. A reinstalled control
@@ -92,7 +92,7 @@
   roles:
     - verify
 
-# Before the proof of the network, which needs the serving certificates to run commands in pods.
+# Before the test of the network, which needs the serving certificates to run commands in pods.
 - name: Give every Node its labels, taints and serving certificate
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
@@ -101,7 +101,7 @@
       node_settings_contact: "{{ membership.contact }}"
       when: membership.exists or not ansible_check_mode
 
-- name: Install the pod network and prove it
+- name: Install and test the pod network
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:

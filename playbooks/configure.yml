@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Brings the settings of a running cluster to those of the inventory, and restarts only what reads a changed one.
+# Applies the settings of the inventory to a running cluster, and restarts only the affected components.
 #
 #   hlb plan -i inventory       lists each difference
 #   hlb apply -i inventory      runs this playbook if it is due
 #
-# 1. kubeadm validates and renders the settings on every node. A change that a running cluster cannot take is refused, and so
+# 1. kubeadm validates and renders the settings on every node. A change that a running cluster does not support is refused, and so
 #    is one that would erase a hand edit, unless "-e overwrite_edits=true" is given. Nothing has changed so far.
 # 2. The control planes get their settings one at a time, and the workers follow. An API server is drained in every balancer
-#    before it or its etcd restarts. A program that does not work with its new settings gets the old ones back, and the run stops.
-# 3. kube-proxy and CoreDNS get theirs, and the cluster stores all settings for later joins and upgrades.
+#    before it or its etcd restarts. A component that fails with its new settings gets the old ones back, and the run stops.
+# 3. kube-proxy and CoreDNS get their settings, and the cluster stores all settings for later joins and upgrades.
 # 4. The Nodes get their labels, taints and serving certificates.
 
 - name: Compare the nodes with the inventory
@@ -16,7 +16,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Restore what an interrupted run left untried
+    - name: Undo changes that an interrupted run did not verify
       import_role:
         name: settings
         tasks_from: recover
@@ -53,7 +53,7 @@
   roles:
     - settings
 
-- name: Configure what the cluster stores
+- name: Configure the add-ons, the ConfigMaps and the Nodes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true

@@ -1,4 +1,4 @@
-# Whether to erase hand edits of what the inventory describes.
+# Whether to erase hand edits of settings that the inventory manages.
 overwrite_edits: false
-# For check.yml: the playbook that is to begin, "configure" or "upgrade".
+# For check.yml: the playbook that runs after the check, "configure" or "upgrade".
 settings_before: configure

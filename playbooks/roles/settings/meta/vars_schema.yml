@@ -1,1 +1,1 @@
-overwrite_edits: { type: bool, description: Whether to erase hand edits of what the inventory describes }
+overwrite_edits: { type: bool, description: Whether to erase hand edits of settings that the inventory manages }

@@ -1,4 +1,4 @@
-# Stops a play that joins hosts before its first change if kubeadm rejects the settings, or if the cluster cannot take them.
+# Stops a play that joins hosts before its first change if kubeadm rejects the settings, or if a running cluster does not support them.
 - name: Check the settings against the running cluster
   cluster_config:
     state: compared

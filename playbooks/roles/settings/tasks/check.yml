@@ -7,7 +7,7 @@
     maintenance_guarded: false
   run_once: true
 
-- name: Record the choice
+- name: Record the chosen control plane
   set_fact:
     settings_contact: "{{ maintenance_contact }}"
 

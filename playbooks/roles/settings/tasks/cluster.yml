@@ -26,13 +26,13 @@
       retries: 20
       delay: 3
 
-    - name: Compare it with the inventory
+    - name: Compare the configuration of kubelet with the inventory
       kubeadm_config:
         state: compared
         effective_kubelet: "{{ settings_kubelet.config }}"
       register: settings_effective
 
-    - name: Stop at settings that are not in effect
+    - name: Stop if a setting is not in effect
       fail:
         msg: "{{ settings_effective.overridden | join('\n') }}"
       when: settings_effective.overridden | length > 0

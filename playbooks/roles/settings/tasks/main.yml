@@ -5,8 +5,8 @@
     overwrite_edits: "{{ overwrite_edits }}"
   register: settings_node
 
-# The API server and etcd cannot restart unnoticed, and some policies of kubelet need a node without pods.
-- name: Change what needs the node out of service
+# Clients notice a restart of the API server or etcd, and some policies of kubelet need a node without pods.
+- name: Apply the settings while the node is out of service, if a change requires that
   import_role:
     name: maintenance
   vars:
@@ -15,6 +15,6 @@
     maintenance_evicts: "{{ settings_node.evicts }}"
   when: settings_node.joined
 
-- name: Change the rest while the node serves
+- name: Otherwise apply the settings while the node is in service
   import_tasks: apply.yml
   when: settings_node.joined and not maintenance_is_due

@@ -1,4 +1,4 @@
-# Runs right after kubeadm has written the configuration, so that later comparisons can tell hand edits from it.
+# Runs right after kubeadm has written the configuration, so that later comparisons can detect hand edits.
 - name: Record the settings of the node
   kubeadm_config:
     state: recorded

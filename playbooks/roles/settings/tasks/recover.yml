@@ -1,4 +1,4 @@
-- name: Restore a program whose new settings were never seen to work
+- name: Restore the old settings of a component if the new ones were not verified
   kubeadm_config:
     state: recovered
     part: "{{ item }}"

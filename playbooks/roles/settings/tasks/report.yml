@@ -15,7 +15,7 @@
   due:
     findings: "{{ settings_node.findings }}"
 
-- name: Compare what the cluster stores with the inventory
+- name: Compare the settings that the cluster stores with the inventory
   cluster_config:
     state: compared
     node: "{{ hostvars[settings_contact].hlb_node }}"
