@@ -22,7 +22,7 @@ const params = z
     allow_gap: withDefault(
       bool(),
       false,
-      'Go on without a stand-in if the balancer has no socket through which it can hand over its listener',
+      'Continue without a stand-in if the balancer has no socket through which it can hand over its listener',
     ),
   })
   .refine((p) => p.state === 'stopped' || p.image !== undefined, {

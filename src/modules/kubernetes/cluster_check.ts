@@ -29,7 +29,8 @@ const readsCertificates = ({ before, node }: Params): boolean =>
 
 export default defineModule({
   name: 'cluster_check',
-  summary: 'Fails with everything that forbids the next step of a playbook on this node; changes nothing',
+  summary:
+    'Checks that the next step of a playbook is safe on this node, and fails with all obstacles; changes nothing',
   examples: ['cluster_check:\n  before: changes', 'cluster_check:\n  before: maintenance\n  api: "{{ cluster }}"'],
   params,
   returns: z.object({}),

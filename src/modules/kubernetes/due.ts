@@ -6,7 +6,7 @@ import { plan } from '../../module/plan.ts';
 
 const params = z
   .strictObject({
-    reason: optional(filledText(), 'Why, with the numbers'),
+    reason: optional(filledText(), 'The reason, with the relevant numbers'),
     playbook: optional(filledText(), 'The playbook that does it'),
     command: optional(
       singleText(),

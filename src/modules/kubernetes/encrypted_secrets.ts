@@ -84,7 +84,7 @@ function read(p: Params, seen: Seen): Plan {
 export default defineModule({
   name: 'encrypted_secrets',
   summary:
-    'Encrypts all Secrets with the present key by writing them again, or checks that an API server can read them',
+    'Encrypts all Secrets with the current key by writing them again, or checks that an API server can read them',
   examples: ['encrypted_secrets:\n  state: rewritten\n  key: hlb-20260131T120000\n  address: 192.0.2.11\n  port: 6443'],
   params,
   returns: z.object({}),

@@ -8,7 +8,7 @@ import { fileQuery, pathParam, providersOf } from '../lib/encryption-file.ts';
 
 const params = z.strictObject({
   path: pathParam,
-  name: optional(filledText(), 'Name of the key; by default it is made of the present time'),
+  name: optional(filledText(), 'Name of the key; by default derived from the current time'),
 });
 
 const random = command(['sh', '-c', 'head -c 32 /dev/urandom | base64'], {
@@ -18,7 +18,8 @@ const random = command(['sh', '-c', 'head -c 32 /dev/urandom | base64'], {
 /** Writes nothing: `encryption_config` gives the key to each control plane. */
 export default defineModule({
   name: 'encryption_key',
-  summary: 'Returns a key of the encryption configuration, or a new random one if that has none of this name',
+  summary:
+    'Returns a key of the encryption configuration, or a new random key if the configuration has no key of this name',
   examples: ['encryption_key:\n  path: /etc/kubernetes/enc/config.yaml\nregister: key'],
   params,
   returns: z.object({

@@ -24,7 +24,7 @@ const timeQuery = (p: Params) =>
 /** An API server looks at the file once a minute, so repeat the task with `until`. */
 export default defineModule({
   name: 'encryption_loaded',
-  summary: 'Fails unless the API server of the host has loaded the present encryption configuration',
+  summary: 'Fails unless the API server of the host has loaded the current encryption configuration',
   examples: [
     'encryption_loaded:\n  path: /etc/kubernetes/enc/config.yaml\n  address: 192.0.2.11\n  port: 6443\nregister: loaded\nuntil: loaded is success',
   ],

@@ -49,7 +49,9 @@ export default defineModule({
       .meta({ description: 'The `name` of each such ConfigMap, and a `manifest` that sets the new endpoint' }),
     restart_kube_proxy: z
       .boolean()
-      .meta({ description: 'Whether that of kube-proxy is among them; kube-proxy reads it only when it starts' }),
+      .meta({
+        description: 'Whether the ConfigMap of kube-proxy is outdated; kube-proxy reads it only when it starts',
+      }),
   }),
   convergence: () => 'reads',
   observe: (p) => endpointConfigMaps.map((place) => queryOf(p, place)),

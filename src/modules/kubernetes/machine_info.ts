@@ -91,7 +91,8 @@ const Facts = z.object({
 
 export default defineModule({
   name: 'machine_info',
-  summary: 'Reports what a machine offers to a node: its clock, disks, free ports, size, name and access to a registry',
+  summary:
+    'Reports the properties of a machine that matter to a node: its clock, disks, free ports, size, name and access to a registry',
   examples: ['machine_info: {}\nregister: machine'],
   params,
   returns: MachineState,

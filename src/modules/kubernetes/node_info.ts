@@ -36,7 +36,7 @@ const params = z.strictObject({
   gather: withDefault(
     list(choice(['certificates', 'versions'])),
     [],
-    'What to read besides, on a joined host: `certificates` with the `components` of a control plane, and `versions`',
+    'What else to read on a joined host: `certificates` with the `components` of a control plane, and `versions`',
   ),
   timeout: withDefault(float(), 10, 'Seconds to wait for an API server that is starting'),
 });

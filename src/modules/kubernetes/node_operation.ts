@@ -16,7 +16,7 @@ import {
 } from '../lib/node-state.ts';
 
 const params = z.strictObject({
-  operation: required(choice(operations), 'The operation in question'),
+  operation: required(choice(operations), 'The operation to check'),
   all: withDefault(bool(), false, 'Restart all components, or reboot, whatever the state of the node'),
   api: apiParam('For `upgrade`: the result of `cluster_info`, with the version and this Node'),
   cluster: clusterParam(RuleCluster),
