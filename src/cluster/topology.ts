@@ -27,7 +27,7 @@ export interface DescribedHost {
 export interface DescribedCluster {
   readonly settings: ClusterSettings;
   readonly places: ClusterModel['places'];
-  /** The absolute path of the first source of the inventory. */
+  /** The absolute path of the inventory file that lists the first host. */
   readonly inventoryFile: string;
   readonly controlPlanes: readonly DescribedHost[];
   readonly workers: readonly DescribedHost[];

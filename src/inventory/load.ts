@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import type { Location } from '../core/source.ts';
 import type { Decrypt } from '../vars/vault.ts';
+import { namedFiles } from './cluster/named-files.ts';
 import { newDraft } from './draft.ts';
 import { readFile } from './file.ts';
 import { readHostList } from './host-list.ts';
@@ -38,6 +39,19 @@ export interface LoadedInventory {
  * ones.
  */
 export async function loadInventory(options: LoadOptions): Promise<LoadedInventory> {
+  const all = await loadSources(options, () => true);
+  // An audit policy or a patch in the folder of the inventory is no inventory, but only the inventory says which files they are.
+  const named = namedFiles(all.inventory);
+  const isSource = (path: string): boolean => !named.some((one) => `${path}/`.startsWith(`${one}/`));
+  const { inventory, diagnostics } = all.paths.every(isSource) ? all : await loadSources(options, isSource);
+  return { inventory, diagnostics };
+}
+
+async function loadSources(
+  options: LoadOptions,
+  isSource: (path: string) => boolean,
+): Promise<LoadedInventory & { readonly paths: readonly string[] }> {
+  const paths: string[] = [];
   const diagnostics: Diagnostic[] = [];
   const report = (diagnostic: Diagnostic): void => void diagnostics.push(diagnostic);
   const draft = newDraft();
@@ -46,6 +60,8 @@ export async function loadInventory(options: LoadOptions): Promise<LoadedInvento
   for (const given of options.sources) {
     for (const source of sourcesOf(given, report)) {
       const file = source.kind === 'list' ? source.text : source.path;
+      if (!isSource(file)) continue;
+      paths.push(file);
       await readSource(source, { ...shared, file }, options.runProgram);
     }
   }
@@ -60,7 +76,7 @@ export async function loadInventory(options: LoadOptions): Promise<LoadedInvento
     folders,
   );
   const inventory = settle(draft, options.sources.map(shownSource), spare);
-  return { inventory, diagnostics };
+  return { inventory, diagnostics, paths };
 }
 
 async function readSource(source: InventorySource, reading: Reading, run: RunProgram): Promise<void> {

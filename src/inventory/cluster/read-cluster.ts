@@ -69,7 +69,13 @@ export function readCluster(inventory: Inventory, around: Surroundings): Cluster
   const model = clusterModel({
     settings: parsed.value,
     places: placesOf(definitions, ['kubeadm_config', 'kube_proxy_config']),
-    inventoryFile: inventoryFile(inventory, around.workingDirectory) ?? resolve(around.workingDirectory, 'inventory'),
+    // The file that lists the first host, so that "-i FOLDER" and "-i FOLDER/hosts.yml" mean the same files and snapshots.
+    inventoryFile: resolve(
+      around.workingDirectory,
+      evaluator(inventory, first, around, found).text('inventory_file') ??
+        inventoryFile(inventory, around.workingDirectory) ??
+        'inventory',
+    ),
     controlPlanes,
     workers,
     balancers,

@@ -35,6 +35,19 @@ describe('the sources of an inventory', () => {
     expect([...inventory.hosts.keys()]).toEqual(['a']);
   });
 
+  it('do not include the files and patches that settings of the cluster name', async () => {
+    const files = {
+      'lab/inventory.yml': 'control_plane: {hosts: {a: }}\n',
+      'lab/group_vars/all.yml': '{control_plane_files: [audit/policy.yaml, tokens.csv], kubeadm_patches: patches/}\n',
+      'lab/audit/policy.yaml': '{apiVersion: audit.k8s.io/v1, kind: Policy}\n',
+      'lab/tokens.csv': 'secret\n',
+      'lab/patches/etcd.yaml': 'spec: {containers: []}\n',
+    };
+    const { inventory, diagnostics } = await load(files, { sources: ['lab'] });
+    expect(diagnostics).toEqual([]);
+    expect([...inventory.hosts.keys()]).toEqual(['a']);
+  });
+
   it('that cannot be read say why', async () => {
     const folder = folderWith({ 'hosts.yml': 'all:\n' });
     symlinkSync('loop', join(folder, 'loop'));
