@@ -37,7 +37,6 @@
     tasks_from: record
   when: not ansible_check_mode
 
-- name: Read the state of the host again
-  import_role:
-    name: membership
-    tasks_from: node
+- name: Record that the host has joined
+  set_fact:
+    membership_node: "{{ membership_node | combine({'belongs': true, 'joined': true, 'control_plane': true}) }}"

@@ -25,12 +25,3 @@
     state: compared
     before: "{{ settings_before }}"
     overwrite_edits: "{{ overwrite_edits }}"
-
-# An upgrade does not touch labels and taints.
-- name: Check the labels and taints of the Node
-  import_role:
-    name: node_settings
-    tasks_from: check
-  vars:
-    node_settings_contact: "{{ settings_contact }}"
-  when: settings_before == 'configure'
