@@ -4,6 +4,7 @@ import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import { kubectl, nodesOf, podsOf } from './objects.ts';
 import { hlb, settings } from './operator.ts';
+import { expectSettings } from './settings.ts';
 
 export const namesOf = ({ control, workers }: Hosts): readonly string[] => [...control, ...workers].toSorted();
 export const contactOf = ({ control }: Hosts): string => control[0] ?? '';
@@ -58,7 +59,8 @@ async function expectNothingDue(): Promise<void> {
 
 /**
  * Waits for a healthy cluster of exactly these hosts: ready nodes of the inventory's version, healthy members of etcd, ready
- * pods that reach the pods of all nodes and the workload's Service, every API server in every balancer, and nothing due.
+ * pods that reach the pods of all nodes and the workload's Service, every API server in every balancer, all settings in
+ * effect, and nothing due.
  */
 export async function expectCluster(cluster: Cluster, hosts: Hosts, limitMs = 240_000): Promise<void> {
   const end = Date.now() + limitMs;
@@ -67,6 +69,7 @@ export async function expectCluster(cluster: Cluster, hosts: Hosts, limitMs = 24
     () => expectEtcd(cluster, hosts),
     () => expectPods(cluster, hosts),
     () => expectBalancers(hosts),
+    () => expectSettings(cluster, hosts),
     expectNothingDue,
   ])
     await vi.waitFor(check, { timeout: Math.max(end - Date.now(), 60_000), interval: 2000 });

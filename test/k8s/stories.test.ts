@@ -9,6 +9,7 @@ import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
 import { contactOf, expectCluster, namesOf } from './final-state.ts';
 import { nodesOf } from './objects.ts';
 import { changes, hasProject, io, labName, listHosts, log, logFile, makeProject, settings } from './operator.ts';
+import { writeSettings } from './settings.ts';
 import { stories } from './stories/all.ts';
 import { essentials } from './stories/essentials.ts';
 import { type Stage, type Story, standard, versions } from './story.ts';
@@ -49,6 +50,7 @@ async function newHosts(hosts: Hosts, version: string): Promise<Cluster> {
   log(`making a new lab for ${version}`);
   const cluster = await lab(true);
   makeProject(cluster.lab, version);
+  writeSettings(0);
   await listHosts(cluster.lab, hosts);
   return cluster;
 }

@@ -54,7 +54,7 @@ const outages = [
   ],
   [
     'All servers restarted at the same time ([k3s-ansible#562](https://github.com/k3s-io/k3s-ansible/pull/562)).',
-    '`configure-apiserver.yml`',
+    '`configure.yml`',
   ],
   [
     'Balancers still listed nodes that had been replaced, until none of the API servers in a list was alive ([kubermatic#15650](https://github.com/kubermatic/kubermatic/issues/15650)).',

@@ -94,8 +94,10 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
   });
 
   it('gives the API servers another name and another flag', async () => {
-    const settings = { apiserver_names: ['api.example.org'], apiserver_flags: { 'audit-log-maxage': 30 } };
-    await losesNothing('configure-apiserver.yml', ['-e', JSON.stringify(settings)]);
+    const settings = {
+      kubeadm_config: { apiServer: { certSANs: ['api.example.org'], extraArgs: { 'audit-log-maxage': 30 } } },
+    };
+    await losesNothing('configure.yml', ['-e', JSON.stringify(settings)]);
     for (const host of ['cp1', 'cp2', 'cp3']) {
       const at = `${cluster.address(host)}:6443`;
       const served = `echo | openssl s_client -connect ${at} 2>/dev/null | openssl x509 -noout -ext subjectAltName`;
@@ -103,18 +105,20 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
       const runs = await cluster.ok(host, 'crictl inspect $(crictl ps -q --name "^kube-apiserver$")');
       expect(runs).toContain('--audit-log-maxage=30');
     }
+    // Without the variables, the settings are taken back.
+    await losesNothing('configure.yml');
+    expect(await cluster.ok('cp1', 'cat /etc/kubernetes/manifests/kube-apiserver.yaml')).not.toContain('audit-log');
   });
 
   it('restores the old manifest if an API server does not start with the new one', async () => {
     const before = await started('kube-apiserver');
-    const broken = JSON.stringify({ apiserver_flags: { 'etcd-cafile': '/nowhere' }, return_seconds: 15 });
-    const refused = await playbook('configure-apiserver.yml', '-e', broken);
+    const broken = JSON.stringify({ kubeadm_config: { apiServer: { extraArgs: { 'etcd-cafile': '/nowhere' } } } });
+    const refused = await playbook('configure.yml', '-e', broken);
     expect(refused, refused.text).toMatchObject({ code: 2 });
     expect(await ready('cp1')).toBe(200);
     expect((await started('kube-apiserver')).slice(1)).toEqual(before.slice(1));
-    const back = JSON.stringify({ apiserver_flags: { 'etcd-cafile': null } });
-    const mended = await playbook('configure-apiserver.yml', '-e', back);
-    expect(mended, mended.text).toMatchObject({ code: 0 });
+    const mended = await playbook('configure.yml');
+    expect(mended, mended.text).toMatchObject({ code: 0, changed: 0 });
   });
 
   it('encrypts its Secrets, then changes the key, and can always read them', async () => {

@@ -4,4 +4,8 @@ import { maintenance } from './maintenance.ts';
 import { membership } from './membership.ts';
 
 /** In this order, one cluster serves all of them. */
-export const stories: readonly Story[] = [...essentials, ...maintenance, ...membership];
+export const stories: readonly Story[] = [
+  ...essentials.filter((one) => !membership.includes(one)),
+  ...maintenance,
+  ...membership,
+];

@@ -3,12 +3,15 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
 import { deployWorkload } from '../../../src/lab/clients/workload.ts';
+import type { Cluster } from '../../rig/cluster.ts';
 import type { Recap } from '../../rig/shipped.ts';
+import { namesOf } from '../final-state.ts';
 import { kubectl, releaseOf } from '../objects.ts';
 import {
   changes,
   changesNothing,
   clusterName,
+  hlb,
   inventory,
   io,
   listHosts,
@@ -41,7 +44,7 @@ async function savedBy(work: () => Promise<unknown>): Promise<readonly string[]>
 
 const bootstrap: Story = {
   playbook: 'bootstrap',
-  does: 'makes a cluster of new hosts; the clients run during a second run, which changes nothing',
+  does: 'makes a cluster of new hosts, with settings for all six components, an audit policy and a patch; the clients run during a second run, which changes nothing',
   from: 'new hosts',
   run: async ({ cluster, timed, underClients }) => {
     await timed(() => changes('bootstrap.yml'));
@@ -76,11 +79,40 @@ const updateBackends: Story = {
   },
 };
 
-const upgrade: Story = {
+/** Gives the scheduler of cp1 a flag that the inventory lacks, and expects that the upgrade changes nothing. */
+async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
+  const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+  const state = (): Promise<readonly string[]> =>
+    Promise.all(
+      namesOf(standard).map((host) =>
+        cluster.ok(host, 'kubeadm version; find /etc/kubernetes -type f | sort | xargs cksum'),
+      ),
+    );
+  // kubelet would run a temporary file of "sed -i" in its folder.
+  await cluster.ok(
+    'cp1',
+    `cp ${manifest} /root/former.yaml && sed '/--leader-elect=/a\\    - --profiling=false' ${manifest} >/root/edited.yaml && cp /root/edited.yaml ${manifest}`,
+  );
+  try {
+    const before = await state();
+    const saved = await savedBy(async () => {
+      const { code, stdout, stderr } = await hlb(['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`]);
+      expect(code, stdout + stderr).toBe(2);
+      expect(stdout + stderr).toContain('kube-scheduler --profiling was set to false by hand');
+      expect(stdout + stderr).toContain('extraArgs: {profiling: "false"}');
+    });
+    expect({ saved, hosts: await state() }).toEqual({ saved: [], hosts: before });
+  } finally {
+    await cluster.ok('cp1', `cp /root/former.yaml ${manifest}`);
+  }
+}
+
+export const upgrade: Story = {
   playbook: 'upgrade',
-  does: 'upgrades all nodes to the next minor version',
+  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version',
   upgrades: true,
   run: async ({ cluster, measured }) => {
+    await expectHandEditStopsUpgrade(cluster);
     const figures = await measured(async () => {
       const saved = await savedBy(async () => {
         const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);

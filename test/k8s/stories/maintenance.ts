@@ -1,10 +1,11 @@
 import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
 import type { Ran } from '../../rig/hlb.ts';
-import { namesOf } from '../final-state.ts';
+import { expectCluster, namesOf } from '../final-state.ts';
 import { expectKubeconfigWorks } from '../kubeconfig.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
 import { changes, changesNothing, hlb, inventory, set, settings } from '../operator.ts';
+import { edition, writeSettings } from '../settings.ts';
 import { type Story, standard } from '../story.ts';
 
 const textOf = ({ stdout, stderr }: Ran): string => stdout + stderr;
@@ -119,19 +120,30 @@ const renew: Story = {
 };
 
 const configure: Story = {
-  playbook: 'configure-apiserver',
-  does: 'gives all three API servers another flag',
+  playbook: 'configure',
+  does: 'changes a setting of all six components, the audit policy and a patch, as `hlb apply`; before, it takes back a flag that the API server rejects',
   run: async ({ cluster, measured }) => {
-    const valueOn = async (host: string): Promise<number> => {
-      const running = await cluster.ok(host, 'crictl inspect $(crictl ps -q --name "^kube-apiserver$")');
-      return Number(/--audit-log-maxage=(\d+)/.exec(running)?.[1] ?? 0);
-    };
-    // A kept lab has the value of the last run.
-    const days = (await valueOn('cp1')) + 30;
-    const args = ['-e', JSON.stringify({ apiserver_flags: { 'audit-log-maxage': days } })];
-    await measured(() => changes('configure-apiserver.yml', ...args));
-    expect(await Promise.all(standard.control.map(valueOn))).toEqual([days, days, days]);
-    await changesNothing('configure-apiserver.yml', ...args);
+    const others = (): Promise<unknown> =>
+      Promise.all(['cp2', 'cp3'].map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
+    const before = await others();
+    const wrong = { kubeadm_config: { apiServer: { extraArgs: { 'audit-log-maxaeg': 7 } } } };
+    const failed = await hlb(['apply', '--yes', '-e', JSON.stringify(wrong)]);
+    expect(failed.code, textOf(failed)).toBe(2);
+    expect(textOf(failed)).toMatch(
+      /runs with its old ones again\. It reported: Error: unknown flag: --audit-log-maxaeg/,
+    );
+    expect(await others()).toEqual(before);
+    await expectCluster(cluster, standard);
+
+    const n = edition();
+    writeSettings(n + 1);
+    const { stdout } = await hlb(['plan']);
+    expect(stdout).toContain(`kubelet maxPods: ${100 + n} -> ${101 + n} on 3 control planes; restarts kubelet`);
+    await measured(async () => {
+      const ran = await hlb(['apply', '--yes', '--verbose']);
+      expect(ran.code, textOf(ran)).toBe(0);
+    });
+    await changesNothing('configure.yml');
   },
 };
 

@@ -5,6 +5,7 @@ import { namesOf } from '../final-state.ts';
 import { containersOf, nodesOf } from '../objects.ts';
 import { changes, changesNothing, clusterName, listHosts, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
+import { upgrade } from './essentials.ts';
 
 const withTwoWorkers: Hosts = { ...standard, workers: ['w1', 'w2'] };
 const withoutFirst: Hosts = { ...standard, control: ['cp2', 'cp3'] };
@@ -103,6 +104,8 @@ export const membership: readonly Story[] = [
   removeWorker,
   removeControlPlane,
   addControlPlane,
+  // Here it upgrades a cluster whose settings have changed, and a control plane that has joined since.
+  upgrade,
   replaceControlPlane,
   reset,
 ];
