@@ -125,8 +125,7 @@ describe('hlb plan', () => {
       '      block:',
       `        - haproxy_config: {servers: "{{ ${list} }}"}`,
     ];
-    const server = (name: string): string =>
-      `{name: ${name}, address: "{{ hostvars.${name}.node_address }}", port: "{{ hostvars.${name}.api_port }}"}`;
+    const server = (name: string): string => `"{{ hostvars.${name}.hlb_node.api_server }}"`;
     const variables = [`    old: ${server('cp1')}`, `    wanted: [${server('cp2')}, ${server('cp3')}]`];
     const { plan } = await cluster(
       'cp1=1',
