@@ -22,7 +22,8 @@ const Balancer = NodeModel.pick({ runs_balancer: true, lb_health_port: true });
 /** Returns the API servers and balancers that guards and `hlb status` ask, or what is wrong with the inventory. */
 export const clusterOf = perObject((hosts: readonly Host[]): Result<Cluster, string> => {
   const model = ClusterModel.safeParse(hosts[0]?.get('hlb_cluster')).data;
-  if (model === undefined) return err('A setting cannot be read: "hlb vars HOST hlb_cluster" says why');
+  if (model === undefined)
+    return err('A setting has a wrong value, such as one from a lookup. "hlb plan" names the setting');
   const [missing] = missingHosts(model);
   if (missing !== undefined) return err(`${missing.message}: ${missing.help}`);
   const { lb_placement: placement, lb_port: port } = model;
