@@ -3,7 +3,7 @@ import type { Diagnostic } from '../core/diagnostic.ts';
 import { didYouMean } from '../core/suggest.ts';
 import { textsIn } from '../vars/secrets.ts';
 import type { Level, Variables } from '../vars/term.ts';
-import { variablesOfNode } from '../vars/variables.ts';
+import { joinVariables, variablesOfNode } from '../vars/variables.ts';
 import type { Decrypt } from '../vars/vault.ts';
 import { parseYaml } from '../yaml/parse.ts';
 import { listFolder } from './sources.ts';
@@ -47,7 +47,7 @@ export function readVarsFolders(
       const isKnown = names.has(name);
       if (!isKnown) reportUnused(path, name, names, kind, report);
       const inner = isKnown ? context : ofNobody(context);
-      column.set(name, new Map(files.flatMap((file) => [...readVarsFile(file, level, `${kind} ${name}`, inner)])));
+      column.set(name, joinVariables(files.map((file) => readVarsFile(file, level, `${kind} ${name}`, inner))));
     }
     return column;
   };

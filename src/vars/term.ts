@@ -58,5 +58,7 @@ export interface Variable {
   readonly level: Level;
   /** The place of definition, such as `group web` or `role balancer`. */
   readonly origin: string;
+  /** The definition in an earlier file of the same folder, or in an earlier `-e`. Settings of the cluster merge with it. */
+  readonly replaces?: Variable;
 }
 export type Variables = ReadonlyMap<string, Variable>;

@@ -130,3 +130,13 @@ function safeName(name: string): string {
   const safe = name.replace(/[^A-Za-z0-9_]/g, '_').replace(/^(?=\d)/, '_') || 'name';
   return isVariableName(safe) ? safe : `${safe}_`;
 }
+
+/** Joins the parts of one layer, such as the files of a folder. Later ones win. */
+export function joinVariables(parts: readonly Variables[]): Variables {
+  const joined = new Map<string, Variable>();
+  for (const [name, variable] of parts.flatMap((part) => [...part])) {
+    const replaces = joined.get(name);
+    joined.set(name, replaces === undefined ? variable : { ...variable, replaces });
+  }
+  return joined;
+}

@@ -3,8 +3,8 @@ import type { Source } from '../../core/source.ts';
 import type { Json } from '../../core/value.ts';
 import { meantPath } from '../../inventory/text.ts';
 import { parseKeyValues } from '../../playbook/key-value.ts';
-import type { Variable, Variables } from '../../vars/term.ts';
-import { variablesOf, variablesOfNode } from '../../vars/variables.ts';
+import type { Variables } from '../../vars/term.ts';
+import { joinVariables, variablesOf, variablesOfNode } from '../../vars/variables.ts';
 import type { YamlScalar } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import { problem } from '../problem.ts';
@@ -20,14 +20,11 @@ export interface ExtraVars {
  * `[`; or `@file`.
  */
 export function readExtraVars(given: readonly string[], readFile: (path: string) => string | undefined): ExtraVars {
-  const variables = new Map<string, Variable>();
-  const diagnostics: Diagnostic[] = [];
-  for (const text of given) {
-    const read = readOne(text, readFile);
-    diagnostics.push(...read.diagnostics);
-    for (const [name, variable] of read.variables) variables.set(name, variable);
-  }
-  return { variables, diagnostics };
+  const all = given.map((text) => readOne(text, readFile));
+  return {
+    variables: joinVariables(all.map(({ variables }) => variables)),
+    diagnostics: all.flatMap(({ diagnostics }) => diagnostics),
+  };
 }
 
 /** Returns the text of `-e` that gives a variable this value. */

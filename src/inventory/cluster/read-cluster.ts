@@ -15,7 +15,7 @@ import type { Request } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import { constantOf } from '../../vars/constant.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term, Variables } from '../../vars/term.ts';
+import type { Term, Variable, Variables } from '../../vars/term.ts';
 import { inventoryFile, inventoryScope, layersOutsidePlays, type Surroundings } from '../host-scope.ts';
 import type { Inventory } from '../model.ts';
 import { groupNames, hostsOf } from '../relations.ts';
@@ -112,11 +112,13 @@ function readHost(inventory: Inventory, name: string, around: Surroundings, foun
   };
 }
 
+const termsOf = ({ term, replaces }: Variable): readonly Term[] => [...(replaces ? termsOf(replaces) : []), term];
+
 /** All hosts of a group share its layers, which may hold thousands of other variables. */
 const settingsIn = perObject((layer: Variables) =>
-  [...layer].flatMap(([name, { term }]) => {
+  [...layer].flatMap(([name, variable]) => {
     const setting = settings.get(name);
-    return setting === undefined ? [] : [{ setting, term }];
+    return setting === undefined ? [] : termsOf(variable).map((term) => ({ setting, term }));
   }),
 );
 

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { modelOf } from './described.ts';
+import { readExtraVars } from '../../../src/cli/input/extra-vars.ts';
+import { readCluster } from '../../../src/inventory/cluster/read-cluster.ts';
+import { load } from '../inventory/fixture.ts';
+import { modelOf, nothingAround } from './described.ts';
 
 const hosts = `
 control_plane:
@@ -93,6 +96,18 @@ workers:
     const { cluster, node } = await modelOf(text);
     expect(node('w1').kubelet_config).toEqual({ maxPods: 150, evictionHard: { a: 1, b: 3 } });
     expect(cluster.common_kubelet_config).toEqual({ maxPods: 150 });
+  });
+
+  it('merges over the files of one folder, and over several -e', async () => {
+    const { inventory } = await load({
+      'hosts.yml': 'control_plane: {hosts: {cp1: {ansible_host: 192.0.2.11}}}',
+      'group_vars/all/a.yml': 'kube_proxy_config: {a: 1, b: 1}',
+      'group_vars/all/b.yml': 'kube_proxy_config: {b: 2}',
+    });
+    const given = ['{kube_proxy_config: {c: 3}}', '{kube_proxy_config: {d: 4}}'];
+    const extra = readExtraVars(given, () => undefined).variables;
+    const { model } = readCluster(inventory, { ...nothingAround, extra });
+    expect(model.kube_proxy_config).toEqual({ a: 1, b: 2, c: 3, d: 4 });
   });
 
   it("gets its flags in kubeadm's form, and keeps fields that hlb does not know", async () => {
