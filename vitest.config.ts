@@ -40,7 +40,7 @@ export default defineConfig({
       project('lab', ['test/lab/**/*.test.ts'], { ...onLabHosts, exclude: [...measured, ...lifecycle] }),
       project('measured', measured, onLabHosts),
       project('k8s', ['test/k8s/stories.test.ts'], onKubernetes),
-      project('guide', ['test/k8s/stranger.test.ts'], onKubernetes),
+      project('guide', ['test/k8s/stranger.test.ts', 'test/k8s/recipes.test.ts'], onKubernetes),
       project('lifecycle', lifecycle, { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
     ],
   },

@@ -43,7 +43,7 @@ async function readInventory(text: string) {
 
 describe('YAML in the guides', () => {
   it('is of a kind that is tested', () => {
-    expect(yaml.filter(({ kind }) => !['', 'inventory', 'vars', 'case', 'own'].includes(kind))).toEqual([]);
+    expect(yaml.filter(({ kind }) => !['', 'inventory', 'vars', 'case', 'own', 'file'].includes(kind))).toEqual([]);
     expect(fences.filter(({ language }) => ['yml', ''].includes(language))).toEqual([]);
   });
 
