@@ -20,9 +20,9 @@ const params = z
   .strictObject({
     component: withDefault(choice(components), 'kube-apiserver', 'Which static pod of the control plane'),
     state: withDefault(
-      choice(['restarted', 'stopped', 'started', 'plan']),
+      choice(['restarted', 'stopped', 'started']),
       'restarted',
-      "`stopped` moves the manifest out of kubelet's folder, and `started` moves it back; `plan` only reports whether a restart is due",
+      "`stopped` moves the manifest out of kubelet's folder, and `started` moves it back",
     ),
     if_older_than: withDefault(
       list(path()),
@@ -31,7 +31,7 @@ const params = z
     ),
     timeout: withDefault(int({ min: 1 }), 300, 'Seconds that it may take to stop, and again to be healthy'),
   })
-  .refine((p) => ['restarted', 'plan'].includes(p.state) || p.if_older_than.length === 0, {
+  .refine((p) => p.state === 'restarted' || p.if_older_than.length === 0, {
     error: 'Only a restart can depend on the age of files',
     path: ['if_older_than'],
   });
@@ -85,14 +85,6 @@ function restart(p: Params, seen: Seen, isOut: boolean): Plan {
   return plan([stopping(p, isOut), healthy(p.component, present, p.timeout)]);
 }
 
-/** Reports whether `restarted` would change something. */
-function isDue(p: Params, seen: Seen): boolean {
-  const running = runningOf(p, seen);
-  if (p.if_older_than.length === 0 || running === undefined || !seen(manifest(p)).exists) return true;
-  const changed = changedSince(p, seen, running.createdAt);
-  return typeof changed === 'string' || changed.length > 0;
-}
-
 const putBack = (p: Params): Change => ({ kind: 'rename', from: away(p).path, to: manifest(p).path });
 
 /** Restarts a static pod by removing its manifest and putting it back, because kubelet follows the manifest. */
@@ -108,12 +100,8 @@ export default defineModule({
   returns: z.object({
     id: z.string().meta({ description: 'Id of the container that runs afterwards; empty for a stopped one' }),
     previous_id: z.string().meta({ description: 'Id of the previous container; empty if there was none' }),
-    due: z.boolean().meta({ description: 'With `plan`: whether a restart is due' }),
   }),
-  convergence: (p) => {
-    if (p.state === 'plan') return 'reads';
-    return p.state === 'restarted' && p.if_older_than.length === 0 ? 'always' : 'converges';
-  },
+  convergence: (p) => (p.state === 'restarted' && p.if_older_than.length === 0 ? 'always' : 'converges'),
   observe: (p) => [manifest(p), away(p), kubelet, containers(p.component), ...p.if_older_than.map(fileQuery)],
   plan: (p, seen) => {
     const isThere = seen(manifest(p)).exists;
@@ -124,8 +112,6 @@ export default defineModule({
         help: 'Run this on a control plane',
       });
     }
-    if (p.state === 'plan')
-      return plan([], { why: `a restart of ${p.component} ${isDue(p, seen) ? 'is' : 'is not'} due` });
     if (p.state === 'stopped' && isOut && runningOf(p, seen) === undefined)
       return plan([], { why: `${p.component} is stopped` });
     if (p.state === 'started' && isThere && runningOf(p, seen) !== undefined)
@@ -148,22 +134,16 @@ export default defineModule({
     const reported = done.map((one) => ('stdout' in one ? one.stdout : '')).join('\n');
     const now = /container ([0-9a-f]+) has run/.exec(reported)?.[1];
     const id = now ?? (p.state === 'stopped' && done.length > 0 ? '' : before);
-    return { id, previous_id: before, due: p.state === 'plan' && isDue(p, seen) };
+    return { id, previous_id: before };
   },
-  interim: ({ component, state, timeout }) =>
-    state === 'plan'
-      ? undefined
-      : {
-          state: `${component} stopped`,
-          ...(state === 'started' ? {} : { end: { component, state: 'started', timeout } }),
-          isOver: state !== 'stopped',
-        },
+  interim: ({ component, state, timeout }) => ({
+    state: `${component} stopped`,
+    ...(state === 'started' ? {} : { end: { component, state: 'started', timeout } }),
+    isOver: state !== 'stopped',
+  }),
   disrupts: (p, made) =>
     made.kind === 'plan' && made.changes.length > 0 && p.state !== 'started'
       ? componentDisrupts(p.component)
       : ['nothing'],
-  mayDisrupt: (p) => {
-    if (p?.state === 'plan') return ['nothing'];
-    return p === undefined ? ['etcd', 'api_server'] : componentDisrupts(p.component);
-  },
+  mayDisrupt: (p) => (p === undefined ? ['etcd', 'api_server'] : componentDisrupts(p.component)),
 });

@@ -11,7 +11,7 @@ import {
 import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
 import type { Change } from '../../host/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { choice, withDefault } from '../../module/params.ts';
+import { bool, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
@@ -22,10 +22,10 @@ const params = z.strictObject({
   node: nodeParam(
     RuleNode.pick({ name: true, node_name: true, is_control_plane: true, node_labels: true, node_taints: true }),
   ),
-  edits: withDefault(
-    choice(['keep', 'refuse', 'overwrite']),
-    'keep',
-    'What to do if a label or taint that hlb manages was changed by hand: `keep` it with a warning, `refuse` all changes, or `overwrite` it',
+  overwrite_edits: withDefault(
+    bool(),
+    false,
+    'Whether to erase hand edits of the labels and taints that hlb manages; otherwise they stay, with a warning',
   ),
   kubeconfig: kubeconfigParam,
 });
@@ -38,12 +38,7 @@ function comparisonOf(p: Params, seen: Seen): NodeComparison | undefined {
   const live = kubectlObject(seen(nodeQuery(p)), NodeObject);
   if (!live.ok || live.value === undefined) return undefined;
   const { metadata, spec } = live.value;
-  return compareNode(
-    p.cluster,
-    p.node,
-    { ...metadata, taints: spec.taints },
-    { overwriteEdits: p.edits === 'overwrite' },
-  );
+  return compareNode(p.cluster, p.node, { ...metadata, taints: spec.taints }, { overwriteEdits: p.overwrite_edits });
 }
 
 /** kubectl takes `key=value` and `key=value:Effect`, and removes what ends with a minus. */
@@ -72,7 +67,6 @@ function planFor(p: Params, comparison: NodeComparison): Plan {
     `To erase the edits, add "-e overwrite_edits=true". To keep them, give the host ${p.node.name} these variables:`,
     ...linesThatKeep(p.node, edits),
   ].join('\n  ');
-  if (edits.length > 0 && p.edits === 'refuse') return refuse(found, { help });
   const changes = changesOf(p, comparison);
   return plan(changes, {
     ...(changes.length === 0 ? { why: 'no label or taint is due' } : {}),

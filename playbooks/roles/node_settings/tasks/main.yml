@@ -2,7 +2,7 @@
 # The caller names a control plane whose API server is ready in "node_settings_contact".
 - name: Set the labels and taints of the Node
   labels_and_taints:
-    edits: "{{ 'overwrite' if overwrite_edits | bool else 'keep' }}"
+    overwrite_edits: "{{ overwrite_edits }}"
   delegate_to: "{{ node_settings_contact }}"
 
 # A kubelet that has just started needs some seconds to send its request.

@@ -7,7 +7,7 @@ params:
     is_control_plane: false
     node_labels:
       zone: a
-  edits: overwrite
+  overwrite_edits: true
 host:
   - ask:
       kind: command
