@@ -50,37 +50,51 @@ const kubeletFlags = owners({
   'cgroup-driver': use('cgroup_driver'),
 });
 
+const ownersBelow: ReadonlyMap<string, Owners> = new Map([
+  ['kubeadm_config', ofCluster],
+  ['kubeadm_config.networking', ofNetworking],
+  ['kubeadm_config.proxy', ofProxy],
+  ['kubeadm_config.etcd', ofEtcd],
+  ['kubeadm_config.apiServer.extraArgs', apiServerFlags],
+  ['kubeadm_config.controllerManager.extraArgs', controllerManagerFlags],
+  ['kubeadm_config.etcd.local.extraArgs', etcdFlags],
+  ['kube_proxy_config', owners(document)],
+  ['kubelet_config', ofKubelet],
+  ['kubelet_flags', kubeletFlags],
+]);
+
+/** Says what to do instead of setting a field or flag; undefined if the inventory may set it. */
+export const insteadOfOwned = (path: readonly (string | number)[]): string | undefined =>
+  ownersBelow.get(path.slice(0, -1).join('.'))?.get(String(path.at(-1)));
+
 /** Finds fields and flags that hlb writes itself or cannot manage, and flags that are written with their dashes. */
 export function ownedInCluster({ kubeadm_config: config, kube_proxy_config }: ClusterSettings): SettingProblem[] {
   const name = 'kubeadm_config';
   return [
-    ...fields([name], config, ofCluster),
-    ...fields([name, 'networking'], config.networking, ofNetworking),
-    ...fields([name, 'proxy'], config.proxy, ofProxy),
-    ...fields([name, 'etcd'], config.etcd, ofEtcd),
-    ...flags([name, 'apiServer', 'extraArgs'], config.apiServer?.extraArgs, apiServerFlags),
-    ...flags([name, 'controllerManager', 'extraArgs'], config.controllerManager?.extraArgs, controllerManagerFlags),
-    ...flags([name, 'scheduler', 'extraArgs'], config.scheduler?.extraArgs, owners({})),
-    ...flags([name, 'etcd', 'local', 'extraArgs'], config.etcd?.local?.extraArgs, etcdFlags),
-    ...fields(['kube_proxy_config'], kube_proxy_config, owners(document)),
+    ...fields([name], config),
+    ...fields([name, 'networking'], config.networking),
+    ...fields([name, 'proxy'], config.proxy),
+    ...fields([name, 'etcd'], config.etcd),
+    ...flags([name, 'apiServer', 'extraArgs'], config.apiServer?.extraArgs),
+    ...flags([name, 'controllerManager', 'extraArgs'], config.controllerManager?.extraArgs),
+    ...flags([name, 'scheduler', 'extraArgs'], config.scheduler?.extraArgs),
+    ...flags([name, 'etcd', 'local', 'extraArgs'], config.etcd?.local?.extraArgs),
+    ...fields(['kube_proxy_config'], kube_proxy_config),
   ];
 }
 
 /** Does the same for the settings of one host. */
 export function ownedOnHost({ kubelet_config, kubelet_flags }: HostSettings): SettingProblem[] {
-  return [
-    ...fields(['kubelet_config'], kubelet_config, ofKubelet),
-    ...flags(['kubelet_flags'], kubelet_flags, kubeletFlags),
-  ];
+  return [...fields(['kubelet_config'], kubelet_config), ...flags(['kubelet_flags'], kubelet_flags)];
 }
 
-function fields(path: SettingPath, value: object | undefined, owned: Owners): SettingProblem[] {
-  return Object.keys(value ?? {}).flatMap((field) => refusal([...path, field], owned.get(field)));
+function fields(path: SettingPath, value: object | undefined): SettingProblem[] {
+  return Object.keys(value ?? {}).flatMap((field) => refusal([...path, field]));
 }
 
-function flags(path: SettingPath, given: readonly Flag[] | undefined, owned: Owners): SettingProblem[] {
+function flags(path: SettingPath, given: readonly Flag[] | undefined): SettingProblem[] {
   return (given ?? []).flatMap(({ name }): SettingProblem[] => {
-    if (!/^-|=/.test(name)) return refusal([...path, name], owned.get(name));
+    if (!/^-|=/.test(name)) return refusal([...path, name]);
     return [
       {
         code: 'cluster/bad-value',
@@ -92,7 +106,8 @@ function flags(path: SettingPath, given: readonly Flag[] | undefined, owned: Own
   });
 }
 
-function refusal(path: SettingPath, help: string | undefined): SettingProblem[] {
+function refusal(path: SettingPath): SettingProblem[] {
+  const help = insteadOfOwned(path);
   if (help === undefined) return [];
   return [{ code: 'cluster/owned-field', path, message: `The inventory must not set "${path.join('.')}"`, help }];
 }

@@ -1,6 +1,7 @@
 import { Document, isCollection, stringify, visit } from 'yaml';
 import { isJsonObject, type Json } from '../../core/value.ts';
 import type { Difference } from '../differences.ts';
+import { insteadOfOwned } from '../owned-fields.ts';
 import type { Target } from './comparison.ts';
 import { documentOf, type Entry, type Path, pathOf } from './fields.ts';
 
@@ -35,7 +36,9 @@ function withoutSecrets(value: Json, name: string): Json {
   return value.replace(/(:\/\/[^/:@\s]*):[^/@\s]*@/g, '$1:HIDDEN@');
 }
 
-const shown = (value: Json, path: Path): Json => withoutSecrets(value, path.at(-1) ?? '');
+/** The "value" of a named item, such as a variable of a sidecar, is judged by the name of the item. */
+const shown = (value: Json, path: Path): Json =>
+  withoutSecrets(value, (path.at(path.at(-1) === 'value' ? -2 : -1) ?? '').replace(/^\[|\]$/g, ''));
 
 export function valueText(value: Json | undefined, field: string): string {
   if (value === undefined) return '(not set)';
@@ -87,17 +90,19 @@ const lists: Readonly<Record<string, string>> = {
   'etcd-peer': 'peerCertSANs',
 };
 
-/** Where a hand edit can be kept: in a setting, as an item of a setting's list, or in a patch. */
-type Keeping = { readonly as: 'setting' | 'item' | 'patch'; readonly entry: Entry } | undefined;
+/** Where a hand edit can be kept: in a setting, as an item of a setting's list, or in a patch. hlb itself writes an `owned` field. */
+type Keeping = { readonly as: 'setting' | 'item' | 'patch' | 'owned'; readonly entry: Entry } | undefined;
 
 function keeping(target: Target, { field, live }: Difference<Json>, isGiven: (path: Path) => boolean): Keeping {
   const [kind = '', ...rest] = pathOf(field);
   const [name = '', second = ''] = rest;
   const value = shown(live ?? null, rest);
   const [section, document] = [sections[target], documents[target]];
-  // Null takes back what the inventory says. What kubeadm writes by itself cannot be taken back.
-  const setting = (...path: Path): Keeping =>
-    live !== undefined || isGiven(path) ? { as: 'setting', entry: [path, value] } : undefined;
+  const setting = (...path: Path): Keeping => {
+    if (insteadOfOwned(path) !== undefined) return { as: 'owned', entry: [path, value] };
+    // Null takes back what the inventory says. What kubeadm writes by itself cannot be taken back.
+    return live !== undefined || isGiven(path) ? { as: 'setting', entry: [path, value] } : undefined;
+  };
   const item = (list: string | undefined, one: Json): Keeping =>
     live === undefined ? undefined : { as: 'item', entry: [[...(section ?? []), list ?? ''], one] };
   const patch = (path: Path, one: Json): Keeping => ({ as: 'patch', entry: [['spec', ...path], one] });
@@ -167,6 +172,8 @@ export function linesThatKeep(
       return [`# In the folder of patches, the file ${file}:`, ...patch.map((line) => `#   ${line}`)];
     }),
     ...all.flatMap(({ target, difference: { field, live }, kept }) => {
+      if (kept?.as === 'owned')
+        return [`# The inventory must not set ${kept.entry[0].join('.')}. ${insteadOfOwned(kept.entry[0])}.`];
       if (kept !== undefined) return [];
       const [kind, path] = pathOf(field);
       if (kind !== 'file') return [`# No line can keep the edit of ${fieldName(target, field)}.`];

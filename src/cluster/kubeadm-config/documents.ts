@@ -141,7 +141,8 @@ export function rejection(stderr: string, places: Readonly<Record<string, string
     .filter((line) => line.trim() !== '' && !/^[IW]\d{4} |^To see the stack trace/.test(line))
     .join(' ')
     .replace(/^error: /, '');
-  const setting = settingOfKind[/Kind:"(\w+)"/.exec(said)?.[1] ?? ''] ?? 'kubeadm_config';
+  const [, kind, cause] = /Kind:"(\w+)"\}: (.*)/.exec(said) ?? [];
+  const setting = settingOfKind[kind ?? ''] ?? 'kubeadm_config';
   const placed = (field: string): string => {
     const path = `${setting}.${field.replace(/\[(\d+)\]/g, '.$1')}`.split('.');
     const known = path.map((_, index) => places[path.slice(0, path.length - index).join('.')]);
@@ -153,6 +154,7 @@ export function rejection(stderr: string, places: Readonly<Record<string, string
   const [, found, field, type] =
     /cannot unmarshal (.+?) into Go struct field \w*\.(\S+) of type (\S+)/.exec(said) ?? [];
   if (field !== undefined) return `kubeadm expected ${type} for ${placed(field)}, found ${found}`;
+  if (cause !== undefined && kind !== 'InitConfiguration') return `kubeadm rejects ${setting}: ${cause}`;
   const invalid = /([\w.[\]]+): (?:Invalid|Required|Unsupported) value/.exec(said)?.[1];
   return `kubeadm rejects ${invalid === undefined ? 'the settings' : placed(invalid)}: ${said}`;
 }

@@ -40,19 +40,24 @@ export function leaves(value: Json, path: Path = ['field']): readonly Entry[] {
   if (isJsonObject(value)) return Object.entries(value).flatMap(([key, inner]) => leaves(inner, [...path, key]));
   const items = Named.safeParse(value).data;
   if (items !== undefined && new Set(items.map(({ name }) => name)).size === items.length)
-    return items.flatMap(({ name, ...rest }) => leaves(rest, [...path, `[${name}]`]));
+    return items.flatMap(({ name, ...rest }): readonly Entry[] => {
+      const own = leaves(rest, [...path, `[${name}]`]);
+      // An item of "imagePullSecrets" has only a name.
+      return own.length > 0 ? own : [[[...path, `[${name}]`], {}]];
+    });
   const isDuration = /Frequency|Period|Timeout|TTL|Age$/.test(path.at(-1) ?? '');
   return [[path, isDuration && typeof value === 'string' ? plainDuration(value) : value]];
 }
 
 /** Writes a duration as Go does, so that "90s" equals "1m30s". Other texts stay. https://pkg.go.dev/time#Duration.String */
 function plainDuration(text: string): string {
-  const parts = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(text);
+  const parts = /^(?:(\d*\.?\d+)h)?(?:(\d*\.?\d+)m)?(?:(\d*\.?\d+)s)?(?:(\d+)ms)?$/.exec(text);
   if (parts === null) return text;
-  const [, hours = 0, minutes = 0, seconds = 0] = parts;
-  const total = Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds);
-  const [h, m] = [Math.floor(total / 3600), Math.floor(total / 60) % 60];
-  return `${h > 0 ? `${h}h` : ''}${total >= 60 ? `${m}m` : ''}${total % 60}s`;
+  const [, hours = 0, minutes = 0, seconds = 0, rest = 0] = parts;
+  const ms = Math.round((Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1000 + Number(rest));
+  if (ms > 0 && ms < 1000) return `${ms}ms`;
+  const [h, m] = [Math.floor(ms / 3_600_000), Math.floor(ms / 60_000) % 60];
+  return `${h > 0 ? `${h}h` : ''}${ms >= 60_000 ? `${m}m` : ''}${(ms % 60_000) / 1000}s`;
 }
 
 /** Parses the words of a command line. A flag without "=" takes the next word, or else is true. */

@@ -95,7 +95,7 @@ export function addedVolumes(
 
 /** Mounts the file's directory, so that a replaced file is seen. /etc/kubernetes itself holds the keys of the cluster. */
 function volumeFor(file: string, readOnly: boolean): Volume {
-  const isAlone = posix.dirname(file) === '/etc/kubernetes';
+  const isAlone = ['/', '/etc/kubernetes'].includes(posix.dirname(file));
   const path = isAlone ? file : posix.dirname(file);
   // The name must be a DNS label: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/
   const words =

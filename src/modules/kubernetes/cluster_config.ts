@@ -239,12 +239,16 @@ function changing(
   return kubeProxyReconfigured({ former, next, nodes: nodes.toSorted(), seconds });
 }
 
+/** The plan has one change for each of these, in this order. */
+const dueOf = (p: Params, { comparisons }: ComparedCluster) =>
+  comparisons.filter((one) => changesOf(one, p.overwrite_edits).length > 0);
+
 function applying(p: Params, sources: Sources, seen: Seen): Plan {
   const cluster = compared(p, sources, seen);
   if (typeof cluster === 'string') return refuse(cluster);
   const obstacles = settingsObstacles('configure', cluster, p.overwrite_edits);
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
-  const due = cluster.comparisons.filter((one) => changesOf(one, p.overwrite_edits).length > 0);
+  const due = dueOf(p, cluster);
   const changes = due.map(({ target }) => changing(p, sources, seen, cluster, target));
   const problem = changes.find((one) => typeof one === 'string');
   if (problem !== undefined) return refuse(problem);
@@ -253,7 +257,8 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
     [one.target, recordText(due.includes(one) ? one.wanted : one.live)] as const,
     ...(one.target === 'coredns' ? [['coredns-patches', patchesHash(sources)] as const] : []),
   ]);
-  return plan([...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)]);
+  const all = [...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)];
+  return plan(all, all.length === 0 ? { why: 'no setting of the cluster is due' } : {});
 }
 
 /** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
@@ -268,17 +273,18 @@ export default defineModule({
   observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
-    if (p.state === 'compared') return comparedPlan(p, compared(p, sources, seen));
+    if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
     return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
+    if (p.state === 'compared') return { findings: findingsFor(p, compared(p, sourcesOf(p, inputs), seen)) };
     const at = done.findIndex(({ status }) => status === 'failed');
     const [change, outcome] = [made.kind === 'plan' ? made.changes[at] : undefined, done[at]];
-    if (change?.kind === 'transaction' && outcome?.status === 'failed') {
-      const addOn = titleOf(change.summary.includes('kube-proxy') ? 'kube-proxy' : 'coredns');
-      return { findings: [], failed: true, msg: rollbackMessage(addOn, outcome.stderr) };
-    }
-    return { findings: p.state === 'compared' ? findingsFor(p, compared(p, sourcesOf(p, inputs), seen)) : [] };
+    if (change?.kind !== 'transaction' || outcome?.status !== 'failed') return { findings: [] };
+    const cluster = compared(p, sourcesOf(p, inputs), seen);
+    const addOn = typeof cluster === 'string' ? undefined : dueOf(p, cluster)[at];
+    if (addOn === undefined) return { findings: [] };
+    return { findings: [], failed: true, msg: rollbackMessage(titleOf(addOn.target), outcome.stderr) };
   },
   disrupts: () => ['nothing'],
   mayDisrupt: () => ['nothing'],

@@ -247,7 +247,7 @@ export default defineModule({
   observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
-    if (p.state === 'compared') return comparedPlan(p, compared(p, sources, seen));
+    if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
     if (p.state === 'recovered') return recovering(p, seen);
     return { staged: staging, recorded: recording, applied: applying }[p.state](p, sources, seen);
   },

@@ -108,7 +108,8 @@ export function renderQuery(input: string, patches: readonly Patch[], body: stri
 }
 
 /** The plan of the state `compared`. A string stands for settings that kubeadm has rejected. */
-export function comparedPlan(p: SettingsParams, compared: Compared | string | undefined): Plan {
+export function comparedPlan(p: SettingsParams, compare: () => Compared | string | undefined): Plan {
+  const compared = p.before === undefined ? undefined : compare();
   if (p.before === undefined || compared === undefined) return plan([], { why: 'comparing changes nothing' });
   const obstacles =
     typeof compared === 'string' ? [compared] : settingsObstacles(p.before, compared, p.overwrite_edits);

@@ -36,12 +36,15 @@ const patchFiles = directory(patchesDirectory, { depth: 1, hashes: ['sha256'] })
 const kubeletVersion = command(['kubelet', '--version'], {
   answers: [{ code: 0, says: String.raw`^Kubernetes v1\.\d+\.\d+` }],
 });
-/** One word per line; nothing if kubelet does not run. */
-const kubeletCommandLine = command([
-  'sh',
-  '-c',
-  String.raw`tr '\0' '\n' 2>/dev/null <"/proc/$(systemctl show --property MainPID --value kubelet)/cmdline"; true`,
-]);
+/** One word per line below a heading; none if kubelet does not run. */
+const kubeletCommandLine = command(
+  [
+    'sh',
+    '-c',
+    String.raw`echo words:; tr '\0' '\n' 2>/dev/null <"/proc/$(systemctl show --property MainPID --value kubelet)/cmdline"; true`,
+  ],
+  { answers: [{ code: 0, says: '^words:$' }] },
+);
 
 const componentsOf = (p: SettingsParams): readonly Component[] => (p.node.is_control_plane ? components : []);
 const targetsOf = (p: SettingsParams): readonly NodeTarget[] => [...componentsOf(p), 'kubelet', 'files'];
@@ -160,7 +163,12 @@ export function inputOf(p: SettingsParams, sources: Sources, seen: Seen): string
 export function renderQueryOf(p: SettingsParams, sources: Sources, seen: Seen): CommandQuery {
   if (!seen(joined).exists) {
     const situation = { ...newSituation(p, sources, seen), version: seen(kubeadmVersion).stdout.trim() };
-    return renderQuery(kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' }), [], '');
+    return renderQuery(
+      kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' }),
+      [],
+      '',
+      '^$',
+    );
   }
   const phases = [...(p.node.is_control_plane ? ['control-plane all', 'etcd local'] : []), 'kubelet-start'];
   const body = `${phases.map((one) => `phase ${one} --dry-run >/dev/null\n`).join('')}\
@@ -207,7 +215,7 @@ export function comparedNode(
   if (!ofLive.ok) return err(unreadable(ofLive.error));
   if (!ofWanted.ok) return err(`kubeadm did not render ${ofWanted.error}`);
   const applied = new Map(targetsOf(p).map((target) => [target, recordIn(textAt(seen, recordPath(target)))]));
-  const commandLine = seen(kubeletCommandLine).stdout.split('\n');
+  const commandLine = seen(kubeletCommandLine).stdout.trimEnd().split('\n');
   return ok({
     of: p.node.is_control_plane ? 'control plane' : 'worker',
     comparisons: compareNode({ live: ofLive.value, wanted: ofWanted.value, applied }),
