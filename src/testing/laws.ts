@@ -148,8 +148,14 @@ function endsInterims(module: Module, cases: readonly NamedCase[]): void {
   for (const { name, data } of cases) {
     const begun = interimOf(module, data.params);
     if (begun?.end === undefined) continue;
-    refusal(module.params.safeParse(begun.end), `The arguments that end "${begun.state}", begun by "${name}"`);
-    const ended = interimOf(module, begun.end);
+    // The task that ends the state reads the variables of the host again.
+    const ofVariables = Object.entries(isObject(data.params) ? data.params : {}).filter(([key]) => {
+      const field = module.params.shape[key];
+      return field !== undefined && metaOf(field)?.['variable'] !== undefined;
+    });
+    const end = { ...Object.fromEntries(ofVariables), ...begun.end };
+    refusal(module.params.safeParse(end), `The arguments that end "${begun.state}", begun by "${name}"`);
+    const ended = interimOf(module, end);
     deepStrictEqual([ended?.state, ended?.isOver], [begun.state, true], `"${name}" begins a state that nothing ends`);
   }
 }

@@ -107,6 +107,12 @@
   elsewhere: test/lab/bootstrap.test.ts
 - kubeadm_join: {}
   elsewhere: test/lab/bootstrap.test.ts
+- kubeadm_config: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- cluster_config: {}
+  elsewhere: test/lab/lifecycle.test.ts
+- kubelet_info: {node_name: law}
+  law: reads
 - kubeadm_token: {}
   elsewhere: test/lab/bootstrap.test.ts
 - node_info: {}

@@ -187,6 +187,17 @@ describe('a rollout that fails', () => {
     expect(warnings(run).filter((line) => line.includes('failed to take back'))).toEqual([]);
   });
 
+  it.each([
+    ['the message of its module', 'look: "true"', true],
+    ['that of the change if it is no transaction', 'look: "false"', false],
+  ])('reports a failed change with %s', async (_, look, isOwn) => {
+    const explaining = { ...exchange, result: () => ({ failed: true, msg: 'The old file is back' }) };
+    const text = `${setUp}    - exchange: {root: "{{ root }}", ${look}, verify: /nowhere}\n`;
+    const run = await plays.play(text, { hosts: 1, modules: [explaining] });
+    const failures = run.events.flatMap((event) => (event.type === 'host-result' ? (event.failure ?? []) : []));
+    expect(failures.map(({ message }) => message === 'The old file is back')).toEqual([isOwn]);
+  });
+
   it('undoes a transaction of a batch that fails later', async () => {
     const text = `${setUp}- hosts: all
   gather_facts: false

@@ -4,6 +4,5 @@ host:
   - { ask: { kind: file, path: /etc/kubernetes/bootstrap-kubelet.conf }, fact: { exists: true } }
   - { ask: { kind: file, path: /var/lib/kubelet/pki/kubelet-client-current.pem }, fact: { exists: true } }
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
-  - { ask: { kind: command }, fact: { stdout: "v1.34.9\n" } }
 changes:
   - { kind: remove, path: /etc/kubernetes/bootstrap-kubelet.conf }

@@ -3,5 +3,4 @@ params: { token: abcdef.0123456789abcdef, ca_cert_hash: "sha256:0" }
 host:
   - { ask: { kind: file, path: /etc/kubernetes/kubelet.conf }, fact: { exists: true } }
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
-  - { ask: { kind: command }, fact: { stdout: "v1.34.9\n" } }
 result: { control_plane: false }

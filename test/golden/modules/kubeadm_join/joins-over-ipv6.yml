@@ -5,10 +5,13 @@ params:
   control_plane: true
   certificate_key: "0"
   advertise_address: fd00::12
-  node_ips: 10.0.0.12,fd00::12
+  node_registration:
+    name: "no"
+    kubeletExtraArgs: [{ name: node-ip, value: "10.0.0.12,fd00::12" }]
+    taints: []
+  patches: /etc/kubernetes/hlb/patches
 host:
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
-  - { ask: { kind: command }, fact: { stdout: "v1.34.9\n" } }
 changes:
   - { kind: make-directory, path: /etc/kubernetes, parents: true }
   - kind: write-file
@@ -20,18 +23,23 @@ changes:
       discovery:
         bootstrapToken:
           apiServerEndpoint: "[fd00::10]:6443"
-          token: "abcdef.0123456789abcdef"
-          caCertHashes: ["sha256:0"]
+          token: abcdef.0123456789abcdef
+          caCertHashes:
+            - sha256:0
       timeouts:
         discovery: 30s
       nodeRegistration:
-        criSocket: "unix:///run/containerd/containerd.sock"
+        name: "no"
         kubeletExtraArgs:
-        - {name: node-ip, value: "10.0.0.12,fd00::12"}
+          - name: node-ip
+            value: 10.0.0.12,fd00::12
+        taints: []
+      patches:
+        directory: /etc/kubernetes/hlb/patches
       controlPlane:
         certificateKey: "0"
         localAPIEndpoint:
-          advertiseAddress: "fd00::12"
+          advertiseAddress: fd00::12
           bindPort: 6443
   - kind: run
     shell: "'kubeadm' 'join' '--config' '/etc/kubernetes/.hlb-join.yaml'; code=$?; rm -f /etc/kubernetes/.hlb-join.yaml; exit $code"

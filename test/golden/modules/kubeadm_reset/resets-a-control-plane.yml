@@ -18,6 +18,7 @@ changes:
     shell: for f in /etc/kubernetes/manifests/* /var/lib/etcd/member; do [ ! -e "$f" ] || { echo "kubeadm has left $f" >&2; exit 1; }; done
     summary: check that no files of the cluster are left
     quiet: true
+  - { kind: remove, path: /etc/kubernetes/hlb, quiet: true }
 disrupts: [node]
 done: [{ stdout: "[reset] Stopping the kubelet service\n" }, {}]
 result: { member_left: false }

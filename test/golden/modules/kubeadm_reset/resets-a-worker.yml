@@ -17,4 +17,5 @@ changes:
     shell: for f in /etc/kubernetes/manifests/* /var/lib/etcd/member; do [ ! -e "$f" ] || { echo "kubeadm has left $f" >&2; exit 1; }; done
     summary: check that no files of the cluster are left
     quiet: true
+  - { kind: remove, path: /etc/kubernetes/hlb, quiet: true }
 disrupts: [node]

@@ -19,6 +19,7 @@ changes:
     shell: for f in /etc/kubernetes/manifests/* /var/lib/etcd/member; do [ ! -e "$f" ] || { echo "kubeadm has left $f" >&2; exit 1; }; done
     summary: check that no files of the cluster are left
     quiet: true
+  - { kind: remove, path: /etc/kubernetes/hlb, quiet: true }
   - kind: remove
     path: /etc/cni/net.d/10-bridge.conflist
 done:

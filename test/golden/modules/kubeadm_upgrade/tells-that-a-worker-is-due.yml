@@ -2,6 +2,7 @@ rounds: 2
 why: the upgrade was only planned
 params: { command: plan, version: v1.34.9 }
 host:
+  - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/kube-apiserver.yaml"}, fact: {"exists": false} }

@@ -1,6 +1,7 @@
 rounds: 2
 params: { command: node, version: v1.34.9 }
 host:
+  - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": true, "type": "directory"} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/kube-apiserver.yaml"}, fact: {"exists": false} }
@@ -17,6 +18,7 @@ changes:
       - node
       - --etcd-upgrade=true
       - --certificate-renewal=true
+      - --patches=/etc/kubernetes/hlb/patches
     detach: true
     timeoutMs: 900000
     summary: kubeadm upgrade node

@@ -1,6 +1,7 @@
 rounds: 2
 params: { command: apply, version: v1.34.9 }
 host:
+  - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": true, "type": "directory"} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": true} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": true, "content": "    image: registry.k8s.io/etcd:3.6.5-0\n"} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/kube-apiserver.yaml"}, fact: {"exists": true, "content": "    - --advertise-address=10.77.0.11\n    image: registry.k8s.io/kube-apiserver:v1.33.13\n"} }
@@ -21,6 +22,7 @@ changes:
       - --yes
       - --etcd-upgrade=true
       - --certificate-renewal=true
+      - --patches=/etc/kubernetes/hlb/patches
     detach: true
     timeoutMs: 900000
     summary: kubeadm upgrade apply v1.34.9
