@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest';
+import type { DueWork } from '../../../src/cli/due/collect.ts';
+import { dueText } from '../../../src/cli/due/text.ts';
+import { painter } from '../../../src/core/paint.ts';
+
+const textOf = (...work: readonly DueWork[]) => dueText(work, '-i prod', painter(false));
+const changed = (host: string, of: 'control plane' | 'worker' | 'cluster', reason: string, effect: string) => ({
+  host,
+  reason,
+  change: { of, effect },
+});
+
+describe('hlb plan', () => {
+  it('lists each changed setting once, with its nodes and what it restarts', () => {
+    const hosts = [
+      ...['cp2', 'cp1'].map((host) => changed(host, 'control plane', 'etcd --a: 1 -> 2', 'restarts etcd')),
+      changed('cp1', 'control plane', 'kubelet maxPods: 110 -> 200', 'restarts kubelet'),
+      ...['w1', 'w2'].map((host) => changed(host, 'worker', 'kubelet maxPods: 110 -> 200', 'restarts kubelet')),
+      changed('cp1', 'cluster', 'kube-proxy mode: (not set) -> ipvs', 'restarts kube-proxy'),
+    ];
+    expect(textOf({ kind: 'due', playbook: 'configure.yml', vars: {}, hosts }).slice(1, 6)).toEqual([
+      '1. configure.yml',
+      '   etcd --a: 1 -> 2 on cp1 and cp2; restarts etcd',
+      '   kubelet maxPods: 110 -> 200 on 1 control plane and 2 workers; restarts kubelet',
+      '   kube-proxy mode: (not set) -> ipvs; restarts kube-proxy',
+      '   hlb play configure.yml -i prod',
+    ]);
+  });
+
+  it('lists hand edits with the lines that keep them, and once the command that erases them', () => {
+    const edit = (host: string, pods: number): DueWork => ({
+      kind: 'drift',
+      playbook: 'configure.yml',
+      vars: { overwrite_edits: true },
+      keep: ['kubelet_config:', `  maxPods: ${pods}`],
+      hosts: [{ host, reason: `kubelet maxPods was set to ${pods} by hand` }],
+    });
+    const linesOf = (host: string, pods: number) => [
+      `  ${host}: kubelet maxPods was set to ${pods} by hand`,
+      '    To keep that, merge these lines into the inventory:',
+      '      kubelet_config:',
+      `        maxPods: ${pods}`,
+    ];
+    expect(textOf(edit('w1', 5), edit('w2', 6))).toEqual([
+      'Nothing is due.',
+      '',
+      'Drift, which "hlb apply" does not erase:',
+      ...linesOf('w1', 5),
+      ...linesOf('w2', 6),
+      expect.stringMatching(/^ {2}To erase the hand edits: hlb play configure.yml -i prod -e .*overwrite_edits/),
+    ]);
+  });
+});

@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { renderedByKubeadm } from '../../../../src/cluster/kubeadm-config/stored.ts';
+import { versions } from './inventories.ts';
+import { got, onCluster, proxyPods, type Situation, storedFor } from './recorded.ts';
+
+const [compared, applied] = [{ state: 'compared' }, { state: 'applied' }];
+const summaries = (changes: unknown) =>
+  z
+    .array(z.object({ summary: z.string().optional() }))
+    .parse(changes)
+    .flatMap(({ summary }) => summary ?? []);
+
+describe.each(versions)('A cluster of kubeadm %s', (version) => {
+  const on = (situation: Omit<Situation, 'version'>, params: object = compared) =>
+    onCluster({ version, ...situation }, params);
+  const otherMirror = ['dry run', 'registry.k8s.io/coredns', 'mirror.example.org/coredns'] as const;
+
+  it('is read from the dry run', () => {
+    expect(storedFor(version, 'tuned')).toEqual({
+      clusterConfiguration: expect.stringContaining('quota-backend-bytes'),
+      kubeletConfiguration: expect.stringContaining('maxPods: 200'),
+      kubeProxy: {
+        configuration: expect.stringContaining('mode: nftables'),
+        image: `registry.k8s.io/kube-proxy:${version}`,
+      },
+      coreDns: { image: expect.stringContaining('registry.k8s.io/coredns/coredns:v1.12.'), patches: '' },
+    });
+    expect(renderedByKubeadm('[dryrun] nothing\n', '')).toBeUndefined();
+  });
+
+  it.each(['plain', 'tuned'] as const)('that was made with "%s" needs no change', async (made) => {
+    expect((await on({ made })).reasons).toEqual([]);
+    expect(await on({ made }, applied)).toMatchObject({ changes: [], refusal: undefined });
+  });
+
+  it('lists a change of kube-proxy, and in one line each what the nodes list themselves', async () => {
+    expect((await on({ wanted: 'tuned' })).reasons).toEqual([
+      'due: kube-proxy mode: (not set) -> nftables',
+      'due: ConfigMap kubeadm-config gets the new settings',
+      'due: ConfigMap kubelet-config gets the new settings',
+    ]);
+  });
+
+  it('stores the settings only after kube-proxy works with them', async () => {
+    expect(summaries((await on({ wanted: 'tuned' }, applied)).changes)).toEqual([
+      'restart kube-proxy with the new settings',
+      'kubeadm init phase upload-config kubeadm',
+      'kubeadm init phase upload-config kubelet',
+      'record the settings in the ConfigMap hlb-applied',
+    ]);
+  });
+
+  it('restarts kube-proxy on one node, then on a tenth at a time, and not where it is not ready', async () => {
+    const names = [...'abcdefghijkl'];
+    const host = [proxyPods({ ...Object.fromEntries(names.map((name) => [name, true])), off: false })];
+    const { changes } = await on({ wanted: 'tuned', host }, applied);
+    expect(summaries(changes[0]?.['do']).slice(1)).toEqual(
+      ['a', 'b, c', 'd, e', 'f, g', 'h, i', 'j, k', 'l'].map((nodes) => `restart kube-proxy on ${nodes}`),
+    );
+  });
+
+  it.each([
+    ['kube-proxy', 'tuned', []],
+    ['CoreDNS', 'tuned', [{}]],
+    ['CoreDNS', 'plain', []],
+  ] as const)('names %s as the add-on that failed (%s)', async (addOn, wanted, before) => {
+    const done = [...before, { status: 'failed', reason: 'exit-code', code: 1, stderr: 'It reported: no\nUndone\n' }];
+    const { result } = await on({ wanted, edit: otherMirror, done }, applied);
+    expect(result['msg']).toBe(
+      `${addOn} did not work with the new settings, and runs with its old ones again. It reported: no`,
+    );
+  });
+
+  it('leaves another tag of CoreDNS to the upgrade, but follows another repository', async () => {
+    expect((await on({ edit: ['dry run', 'coredns:v1.12.', 'coredns:v1.13.'] })).reasons).toEqual([]);
+    expect((await on({ edit: otherMirror })).reasons).toEqual([
+      expect.stringMatching(/^due: CoreDNS image: .* -> mirror/),
+    ]);
+  });
+
+  it('reports a hand edit of kube-proxy, and keeps it', async () => {
+    const edit = ['kube-proxy', 'strictARP: false', 'strictARP: true'] as const;
+    expect((await on({ edit })).result.findings).toMatchObject([
+      { kind: 'drift', keep: ['kube_proxy_config:', '  ipvs:', '    strictARP: true'] },
+    ]);
+    expect(await on({ edit }, applied)).toMatchObject({ changes: [], refusal: undefined });
+    expect((await on({ edit }, { ...compared, before: 'upgrade' })).refusal).toContain(
+      'The upgrade would erase hand edits',
+    );
+  });
+
+  it('restarts kube-proxy when a hand edit of its ConfigMap enters the inventory', async () => {
+    const { reasons } = await on({ wanted: 'tuned', edit: ['kube-proxy', 'mode: ""', 'mode: nftables'] });
+    expect(reasons).toContain('due: kube-proxy mode: (not set) -> nftables');
+  });
+
+  it('does not install a kube-proxy again that was removed by hand, and ignores one that is turned off', async () => {
+    const host = [got('daemonset', 'kube-proxy')];
+    expect((await on({ host })).result.findings).toMatchObject([{ kind: 'drift', keep: ['kube_proxy: false'] }]);
+    expect((await on({ host, vars: { kubeadm_skip_phases: ['addon/kube-proxy'] } })).reasons).toEqual([]);
+  });
+
+  it.each(['configure', 'upgrade', 'join'])('refuses another subnet of pods before "%s"', async (before) => {
+    const edit = ['dry run', 'podSubnet: 10.244.0.0/16', 'podSubnet: 10.32.0.0/16'] as const;
+    expect((await on({ edit }, { ...compared, before })).refusal).toContain(
+      'networking.podSubnet: 10.244.0.0/16 -> 10.32.0.0/16',
+    );
+  });
+
+  it('is broken, not empty, if kubectl fails', async () => {
+    const host = [{ ...got('configmap', 'kube-proxy'), fact: { code: 1, stderr: 'connection refused\n' } }];
+    expect((await on({ host })).reasons).toEqual([expect.stringMatching(/^broken: .*connection refused$/)]);
+  });
+});
