@@ -30,6 +30,13 @@
   gather_facts: false
   roles:
     - node
+  tasks:
+    - name: Validate the settings with the kubeadm that is now installed
+      kubeadm_config:
+        state: compared
+        before: join
+      any_errors_fatal: true
+      when: not membership_node.joined and not ansible_check_mode
 
 - name: Install the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"

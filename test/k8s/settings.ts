@@ -71,7 +71,7 @@ export function writeSettings(n: number): void {
 
 /** Returns the command line or the environment of a process of a node, one item per line. */
 const ofProcess = (cluster: Cluster, host: string, name: string, what: 'cmdline' | 'environ'): Promise<string> =>
-  cluster.ok(host, `tr '\\0' '\\n' </proc/$(pgrep --oldest --full '^(/usr/bin/)?${name} ')/${what}`);
+  cluster.ok(host, `tr '\\0' '\\n' </proc/$(pgrep --oldest --full '^(/[a-z/]*/)?${name} ')/${what}`);
 
 async function expectControlPlane(cluster: Cluster, host: string, n: number): Promise<void> {
   for (const [component, flags] of Object.entries(flagsOf(n))) {

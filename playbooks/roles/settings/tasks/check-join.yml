@@ -9,7 +9,7 @@
   any_errors_fatal: true
   when: membership.exists
 
-# A host without kubeadm passes here. stage.yml validates its settings once the packages are installed.
+# A host without kubeadm passes here. Its settings are validated once the packages are installed.
 - name: Validate the settings of a new node
   kubeadm_config:
     state: compared

@@ -16,7 +16,7 @@ export type Program = Component | 'kubelet';
 export const savedPath = (program: Program): string => `${hlbDirectory}/previous/${program}`;
 
 function save(program: Program, paths: readonly string[]): Change {
-  const script = `set -e; umask 077; s=${savedPath(program)}
+  const script = `set -e; umask 077; cd /; s=${savedPath(program)}
 rm -rf $s $s.new; mkdir -p $s.new
 for p in ${quoteAll(paths)}; do printf '%s\\n' "$p" >>$s.new/paths; [ ! -e "$p" ] || cp -a --parents "$p" $s.new; done
 mv $s.new $s`;
