@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { changesOf, compare, editsOf, type Target } from '../../src/cluster/kubeadm-config/comparison.ts';
@@ -64,12 +64,20 @@ const fields = fc.dictionary(key, fc.constantFrom('1', '2', '3')).map((all) => n
 
 describe('The fields of a document', () => {
   it('give the document back', () => {
-    fc.assert(fc.property(mapping, (document) => void expect(documentOf(leaves(document, []))).toEqual(document)));
+    fc.assert(
+      fc.property(mapping, (document) => {
+        expect(documentOf(leaves(document, []))).toEqual(document);
+      }),
+    );
   });
 
   it('come back from their record', () => {
     const all = mapping.map((document) => fieldsOf(leaves(document)));
-    fc.assert(fc.property(all, (some) => void expect(recordIn(recordText(some))).toEqual(some)));
+    fc.assert(
+      fc.property(all, (some) => {
+        expect(recordIn(recordText(some))).toEqual(some);
+      }),
+    );
   });
 });
 

@@ -56,4 +56,3 @@ export const rejected = {
   invalidName: { kubeadm_config: { apiServer: { certSANs: ['not_a_name'] } } },
   invalidAlgorithm: { kubeadm_config: { encryptionAlgorithm: 'ROT13' } },
 } satisfies Record<string, JsonObject>;
-export type Rejected = keyof typeof rejected;

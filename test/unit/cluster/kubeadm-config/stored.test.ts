@@ -52,7 +52,7 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
   });
 
   it('restarts kube-proxy on one node, then on a tenth at a time, and not where it is not ready', async () => {
-    const names = [...'abcdefghijkl'];
+    const names = 'a b c d e f g h i j k l'.split(' ');
     const host = [proxyPods({ ...Object.fromEntries(names.map((name) => [name, true])), off: false })];
     const { changes } = await on({ wanted: 'tuned', host }, applied);
     expect(summaries(changes[0]?.['do']).slice(1)).toEqual(
