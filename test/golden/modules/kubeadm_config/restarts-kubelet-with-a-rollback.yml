@@ -34,7 +34,7 @@ changes:
     do:
       - kind: run
         shell: |-
-          set -e; umask 077; s=/etc/kubernetes/hlb/previous/kubelet
+          set -e; umask 077; cd /; s=/etc/kubernetes/hlb/previous/kubelet
           rm -rf $s $s.new; mkdir -p $s.new
           for p in '/var/lib/kubelet/config.yaml' '/var/lib/kubelet/kubeadm-flags.env'; do printf '%s\n' "$p" >>$s.new/paths; [ ! -e "$p" ] || cp -a --parents "$p" $s.new; done
           mv $s.new $s
