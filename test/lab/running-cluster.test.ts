@@ -21,11 +21,14 @@ const refused = {
   cgroup_driver: machineCgroups().version === 1 ? 'systemd' : 'cgroupfs',
 };
 const refusedAlone = { lb_image: 'docker.io/library/haproxy:none' };
+const fixed = {
+  pod_subnet: '10.99.0.0/16',
+  service_subnet: '10.98.0.0/16',
+  kubeadm_config: '{networking: {dnsDomain: example.org}}',
+};
 const unread = {
   allow_unknown: '[w9]',
   clock_seconds: '90',
-  pod_subnet: '10.99.0.0/16',
-  service_subnet: '10.98.0.0/16',
   node_ips: '10.97.0.1',
   kube_proxy: 'false',
   kube_proxy_config: '{mode: nftables}',
@@ -69,6 +72,12 @@ describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', () =
       const image = await play('bootstrap.yml', ...given(refusedAlone));
       expect(image.code, image.stdout).toBe(2);
       expect(image.stdout + image.stderr).toContain('migrate-balancers.yml');
+      for (const playbook of ['bootstrap.yml', 'configure.yml']) {
+        const { code, stdout, stderr } = await play(playbook, ...given(fixed));
+        expect({ code, changed: /changed=[1-9]/.test(stdout) }, stdout).toEqual({ code: 2, changed: false });
+        for (const field of ['podSubnet', 'serviceSubnet', 'dnsDomain'])
+          expect(stdout + stderr).toContain(`networking.${field}`);
+      }
       const ran = await play('bootstrap.yml', ...given(unread));
       expect(ran.code, ran.stdout + ran.stderr).toBe(0);
       expect(ran.stdout).not.toMatch(/changed=[1-9]/);
