@@ -5,7 +5,7 @@ const { play, cleanUp } = createPlays();
 afterEach(cleanUp);
 
 describe('a condition that is not a boolean', () => {
-  const values = '- set_fact: {flag: "{{ \'fal\' ~ \'se\' }}", count: "{{ 1 + 1 }}", names: "{{ [1] | list }}"}\n';
+  const values = '- set_fact: {flag: "{{ \'fal\' ~ \'se\' }}", count: "{{ 1 + 1 }}", names: "{{ \'[1]\' | from_json }}"}\n';
 
   it.each([
     ['flag', 'a text', 'flag | bool'],
