@@ -105,7 +105,7 @@ function reasonsOf({ hosts }: DueWork): readonly string[] {
   const byReason = new Map<string, DueWork['hosts'][number][]>();
   for (const one of hosts) addTo(byReason, one.reason, one);
   return [...byReason].map(([reason, all]) => {
-    const names = inOrder(all.map(({ host }) => host));
+    const names = inOrder([...new Set(all.map(({ host }) => host))]);
     const change = all[0]?.change;
     if (change === undefined) return `${someNames(names, 5)}: ${reason}`;
     if (change.of === 'cluster') return `${reason}; ${change.effect}`;

@@ -27,6 +27,11 @@ describe('hlb plan', () => {
     ]);
   });
 
+  it('names a host once if two checks give the same reason', () => {
+    const hosts = ['cp1', 'w1', 'cp1'].map((host) => ({ host, reason: 'kubeadm rejects it' }));
+    expect(textOf({ kind: 'broken', vars: {}, hosts })[1]).toBe('  cp1, w1: kubeadm rejects it');
+  });
+
   it('lists hand edits with the lines that keep them, and once the command that erases them', () => {
     const edit = (host: string, pods: number): DueWork => ({
       kind: 'drift',
