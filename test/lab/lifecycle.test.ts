@@ -117,6 +117,9 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     expect(refused, refused.text).toMatchObject({ code: 2 });
     expect(await ready('cp1')).toBe(200);
     expect((await started('kube-apiserver')).slice(1)).toEqual(before.slice(1));
+    // A control plane that joins would get a stored flag that no API server has tried.
+    const limited = await playbook('configure.yml', '-e', broken, '--limit', 'w1');
+    expect(limited, limited.text).toMatchObject({ code: 0, changed: 0 });
     const mended = await playbook('configure.yml');
     expect(mended, mended.text).toMatchObject({ code: 0, changed: 0 });
   });

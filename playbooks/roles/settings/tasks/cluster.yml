@@ -1,4 +1,5 @@
 # Runs after the nodes have their settings, so that the cluster never stores a value that they have rejected.
+# With a "--limit" that leaves out a control plane, these settings stay due.
 - name: Configure kube-proxy and CoreDNS, and store the settings in the cluster
   cluster_config:
     state: applied
@@ -6,6 +7,7 @@
     node: "{{ hostvars[settings_contact].hlb_node }}"
   delegate_to: "{{ settings_contact }}"
   run_once: true
+  when: groups['control_plane'] | difference(ansible_play_hosts_all) | length == 0
 
 - name: Give the Node its labels, taints and serving certificate
   import_role:
