@@ -193,7 +193,7 @@ export const ClusterSettings = z.object({
   kube_proxy: setting(bool.default(true), {
     topic: 'Kubernetes',
     description: 'Whether the cluster gets kube-proxy. Turn it off only if the network plugin replaces it.',
-    change: none('It is read when the cluster is created.'),
+    change: applied('configure.yml installs kube-proxy. One that is turned off keeps running until you delete it.'),
   }),
   kube_proxy_config: setting(passingThrough({}).default({}), {
     topic: 'Kubernetes',
@@ -216,7 +216,7 @@ export const ClusterSettings = z.object({
   kubeadm_skip_phases: setting(texts.default([]), {
     topic: 'Kubernetes',
     description: 'Phases that "kubeadm init" skips.',
-    change: none('It is read when the cluster is created.'),
+    change: none('It is read when the cluster is created. configure.yml installs an add-on that is no longer skipped.'),
   }),
   ignore_preflight_errors: setting(texts.default([]), {
     topic: 'Kubernetes',
@@ -353,7 +353,7 @@ export const HostSettings = z.object({
     topic: 'Nodes',
     description: 'The name of the Node in Kubernetes.',
     computedDefault: 'the name of the host, in lower case',
-    change: none('A node keeps the name with which it joined.'),
+    change: refused('A node keeps the name with which it joined: remove it, and add it again.'),
   }),
   node_ips: setting(
     textLike(/^([\da-fA-F.:]+(,[\da-fA-F.:]+)?)?$/, 'addresses such as 10.0.0.11,fd00::11').default(''),
@@ -361,7 +361,7 @@ export const HostSettings = z.object({
       topic: 'Nodes',
       description:
         'The addresses of the Node; two with a comma for IPv4 and IPv6. If empty, "node_address" if the host has it, or else the address of the default route.',
-      change: onJoin,
+      change: applied('configure.yml restarts kubelet with the addresses. With an empty value, a node keeps its own.'),
     },
   ),
   node_labels: setting(labels.default({}), {
