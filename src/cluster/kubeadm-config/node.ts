@@ -150,6 +150,8 @@ export function compareNode(fields: {
       const all = compare(target, { live, wanted, applied: recorded });
       return { ...all, differences: all.differences.filter(({ field }) => !isRead(field)) };
     }
+    // kubelet does not watch its files.
+    if (target === 'kubelet') return compare(target, { live, wanted, applied: recorded }, () => true);
     // A component begins to read a file that hlb shipped earlier, or stops reading one.
     const applied =
       recorded && new Map([...shipped, ...recorded].filter(([field]) => !isFile(field) || wanted.has(field)));

@@ -1,4 +1,4 @@
-import type { Json } from '../../core/value.ts';
+import { isJsonObject, type Json } from '../../core/value.ts';
 import type { Difference } from '../differences.ts';
 import type { Target } from '../kubeadm-config/comparison.ts';
 import { changeText } from '../kubeadm-config/describe.ts';
@@ -23,6 +23,7 @@ const reasons: Readonly<Record<string, string>> = {
   'kube-controller-manager flag cluster-cidr': subnets,
   'kube-controller-manager flag service-cluster-ip-range': subnets,
   'etcd flag data-dir': data,
+  'etcd flag wal-dir': data,
   'etcd flag name': address,
   'etcd flag initial-advertise-peer-urls': address,
   'kubelet field clusterDomain': domain,
@@ -31,6 +32,8 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 const listOf = (value: Json | undefined): readonly Json[] => [value ?? []].flat();
+const hostPathOf = (volume: Json | undefined): Json | undefined =>
+  volume !== undefined && isJsonObject(volume) ? volume['hostPath'] : undefined;
 
 function reasonOf(target: Target, { field, live, wanted }: Difference<Json>): string | undefined {
   const name = [target, ...pathOf(field)].join(' ');
@@ -42,6 +45,13 @@ function reasonOf(target: Target, { field, live, wanted }: Difference<Json>): st
     !listOf(live).some((one) => listOf(wanted).includes(one))
   )
     return 'The tokens of all pods would be refused. Give the flag a list, with the new issuer before the old one';
+  // After each of these, the component reports that it is healthy, so no rollback would follow.
+  // A restore by hand usually ends with another hostPath: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+  if (name === 'etcd volume etcd-data' && hostPathOf(live) !== hostPathOf(wanted)) return data;
+  if (name === 'etcd flag force-new-cluster' && (wanted ?? 'false') !== 'false')
+    return 'Each member would become a cluster of its own. To recover etcd, use etcd-restore.yml';
+  if (name === 'kube-apiserver flag etcd-prefix' && (live ?? '/registry') !== (wanted ?? '/registry'))
+    return 'The API server would serve an empty cluster';
   return reasons[name];
 }
 

@@ -31,10 +31,25 @@ const playbook = 'configure.yml';
 const editsIn = (comparisons: readonly Comparison[]) =>
   comparisons.flatMap((one) => editsOf(one).map((difference) => ({ target: one.target, difference })));
 
+/** A component that has read a file keeps running without it, and would fail only at its next start. */
+function fileInUse(comparisons: readonly Comparison[], change: Difference<Json>, overwriteEdits: boolean) {
+  const [kind, path = ''] = pathOf(change.field);
+  if (kind !== 'file' || change.wanted !== undefined) return undefined;
+  const [flag] = comparisons.flatMap((one) =>
+    [...(changesOf(one, overwriteEdits).length > 0 ? one.wanted : one.live)]
+      .filter(([field]) => pathOf(field)[0] === 'flag')
+      .filter(([, value]) => [value].flat().some((text) => typeof text === 'string' && text.split(',').includes(path)))
+      .map(([field]) => fieldName(one.target, field)),
+  );
+  if (flag === undefined) return undefined;
+  return `The removal of ${path} is refused, because ${flag} still names it. Keep the file in "control_plane_files", or remove the flag too`;
+}
+
 function refusals({ comparisons, isBetweenVersions }: Compared, overwriteEdits: boolean): readonly string[] {
-  if (isBetweenVersions) return [];
   return comparisons.flatMap((one) =>
-    changesOf(one, overwriteEdits).flatMap((change) => fixedSetting(one.target, change) ?? []),
+    changesOf(one, overwriteEdits)
+      .filter(({ edited }) => edited || !isBetweenVersions)
+      .flatMap((change) => fixedSetting(one.target, change) ?? fileInUse(comparisons, change, overwriteEdits) ?? []),
   );
 }
 
@@ -135,6 +150,14 @@ function erasedEdits(comparisons: readonly Comparison[], places: Compared['place
   ];
 }
 
+/** Lists the settings of the control plane that the inventory has changed, and that the cluster does not store yet. */
+const notStored = (comparisons: readonly Comparison[]): readonly string[] =>
+  comparisons
+    .filter(({ target }) => target === 'kubeadm-config')
+    .flatMap((one) => changesOf(one, false))
+    .filter((change) => isListedByNodes('kubeadm-config', change))
+    .map((change) => changeText('kubeadm-config', change));
+
 /** Lists what forbids configure.yml, upgrade.yml or a playbook that joins nodes to begin. */
 export function settingsObstacles(
   before: 'configure' | 'upgrade' | 'join',
@@ -155,14 +178,17 @@ export function settingsObstacles(
   }
   const edits = erasedEdits(overwriteEdits ? [] : comparisons, places, 'The upgrade');
   const refused = refusals(compared, overwriteEdits);
-  // An upgrade that has begun must be able to end, and configure.yml cannot run in the middle of it.
-  if (isBetweenVersions || versions.kubeadm === versions.wanted) return [...refused, ...edits];
-  // kubeadm upgrades with the settings that the cluster stores, and would take back those that only some nodes have.
-  const due = changes(compared).map(({ reason }) => `  ${reason}`);
+  // kubeadm upgrades with the settings that the cluster stores, and would take back those that only some nodes have. An
+  // upgrade that has begun must be able to end, so only the settings of the control plane count then. A manifest that has
+  // them by hand equals the inventory, and shows no hand edit.
+  const hasBegun = isBetweenVersions || versions.kubeadm === versions.wanted;
+  const due = hasBegun ? notStored(comparisons) : changes(compared).map(({ reason }) => reason);
   const advice = [
     'The inventory has changes that are not applied:',
-    ...due,
-    'Run configure.yml first, as "hlb apply" does',
+    ...due.map((line) => `  ${line}`),
+    isBetweenVersions
+      ? 'Take them back until the upgrade has ended. If the manifests have them already, store them with "kubectl -n kube-system edit configmap kubeadm-config"'
+      : 'Run configure.yml first, as "hlb apply" does',
   ];
   return [...refused, ...edits, ...(due.length === 0 || refused.length > 0 ? [] : [advice.join('\n')])];
 }

@@ -38,6 +38,10 @@ describe('A change that a running cluster cannot take', () => {
     ['kube-apiserver', 'flag encryption-provider-config', '/a', undefined, 'no longer read the encrypted Secrets'],
     ['kube-apiserver', 'flag service-account-issuer', 'a', 'b', 'The tokens of all pods'],
     ['etcd', 'flag data-dir', '/a', '/b', 'without its data'],
+    ['etcd', 'flag wal-dir', undefined, '/b', 'without its data'],
+    ['etcd', 'volume etcd-data', { hostPath: '/restored' }, { hostPath: '/var/lib/etcd' }, 'without its data'],
+    ['etcd', 'flag force-new-cluster', undefined, 'true', 'a cluster of its own'],
+    ['kube-apiserver', 'flag etcd-prefix', undefined, '/b', 'an empty cluster'],
     ['kubelet', 'field cgroupDriver', 'systemd', 'cgroupfs', 'containerd'],
   ] as const)('is refused, and hides the other work: %s %s', (target, path, live, wanted, why) => {
     const compared = node([field(target, path, live, wanted), change]);
@@ -47,11 +51,24 @@ describe('A change that a running cluster cannot take', () => {
   });
 
   it.each([
-    ['flag encryption-provider-config', undefined, '/a'],
-    ['flag service-account-issuer', 'a', ['b', 'a']],
-    ['flag service-account-issuer', ['b', 'a'], 'b'],
-  ])('is not %s from %j to %j', (path, live, wanted) => {
-    expect(settingsObstacles('configure', node([field('kube-apiserver', path, live, wanted)]), false)).toEqual([]);
+    ['kube-apiserver', 'flag encryption-provider-config', undefined, '/a'],
+    ['kube-apiserver', 'flag service-account-issuer', 'a', ['b', 'a']],
+    ['kube-apiserver', 'flag service-account-issuer', ['b', 'a'], 'b'],
+    ['kube-apiserver', 'flag etcd-prefix', undefined, '/registry'],
+    ['etcd', 'flag force-new-cluster', 'true', undefined],
+    ['etcd', 'volume etcd-data', { hostPath: '/a', pathType: '' }, { hostPath: '/a', pathType: 'Directory' }],
+  ] as [Target, string, Value, Value][])('is not %s %s from %j to %j', (target, path, live, wanted) => {
+    expect(settingsObstacles('configure', node([field(target, path, live, wanted)]), false)).toEqual([]);
+  });
+
+  it('is the removal of a file that a flag still names, since the component would fail at its next start', () => {
+    const removed = field('files', 'file /pki/sso.crt', '1', undefined);
+    const obstacles = (live: Value, wanted: Value, applied: Value) =>
+      settingsObstacles('configure', node([field('kube-apiserver', 'flag ca', live, wanted, applied), removed]), false);
+    const refusal = [expect.stringContaining('kube-apiserver --ca still names it')];
+    expect(obstacles('/pki/sso.crt', '/pki/sso.crt', '/pki/sso.crt')).toEqual(refusal);
+    expect(obstacles('/a,/pki/sso.crt', undefined, undefined)).toEqual(refusal);
+    expect(obstacles('/pki/sso.crt', undefined, '/pki/sso.crt')).toEqual([]);
   });
 
   it('is also the erasure of a hand edit of such a field', () => {
@@ -73,6 +90,22 @@ describe('An upgrade', () => {
     expect(settingsWork(node([change], inUpgrade))).toEqual([]);
   });
 
+  it('that has begun does not remove the encryption, even if the operator gives up hand edits', () => {
+    const byHand = field('kube-apiserver', 'flag encryption-provider-config', '/a', undefined, undefined);
+    expect(settingsObstacles('upgrade', node([byHand], inUpgrade), true)).toEqual([
+      expect.stringContaining('This change is refused'),
+    ]);
+  });
+
+  it.each([
+    [true, 'kubectl -n kube-system edit configmap kubeadm-config'],
+    [false, 'Run configure.yml first'],
+  ])('that has begun does not erase a hand edit that only the inventory has got (%s)', (isBetweenVersions, advice) => {
+    const flag = field('kubeadm-config', 'field apiServer extraArgs encryption-provider-config', undefined, '/a');
+    const compared = node([flag], { ...inUpgrade, of: 'cluster', isBetweenVersions });
+    expect(settingsObstacles('upgrade', compared, false)).toEqual([expect.stringContaining(advice)]);
+  });
+
   it.each([beforeUpgrade, inUpgrade])('erases a hand edit only if the operator gives it up (%#)', (more) => {
     expect(settingsObstacles('upgrade', node([edit], more), false)).toEqual([
       expect.stringContaining('etcd --snapshot-count was set to 5 by hand instead of 10000'),
@@ -90,6 +123,13 @@ describe('The settings of a node', () => {
     const compared = node([change], { ...inUpgrade, versions: { ...inUpgrade.versions, wanted: 'v1.33.4' } });
     expect(settingsWork(compared)).toEqual([
       { kind: 'optional', reason: expect.stringContaining('Install kubeadm v1.33.4') },
+    ]);
+  });
+
+  it('restart kubelet if a hand edit of its file enters the inventory, since kubelet may not have read it', () => {
+    const pods = (count: number) => new Map([['kubelet', fieldsOf([[['field', 'maxPods'], count]])]] as const);
+    expect(settingsWork(node(compareNode({ live: pods(77), wanted: pods(77), applied: pods(110) })))).toMatchObject([
+      { reason: 'kubelet maxPods: 110 -> 77', change: { effect: 'restarts kubelet' } },
     ]);
   });
 
