@@ -55,6 +55,12 @@
   roles:
     - role: create_cluster
       when: not membership.exists and inventory_hostname == membership.contact
+  tasks:
+    # The next play would otherwise take the creator for a new host.
+    - name: Read again which control planes have joined
+      import_role:
+        name: membership
+        tasks_from: node
 
 - name: Join the control planes, one at a time
   hosts: control_plane

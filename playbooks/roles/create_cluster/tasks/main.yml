@@ -36,7 +36,3 @@
     name: settings
     tasks_from: record
   when: not ansible_check_mode
-
-- name: Record that the host has joined
-  set_fact:
-    membership_node: "{{ membership_node | combine({'belongs': true, 'joined': true, 'control_plane': true}) }}"
