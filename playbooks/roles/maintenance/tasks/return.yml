@@ -2,6 +2,7 @@
 - name: Read the state of the kubelet service
   command: systemctl is-active kubelet
   register: maintenance_kubelet
+  check_mode: false
   failed_when: false
   changed_when: false
   disrupts: nothing
