@@ -141,6 +141,9 @@ export function rejection(stderr: string, places: Readonly<Record<string, string
     .filter((line) => line.trim() !== '' && !/^[IW]\d{4} |^To see the stack trace/.test(line))
     .join(' ')
     .replace(/^error: /, '');
+  // kubeadm quotes the whole patched document, with the values of its variables.
+  if (/(?:failed to|could not) (?:patch|apply patches|list patch files)/.test(said))
+    return `kubeadm cannot apply a file of "kubeadm_patches": ${said.replace(/failed to decode \{.*\} into runtime\.Object: /, '')}`;
   const [, kind, cause] = /Kind:"(\w+)"\}: (.*)/.exec(said) ?? [];
   const setting = settingOfKind[kind ?? ''] ?? 'kubeadm_config';
   const placed = (field: string): string => {

@@ -35,6 +35,13 @@ describe.each(versions)('An error of kubeadm %s', (version) => {
     expect(said.replace(/\([^(]*(hosts\.yml:\d+):\d+\)/, '($1)').slice(0, start.length)).toBe(start);
     expect(said).not.toContain('stack trace');
   });
+
+  it('names the patches, and not kubeadm_config, if a patch gives an invalid manifest', () => {
+    // From v1.34.3, with a shorter manifest.
+    const stderr =
+      'error: error execution phase etcd/local: error creating local etcd static pod manifest file: failed to patch static Pod manifest file for "etcd": failed to unmarshal patched manifest: failed to decode {"kind":"Pod","spec":{"containers":3}} into runtime.Object: json: cannot unmarshal number into Go struct field PodSpec.spec.containers of type []v1.Container\n';
+    expect(rejection(stderr, {})).toMatch(/^kubeadm cannot apply a file of "kubeadm_patches": [^{]*"etcd"[^{]*PodSpec/);
+  });
 });
 
 describe('The configuration for kubeadm', () => {
