@@ -50,6 +50,7 @@
 - name: Record the settings of the node
   kubeadm_config:
     state: recorded
+  diff: false
   when: not membership_node.joined and not ansible_check_mode
 
 # Also on the control plane that created the cluster: an interrupted run may have left super-admin.conf in its pod.

@@ -1,3 +1,4 @@
+# No task shows a diff, because files and environments may hold secrets. "hlb plan" lists the changes.
 # A task that finds no difference only updates the record of what was applied.
 - name: Configure the control plane
   when: hlb_node.is_control_plane
@@ -7,30 +8,35 @@
         state: applied
         part: etcd
         overwrite_edits: "{{ overwrite_edits }}"
+      diff: false
 
     - name: Configure the API server
       kubeadm_config:
         state: applied
         part: kube-apiserver
         overwrite_edits: "{{ overwrite_edits }}"
+      diff: false
 
     - name: Configure the controller manager
       kubeadm_config:
         state: applied
         part: kube-controller-manager
         overwrite_edits: "{{ overwrite_edits }}"
+      diff: false
 
     - name: Configure the scheduler
       kubeadm_config:
         state: applied
         part: kube-scheduler
         overwrite_edits: "{{ overwrite_edits }}"
+      diff: false
 
 - name: Configure kubelet
   kubeadm_config:
     state: applied
     part: kubelet
     overwrite_edits: "{{ overwrite_edits }}"
+  diff: false
 
 # Last, so that an upgrade never gets a patch that was rolled back.
 - name: Write the patches and the remaining files
@@ -38,3 +44,4 @@
     state: applied
     part: files
     overwrite_edits: "{{ overwrite_edits }}"
+  diff: false

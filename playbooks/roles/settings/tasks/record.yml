@@ -2,6 +2,7 @@
 - name: Record the settings of the node
   kubeadm_config:
     state: recorded
+  diff: false
 
 - name: Record the settings that the cluster stores
   cluster_config:

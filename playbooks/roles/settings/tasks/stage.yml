@@ -2,4 +2,5 @@
   kubeadm_config:
     state: staged
     node_ips: "{{ network_host.node_ips }}"
+  diff: false
   register: settings_staged
