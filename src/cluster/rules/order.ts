@@ -8,7 +8,7 @@ const playbookOrder: readonly string[] = [
   // The guards of the playbooks below count the API servers that are in service in every balancer.
   'update-backends.yml',
   'return-to-service.yml',
-  // Before the playbooks that let kubeadm use the settings that the cluster stores.
+  // Its guards need every control plane of the inventory. A renewal and an upgrade use the settings that it stores.
   'configure.yml',
   'renew-certificates.yml',
   'restart-control-plane.yml',

@@ -47,11 +47,9 @@ export default defineModule({
     outdated: z
       .array(outdated)
       .meta({ description: 'The `name` of each such ConfigMap, and a `manifest` that sets the new endpoint' }),
-    restart_kube_proxy: z
-      .boolean()
-      .meta({
-        description: 'Whether the ConfigMap of kube-proxy is outdated; kube-proxy reads it only when it starts',
-      }),
+    restart_kube_proxy: z.boolean().meta({
+      description: 'Whether the ConfigMap of kube-proxy is outdated; kube-proxy reads it only when it starts',
+    }),
   }),
   convergence: () => 'reads',
   observe: (p) => endpointConfigMaps.map((place) => queryOf(p, place)),

@@ -132,7 +132,8 @@ export function rollbackMessage(what: string, stderr: string): string {
     .flatMap((line) => (line.startsWith(reported) ? [line.slice(reported.length).trim()] : []));
   const cause = said.find((line) => line !== '');
   const [other = ''] = stderr.split('\n').filter((line) => line.trim() !== '');
-  if (/; not undone$/m.test(stderr)) return `${what} keeps its settings, because hlb could not save them first: ${other}`;
+  if (/; not undone$/m.test(stderr))
+    return `${what} keeps its settings, because hlb could not save them first: ${other}`;
   const outcome = /^Undone$/m.test(stderr)
     ? `${what} did not work with the new settings, and runs with its old ones again.`
     : `${what} did not work with the new settings, and hlb could not bring it back with the old ones.`;

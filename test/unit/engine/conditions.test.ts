@@ -5,7 +5,8 @@ const { play, cleanUp } = createPlays();
 afterEach(cleanUp);
 
 describe('a condition that is not a boolean', () => {
-  const values = '- set_fact: {flag: "{{ \'fal\' ~ \'se\' }}", count: "{{ 1 + 1 }}", names: "{{ hostvars[inventory_hostname].group_names }}"}\n';
+  const values =
+    '- set_fact: {flag: "{{ \'fal\' ~ \'se\' }}", count: "{{ 1 + 1 }}", names: "{{ hostvars[inventory_hostname].group_names }}"}\n';
 
   it.each([
     ['flag', 'a text', 'flag | bool'],

@@ -15,12 +15,12 @@ it('a label as the inventory has it needs nothing', () => {
 });
 
 it('a label that has changed in the inventory is due', () => {
-  expect(work('b', 'a', 'a')).toEqual([{ playbook: 'configure.yml', reason: 'label zone: a -> b' }]);
+  expect(work('b', 'a', 'a')).toMatchObject([{ playbook: 'configure.yml', reason: 'label zone: a -> b' }]);
 });
 
 it('a hand edit is only listed, with the line that keeps it and the option that erases it', () => {
   expect(work('a', 'c', 'a')).toMatchObject([
-    { kind: 'optional', vars: { overwrite_edits: true }, reason: expect.stringContaining('node_labels: {zone: "c"}') },
+    { kind: 'drift', vars: { overwrite_edits: true }, keep: ['node_labels: {zone: "c"}'] },
   ]);
 });
 

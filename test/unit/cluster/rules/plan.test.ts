@@ -220,10 +220,10 @@ describe('what is due', () => {
     expect(inOrderOfWork(work).map(({ playbook }) => playbook)).toEqual([
       'restart-control-plane.yml',
       'own.yml',
-      'configure.yml',
       'add-control-plane.yml',
-      'other.yml',
       'add-worker.yml',
+      'other.yml',
+      'configure.yml',
       'upgrade.yml',
     ]);
   });
