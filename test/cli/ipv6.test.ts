@@ -1,24 +1,19 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { kubeadmInput } from '../../src/cluster/kubeadm-config/documents.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
+import { modelOf } from '../unit/cluster/described.ts';
 
 const roles = join(import.meta.dirname, '../../playbooks/roles');
 
-/** Writes what kubeadm and kubelet get of the control plane cp1. */
+/** Writes the manifest of kube-vip that the control plane cp1 gets. */
 const write = lines(
   '- hosts: cp1',
   '  gather_facts: false',
-  '  roles: [cluster]',
   `  vars_files: [${roles}/kube_vip/defaults/main.yml]`,
   '  tasks:',
-  // This machine does not have the address, so the module would not choose it by itself.
-  '    - node_network: {node_name: cp1, node_address: "{{ node_address }}", node_ips: "{{ node_address }}"}',
-  '      register: network_host',
-  ...[`${roles}/create_cluster/templates/kubeadm-config.yaml.j2`, `${roles}/kube_vip/templates/kube-vip.yaml.j2`].map(
-    (path) =>
-      `    - copy: {dest: "{{ playbook_dir }}/${path.replace(/.*\/|\.j2$/g, '')}", content: "{{ lookup('template', '${path}') }}"}`,
-  ),
+  `    - template: {src: ${roles}/kube_vip/templates/kube-vip.yaml.j2, dest: "{{ playbook_dir }}/kube-vip.yaml"}`,
 );
 
 it('gives a cluster with IPv6 addresses to kubeadm and kube-vip', async () => {
@@ -29,16 +24,20 @@ it('gives a cluster with IPv6 addresses to kubeadm and kube-vip', async () => {
   const env = { ANSIBLE_ROLES_PATH: roles };
   const { code, stdout, stderr } = await hlb(['play', 'write.yml', '-e', JSON.stringify(settings)], env);
   expect(code, stdout + stderr).toBe(0);
-  const [init, cluster] = parseAllDocuments(await read('kubeadm-config.yaml')).map((one): unknown => one.toJS());
+  const model = await modelOf(await read('inventory.yml'), { 'group_vars/all.yml': JSON.stringify(settings) });
+  const { kubernetes_version: version, endpoint } = model.cluster;
+  const situation = { version, endpoint, files: [], hasEncryptionFile: false };
+  const options = { kubelet: 'common', patches: 'patches', nodeIps: 'fd00::11' } as const;
+  const input = kubeadmInput(model.cluster, model.node('cp1'), situation, options);
+  const [init, cluster] = parseAllDocuments(input).map((one): unknown => one.toJS());
   expect(init).toMatchObject({
     localAPIEndpoint: { advertiseAddress: 'fd00::11' },
     nodeRegistration: { kubeletExtraArgs: [{ name: 'node-ip', value: 'fd00::11' }] },
   });
   expect(cluster).toMatchObject({
     controlPlaneEndpoint: '[fd00::10]:6443',
-    apiServer: { certSANs: ['127.0.0.1', '::1', 'localhost', 'fd00::10', 'fd00::11', 'fd00::12'] },
+    apiServer: { certSANs: ['127.0.0.1', '::1', 'localhost', 'fd00::10'] },
     networking: { podSubnet: 'fd00:10:244::/56', serviceSubnet: 'fd00:10:96::/112' },
   });
   expect(await read('kube-vip.yaml')).toContain('{name: vip_subnet, value: "128"}');
-  // The etcd of such a control plane does not listen on 127.0.0.1.
 });

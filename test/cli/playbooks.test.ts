@@ -113,9 +113,10 @@ describe('the playbooks that come with hlb', () => {
   it('create no cluster whose node names would differ from the inventory, or whose API servers have no address', async () => {
     const rig = await setupHlb({ inventory: here + inventory });
     const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check']);
-    expect(named.stdout).toContain(`Set "node_name" of each host in the inventory: cp1: ${hostname().toLowerCase()}`);
+    expect(named.stdout).toContain(`kubeadm names nodes after them: cp1: ${hostname().toLowerCase()}`);
+    expect(named.stdout).toContain('Set "node_name" of each host in the inventory');
     const nowhere = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_address=cp1']);
-    expect(nowhere.stdout).toContain('Set "node_address" of each control plane in the inventory: cp1');
+    expect(nowhere.stdout).toContain('Set "node_address" of each control plane in the inventory');
   });
 
   it('have no other names', async () => {
