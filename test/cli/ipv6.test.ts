@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { kubeadmInput } from '../../src/cluster/kubeadm-config/documents.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
 import { modelOf } from '../unit/cluster/described.ts';
@@ -24,7 +24,7 @@ it('gives a cluster with IPv6 addresses to kubeadm and kube-vip', async () => {
   const env = { ANSIBLE_ROLES_PATH: roles };
   const { code, stdout, stderr } = await hlb(['play', 'write.yml', '-e', JSON.stringify(settings)], env);
   expect(code, stdout + stderr).toBe(0);
-  const model = await modelOf(await read('inventory.yml'), { 'group_vars/all.yml': JSON.stringify(settings) });
+  const model = await modelOf(JSON.stringify({ ...parse(await read('inventory.yml')), all: { vars: settings } }));
   const { kubernetes_version: version, endpoint } = model.cluster;
   const situation = { version, endpoint, files: [], hasEncryptionFile: false };
   const options = { kubelet: 'common', patches: 'patches', nodeIps: 'fd00::11' } as const;

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
@@ -22,9 +22,11 @@ function operatorOf(lab: TestLab, prefix: readonly string[] = []) {
         resolve({ code: child.exitCode, stdout, stderr }),
       );
     });
-  // The first control plane of the inventory is dead.
-  writeFileSync(join(home, 'dead.yml'), 'control_plane: {hosts: {cp0: {ansible_host: 127.0.0.9, ansible_port: 1}}}\n');
-  const command = [process.execPath, bin, 'kubeconfig', '-i', 'dead.yml', '-i', lab.inventory];
+  // The first control plane of the inventory is dead. Its file is beside the files that the settings name.
+  const dead = join(dirname(lab.inventory), 'dead.yml');
+  onTestFinished(() => rmSync(dead, { force: true }));
+  writeFileSync(dead, 'control_plane: {hosts: {cp0: {ansible_host: 127.0.0.9, ansible_port: 1}}}\n');
+  const command = [process.execPath, bin, 'kubeconfig', '-i', dead, '-i', lab.inventory];
   return {
     home,
     hlb: (...args: readonly string[]) => run([...command, ...args]),
