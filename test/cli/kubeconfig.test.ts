@@ -39,6 +39,7 @@ describe('hlb kubeconfig', () => {
     const { code, stdout, stderr } = await hlb(['kubeconfig', '-i', 'hosts.yml', '--merge', '--timeout', '1']);
     expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
     expect(stderr).toMatch(/cli\/no-api-server[^]*cp1: .*refused\n.*cp2: .*refused/);
+    expect(stderr).not.toContain('warning');
     expect(existsSync(join(dir, '.kube'))).toBe(false);
   });
 });

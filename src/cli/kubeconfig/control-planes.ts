@@ -38,11 +38,12 @@ export interface Contact extends ControlPlane {
 
 const Settings = z.object({ cluster: ClusterModel, node: NodeModel, reachedAt: z.coerce.string() });
 
-/** A play without tasks that gives the control planes their variables. */
+/** A play that gives the control planes their variables. Its task never runs; an empty play would get a warning. */
 export const controlPlanesPlay = stringify([
   {
     hosts: '{{ hlb_cluster.control_planes | map(attribute="name") | list }}',
     gather_facts: false,
+    tasks: [{ ping: null }],
     vars: {
       hlb_kubeconfig: {
         cluster: '{{ hlb_cluster }}',
