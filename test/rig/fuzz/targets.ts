@@ -243,7 +243,11 @@ const lines = (values: readonly object[]): string => values.map((one) => `${JSON
 export const targets: Readonly<Record<string, Target>> = {
   yaml: {
     seeds: () => [...filesBelow('playbooks', /\.yml$/), ...filesBelow('test/golden/diagnostics', /site\.yml$/)],
-    read: (text) => expectPlaces(load(text, { inventory }).diagnostics, { path: 'site.yml', text }),
+    read: (text) => {
+      // The playbooks of a cluster miss their control planes in this inventory, which is no mistake of the text.
+      const ofText = load(text, { inventory }).diagnostics.filter(({ code }) => code !== 'cluster/missing-hosts');
+      expectPlaces(ofText, { path: 'site.yml', text });
+    },
   },
   'inventory-yaml': {
     seeds: () => filesBelow('inventory', /\.ya?ml$/),
