@@ -12,6 +12,8 @@ const lifecycle = [
   'test/lab/killed.test.ts',
   'test/lab/faults.test.ts',
 ];
+/** Machines as operators have them, with real packages and real Kubernetes: `npm run test:machines`. */
+const machines = ['test/lab/machines/**/*.test.ts'];
 /** Each file gets its own process, whose end releases the locks on its labs. */
 const onLabHosts = { testTimeout: 300_000, hookTimeout: 600_000, fileParallelism: false, retry: 1, isolate: true };
 /** A second try would hide a fault that shows only sometimes. A story may have to build the lab's images first. */
@@ -37,10 +39,12 @@ export default defineConfig({
       project('oracle', ['test/oracle/**/*.test.ts'], { testTimeout: 120_000, hookTimeout: 300_000 }),
       project('ssh', ['test/ssh/**/*.test.ts'], { testTimeout: 120_000, retry: 1 }),
       project('cli', ['test/cli/**/*.test.ts'], { testTimeout: 120_000, retry: 1 }),
-      project('lab', ['test/lab/**/*.test.ts'], { ...onLabHosts, exclude: [...measured, ...lifecycle] }),
+      project('lab', ['test/lab/**/*.test.ts'], { ...onLabHosts, exclude: [...measured, ...lifecycle, ...machines] }),
+      project('machines', machines, { ...onLabHosts, testTimeout: 900_000, hookTimeout: 900_000, retry: 0 }),
       project('measured', measured, onLabHosts),
       project('k8s', ['test/k8s/stories.test.ts'], onKubernetes),
       project('guide', ['test/k8s/stranger.test.ts', 'test/k8s/recipes.test.ts'], onKubernetes),
+      project('adoption', ['test/k8s/adopt.test.ts', 'test/k8s/kinds.test.ts'], onKubernetes),
       project('lifecycle', lifecycle, { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
     ],
   },

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -110,29 +110,32 @@ function table(first: string, rows: readonly Row[]): string {
   return [head, head.map(() => '---'), ...rows.map(cells)].map((row) => `| ${row.join(' | ')} |\n`).join('');
 }
 
-function page(runs: readonly Row[], fleet: readonly Row[], checks: readonly Row[]): string {
-  return `# Benchmarks
+const heading = '## The engine';
 
-\`npm run bench:scale\` measures many hosts and many tasks, and writes this page.
+function page(runs: readonly Row[], fleet: readonly Row[], checks: readonly Row[]): string {
+  const [clusters = ''] = readFileSync('docs/benchmarks.md', 'utf8').split(heading);
+  return `${clusters}${heading}
+
+\`npm run bench:scale\` measures many hosts and many tasks, and writes the rest of this page.
 The figures are medians of ${rounds} runs of the hlb process, and of ${largestRounds} with the largest number of hosts.
 The baseline is the processor time of the same work without hlb, on the same machine at the same time.
 
 ${machine()}
 
-## Many hosts
+### Many hosts
 
 A play of 29 tasks that changes nothing, with \`--forks 100\`.
 All hosts are names of one sshd on the same machine, which shares the cores with hlb, so the times do not apply to a real network.
 The baseline is one \`ssh host sh < script\` per host, with the same work in the script; it includes only the processor time of the client.
 
 ${table('hosts', runs)}
-## Tasks that involve all hosts or a large file
+### Tasks that involve all hosts or a large file
 
 A play of one task on 5,000 hosts, which needs no connection.
 The baseline is a \`set_fact\` that reads only its own host.
 
 ${table('task', fleet)}
-## Many tasks
+### Many tasks
 
 \`hlb check\` reads a file and finds its mistakes.
 The baseline is a Node process that only parses the file, with the same YAML parser.

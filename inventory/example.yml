@@ -34,6 +34,6 @@ all:
     ansible_become: true
 
     cluster_name: example
-    kubernetes_version: v1.34.9
+    kubernetes_version: v1.37.4
     # Choose this before the first run: the endpoint is in the certificates of the API servers.
     lb_placement: static_pod

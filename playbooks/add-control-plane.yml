@@ -16,11 +16,23 @@
   gather_facts: false
   any_errors_fatal: true
   roles:
+    - role: stacked_etcd
+      stacked_etcd_work: add a control plane
     - membership
     - living_control_plane
     - role: find_new_nodes
       find_new_nodes_group: control_plane
   tasks:
+    - name: Skip the checks if all have joined
+      meta: end_play
+      when: "'joining' not in groups"
+
+    - name: Check the machines
+      import_role:
+        name: preflight
+      vars:
+        preflight_only: "{{ groups['joining'] | default([]) }}"
+
     - name: Check the pod network
       import_role:
         name: network
@@ -42,8 +54,22 @@
 - name: Join the new control planes, one at a time
   hosts: joining
   gather_facts: false
-  serial: 1
-  max_fail_percentage: 0
+  rolling:
+    batch: 1
+    # With a guard, hlb also measures the API from the nodes.
+    guard:
+      - url:
+          url: "https://{{ hlb_cluster.endpoint }}/readyz"
+          from: "{{ living_control_plane }}"
+          ca_path: /etc/kubernetes/pki/ca.crt
+          use_proxy: false
+          patience: 120
+  pre_tasks:
+    - name: Prepare the next attempt where kubeadm has not finished
+      include_role:
+        name: join
+        tasks_from: clean
+      when: membership_node.unfinished != ''
   roles:
     - node
     - role: balancer

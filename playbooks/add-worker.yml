@@ -30,6 +30,16 @@
     - role: find_new_nodes
       find_new_nodes_group: workers
   tasks:
+    - name: Skip the checks if all have joined
+      meta: end_play
+      when: "'joining' not in groups"
+
+    - name: Check the machines
+      import_role:
+        name: preflight
+      vars:
+        preflight_only: "{{ groups['joining'] | default([]) }}"
+
     - name: Check the pod network
       import_role:
         name: network
@@ -43,6 +53,12 @@
 - name: Join the new workers and verify them
   hosts: joining
   gather_facts: false
+  pre_tasks:
+    - name: Prepare the next attempt where kubeadm has not finished
+      include_role:
+        name: join
+        tasks_from: clean
+      when: membership_node.unfinished != ''
   roles:
     - node
     - role: balancer

@@ -4,7 +4,8 @@
 #
 #   hlb play bootstrap.yml -i inventory
 #
-# A second run changes nothing. After an interrupted run, run it again.
+# It restarts nothing on nodes that have joined, and a second run changes nothing.
+# After an interrupted run, run it again.
 # If any host of the inventory belongs to a cluster, the others join it, regardless of their order. A reinstalled control
 # plane comes back this way.
 # inventory/example.yml describes the groups "control_plane" and "workers", and all settings.
@@ -14,20 +15,43 @@
   gather_facts: false
   roles:
     - membership
+    - role: stacked_etcd
+      stacked_etcd_work: set up a control plane
+      when: hlb_node.is_control_plane and not membership_node.joined
   tasks:
+    - name: Check the offline folder before the manifest of the network plugin is read from it
+      import_role:
+        name: preflight
+      when: hlb_cluster.offline_folder | length > 0 and '://' in hlb_cluster.network_plugin
+
     - name: Check the pod network
       import_role:
         name: network
         tasks_from: check
+      vars:
+        network_before: install
 
     - name: Check the settings
       import_role:
         name: settings
         tasks_from: check-join
 
+- name: Check the machines
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - preflight
+
 - name: Prepare every node
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
+  pre_tasks:
+    - name: Prepare the next attempt where kubeadm has not finished
+      include_role:
+        name: join
+        tasks_from: clean
+      when: membership_node.unfinished != ''
   roles:
     - node
   tasks:
@@ -36,11 +60,18 @@
         state: compared
         before: join
       any_errors_fatal: true
-      when: not membership_node.joined and not ansible_check_mode
+      when: not membership_node.joined and membership_node.unfinished == '' and not ansible_check_mode
 
 - name: Install the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
+  pre_tasks:
+    - name: Send the files of the offline folder to hosts that run only a balancer
+      import_role:
+        name: offline
+        tasks_from: files
+      when: not hlb_node.is_node
+
   roles:
     # Only adds API servers. update-backends.yml removes them, after it has checked every node.
     - role: balancer
@@ -71,7 +102,7 @@
       join_as_control_plane: true
 
 - name: Join the workers
-  hosts: workers
+  hosts: "{{ 'workers' if hlb_cluster.workers else '!all' }}"
   gather_facts: false
   roles:
     - join

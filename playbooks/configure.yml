@@ -6,12 +6,13 @@
 #
 # 1. kubeadm validates and renders the settings on every node. A change that a running cluster does not support is refused, and so
 #    is one that would erase a hand edit, unless "-e overwrite_edits=true" is given. Nothing has changed so far.
-# 2. The control planes get their settings one at a time, and the workers follow. An API server is drained in every balancer
+# 2. The control planes get their settings one at a time, the workers in batches. An API server is drained in every balancer
 #    before it or its etcd restarts. A component that fails with its new settings gets the old ones back, and the run stops.
+#    containerd comes first on each node, and a node is drained before containerd gets another version.
 # 3. kube-proxy and CoreDNS get their settings, and the cluster stores all settings for later joins and upgrades.
 # 4. The Nodes get their labels, taints and serving certificates.
 
-- name: Compare the nodes with the inventory
+- name: Clean up after an interrupted run
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
@@ -21,35 +22,96 @@
         name: settings
         tasks_from: recover
 
+- name: Compare the nodes with the inventory
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  check_mode: true
+  tasks:
     - name: Check that the settings can be applied
       import_role:
         name: settings
         tasks_from: check
-      vars:
-        settings_before: configure
+
+    - name: Check that containerd can get its settings
+      import_role:
+        name: containerd
+        tasks_from: check
+
+- name: Find the nodes that need a change
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  check_mode: true
+  roles:
+    - role: survey
+      survey_due: "{{ settings_node.outdated or (containerd_node.joined and containerd_node.due) }}"
+
+- name: Check that nothing would stop the rollout
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: rollout_check
+      rollout_check_drains: "{{ settings_node.evicts or (containerd_node.joined and containerd_node.restarts and containerd_node.evicts) }}"
+      rollout_check_stops_api: "{{ 'kube-apiserver' in settings_node.due }}"
+      rollout_check_stops_etcd: "{{ 'etcd' in settings_node.due or (containerd_node.joined and containerd_node.restarts) }}"
+
+- name: Download containerd
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Send every node what it lacks of the offline folder
+      import_role:
+        name: offline
+        tasks_from: maintenance
+
+    - name: Download a new version of containerd to every node
+      import_role:
+        name: containerd
+        tasks_from: fetch
 
 - name: Configure the control planes
-  hosts: control_plane
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   rolling:
+    when: survey_visit
     batch: 1
     guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
-      - etcd_quorum
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+  pre_tasks:
+    - name: Configure containerd
+      import_role:
+        name: containerd
+        tasks_from: rollout
   roles:
     - settings
+
+- name: Replace a kube-vip that has other settings
+  hosts: control_plane
+  gather_facts: false
+  serial: 1
+  roles:
+    - role: kube_vip
+      when: hlb_cluster.lb_placement == 'kube_vip'
 
 - name: Configure the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   gather_facts: false
-  vars_schema:
-    worker_batch: { type: int, description: How many workers restart their kubelet at once }
   rolling:
-    batch: "{{ worker_batch | default(1) }}"
+    when: survey_visit
+    batch: [1, "{{ hlb_cluster.worker_batch }}"]
+    zone: "{{ survey_zone }}"
     guard:
       - nodes_ready:
-          max_unavailable: "{{ worker_batch | default(1) }}"
-          ignore: "{{ hlb_cluster.skipped_hosts }}"
+          max_unavailable: "{{ hlb_cluster.worker_batch }}"
+          ignore: "{{ hlb_cluster.skipped_nodes }}"
+  pre_tasks:
+    - name: Configure containerd
+      import_role:
+        name: containerd
+        tasks_from: rollout
   roles:
     - settings
 

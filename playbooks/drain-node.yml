@@ -42,6 +42,7 @@
     # The next maintenance would uncordon a node that has hlb's annotation.
     - name: Remove hlb's annotation, so that later runs keep the node cordoned
       command: kubectl --kubeconfig=/etc/kubernetes/admin.conf annotate node {{ hlb_node.node_name }} hlb/cordoned-
+      environment: {NO_PROXY: "*"}
       delegate_to: "{{ maintenance_contact }}"
       disrupts: nothing
       when: not uncordon | bool and maintenance_evicted.own

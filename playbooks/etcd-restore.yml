@@ -24,6 +24,8 @@
   vars:
     snapshot: ""
   roles:
+    - role: stacked_etcd
+      stacked_etcd_work: restore a snapshot
     - confirm
   tasks:
     - name: Check that a snapshot is given
@@ -93,8 +95,7 @@
     # They have cached a newer state of the cluster.
     - name: Restart the controller managers and schedulers
       apiserver_restart:
-        component: "{{ item }}"
-      loop: [kube-controller-manager, kube-scheduler]
+        component: [kube-controller-manager, kube-scheduler]
 
     - name: Remove the copy from the hosts
       file:

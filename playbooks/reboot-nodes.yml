@@ -1,14 +1,47 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Reboots the nodes whose packages require it (/run/reboot-required), one after another, control planes first.
+# Reboots the nodes whose packages require it: the control planes one after another, then the workers in batches.
 #
 #   hlb play reboot-nodes.yml -i inventory
 #   hlb play reboot-nodes.yml -i inventory --limit worker1 -e reboot_all=true
 
-- name: Reboot the nodes
+- name: Find the nodes that need a reboot
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
+  check_mode: true
+  roles:
+    - role: survey
+      survey_operation: reboot
+      survey_all: "{{ reboot_all | default(false) }}"
+
+- name: Check that nothing would stop the rollout
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: rollout_check
+      rollout_check_machines: maintenance
+      rollout_check_drains: "{{ survey_plan.due | default(false) }}"
+      rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
+
+- name: Reboot the control planes
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
   rolling:
+    when: survey_visit
     batch: 1
+    guard:
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+  roles:
+    - reboot
+
+- name: Reboot the workers
+  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
+  gather_facts: false
+  rolling:
+    when: survey_visit
+    batch: [1, "{{ hlb_cluster.worker_batch }}"]
+    zone: "{{ survey_zone }}"
     guard:
       - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
       - etcd_quorum

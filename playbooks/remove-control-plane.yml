@@ -4,9 +4,10 @@
 #   hlb play remove-control-plane.yml -i inventory -e node=cp3
 #   hlb play remove-control-plane.yml -i inventory -e node=cp1 -e gone=true      its machine will not come back
 #
-# 1. etcd must keep its quorum without the member. Otherwise the playbook stops before any change.
-# 2. Every balancer ends its sessions to the API server, then removes it from its list.
-# 3. The node is drained, its member is removed from etcd, kubeadm resets the host, and the Node is deleted.
+# 1. etcd must keep its quorum without the member, and no pod may block the drain. Otherwise the playbook stops before any change.
+# 2. Every balancer removes the API server from its list.
+# 3. The node is drained, and its API server moves its clients and ends.
+# 4. Its member is removed from etcd, kubeadm resets the host, and the Node is deleted.
 #
 # After an interrupted run, run it again. Then take the host out of the inventory.
 
@@ -14,6 +15,8 @@
   hosts: "{{ node | default('retiring') }}"
   gather_facts: false
   roles:
+    - role: stacked_etcd
+      stacked_etcd_work: remove a control plane
     - role: mark_for_removal
       mark_for_removal_group: control_plane
 
@@ -39,7 +42,33 @@
       check_mode: true
       changed_when: false
 
-- name: End all sessions to the API server
+- name: Check that nothing would stop the drain
+  hosts: retiring
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Look for pods that block the drain
+      import_role:
+        name: remove_node
+        tasks_from: check
+      when: not remove_node_is_gone
+
+- name: Check that no node reaches the API only through a host that leaves
+  hosts: "{{ 'retiring' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
+  gather_facts: false
+  rolling:
+    batch: "100%"
+    guard:
+      - api_backends: {nodes: "all:!retiring", allow_unknown: "{{ hlb_cluster.skipped_hosts }}"}
+  tasks:
+    - name: Ask the guard whether the host may go down
+      command: "true"
+      changed_when: false
+      disrupts: node
+      ignore_unreachable: true
+      when: not gone | default(false) | bool
+
+- name: Send new connections to the other API servers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!retiring"
   gather_facts: false
   any_errors_fatal: true
@@ -66,8 +95,9 @@
         server: "{{ item }}"
         state: maint
         placement: "{{ hlb_cluster.lb_placement }}"
-        timeout: 3
-        shutdown_sessions: true
+        timeout: 0
+        # An API server that still runs will move its clients itself.
+        shutdown_sessions: "{{ gone | default(false) | bool }}"
       loop: "{{ groups['retiring'] }}"
       when: hlb_node.runs_balancer
 
@@ -77,6 +107,15 @@
 - name: Remove the node from the cluster
   hosts: retiring
   gather_facts: false
-  serial: 1
+  rolling:
+    batch: 1
+    # With a guard, hlb also measures the API from the nodes.
+    guard:
+      - url:
+          url: "https://{{ hlb_cluster.endpoint }}/readyz"
+          from: "{{ remove_node_contact }}"
+          ca_path: /etc/kubernetes/pki/ca.crt
+          use_proxy: false
+          patience: 120
   roles:
     - remove_node

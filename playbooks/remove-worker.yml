@@ -25,6 +25,17 @@
   roles:
     - living_control_plane
 
+- name: Check that nothing would stop the drain
+  hosts: retiring
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Look for pods that block the drain
+      import_role:
+        name: remove_node
+        tasks_from: check
+      when: not remove_node_is_gone
+
 - name: Remove the node from the cluster
   hosts: retiring
   gather_facts: false

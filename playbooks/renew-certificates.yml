@@ -7,7 +7,7 @@
 # If the certificates of all API servers have expired, guards cannot query the cluster. So this play renews them without a
 # guard. It disrupts nothing, since API servers and etcd reload the files.
 - name: Renew certificates that have already expired
-  hosts: control_plane
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   tasks:
     - name: Renew expired certificates
@@ -15,14 +15,32 @@
         name: certificates
         tasks_from: expired
 
+- name: Find the control planes whose certificates expire soon
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  check_mode: true
+  roles:
+    - role: survey
+      survey_operation: renew_certificates
+      survey_all: "{{ restart_all | default(false) }}"
+
+- name: Check that nothing would stop the rollout
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: rollout_check
+      rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
+
 - name: Renew the certificates of the control planes
-  hosts: control_plane
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   rolling:
+    when: survey_visit
     batch: 1
     guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
-      - etcd_quorum
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - role: certificates
       certificates_renew: true

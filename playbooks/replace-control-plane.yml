@@ -16,6 +16,8 @@
   hosts: "{{ node | default('retiring') }}"
   gather_facts: false
   roles:
+    - role: stacked_etcd
+      stacked_etcd_work: replace a control plane
     - role: mark_for_removal
       mark_for_removal_group: control_plane
 
@@ -35,6 +37,12 @@
     - role: find_new_nodes
       find_new_nodes_group: control_plane
   tasks:
+    - name: Check the machines
+      import_role:
+        name: preflight
+      vars:
+        preflight_only: "{{ groups['joining'] | default([]) }}"
+
     - name: Check the pod network
       import_role:
         name: network
@@ -57,8 +65,35 @@
       run_once: true
       when: gone | default(false) | bool
 
+- name: Check that nothing would stop the drain
+  hosts: retiring
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Look for pods that block the drain
+      import_role:
+        name: remove_node
+        tasks_from: check
+      when: not remove_node_is_gone
+
 - name: Join the new control plane and update every balancer
   import_playbook: add-control-plane.yml
+
+# After the join, since the new control plane may be the only other one.
+- name: Check that no node reaches the API only through a host that leaves
+  hosts: "{{ 'retiring' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
+  gather_facts: false
+  rolling:
+    batch: "100%"
+    guard:
+      - api_backends: {nodes: "all:!retiring", allow_unknown: "{{ hlb_cluster.skipped_hosts }}"}
+  tasks:
+    - name: Ask the guard whether the host may go down
+      command: "true"
+      changed_when: false
+      disrupts: node
+      ignore_unreachable: true
+      when: not gone | default(false) | bool
 
 - name: Remove the old control plane from the cluster
   hosts: retiring

@@ -16,6 +16,8 @@
       prompt: Every host of the inventory loses the cluster and its data. Type the cluster's name
       private: false
   roles:
+    - role: stacked_etcd
+      stacked_etcd_work: delete the cluster and its data
     - confirm
 
 - name: Reset the workers and the hosts that run only a balancer

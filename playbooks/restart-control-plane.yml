@@ -6,14 +6,33 @@
 #
 # A component restarts only if one of its certificates has changed since it started. "restart_all" restarts all components.
 
+- name: Find the control planes that need a restart
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  check_mode: true
+  roles:
+    - role: survey
+      survey_operation: restart
+      survey_all: "{{ restart_all | default(false) }}"
+
+- name: Check that nothing would stop the rollout
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: rollout_check
+      rollout_check_stops_api: "{{ 'kube-apiserver' in survey_plan.components | default([]) }}"
+      rollout_check_stops_etcd: "{{ 'etcd' in survey_plan.components | default([]) }}"
+
 - name: Restart the control planes
-  hosts: control_plane
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   rolling:
+    when: survey_visit
     batch: 1
     guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
-      - etcd_quorum
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - role: certificates
       certificates_renew: false

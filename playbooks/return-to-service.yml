@@ -6,6 +6,13 @@
 # The next run of the interrupted playbook does the same, but only for the same user on the same machine. Nodes that you have
 # cordoned or drained yourself stay cordoned.
 
+- name: Find the nodes that are out of service
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  check_mode: true
+  roles:
+    - survey
+
 - name: Put the nodes back into service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
@@ -13,5 +20,6 @@
   strategy: free
   roles:
     - role: maintenance
+      when: survey_visit
       maintenance_due: false
       maintenance_guarded: false

@@ -16,7 +16,13 @@
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
+  roles:
+    - role: stacked_etcd
+      stacked_etcd_work: prove which key encrypts the Secrets
   tasks:
+    - name: Find the Node of the host
+      node_identity: {}
+
     - name: Read the current keys and choose the new one
       import_role:
         name: encryption

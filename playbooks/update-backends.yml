@@ -13,14 +13,35 @@
 #
 # To remove a control plane from every balancer, put it into the group "retiring" as well.
 
-- name: Update the API balancers
+- name: Find the balancers that differ from the inventory
   # The hosts in "leaving" are being removed from the cluster, together with their balancers.
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
+  gather_facts: false
+  check_mode: true
+  tasks:
+    # A balancer that gives no answer takes part in the rollouts, whose guard reports the cause.
+    - name: Compare the balancer with the inventory
+      import_role:
+        name: balancer
+        tasks_from: config
+      vars:
+        balancer_state: compared
+      ignore_unreachable: true
+      ignore_errors: true
+      when: hlb_node.runs_balancer
+
+    - name: Record whether it differs
+      set_fact:
+        backends_due: "{{ hlb_node.runs_balancer and balancer_config.due | default(true) }}"
+
+- name: Update the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   gather_facts: false
   tasks:
     - name: Add the new API servers to every balancer
       when: hlb_node.runs_balancer
       rolling:
+        when: backends_due
         batch: [1, "25%"]
         guard:
           - api_backends:
@@ -39,6 +60,7 @@
     - name: Remove API servers that are not in the inventory
       when: hlb_node.runs_balancer
       rolling:
+        when: backends_due
         batch: [1, "25%"]
         guard:
           - api_backends:

@@ -1,53 +1,67 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Upgrades the cluster to another version of Kubernetes: control planes one after another, then the workers.
 #
+#   hlb plan upgrade.yml -i inventory -e kubernetes_version=v1.35.1                           lists all obstacles, and changes nothing
 #   hlb play upgrade.yml -i inventory -e kubernetes_version=v1.35.1
 #   hlb play upgrade.yml -i inventory -e kubernetes_version=v1.35.1 --limit control_plane     leaves the workers for a later run
 #
-# 1. hlb checks that all nodes answer, and checks the rules of version skew, etcd and the certificate authorities. Nothing has
-#    changed so far.
-#    It also refuses to erase a hand edit, unless "-e overwrite_edits=true" is given.
+# 1. hlb checks all nodes, and lists all obstacles together: pods that block a drain, versions, hand edits, packages, images and
+#    downtime. Nothing has changed so far.
 # 2. A snapshot of etcd is saved and copied to this machine.
 # 3. Every node gets the new kubeadm, every control plane the new images. Nothing restarts.
-# 4. The control planes are upgraded one at a time, each drained in every balancer first. The workers follow.
+# 4. The control planes are upgraded one at a time, each drained in every balancer first. The workers follow in batches,
+#    zone by zone: one first, then a tenth of them ("worker_batch").
 #
+# Over several minor versions, these steps repeat for each of them.
 # After an interrupted run, run it again: it skips upgraded nodes. Then set "kubernetes_version" in the inventory.
 
-- name: Check that every node answers
+- name: Find the nodes that need the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - name: Check the node
-      import_role:
-        name: upgrade
-        tasks_from: reachable
+  check_mode: true
+  roles:
+    - role: survey
+      survey_operation: upgrade
 
 - name: Check that the upgrade can begin
-  hosts: control_plane
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - name: Check versions, etcd, nodes and certificate authorities
-      import_role:
-        name: upgrade
-        tasks_from: check
-
-- name: Check that the upgrade keeps all settings
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Look for hand edits, and for changes of the inventory that are not applied
+    - name: Check all nodes and all steps
       import_role:
-        name: settings
+        name: upgrade
         tasks_from: check
-      vars:
-        settings_before: upgrade
+
+- name: Begin the upgrade
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Pull images, and choose the version of this step
+      import_role:
+        name: upgrade
+        tasks_from: begin
+      when: not ansible_check_mode
+
+    # The rest depends on what the new kubeadm does, so check mode could only print "unknown" for it.
+    - name: End check mode after the checks
+      when: ansible_check_mode
+      block:
+        - name: Say what check mode has not tried
+          debug:
+            msg: >-
+              Nothing that hlb can know in advance forbids the upgrade. Not tried: the checks of the new kubeadm, and the images of
+              etcd, CoreDNS and pause, which only it names. "hlb plan upgrade.yml" also shows the batches and the guards.
+          run_once: true
+
+        - name: Leave the node out of the rollouts
+          set_fact:
+            survey_visit: false
 
 - name: Save a snapshot of etcd
   import_playbook: etcd-snapshot.yml
-  when: upgrade_cluster_before.version.value != hlb_cluster.kubernetes_version
+  when: not ansible_check_mode and survey_cluster.version.value != hlb_cluster.kubernetes_version
 
 - name: Install kubeadm and pull images on every node
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
@@ -58,34 +72,34 @@
       import_role:
         name: upgrade
         tasks_from: download
+      when: survey_visit
 
 - name: Upgrade the control planes
-  hosts: control_plane
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   rolling:
+    when: survey_visit
     batch: 1
     guard:
       - api_backends:
-          # Another minor version of kubelet replaces the static pods of its node, including the balancer.
-          allow_gap: true
           allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
-      - etcd_quorum
+          accept_downtime: "{{ hlb_cluster.accept_downtime }}"
+      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - upgrade
 
 - name: Upgrade the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   gather_facts: false
-  vars_schema:
-    worker_batch: { type: int, description: How many workers are upgraded at once }
   rolling:
-    batch: "{{ worker_batch | default(1) }}"
+    when: survey_visit
+    batch: [1, "{{ hlb_cluster.worker_batch }}"]
+    zone: "{{ survey_zone }}"
     guard:
       - api_backends:
-          allow_gap: true
           allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
       - nodes_ready:
-          max_unavailable: "{{ worker_batch | default(1) }}"
-          ignore: "{{ hlb_cluster.skipped_hosts }}"
+          max_unavailable: "{{ hlb_cluster.worker_batch }}"
+          ignore: "{{ hlb_cluster.skipped_nodes }}"
   roles:
     - upgrade

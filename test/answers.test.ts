@@ -116,7 +116,10 @@ describe('a host whose programs', () => {
     });
     // A balancer that hlb did not configure does not serve a hash; hlb reloads it and waits for the hash.
     // A stand-in that does not respond serves no client, so hlb starts one.
-    const expected = /^haproxy_config: http .*hlb-config|^balancer_stand_in: http .*:16445/;
+    // A key that is only renewed stays as it is, with a warning.
+    // If containerd has mirrors or credentials that ctr cannot use, a failed lookup of an image is a warning.
+    const expected =
+      /^kube_packages: attempt .*|^container_image: attempt .*MainPID|^haproxy_config: http .*hlb-config|^balancer_stand_in: http .*:16445/;
     expect([...new Set(misled)].filter((one) => !expected.test(one)).sort()).toEqual([]);
   });
 

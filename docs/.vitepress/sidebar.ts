@@ -9,11 +9,16 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   Tasks: [
     'install',
     'first-cluster',
+    'adopt',
     'first-playbook',
+    'machines',
     'ha-control-plane',
     'upgrading',
+    'packages',
+    'patching',
     'membership',
     'maintenance',
+    'graceful-maintenance',
     'etcd-snapshots',
   ],
   'A running cluster': [
@@ -21,6 +26,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'status',
     'plan',
     'network',
+    'containerd',
     'running-settings',
     'kubernetes-settings',
     'recipes',
@@ -42,8 +48,8 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'secrets',
     'transports',
   ],
-  'Is hlb for you?': ['when-not-hlb', 'from-kubespray', 'coming-from-ansible'],
-  Tools: ['editor', 'lab', 'lab-clients', 'writing-a-module', 'library'],
+  'Is hlb for you?': ['when-not-hlb', 'from-kubespray', 'coming-from-ansible', 'errors-and-warnings'],
+  Tools: ['editor', 'lab', 'lab-clients', 'ansible-modules', 'writing-a-module', 'library'],
 };
 
 /** Titles in the sidebar, for pages whose own title does not name the reader's task. */
@@ -51,6 +57,7 @@ const tasks: Readonly<Record<string, string>> = {
   upgrading: 'An upgrade',
   membership: 'A dead control plane, a new node',
   maintenance: 'Certificates and restarts',
+  'graceful-maintenance': 'What clients notice',
   'etcd-snapshots': 'Snapshots',
 };
 

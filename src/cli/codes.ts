@@ -10,7 +10,7 @@ export const cliCodes = {
   'cli/settings': {
     title: 'The settings of a project are wrong or unsafe to read',
     explanation:
-      'hlb.yml in the working directory or above it may hold "inventory", "vault_password_file", "become" and "forks". A file that another user of the machine could have written is not read.',
+      'hlb.yml in the working directory or above it may hold "inventory", "vault_password_file", "become", "forks" and "ansible_modules". A file that another user of the machine could have written is not read.',
   },
   'cli/extra-vars': {
     title: 'An argument of -e cannot be read',
@@ -138,6 +138,16 @@ export const cliCodes = {
   'cli/host-list': {
     title: 'A list of hosts cannot be read',
     explanation: 'hlb init takes hosts as "name" or "name=address", separated by commas: "cp1=192.0.2.11,cp2".',
+  },
+  'cli/login': {
+    title: 'A login cannot be read',
+    explanation:
+      'hlb adopt takes a control plane as "[user@]host[:port]", with brackets around an IPv6 address before a port, and --node as "NAME=[user@]host[:port]", where NAME is the name of a Node.',
+  },
+  'cli/no-cluster': {
+    title: 'hlb adopt found no kubeadm cluster to read',
+    explanation:
+      'The host must be a control plane of a cluster that kubeadm has made, with a working API, and the user must be root or have sudo. hlb does not manage k3s, RKE2, k0s, MicroK8s or Talos. Nothing was changed or written.',
   },
   'cli/what-if': {
     title: 'An argument of --what-if cannot be read',

@@ -2,6 +2,7 @@ import type { CodeEntry } from '../core/diagnostic.ts';
 import { codes as exprCodes } from '../expr/codes.ts';
 import { haCodes } from '../ha/codes.ts';
 import { clusterCodes } from '../cluster/codes.ts';
+import { collectCodes } from '../collect/codes.ts';
 import { inventoryCodes } from '../inventory/codes.ts';
 import { labCodes } from '../lab/codes.ts';
 import { playbookCodes } from '../playbook/codes.ts';
@@ -17,6 +18,7 @@ export function explanations(): ReadonlyMap<string, CodeEntry> {
     ...haCodes,
     ...inventoryCodes,
     ...clusterCodes,
+    ...collectCodes,
     ...labCodes,
     ...playbookCodes,
     ...varsCodes,

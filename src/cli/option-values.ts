@@ -35,6 +35,11 @@ export function addInputOptions(command: Command): Command {
   );
 }
 
+/** Adds the options of the commands that read the operator's own tasks. */
+export function addPlaybookOptions(command: Command): Command {
+  return addInputOptions(command).option('--ansible-modules', "run modules that hlb lacks from this machine's Ansible");
+}
+
 export function addInventoryOptions(command: Command): Command {
   return addVaultOptions(
     command
@@ -80,6 +85,7 @@ export interface InventoryInput extends VaultInput {
 
 export interface InputOptions extends InventoryInput {
   readonly extraVars?: readonly string[];
+  readonly ansibleModules?: true;
 }
 
 export interface OutputOptions {

@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs';
 import { Command, CommanderError } from 'commander';
 import { exitCodes } from '../core/exit-codes.ts';
 import { addAdHoc } from './commands/ad-hoc.ts';
+import { addAdopt } from './commands/adopt.ts';
 import { addApply } from './commands/apply.ts';
 import { addCheck } from './commands/check.ts';
+import { addCollect } from './commands/collect.ts';
 import { addCompletion } from './commands/completion.ts';
 import { addDoc } from './commands/doc.ts';
 import { addDoctor } from './commands/doctor.ts';
@@ -68,7 +70,9 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
     addKubeconfig,
     addPlaybooks,
     addInit,
+    addAdopt,
     addDoctor,
+    addCollect,
     addCheck,
     addInventory,
     addAdHoc,
@@ -97,6 +101,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
       '',
       'First steps:',
       '  hlb init                                      a new project for your own hosts',
+      '  hlb adopt admin@cp1                           a report and a project for your cluster',
       '  hlb lab up                                    five Linux hosts on this machine',
       '  hlb play bootstrap.yml -i inventory/lab   make them a cluster',
     ].join('\n'),

@@ -16,6 +16,7 @@ export interface Balancer {
 }
 
 export const BalancerMigration = z.object({
+  due: z.boolean().meta({ description: 'Whether the node needs any step, also one that an interrupted run has left' }),
   from: z.enum(nodePlacements).meta({ description: 'How the balancer runs now' }),
   moves: z.boolean().meta({ description: 'Whether it moves between a static pod and a service' }),
   replaces: z
@@ -30,7 +31,7 @@ export const BalancerMigration = z.object({
 export type BalancerMigration = z.output<typeof BalancerMigration>;
 
 const unitFile = `/etc/systemd/system/${defaultPlace.unit}`;
-const leftoversFor: Readonly<Record<NodePlacement, readonly string[]>> = {
+export const leftoversFor: Readonly<Record<NodePlacement, readonly string[]>> = {
   static_pod: [unitFile, `${unitFile}.d`, serviceLayout.directory],
   service: [podLayout.directory],
 };
@@ -38,15 +39,18 @@ const leftoversFor: Readonly<Record<NodePlacement, readonly string[]>> = {
 const portOf = (endpoint: string): number => Number(endpoint.slice(endpoint.lastIndexOf(':') + 1));
 
 /** Returns the steps that take a node from its running balancer to that of the inventory. */
-export function balancerMigration(running: Balancer, wanted: Balancer): BalancerMigration {
+export function balancerMigration(running: Balancer, wanted: Balancer, isUnfinished = false): BalancerMigration {
   // kubelet replaces the pod whenever its manifest is written, changed or removed.
   const replaces = running.manifest !== wanted.manifest;
+  const moves = running.placement !== wanted.placement;
+  // A service has no manifest that shows whether an interrupted run has finished its installation.
+  const starts = replaces || wanted.placement === 'service';
   return {
+    due: moves || starts || isUnfinished,
     from: running.placement,
-    moves: running.placement !== wanted.placement,
+    moves,
     replaces,
-    // A service has no manifest that shows whether an interrupted run has finished its installation.
-    starts: replaces || wanted.placement === 'service',
+    starts,
     old_ports: running.endpoint === wanted.endpoint ? [] : [portOf(running.endpoint)],
     leftovers: [...leftoversFor[wanted.placement]],
   };

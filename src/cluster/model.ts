@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { passingThrough } from './setting-types.ts';
+import { externalEtcd, passingThrough } from './setting-types.ts';
 import { ClusterSettings, HostSettings } from './settings.ts';
 
 const names = z.array(z.string());
@@ -20,6 +20,11 @@ export const ClusterModel = z.object({
   snapshots: z.string(),
   pod_subnet: z.string(),
   service_subnet: z.string(),
+  https_proxy: z.string(),
+  /** The value of NO_PROXY: the cluster's own names and addresses, and those of the setting. */
+  no_proxy: z.string(),
+  /** The variables for programs that download, in lower and upper case. Empty without a proxy. */
+  proxy_environment: z.record(z.string(), z.string()),
   /** The address and port at which every node reaches the API. */
   endpoint: z.string(),
   /** What the balancers list: the control planes without those in the group "retiring". */
@@ -28,10 +33,16 @@ export const ClusterModel = z.object({
     z.object({ name: z.string(), address: z.string(), node_name: z.string(), retiring: z.boolean() }),
   ),
   workers: names,
+  /** As a number of workers. */
+  worker_batch: z.int().default(1),
   /** The hosts that run a balancer, without skipped ones. */
   balancer_hosts: names,
   /** The hosts that `allow_unknown` names. */
   skipped_hosts: names,
+  /** The names of their Nodes. A name that the inventory lacks counts as that of a Node. */
+  skipped_nodes: names.default([]),
+  /** The etcd of `kubeadm_config.etcd.external`; null if kubeadm runs etcd on the control planes. */
+  external_etcd: externalEtcd.nullable().default(null),
   /** Whether a control plane or the pods have IPv6 addresses. */
   ipv6: z.boolean(),
   inventory_dir: z.string(),
@@ -55,12 +66,16 @@ export const NodeModel = z.object({
   node_name: z.string(),
   /** The name in the inventory. */
   name: z.string(),
+  /** Which of `node_address` and `node_name` the inventory sets. The others are defaults, which the host may correct. */
+  stated: z.array(z.enum(['node_address', 'node_name'])).default([]),
   is_node: z.boolean(),
   /** Whether the host is in the group "control_plane", retiring or not. */
   is_control_plane: z.boolean(),
   retiring: z.boolean(),
   skipped: z.boolean(),
   runs_balancer: z.boolean(),
+  /** Whether kubeadm runs a member of etcd there. */
+  runs_etcd: z.boolean().exactOptional(),
   /** The address on which the host's balancer listens for clients. */
   balancer_address: z.string(),
   /** The host's entry of `api_servers`. */

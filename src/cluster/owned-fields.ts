@@ -19,7 +19,6 @@ const ofCluster = owners({
 });
 const ofNetworking = owners({ podSubnet: use('pod_subnet'), serviceSubnet: use('service_subnet') });
 const ofProxy = owners({ disabled: use('kube_proxy') });
-const ofEtcd = owners({ external: 'Leave it out: hlb manages only an etcd that runs on the control planes' });
 const ofKubelet = owners({
   ...document,
   cgroupDriver: use('cgroup_driver'),
@@ -54,7 +53,6 @@ const ownersBelow: ReadonlyMap<string, Owners> = new Map([
   ['kubeadm_config', ofCluster],
   ['kubeadm_config.networking', ofNetworking],
   ['kubeadm_config.proxy', ofProxy],
-  ['kubeadm_config.etcd', ofEtcd],
   ['kubeadm_config.apiServer.extraArgs', apiServerFlags],
   ['kubeadm_config.controllerManager.extraArgs', controllerManagerFlags],
   ['kubeadm_config.etcd.local.extraArgs', etcdFlags],
@@ -74,7 +72,6 @@ export function ownedInCluster({ kubeadm_config: config, kube_proxy_config }: Cl
     ...fields([name], config),
     ...fields([name, 'networking'], config.networking),
     ...fields([name, 'proxy'], config.proxy),
-    ...fields([name, 'etcd'], config.etcd),
     ...flags([name, 'apiServer', 'extraArgs'], config.apiServer?.extraArgs),
     ...flags([name, 'controllerManager', 'extraArgs'], config.controllerManager?.extraArgs),
     ...flags([name, 'scheduler', 'extraArgs'], config.scheduler?.extraArgs),

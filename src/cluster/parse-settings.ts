@@ -49,7 +49,8 @@ function problemsOf(issue: z.core.$ZodIssue, given: JsonObject): readonly Settin
     issue.code === 'invalid_value' && typeof issue.input === 'string'
       ? didYouMean(issue.input, issue.values.map(String))
       : undefined;
-  const found = issue.input === undefined ? 'nothing' : JSON.stringify(issue.input);
+  const shown = settings.get(path[0])?.secret === true ? 'another value' : JSON.stringify(issue.input);
+  const found = issue.input === undefined ? 'nothing' : shown;
   return [
     { code, path, message: `Expected ${issue.message} in "${path.join('.')}", found ${found}`, help: near ?? help },
   ];

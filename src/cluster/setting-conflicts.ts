@@ -1,6 +1,9 @@
+import { isIP } from 'node:net';
+import { hostOfEndpoint, isLoopback } from '../core/address.ts';
 import type { ClusterModel } from './model.ts';
+import { networkConflicts } from './network/conflicts.ts';
 import type { SettingPath, SettingProblem } from './setting-problem.ts';
-import { clusterGroups } from './topology.ts';
+import { clusterGroups, configuredEndpoint } from './topology.ts';
 
 export const apiServerFlagPath = (name: string): SettingPath => ['kubeadm_config', 'apiServer', 'extraArgs', name];
 
@@ -17,15 +20,43 @@ export const anonymousPaths = ['/readyz', '/livez', '/api/v1/namespaces/kube-pub
 
 export const anonymousForm = `anonymous: {enabled: true, conditions: [${anonymousPaths.map((path) => `{path: ${path}}`).join(', ')}]}`;
 
+/** A name may resolve to the loopback address, which only the guards can see. */
+function bypassesBalancers({ lb_placement, lb_port, endpoint }: ClusterModel): boolean {
+  if (lb_placement !== 'static_pod' && lb_placement !== 'service') return false;
+  const host = hostOfEndpoint(endpoint);
+  return !endpoint.endsWith(`:${lb_port}`) || (isIP(host) !== 0 && !isLoopback(host));
+}
+
 /** Finds settings that are valid alone, but give no working cluster. */
 export function settingConflicts(cluster: ClusterModel): readonly SettingProblem[] {
-  const problems: SettingProblem[] = [];
+  const problems: SettingProblem[] = [...networkConflicts(cluster)];
   if (cluster.lb_placement === 'kube_vip' && cluster.vip_address === '')
     problems.push({
       code: 'cluster/conflict',
       path: ['lb_placement'],
       message: '"lb_placement" is "kube_vip", and "vip_address" is not set',
       help: 'Set "vip_address" to the address that the control planes share',
+    });
+  if (configuredEndpoint(cluster) === undefined && cluster.control_planes.length > 1)
+    problems.push({
+      code: 'cluster/conflict',
+      path: ['lb_placement'],
+      message: `"lb_placement" is "none" without "control_plane_endpoint", which allows one control plane, and the inventory has ${cluster.control_planes.length}`,
+      help: 'Set "lb_placement" to static_pod and run move-endpoint.yml before you add control planes, or set "control_plane_endpoint" to the endpoint that the cluster has',
+    });
+  if (bypassesBalancers(cluster))
+    problems.push({
+      code: 'cluster/conflict',
+      path: ['control_plane_endpoint'],
+      message: `"lb_placement" ${cluster.lb_placement} runs a balancer at 127.0.0.1:${cluster.lb_port} on every node, and with the endpoint ${cluster.endpoint} no node would use it`,
+      help: 'To keep that endpoint, set "lb_placement: none". To use the balancers, remove "control_plane_endpoint", and run move-endpoint.yml if the cluster exists',
+    });
+  if (cluster.external_etcd !== null && cluster.kubeadm_config.etcd?.local !== undefined)
+    problems.push({
+      code: 'cluster/conflict',
+      path: ['kubeadm_config', 'etcd', 'local'],
+      message: '"kubeadm_config.etcd" has both "local" and "external"',
+      help: 'Keep "external" if etcd runs on other hosts or as a service, and "local" if kubeadm runs it',
     });
   if (cluster.encrypt_secrets && apiServerFlag(cluster, 'encryption-provider-config') !== undefined)
     problems.push({

@@ -2,7 +2,8 @@ import { dirname, join, normalize, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import { podLayout } from '../ha/layout.ts';
-import type { ClusterModel } from './model.ts';
+import { authoritiesOf } from './containerd/registries.ts';
+import type { ClusterModel, NodeModel } from './model.ts';
 import { anonymousForm, anonymousPaths, apiServerFlag } from './setting-conflicts.ts';
 import type { SettingProblem } from './setting-problem.ts';
 
@@ -22,6 +23,25 @@ export function fileProblems(cluster: ClusterModel, files: Files): readonly Sett
     }),
     ...patchProblems(cluster, files).map((problem): SettingProblem => ({ ...problem, path: ['kubeadm_patches'] })),
   ];
+}
+
+/** Checks the CA files that `registries` names on any of the nodes. */
+export function authorityProblems(
+  { inventory_dir }: ClusterModel,
+  nodes: readonly NodeModel[],
+  files: Pick<Files, 'readFile'>,
+): readonly SettingProblem[] {
+  const paths = new Set(nodes.flatMap((node) => [...authoritiesOf(node).values()]));
+  return [...paths]
+    .map((path) => resolve(inventory_dir, path))
+    .filter((path) => files.readFile(path)?.includes('-----BEGIN CERTIFICATE-----') !== true)
+    .map((path) => ({
+      ...badFile(
+        `"registries" names the CA "${path}", but that is no file with a certificate`,
+        'Give the path of a file in PEM format, from the folder of the inventory',
+      ),
+      path: ['registries'],
+    }));
 }
 
 type Problem = Omit<SettingProblem, 'path'>;

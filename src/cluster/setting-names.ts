@@ -8,6 +8,7 @@ export const removedSettings: ReadonlyMap<string, string> = new Map([
   ['apiserver_names', 'Write "kubeadm_config: {apiServer: {certSANs: [NAME]}}"'],
   ['apiserver_volumes', 'Write "kubeadm_config: {apiServer: {extraVolumes: [...]}}", or use "control_plane_files"'],
   ['local_storage_isolation', 'Write "kubelet_config: {localStorageCapacityIsolation: false}"'],
+  ['maintenance_eviction', 'Use "drain_timeout", "drain_delete_emptydir_data" and "drain_force"'],
   ['runs_balancer', 'Use "lb_placement" and the group "balancers"'],
   ['node_sysctls_always', 'Use "node_sysctls"'],
   ['node_sysctls_ipv6', 'Use "node_sysctls"'],

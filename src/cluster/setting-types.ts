@@ -31,6 +31,12 @@ export function integer(min: number, max?: number) {
 
 export const port = integer(1, 65535);
 
+/** A password is limited to the characters with which the redactor recognizes it in a URL. */
+export const proxyUrl = textLike(
+  /^(https?:\/\/([\w.~%!$&*+,;=:()-]+@)?([\w.-]+|\[[\da-fA-F:.]+\])(:\d{1,5})?\/?)?$/,
+  'a URL such as http://proxy.example.org:3128, with special characters of a password percent-encoded,',
+);
+
 export const commaSeparated = (value: string): string[] =>
   value
     .split(',')
@@ -81,12 +87,23 @@ const component = {
 
 const image = { imageRepository: text.exactOptional(), imageTag: text.exactOptional() };
 
+/** An etcd that kubeadm does not run. The files are those of the control planes. */
+export const externalEtcd = passingThrough({
+  endpoints: z
+    .array(textLike(/^https?:\/\/[^\s,]+$/, 'a URL such as https://192.0.2.31:2379'))
+    .min(1, 'at least one URL'),
+  caFile: text.exactOptional(),
+  certFile: text.exactOptional(),
+  keyFile: text.exactOptional(),
+});
+
 /** https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-ClusterConfiguration */
 export const clusterConfiguration = passingThrough({
   apiServer: passingThrough({ ...component, certSANs: texts.exactOptional() }).exactOptional(),
   controllerManager: passingThrough(component).exactOptional(),
   scheduler: passingThrough(component).exactOptional(),
   etcd: passingThrough({
+    external: externalEtcd.exactOptional(),
     local: passingThrough({
       ...withFlags,
       ...image,

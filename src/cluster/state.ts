@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What nodes, the API and etcd reported. The modules `node_info`, `cluster_info` and `machine_info` return it. */
+/** What nodes, the API and etcd reported. The modules `node_info` and `cluster_info` return it. */
 
 /** A question without an answer is never taken for an answer that something is absent. */
 export type Answer<T> =
@@ -11,7 +11,7 @@ export const answered = <T>(value: T) => ({ answered: true, value }) as const;
 export const unanswered = (reason: string) => ({ answered: false, reason }) as const;
 export const notAsked = unanswered('it was not asked');
 
-const answer = <S extends z.ZodType>(value: S, description: string) =>
+export const answer = <S extends z.ZodType>(value: S, description: string) =>
   z
     .union([
       z.object({ answered: z.literal(true), value }),
@@ -19,9 +19,9 @@ const answer = <S extends z.ZodType>(value: S, description: string) =>
     ])
     .meta({ description: `${description}. Has \`answered\`, and \`value\` or the \`reason\` why there is none` });
 
-const flag = (description: string) => z.boolean().meta({ description });
-const text = (description: string) => z.string().meta({ description });
-const count = (description: string) => z.int().meta({ description });
+export const flag = (description: string) => z.boolean().meta({ description });
+export const text = (description: string) => z.string().meta({ description });
+export const count = (description: string) => z.int().meta({ description });
 
 /** Missing certificates are left out. `days` are those until it expires. */
 const Certificates = z.object({
@@ -51,22 +51,37 @@ const Versions = z.object({
 });
 export type Versions = z.output<typeof Versions>;
 
-const clockOffset = count("Seconds that the clock of the host is ahead of the controller's; negative if it is behind");
+export const clockOffset = count(
+  "Seconds that the clock of the host is ahead of the controller's; negative if it is behind",
+);
+
+export const unfinished = z.enum(['', 'init', 'join']).default('').meta({
+  description: 'The command of kubeadm that has begun on the host and has not finished: init, join or empty',
+});
 
 export const NodeState = z.object({
   belongs: flag('Whether the host has files of a cluster, of an interrupted join too'),
-  joined: flag('Whether its kubelet has joined a cluster'),
+  joined: flag('Whether its kubelet has joined a cluster, and kubeadm has finished'),
+  unfinished,
   control_plane: flag('Whether it has the manifest of an API server'),
   api_ready: flag("Whether its API server answers 200 to /readyz, with a certificate of the cluster's CA"),
   problem: text('Reason why the API server is not ready; empty if it is ready'),
   ca: z.array(z.string()).meta({ description: "SHA-256 fingerprints of the cluster's CA on the host" }),
   endpoint_answers: flag('Whether an API server answers this host at the endpoint of the inventory'),
-  node_name: text('Name that kubeadm gives the node: the host name in lower case'),
+  node_name: text('Name under which its kubelet acts; on a new host, the host name in lower case'),
   version: text('Version of the installed kubelet, such as v1.34.9; empty without one'),
   endpoint: text('Address at which a joined host reaches its cluster, such as 127.0.0.1:16443'),
+  moving: z
+    .boolean()
+    .default(false)
+    .meta({ description: 'Whether move-endpoint.yml has begun on the host and has not ended' }),
   api_port: count('Port of the API server that the host runs; 0 without one'),
   cgroup_driver: text('The cgroup driver of a joined host; empty on others'),
   balancer: text('How the balancer runs on a joined host: static_pod, service or empty'),
+  foreign_balancer: z
+    .boolean()
+    .exactOptional()
+    .meta({ description: 'True if the pod of the balancer reads a configuration that hlb does not manage' }),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
   kubelet_healthy: flag('Whether the kubelet of a joined host answers 200 to /healthz'),
   reboot_required: flag('Whether a package asks for a reboot'),
@@ -88,6 +103,8 @@ const KubeNode = z.object({
   ready: z.boolean(),
   /** Of the kubelet that runs. */
   version: z.string(),
+  /** Those of the type InternalIP. */
+  addresses: z.array(z.string()).default([]),
   cordoned_by_hlb: z.boolean(),
   labels: z.record(z.string(), z.string()),
   annotations: z.record(z.string(), z.string()),
@@ -116,7 +133,7 @@ export const ClusterState = z.object({
   version: answer(z.string(), "The version in kubeadm's configuration of the cluster, such as v1.34.9"),
   nodes: answer(
     z.record(z.string(), KubeNode),
-    'The Nodes by name, with `ready`, `version`, `cordoned_by_hlb`, `labels`, `annotations` and `taints`',
+    'The Nodes by name, with `ready`, `version`, `addresses`, `cordoned_by_hlb`, `labels`, `annotations` and `taints`',
   ),
   etcd: answer(Etcd, 'The `members` of etcd, how many are `voting`, and how many of those are `healthy`'),
 });
@@ -124,27 +141,6 @@ export type ClusterState = z.output<typeof ClusterState>;
 
 /** The state of a cluster that has no control plane to ask. */
 export const unaskedCluster: ClusterState = { version: notAsked, nodes: notAsked, etcd: notAsked };
-
-/** What a machine offers to a node, before or after it joins. */
-export const MachineState = z.object({
-  joined: flag('Whether its kubelet has joined a cluster'),
-  clock_offset: clockOffset,
-  can_ntp: flag('Whether systemd has a service that sets the clock'),
-  fullest_disk: z.object({ path: z.string(), free_percent: z.int() }).nullable().meta({
-    description: 'The `path` and `free_percent` of the fullest disk that a node writes to; null if df lists none',
-  }),
-  ports_in_use: z.array(z.int()).meta({ description: 'Ports that the node needs and on which a program listens' }),
-  unresolved_registry: text(
-    "The registry of the balancer's image if the host needs it and cannot resolve it, or empty",
-  ),
-  service_manager: text('As `ansible_service_mgr`'),
-  package_manager: text('As `ansible_pkg_mgr`'),
-  processors: count('As `ansible_processor_vcpus`'),
-  memory_mb: count('As `ansible_memtotal_mb`'),
-  node_name: text('Name that kubeadm gives the node: the host name in lower case'),
-  hostname: text('The host name up to its first dot'),
-});
-export type MachineState = z.output<typeof MachineState>;
 
 /** What a task with `ignore_unreachable` registers for a host that it could not reach. */
 export const Unreachable = z.object({ unreachable: z.literal(true), msg: z.string().default('') });

@@ -1,7 +1,9 @@
-import { basename, dirname, extname, join } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { endpointText } from '../core/address.ts';
+import type { Placement } from '../ha/layout.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
+import { proxyOf } from './proxy.ts';
 import { commaSeparated } from './setting-types.ts';
 import type { ClusterSettings, HostSettings } from './settings.ts';
 
@@ -39,6 +41,8 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
   const name = settings.cluster_name ?? basename(inventoryFile, extname(inventoryFile));
   const hasIpv6 = controlPlanes.some((host) => addressOf(host).includes(':'));
   const podSubnet = settings.pod_subnet ?? (hasIpv6 ? 'fd00:10:244::/56' : '10.244.0.0/16');
+  const serviceSubnet = settings.service_subnet ?? (hasIpv6 ? 'fd00:10:96::/112' : '10.96.0.0/12');
+  const endpoint = endpointOf(described);
   const skipped = settings.allow_unknown.flatMap(commaSeparated);
   const nodes = [...controlPlanes, ...workers];
   const withBalancer = [...nodes, ...balancers].filter((host) => runsBalancer(settings, host));
@@ -46,9 +50,15 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
     ...settings,
     cluster_name: name,
     snapshots: settings.snapshots ?? join(dirname(inventoryFile), 'snapshots', name),
+    offline_folder: settings.offline_folder === '' ? '' : resolve(dirname(inventoryFile), settings.offline_folder),
     pod_subnet: podSubnet,
-    service_subnet: settings.service_subnet ?? (hasIpv6 ? 'fd00:10:96::/112' : '10.96.0.0/12'),
-    endpoint: endpointOf(described),
+    service_subnet: serviceSubnet,
+    endpoint,
+    ...proxyOf(settings, {
+      hosts: [...nodes, ...balancers].flatMap((host) => [addressOf(host), host.settings.node_ips, nodeNameOf(host)]),
+      endpoint,
+      subnets: [podSubnet, serviceSubnet],
+    }),
     api_servers:
       settings.lb_servers ??
       controlPlanes
@@ -61,8 +71,11 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
       retiring: isRetiring(host),
     })),
     workers: workers.map((host) => host.name),
+    worker_batch: countOf(settings.worker_batch, workers.length),
     balancer_hosts: [...new Set(withBalancer.map((host) => host.name))].filter((one) => !skipped.includes(one)),
     skipped_hosts: skipped,
+    skipped_nodes: skipped.map((name) => nodes.filter((host) => host.name === name).map(nodeNameOf)[0] ?? name),
+    external_etcd: settings.kubeadm_config.etcd?.external ?? null,
     ipv6: hasIpv6 || podSubnet.includes(':'),
     inventory_dir: dirname(inventoryFile),
     common_kubelet_config: commonKubeletConfig(nodes),
@@ -84,14 +97,17 @@ export function nodeModel(cluster: ClusterModel, host: DescribedHost): NodeModel
   return {
     ...settings,
     node_address: address,
+    kube_vip_manifest: settings.kube_vip_manifest && resolve(cluster.inventory_dir, settings.kube_vip_manifest),
     node_name: nodeNameOf(host),
     node_sysctls: { ...neededSysctls(`${address}${cluster.pod_subnet}`.includes(':')), ...settings.node_sysctls },
     name,
+    stated: (['node_address', 'node_name'] as const).filter((one) => settings[one] !== undefined),
     is_node: isNode(host),
     is_control_plane: isControlPlane,
     retiring: isRetiring(host),
     skipped: cluster.skipped_hosts.includes(name),
     runs_balancer: runsBalancer(cluster, host),
+    runs_etcd: isControlPlane && cluster.external_etcd === null,
     balancer_address: balancerAddress(cluster, address),
     api_server: own ?? null,
     other_api_servers: cluster.api_servers.filter((server) => server !== own),
@@ -99,14 +115,28 @@ export function nodeModel(cluster: ClusterModel, host: DescribedHost): NodeModel
   };
 }
 
+/** A percentage is rounded down, but stands for at least one. */
+const countOf = (size: string, total: number): number =>
+  size.endsWith('%') ? Math.max(1, Math.floor((total * Number.parseInt(size, 10)) / 100)) : Number(size);
+
 const addressOf = (host: DescribedHost): string => host.settings.node_address ?? host.ansibleHost ?? host.name;
 const nodeNameOf = (host: DescribedHost): string => host.settings.node_name ?? host.name.toLowerCase();
 const isRetiring = ({ groups }: DescribedHost): boolean => groups.includes(clusterGroups.retiring);
 const isNode = ({ groups }: DescribedHost): boolean =>
   groups.includes(clusterGroups.controlPlane) || groups.includes(clusterGroups.workers);
 
+/** Reports whether hlb runs haproxy with this value of `lb_placement`. */
+export const isHaproxy = (placement: ClusterSettings['lb_placement']): placement is Placement =>
+  placement !== 'kube_vip' && placement !== 'none';
+
+/** Returns kubeadm's `controlPlaneEndpoint`. A cluster without one has a single control plane, whose address the nodes use. */
+export const configuredEndpoint = (
+  cluster: Pick<ClusterModel, 'lb_placement' | 'control_plane_endpoint' | 'endpoint'>,
+): string | undefined =>
+  cluster.lb_placement === 'none' && cluster.control_plane_endpoint === '' ? undefined : cluster.endpoint;
+
 function runsBalancer({ lb_placement }: Pick<ClusterSettings, 'lb_placement'>, host: DescribedHost): boolean {
-  if (lb_placement === 'kube_vip') return false;
+  if (!isHaproxy(lb_placement)) return false;
   const isBalancer = host.groups.includes(clusterGroups.balancers);
   return lb_placement === 'external' ? isBalancer : isNode(host) && !isBalancer;
 }
@@ -117,9 +147,10 @@ function balancerAddress({ lb_placement }: Pick<ClusterSettings, 'lb_placement'>
   return hostAddress.includes(':') ? '::' : '0.0.0.0';
 }
 
-function endpointOf({ settings, balancers: [balancer] }: DescribedCluster): string {
+function endpointOf({ settings, balancers: [balancer], controlPlanes: [first] }: DescribedCluster): string {
   const { control_plane_endpoint, lb_placement, lb_port, vip_name, vip_address, api_port } = settings;
   if (control_plane_endpoint !== '') return control_plane_endpoint;
+  if (lb_placement === 'none') return endpointText(first === undefined ? '' : addressOf(first), api_port);
   if (lb_placement === 'kube_vip') return endpointText(vip_name === '' ? vip_address : vip_name, api_port);
   if (lb_placement === 'external') return endpointText(balancer === undefined ? '' : addressOf(balancer), lb_port);
   return endpointText('127.0.0.1', lb_port);
@@ -144,7 +175,7 @@ function patternsOf({ workers, balancers }: DescribedCluster, skipped: readonly 
 }
 
 /** https://kubernetes.io/docs/setup/production-environment/container-runtimes/#network-configuration */
-function neededSysctls(hasIpv6: boolean): Readonly<Record<string, string>> {
+export function neededSysctls(hasIpv6: boolean): Readonly<Record<string, string>> {
   return {
     'net.ipv4.ip_forward': '1',
     'net.bridge.bridge-nf-call-iptables': '1',

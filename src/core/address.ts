@@ -19,3 +19,13 @@ export function plainAddress(address: string): string {
 export function hostOf(url: URL): string {
   return url.hostname.replace(/^\[|\]$/g, '');
 }
+
+/** Returns the address or name of an endpoint such as `[fd00::1]:6443`. */
+export function hostOfEndpoint(endpoint: string): string {
+  return endpoint.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
+}
+
+/** Removes the user and the password from every URL in a text. */
+export const withoutLogin = (text: string): string => text.replaceAll(/:\/\/[^/@\s]*@/g, '://');
+
+export const isLoopback = (address: string): boolean => /^(localhost|127(\.\d+){3}|::1)$/i.test(address);

@@ -25,7 +25,8 @@ export function formatDiagnostics(
   return sorted.map((diagnostic) => `${textOf(diagnostic, paint).join('\n')}\n`).join('\n');
 }
 
-function textOf({ code, severity, message, at, related, help }: Diagnostic, paint: Paint): readonly string[] {
+function textOf(diagnostic: Diagnostic, paint: Paint): readonly string[] {
+  const { code, severity, message, at, related, help, conditional } = diagnostic;
   const style = severity === 'error' ? 'red' : 'yellow';
   const place = at === undefined ? '' : `${paint('bold', placeText(at))} `;
   return [
@@ -35,6 +36,7 @@ function textOf({ code, severity, message, at, related, help }: Diagnostic, pain
       ...wrapped(`  ${paint('bold', placeText(one.at))} ${printable(one.message)}`, '    ', paint),
       ...excerpt(one.at, paint, 'cyan', '    '),
     ]),
+    ...(conditional === true ? [`  ${paint('cyan', 'note:')} This fails only a host that gets here`] : []),
     ...(help === undefined ? [] : wrapped(`  ${paint('cyan', 'help:')} ${printable(help)}`, '  ', paint)),
   ];
 }

@@ -14,10 +14,12 @@ export type Event =
   | TaskStart
   | Intent
   | HostRetry
+  | HostWait
   | ItemResult
   | HostResult
   | GuardVerdict
   | ApiBackends
+  | ApiRequests
   | HandlerNotRun
   | Warning
   | RunEnd;
@@ -99,6 +101,17 @@ export interface HostRetry {
   readonly message: string;
 }
 
+/** A long change is still running on a host. Repeated every 15 s, and as soon as it waits for something else. */
+export interface HostWait {
+  readonly type: 'host-wait';
+  readonly at: number;
+  readonly host: string;
+  /** Such as `drain of cp2: default/web is held by its budget`. */
+  readonly message: string;
+  /** Since the change began. */
+  readonly seconds: number;
+}
+
 /** The outcome of a task on a host. `unknown` occurs only in check mode, for results that need a real run. */
 export type Outcome = 'ok' | 'changed' | 'failed' | 'skipped' | 'unreachable' | 'unknown';
 
@@ -150,7 +163,10 @@ export interface GuardVerdict {
   readonly message: string;
 }
 
-/** The live API servers behind the balancer of every node during a rollout. Sent when a number changes. */
+/**
+ * The live API servers behind the balancers during a rollout. Sent when a number changes. It lists the nodes that were just
+ * asked; the others keep their last number.
+ */
 export interface ApiBackends {
   readonly type: 'api-backends';
   readonly at: number;
@@ -162,6 +178,38 @@ export interface NodeBackends {
   readonly node: string;
   /** `unknown` if the node did not answer. */
   readonly live: number | 'unknown';
+}
+
+/** What the probe of rollouts has measured since the start of the run. The last such event has the figures of the run. */
+export interface ApiRequests extends ApiFigures {
+  readonly type: 'api-requests';
+  readonly at: number;
+  readonly playId: string;
+}
+
+export interface ApiFigures {
+  /** Includes all that failed. A request that was repeated counts once. */
+  readonly requests: number;
+  /** Without the two kinds of failures below. */
+  readonly failed: number;
+  readonly failedInDowntime: number;
+  /** Failures on paths that failed already before the first change. */
+  readonly failedAsBefore: number;
+  /** Answers of 429 with Retry-After. */
+  readonly repeated: number;
+  /** Of the requests that succeeded. */
+  readonly slowestMs: number;
+  /** The first kinds of failures that `failed` counts. */
+  readonly failures: readonly FailedRequests[];
+  /** The first nodes on which requests failed in a row, whatever the cause. */
+  readonly withoutApi: readonly string[];
+}
+
+export interface FailedRequests {
+  readonly node: string;
+  readonly server: string;
+  readonly reason: string;
+  readonly count: number;
 }
 
 /** A handler that was notified on these hosts but did not run before the play ended there. */

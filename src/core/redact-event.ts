@@ -147,6 +147,8 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
           },
           event,
         );
+      case 'host-wait':
+        return apply({ type: safe, at: safe, host, message: text, seconds: safe }, event);
       case 'item-result':
         return apply({ ...resultFields, type: safe, label: text }, event);
       case 'host-result':
@@ -155,6 +157,23 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
         return apply({ type: safe, at: safe, playId: generated, guard: text, verdict: safe, message: text }, event);
       case 'api-backends':
         return apply({ type: safe, at: safe, playId: generated, nodes }, event);
+      case 'api-requests':
+        return apply(
+          {
+            type: safe,
+            at: safe,
+            playId: generated,
+            requests: safe,
+            failed: safe,
+            failedInDowntime: safe,
+            failedAsBefore: safe,
+            repeated: safe,
+            slowestMs: safe,
+            failures: (all) => all.map((one) => apply({ node: host, server: text, reason: text, count: safe }, one)),
+            withoutApi: hosts,
+          },
+          event,
+        );
       case 'handler-not-run':
         return apply({ type: safe, at: safe, playId: generated, name: text, hosts, place }, event);
       case 'warning':

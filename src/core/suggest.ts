@@ -36,7 +36,7 @@ function stem(name: string): string {
 }
 
 /** Removes differences in case and between `-` and `_`, which are not significant for a suggestion. */
-function fold(word: string): string {
+export function fold(word: string): string {
   return word.toLowerCase().replaceAll('-', '_');
 }
 
@@ -46,7 +46,7 @@ function cutoff(word: string): number {
 }
 
 /** Computes the Damerau-Levenshtein distance: insertions, deletions, replacements and swaps of neighbours. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let previous = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {

@@ -10,6 +10,7 @@ import type { HostLocks } from './connection/locks.ts';
 import type { HostState } from './host-state.ts';
 import type { Writes } from './host-variables.ts';
 import type { RunOptions } from './options.ts';
+import type { Probed } from './probed.ts';
 import type { InputCache } from './controller/inputs.ts';
 import type { Reads } from './variables/reads.ts';
 
@@ -23,6 +24,15 @@ export interface RunContext {
   /** The current inventory; add_host and group_by add to it. */
   inventory: Inventory;
   readonly modelVariables: ModelVariables;
+  /**
+   * The inventory that `hlb_cluster` and `hlb_node` describe while several hosts run a group. Each host may change the
+   * inventory, and reading the whole cluster again for the next one would take quadratic time.
+   */
+  modelInventory?: Inventory | undefined;
+  /** The step of a longer upgrade that has begun, with the path of its playbook and the settings that it replaces. */
+  step: { readonly version: string; readonly playbook: string; readonly settings: Variables } | undefined;
+  /** The versions of the steps that have ended. */
+  readonly finishedSteps: Set<string>;
   /** Reads the inventory again and repeats the changes of add_host and group_by on it. */
   readonly refreshInventory: () => Promise<Inventory>;
   /** The changes of add_host and group_by, to repeat when the inventory is read again. */
@@ -32,6 +42,8 @@ export interface RunContext {
   /** Returns the state of a host. Creates it at the first call and keeps it for all plays. */
   readonly host: (name: string) => HostState;
   readonly writes: Writes;
+  /** The variables that `include_vars` has read so far, on any host. Their templates may read other variables. */
+  readonly includedVars: Set<Variables>;
   /**
    * Yields to the event loop, so that pending input is handled and hosts take turns. Without it, preparing many tasks
    * for many hosts could delay a login until the host closes it.
@@ -39,6 +51,7 @@ export interface RunContext {
   readonly takeTurn: () => Promise<void>;
   /** The hosts that did not answer a guard when it last asked, with the reason. */
   readonly silent: Map<string, Failure>;
+  readonly probed: Probed;
   /** Returns an id of a handler that is the same in all runs and on all controllers. */
   readonly handlerKey: (handler: Handler) => string;
   /** Returns an id for events that is unique in the run. */

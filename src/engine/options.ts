@@ -7,6 +7,7 @@ import type { Transport } from '../host/session.ts';
 import type { Inventory } from '../inventory/model.ts';
 import type { Module } from '../module/define.ts';
 import type { Guard } from '../module/guard.ts';
+import type { BridgedTask } from '../playbook/check/bridged.ts';
 import type { IncludedRole, IncludedTasks } from '../playbook/load-include.ts';
 import type { Include, Play, Playbook } from '../playbook/tree.ts';
 import type { Variables } from '../vars/term.ts';
@@ -83,6 +84,8 @@ export interface Loader {
 export interface RunOptions {
   readonly runId: string;
   readonly playbooks: readonly Playbook[];
+  /** The tasks of the playbooks that need Python on their hosts. */
+  readonly bridged?: readonly BridgedTask[];
   readonly inventory: Inventory;
   /** Reads the inventory again for `meta: refresh_inventory`; absent if there is nothing to read. */
   readonly readInventory?: () => Promise<Inventory>;
@@ -136,4 +139,6 @@ export interface RunOptions {
   /** True if a run whose plays match no host succeeds. */
   readonly allowNoHosts?: boolean;
   readonly verbosity: number;
+  /** True if the output leaves out the fields of results, as it does without `-v` and `--json`. */
+  readonly hidesResults?: boolean;
 }

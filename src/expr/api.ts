@@ -18,6 +18,7 @@ export interface Template {
   readonly names: FreeNames;
   /** The syntax tree, for type inference. */
   readonly syntax: Body;
+  readonly badCalls?: readonly BadCall[];
 }
 
 /** A parsed bare expression, as in `when`. Other layers must not depend on its contents. */
@@ -28,6 +29,14 @@ export interface Expression {
   readonly body: unknown;
   readonly names: FreeNames;
   readonly syntax: Body;
+  readonly badCalls?: readonly BadCall[];
+}
+
+/** A filter, test or lookup that hlb does not have, or that cannot take its arguments. An evaluation that calls it fails. */
+export interface BadCall {
+  readonly error: Diagnostic;
+  /** True if it is called only if a condition holds, a loop runs or a macro is called. */
+  readonly conditional: boolean;
 }
 
 /** The names that an expression reads, determined without evaluating it. */
@@ -99,6 +108,8 @@ export type Request =
    */
   | { readonly kind: 'file'; readonly path: string; readonly search?: 'files' | 'templates' | 'vars' }
   | { readonly kind: 'glob'; readonly pattern: string }
+  /** Asks for everything below a folder, which is searched like a file. */
+  | { readonly kind: 'tree'; readonly path: string }
   /** Asks for the type and identity of a path on the controller. Relative paths start at the working directory. */
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'pipe'; readonly command: string }
@@ -121,7 +132,8 @@ export type Request =
       readonly length: number;
       readonly alphabet: string;
       readonly initial?: string;
-      readonly salted: boolean;
+      /** The length of a salt to keep beside it. Absent if none is needed. */
+      readonly saltSize?: number;
     }
   /** Asks for the hosts of the inventory that match a pattern. */
   | { readonly kind: 'hosts'; readonly pattern: string };
@@ -161,6 +173,7 @@ export type Answer =
   /** The text of a file with its path, or a password with its salt. */
   | { readonly kind: 'text'; readonly text: string; readonly path?: string; readonly salt?: string | undefined }
   | { readonly kind: 'list'; readonly items: readonly string[] }
+  | { readonly kind: 'tree'; readonly entries: readonly Mapping[] }
   | { readonly kind: 'path'; readonly path: ControllerPath }
   /** A template file with the variables that only it sees. */
   | { readonly kind: 'template'; readonly template: Template; readonly names: ReadonlyMap<string, Value> }

@@ -1,11 +1,12 @@
-import type { Diagnostic } from '../core/diagnostic.ts';
+import { type Diagnostic, ifReached, isSlip } from '../core/diagnostic.ts';
 import { createCache } from '../core/memo.ts';
 import type { Compiled, Expression, FreeNames, Place, Template } from './api.ts';
 import { buildTemplate } from './build/blocks.ts';
 import { buildBody } from './build/body.ts';
 import { build } from './build/expression.ts';
-import type { Eval, Program, Scope } from './build/frame.ts';
+import type { Program, Scope } from './build/frame.ts';
 import { checkBlocks, checkExtends } from './check/blocks.ts';
+import { isInBranch } from './check/branches.ts';
 import { checkCalls } from './check/calls.ts';
 import { checkLoopFields } from './check/loop-fields.ts';
 import { freeNames } from './check/names.ts';
@@ -124,7 +125,7 @@ function readExpression(text: string): Unplaced<Compiled<Expression>> {
  * Returns the result of `make`, or all problems found. An expression that is too deep for the JavaScript stack is also
  * a problem. `isApart` returns whether a problem leaves the meaning of the rest of the text unchanged.
  */
-function checked<T>(
+function checked<T extends Template | Expression>(
   text: string,
   make: (problems: SyntaxProblem[]) => Unplaced<T>,
   isApart: (problem: SyntaxProblem) => boolean,
@@ -133,6 +134,7 @@ function checked<T>(
   try {
     const value = make(problems);
     if (problems.length === 0) return (place) => ({ ok: true, value: value(place), warnings: [] });
+    if (problems.every(isBadCall)) return (place) => withBadCalls(value(place), problems);
     return (place) => ({
       ok: false,
       diagnostics: diagnosticsOf(problems, place),
@@ -150,6 +152,23 @@ function checked<T>(
     });
   }
   return (place) => ({ ok: false, diagnostics: diagnosticsOf(problems, place) });
+}
+
+const ofCalls = /^expr\/(unknown-(filter|test|lookup)|arguments|constant-regex)$/;
+
+function isBadCall(problem: SyntaxProblem): boolean {
+  return ofCalls.test(problem.code) && !isSlip(problem);
+}
+
+/** A bad call fails only the evaluation that makes it, as in Ansible. The checks of a playbook decide whether one does. */
+function withBadCalls<T extends Template | Expression>(formula: T, problems: readonly SyntaxProblem[]): Compiled<T> {
+  const badCalls = problems.flatMap((problem) =>
+    diagnosticsOf([problem], formula.place).map((error) => ({
+      error,
+      conditional: isInBranch(formula.syntax, problem),
+    })),
+  );
+  return { ok: true, value: { ...formula, badCalls }, warnings: diagnosticsOf(problems, formula.place).map(ifReached) };
 }
 
 /** Returns true if a text contains any template syntax. */
@@ -202,12 +221,4 @@ function diagnosticsOf(problems: readonly SyntaxProblem[], place: Place): readon
       at: place(from, to),
       ...(help !== undefined && { help }),
     }));
-}
-
-export function isProgram(body: unknown): body is Program {
-  return typeof body === 'object' && body !== null && 'run' in body;
-}
-
-export function isEval(body: unknown): body is Eval {
-  return typeof body === 'function';
 }

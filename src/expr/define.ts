@@ -1,7 +1,7 @@
 import type { Dict, List, Params, Pending, Runtime, Val } from './runtime/value.ts';
 
 /** The Ansible collection of a plugin. The plugin can also be used as `collection.name`. */
-type Collection = 'ansible.builtin' | 'ansible.utils' | 'ansible.netcommon' | 'community.general';
+type Collection = 'ansible.builtin' | 'ansible.utils' | 'community.general';
 
 interface Definition {
   readonly name: string;
@@ -75,9 +75,17 @@ export interface Registry<T extends Definition> {
   readonly names: readonly string[];
 }
 
+/** The filters of ansible.utils came from ansible.netcommon, and many plugins of collections from ansible-core. */
+const prefixesOf: Readonly<Record<Collection, readonly string[]>> = {
+  'ansible.builtin': ['ansible.builtin.', 'ansible.legacy.'],
+  'ansible.utils': ['ansible.utils.', 'ansible.netcommon.', 'ansible.builtin.'],
+  'community.general': ['community.general.', 'ansible.builtin.'],
+};
+
 export function registry<T extends Definition>(all: readonly T[]): Registry<T> {
   const byName = new Map<string, T>();
   for (const one of all)
-    for (const name of [one.name, ...one.aliases]) byName.set(name, one).set(`${one.collection}.${name}`, one);
+    for (const name of [one.name, ...one.aliases])
+      for (const prefix of ['', ...prefixesOf[one.collection]]) byName.set(prefix + name, one);
   return { all, get: (name) => byName.get(name), names: [...byName.keys()].filter((name) => !name.includes('.')) };
 }

@@ -3,8 +3,7 @@ import { newBudget } from '../python/regex/machine.ts';
 import type { Environment, Request } from './api.ts';
 import { call } from './build/call.ts';
 import { resultOf } from './build/concat.ts';
-import type { Engine, Frame } from './build/frame.ts';
-import { isProgram } from './compile.ts';
+import { type Engine, type Frame, isProgram } from './build/frame.ts';
 import { filters } from './filters/registry.ts';
 import { globalNames, globalValue } from './globals.ts';
 import { runLookup } from './lookups/run.ts';
@@ -130,3 +129,12 @@ export function begin(env: Environment, copies: boolean): Session {
     note,
   };
 }
+
+/** For an evaluation before a run: it has no variables, lookups, clock or randomness. */
+export const emptyEnvironment: Environment = {
+  resolve: () => undefined,
+  names: () => [],
+  answer: () => undefined,
+  now: () => 0,
+  random: () => 0,
+};

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { someOf } from '../core/some-of.ts';
 import type { JsonObject } from '../core/value.ts';
 import { marginQueries, nameOf } from '../ha/cluster-view.ts';
 import {
@@ -10,13 +11,15 @@ import {
   type NodeView,
   weakestJson,
 } from '../ha/margin.ts';
+import { nodesToAsk } from '../ha/scope.ts';
 import { type LoadStep, mayLoad, transitionOf, undoOf } from '../ha/transition.ts';
 import type { Disrupts, ListedServer, Listing } from '../module/define.ts';
 import { defineGuard, type GuardVerdict, type Situation } from '../module/guard.ts';
 import { bool, filledText, int, list, optional, withDefault } from '../module/params.ts';
-import { type Observed, observedCluster, serversTaken } from './cluster/observed.ts';
+import { balancersIn, nodeNamed, type Observed, observedCluster, serversTaken } from './cluster/observed.ts';
+import { endpointRefusal, withoutLostRoutes } from './cluster/other-endpoint.ts';
 import { overCluster } from './cluster/over-cluster.ts';
-import { refusal } from './cluster/refusal.ts';
+import { downtimeHelp, refusal } from './cluster/refusal.ts';
 
 const server = z.strictObject({
   name: filledText(),
@@ -44,6 +47,7 @@ const params = z.strictObject({
     false,
     'Allow a node to be without its balancer while the balancer is replaced, one node at a time',
   ),
+  accept_downtime: withDefault(bool(), false, 'Accept that the API is down while the only API server restarts'),
   patience: withDefault(int({ min: 0 }), 60, 'Seconds to wait after a batch until the servers are up again'),
 });
 type Params = z.output<typeof params>;
@@ -57,12 +61,15 @@ export default defineGuard({
   ...overCluster<Params>({
     ask: marginQueries,
     counts: ['api_server', 'etcd', 'node', 'balancer'],
-    judge: (p, situation, observed) => verdictOn(p, situation, observed),
+    needsAll,
+    judge,
   }),
   backends: (p, cluster, snapshot) => {
     const observed = observedCluster(cluster, snapshot);
     if (!observed.ok) return [];
-    return countedNodes(p, { cluster }, observed.value).map((node) => {
+    // The endpoint that a node really uses comes after its balancer.
+    const used = new Map(countedNodes(p, { cluster }, observed.value).map((node) => [node.name, node]));
+    return [...used.values()].map((node) => {
       const { keeps, listed } = nodeMargin(node, observed.value.view.healthy, new Set());
       return { node: node.name, live: listed === 'unknown' ? listed : keeps.length };
     });
@@ -78,9 +85,35 @@ export default defineGuard({
 /** An API server fails together with the etcd on its host, and both fail with the node. */
 const standsOn: readonly Disrupts[] = ['api_server', 'etcd', 'node'];
 
-function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVerdict {
-  const nodes = countedNodes(p, situation, observed).map((node) => withoutAnnouncers(node, situation, observed));
+function needsAll(p: Params, situation: Omit<Situation, 'moment'>, observed: Observed): boolean {
+  const work = [...situation.disruptions];
+  const ordersLists = p.servers !== undefined && work.some(([, { lists }]) => lists.length > 0);
+  if (nodesToAsk({ taken: serversTaken(situation, observed, standsOn), ordersLists }) === 'all') return true;
+  // Without a balancer that counts, the verdict would be a refusal.
+  const among = p.nodes === undefined ? undefined : situation.cluster.match(p.nodes);
+  return among !== undefined && !work.some(([name]) => observed.cluster.balancers.has(name) && among.includes(name));
+}
+
+function judge(p: Params, situation: Situation, observed: Observed): GuardVerdict {
   const away = serversTaken(situation, observed, standsOn);
+  const verdict = verdictOn(p, situation, observed, away);
+  if (verdict.verdict === 'pass' || observed.cluster.apiServers.length > 1 || away.size === 0) return verdict;
+  // Accepted downtime excuses the absence of the only API server, and nothing else.
+  const otherwise = verdictOn(p, situation, observed, new Set());
+  if (otherwise.verdict === 'refuse') return otherwise;
+  if (!p.accept_downtime) return { ...verdict, help: downtimeHelp };
+  return {
+    verdict: 'pass',
+    message: `${awayText(away)}the API is down, as accepted`,
+    downtime: true,
+    numbers: verdict.numbers,
+  };
+}
+
+function verdictOn(p: Params, situation: Situation, observed: Observed, away: ReadonlySet<string>): GuardVerdict {
+  const nodes = countedNodes(p, situation, observed).map((node) =>
+    withoutLostRoutes(withoutAnnouncers(node, situation, observed), situation, observed),
+  );
   const healthy = new Set([...observed.view.healthy].filter((name) => !away.has(name)));
   const gaps = gapsIn(situation, observed);
   const [gap, ...moreGaps] = gaps;
@@ -98,12 +131,17 @@ function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVe
   }
   const margin = marginOf(staying, observed.view.healthy, away, p.min);
   const numbers = numbersOf(p, margin, staying, observed, away);
-  if (!margin.safe) return { verdict: 'refuse', ...marginRefusal(p, margin, observed, away, situation), numbers };
+  if (!margin.safe) {
+    const problem =
+      endpointRefusal(staying, observed, away, p.min) ?? marginRefusal(p, margin, observed, away, situation);
+    return { verdict: 'refuse', ...problem, numbers };
+  }
   if (healthy.size < p.min) {
     const message = `${awayText(away)}the cluster keeps ${healthy.size} of ${observed.view.healthy.size} live API servers; needs ${p.min}`;
     return { verdict: 'refuse', message, numbers };
   }
-  const problem = orderProblem(p, situation, observed, nodes, healthy) ?? listProblem(p, situation, observed, healthy);
+  const problem =
+    orderProblem(p, situation, observed, balancersIn(nodes), healthy) ?? listProblem(p, situation, observed, healthy);
   if (problem !== undefined) return { verdict: 'refuse', ...problem, numbers };
   const left = leftOut(p, observed);
   return { verdict: 'pass', message: `${awayText(away)}${marginText(margin)}${left}`, numbers };
@@ -182,7 +220,7 @@ function listProblem(
   healthy: ReadonlySet<string>,
 ): Problem | undefined {
   for (const [name, { lists, problem: unanswered }] of situation.disruptions) {
-    const seen = observed.view.nodes.find((one) => one.name === name);
+    const seen = nodeNamed(observed, name);
     if (seen === undefined || observed.apart.has(name)) continue;
     for (const listed of lists) {
       if (typeof listed === 'string') {
@@ -229,8 +267,8 @@ function untoldProblem(
 /** Checks the return to a former list like a contraction, because its servers may have failed since. */
 function undoProblem(p: Params, names: readonly string[], now: Observed, then: Observed): Problem | undefined {
   for (const name of names) {
-    const node = now.view.nodes.find((one) => one.name === name);
-    const former = then.view.nodes.find((one) => one.name === name)?.loaded;
+    const node = nodeNamed(now, name);
+    const former = nodeNamed(then, name)?.loaded;
     // The former list is unknown here. The host itself checks it before it loads it.
     if (node === undefined || former === undefined || former === 'unknown' || now.apart.has(name)) continue;
     const { loaded } = node;
@@ -283,8 +321,9 @@ function orderProblem(
       message: `The new list keeps ${alive} of ${desired.length} live backends on ${on}, needs ${p.min}: ${states}`,
     };
   }
+  const counted = new Map(nodes.map((node) => [node.name, node]));
   const shrinks = [...disruptions].some(([name, { lists }]) => {
-    const node = nodes.find((one) => one.name === name);
+    const node = counted.get(name);
     const to = lists.flatMap((one) => (typeof one === 'string' ? [] : [namesOf(one, observed)]));
     return node !== undefined && to.some((names) => stepTo(node, names).phase === 'contract');
   });
@@ -353,11 +392,14 @@ function marginRefusal(
 ): Problem {
   const of = (node: NodeMargin): string => {
     if (node.listed === 'unknown') {
+      const silence = observed.cluster.hasNoBalancer
+        ? 'its kubeconfig names no endpoint'
+        : 'its balancer does not say what it has loaded';
       const status = snapshot.get(node.node);
-      const reason = status?.kind === 'unreachable' ? status.reason : 'its balancer does not say what it has loaded';
+      const reason = status?.kind === 'unreachable' ? status.reason : silence;
       return `node ${node.node} cannot be asked (${reason}) and counts as having no live backend`;
     }
-    const view = observed.view.nodes.find((one) => one.name === node.node);
+    const view = nodeNamed(observed, node.node);
     const loaded = view === undefined || view.loaded === 'unknown' ? [] : [...view.loaded];
     const states = loaded.map((name) => {
       if (away.has(name)) return `${name} would be unavailable`;
@@ -368,7 +410,7 @@ function marginRefusal(
   };
   const unknown = margin.failing.filter((node) => node.listed === 'unknown').map((node) => node.node);
   return {
-    message: `${awayText(away)}${margin.failing.map(of).join('; ')}; needs ${margin.needs}`,
+    message: `${awayText(away)}${someOf(margin.failing.map(of), '; ')}; needs ${margin.needs}`,
     ...(unknown.length === 0 ? {} : { help: unknownHelp(p, unknown) }),
   };
 }

@@ -26,6 +26,7 @@ export default defineGuard({
   summary: 'Allows a batch only if a program succeeds on given hosts',
   examples: ['command:\n  argv: [pg_isready, -h, 192.0.2.5]\n  from: workers[0]'],
   params,
+  downloads: true,
   variables: [],
   observe: (p, cluster) => new Map(cluster.match(p.from).map((host) => [host, [query(p)]])),
   verdict: (p, situation) => {

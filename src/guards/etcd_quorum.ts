@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { hostQueries } from '../ha/cluster-view.ts';
-import { quorumOf, spareMembers } from '../ha/quorum.ts';
+import { needsDowntime, quorumOf, spareMembers } from '../ha/quorum.ts';
 import { defineGuard, type GuardVerdict, type Situation } from '../module/guard.ts';
 import { bool, int, withDefault } from '../module/params.ts';
 import { type Observed, takenMachines } from './cluster/observed.ts';
 import { overCluster } from './cluster/over-cluster.ts';
-import { refusal } from './cluster/refusal.ts';
+import { downtimeHelp, refusal } from './cluster/refusal.ts';
 
 const params = z.strictObject({
-  allow_single: withDefault(bool(), false, 'Accept the outage if the cluster has only one member'),
+  accept_downtime: withDefault(bool(), false, 'Accept that etcd is down while one of only one or two members restarts'),
   patience: withDefault(int({ min: 0 }), 60, 'Seconds to wait after a batch until the members are healthy again'),
 });
 type Params = z.output<typeof params>;
@@ -17,23 +17,20 @@ type Params = z.output<typeof params>;
 export default defineGuard({
   name: 'etcd_quorum',
   summary: 'Allows a batch only if etcd keeps its quorum without the members that the batch disrupts',
-  examples: ['etcd_quorum', 'etcd_quorum:\n  allow_single: true'],
+  examples: ['etcd_quorum', 'etcd_quorum:\n  accept_downtime: true'],
   params,
-  ...overCluster<Params>({ ask: hostQueries, counts: ['etcd', 'node'], judge: verdictOn }),
+  ...overCluster<Params>({ ask: hostQueries, counts: ['etcd', 'node'], needsAll: () => false, judge: verdictOn }),
 });
 
 function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVerdict {
   const { etcd } = observed.view;
   if (etcd.kind === 'unknown') {
-    return refusal(
-      `No control plane says which members etcd has: ${etcd.reason}`,
-      'Make one of them reachable; this guard does not support etcd on other hosts',
-    );
+    return refusal(`No control plane says which members etcd has: ${etcd.reason}`, 'Make one of them reachable');
   }
   const { members } = etcd;
   const isTaken = takenMachines(situation, ['etcd', 'node']);
   const away = new Set(members.filter((one) => isTaken(one.name, one.addresses)).map((one) => one.name));
-  const quorum = quorumOf(members, away, { allowSingle: p.allow_single });
+  const quorum = quorumOf(members, away, { acceptDowntime: p.accept_downtime });
   const spare = spareMembers(members);
   const { voting, left } = quorum;
   const numbers = { voting, quorum: quorum.quorum, left, spare, away: [...away] };
@@ -43,8 +40,9 @@ function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVe
   // If the batch makes no member unavailable, `quorum.safe` is always true. Before a rollout and after a batch, the
   // members must still form a quorum.
   const isLost = left < quorum.quorum && away.size === 0;
-  if (quorum.safe && !isLost) return { verdict: 'pass', message, numbers };
+  if (quorum.safe && !isLost)
+    return { verdict: 'pass', message, numbers, ...(left < quorum.quorum && { downtime: true }) };
   if (isLost) return { verdict: 'refuse', message, help: 'Bring the members of etcd back first', numbers };
-  const help = voting === 1 ? 'Set "allow_single: true" to accept the outage' : undefined;
+  const help = needsDowntime(members, away) ? downtimeHelp : undefined;
   return { verdict: 'refuse', message, numbers, ...(help === undefined ? {} : { help }) };
 }

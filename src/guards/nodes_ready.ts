@@ -1,10 +1,13 @@
 import { z } from 'zod';
 import { lastLines } from '../core/last-lines.ts';
+import { perObject } from '../core/memo.ts';
+import { someOf } from '../core/some-of.ts';
 import { command } from '../host/ask.ts';
-import { factOf } from '../host/facts.ts';
-import { type Cluster, defineGuard, type Snapshot } from '../module/guard.ts';
+import { factOf, problemOf } from '../host/facts.ts';
+import type { CommandFact } from '../host/observation.ts';
+import { type Cluster, type HostSnapshot, defineGuard, type Snapshot } from '../module/guard.ts';
 import { filledText, int, list, withDefault } from '../module/params.ts';
-import { machineVariables, settledWork, unknownHostProblem } from './cluster/machines.ts';
+import { hostNamed, machineVariables, settledWork, unknownHostProblem } from './cluster/machines.ts';
 import { refusal } from './cluster/refusal.ts';
 
 const params = z.strictObject({
@@ -35,10 +38,10 @@ export default defineGuard({
   params,
   variables: machineVariables,
   observe: (p, cluster, snapshot) => {
-    const next = cluster.match(p.from).find((host) => !snapshot.has(host));
-    const asked = cluster.match(p.from).filter((host) => snapshot.has(host));
-    const answered = nodesOf(p.from, cluster, snapshot) !== undefined;
-    return new Map([...asked, ...(answered || next === undefined ? [] : [next])].map((host) => [host, [nodesQuery]]));
+    // One list is enough, so a host is asked only after those before it have failed.
+    const hosts = cluster.match(p.from);
+    const last = hosts.findIndex((host) => !hasFailed(snapshot.get(host)));
+    return new Map(hosts.slice(0, last === -1 ? undefined : last + 1).map((host) => [host, [nodesQuery]]));
   },
   verdict: (p, given) => {
     const settled = settledWork(given);
@@ -53,17 +56,17 @@ export default defineGuard({
       );
     }
     const counted = nodes.filter((node) => !p.ignore.includes(node.name));
-    const isNode = (host: string): boolean => nodes.some((node) => node.name === host.toLowerCase());
+    const names = new Set(nodes.map((node) => node.name));
+    const isNode = (host: string): boolean => names.has(host.toLowerCase());
     const taking = [...disruptions].filter(([, { disrupts }]) => disrupts.has('node')).map(([host]) => host);
     const away = taking.filter((host) => !p.ignore.includes(host) && (isNode(host) || isMember(cluster, host)));
     const nameless = away.filter((host) => !isNode(host));
-    const sick = counted
-      .filter((node) => !node.ready && !away.some((host) => host.toLowerCase() === node.name))
-      .map((node) => node.name);
+    const awayNodes = new Set(away.map((host) => host.toLowerCase()));
+    const sick = counted.filter((node) => !node.ready && !awayNodes.has(node.name)).map((node) => node.name);
     const gone = away.length + sick.length;
     const parts = [
-      ...(sick.length === 0 ? [] : [`not ready: ${sick.join(', ')}`]),
-      ...(away.length === 0 ? [] : [`unavailable: ${away.join(', ')}`]),
+      ...(sick.length === 0 ? [] : [`not ready: ${someOf(sick)}`]),
+      ...(away.length === 0 ? [] : [`unavailable: ${someOf(away)}`]),
       ...(nameless.length === 0 ? [] : [`no node is named ${nameless.join(', ')}`]),
     ];
     const message = `${counted.length - gone + nameless.length} of ${counted.length} nodes are ready, ${gone} not ready or disrupted, ${p.max_unavailable} allowed${parts.length === 0 ? '' : ` (${parts.join('; ')})`}`;
@@ -79,7 +82,7 @@ export default defineGuard({
       : {
           verdict: 'refuse',
           message,
-          help: 'Repair the nodes, or name those that need not be ready with "ignore"',
+          help: 'Repair the nodes, or name those that need not be ready with "ignore". hlb\'s playbooks take "-e allow_unknown=NAME"',
           numbers,
         };
   },
@@ -88,7 +91,7 @@ export default defineGuard({
 
 /** Reports whether a host is or will be a node of the cluster. */
 function isMember(cluster: Cluster, host: string): boolean {
-  const groups = cluster.hosts.find(({ name }) => name === host)?.groups ?? [];
+  const groups = hostNamed(cluster, host)?.groups ?? [];
   return groups.includes('control_plane') || groups.includes('workers');
 }
 
@@ -102,14 +105,22 @@ function nodesOf(from: string, cluster: Cluster, snapshot: Snapshot): readonly N
   for (const host of cluster.match(from)) {
     const status = snapshot.get(host);
     const fact = status?.kind === 'seen' ? factOf(status.facts, nodesQuery) : undefined;
-    if (fact === undefined || fact.code !== 0) continue;
-    return fact.stdout.split('\n').flatMap((line) => {
-      const [name = '', status = ''] = line.trim().split(/\s+/);
-      // For example "Ready,SchedulingDisabled".
-      return name === '' ? [] : [{ name, ready: status.split(',').includes('Ready') }];
-    });
+    if (fact?.code === 0) return nodesIn(fact);
   }
   return undefined;
+}
+
+const nodesIn = perObject(({ stdout }: CommandFact): readonly Node[] =>
+  stdout.split('\n').flatMap((line) => {
+    const [name = '', status = ''] = line.trim().split(/\s+/);
+    // For example "Ready,SchedulingDisabled".
+    return name === '' ? [] : [{ name, ready: status.split(',').includes('Ready') }];
+  }),
+);
+
+function hasFailed(status: HostSnapshot | undefined): boolean {
+  if (status?.kind !== 'seen') return status !== undefined;
+  return problemOf(status.facts, nodesQuery) !== undefined || (factOf(status.facts, nodesQuery)?.code ?? 0) !== 0;
 }
 
 function reasonText(from: string, cluster: Cluster, snapshot: Snapshot): string {

@@ -13,6 +13,7 @@ const params = z.strictObject({
   least: optional(int({ min: 1 }), 'Number of hosts that must get such an answer; all of them when left out'),
   validate_certs: withDefault(bool(), true, 'Verify the certificate'),
   ca_path: optional(path(), 'CA file on the host that verifies the certificate'),
+  use_proxy: withDefault(bool(), true, 'Use the proxy that the environment of the host names'),
   timeout: withDefault(int({ min: 1 }), 5, 'Time limit of one request, in seconds'),
   patience: withDefault(int({ min: 0 }), 60, 'Seconds to wait after a batch until the requests succeed again'),
 });
@@ -23,6 +24,7 @@ const query = (p: Params) =>
     timeoutMs: p.timeout * 1000,
     verifyTls: p.validate_certs,
     followRedirects: false,
+    ...(p.use_proxy ? {} : { direct: true }),
     ...(p.ca_path === undefined ? {} : { caFile: p.ca_path }),
   });
 
@@ -32,6 +34,7 @@ export default defineGuard({
   summary: 'Allows a batch only if requests for a URL from given hosts succeed',
   examples: ['url:\n  url: http://127.0.0.1:16444/healthz\n  from: workers'],
   params,
+  downloads: true,
   variables: [],
   observe: (p, cluster) => new Map(cluster.match(p.from).map((host) => [host, [query(p)]])),
   verdict: (p, situation) => {

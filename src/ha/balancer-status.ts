@@ -2,7 +2,7 @@ import { containers, file, haproxy, http, unit } from '../host/ask.ts';
 import { type Facts, factOf, problemOf } from '../host/facts.ts';
 import type { HttpFact, Observation } from '../host/observation.ts';
 import { type BalancerPlace, socketOf } from './balancer-place.ts';
-import { writtenHash } from './config.ts';
+import { bindsIn, writtenHash } from './config.ts';
 import { configName, layoutOf } from './layout.ts';
 import {
   type ConfigFile,
@@ -103,6 +103,10 @@ export function balancerStatus(place: BalancerPlace, facts: Facts): BalancerStat
   };
 }
 
+/** Reports whether a port is that of the balancer, or one that it keeps open during a migration. */
+export const listensOn = (place: BalancerPlace, facts: Facts, port: number): boolean =>
+  port === place.port || bindsIn(configText(place, facts)?.text ?? '').some((bind) => bind.endsWith(`:${port}`));
+
 const processQuery = ({ placement, pod, unit: name }: BalancerPlace): Observation =>
   placement === 'static_pod' ? containers(pod) : unit(name);
 const layoutPath = ({ placement }: BalancerPlace) => `${layoutOf(placement).directory}/${configName}`;
@@ -147,7 +151,10 @@ function mountedIn({ placement, pod }: BalancerPlace, facts: Facts): string | un
 
 function containerOf({ pod, container, placement }: BalancerPlace, facts: Facts) {
   if (placement !== 'static_pod') return undefined;
-  return factOf(facts, containers(pod))?.containers.find((one) => one.name === container && one.state === 'running');
+  const running = factOf(facts, containers(pod))?.containers.filter((one) => one.state === 'running') ?? [];
+  // In a pod that hlb did not write, the container may have any name.
+  const isForeign = mountedFile(factOf(facts, manifestQuery(pod))) !== undefined;
+  return running.find((one) => one.name === container) ?? (isForeign ? running[0] : undefined);
 }
 
 function notRunning(place: BalancerPlace, facts: Facts): string {

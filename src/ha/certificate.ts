@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, X509Certificate } from 'node:crypto';
 import { file } from '../host/ask.ts';
 import type { FileFact } from '../host/observation.ts';
 
@@ -23,6 +23,18 @@ export function certificateFingerprints(pem: string): readonly string[] {
   return [...pem.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)].map(([, body = '']) =>
     createHash('sha256').update(Buffer.from(body, 'base64')).digest('hex'),
   );
+}
+
+/** Returns the names and addresses for which a certificate is valid. */
+export function certificateNames(pem: string | undefined): readonly string[] {
+  try {
+    return (new X509Certificate(pem ?? '').subjectAltName ?? '')
+      .split(', ')
+      .flatMap((one) => /^(?:DNS|IP Address):(.+)/.exec(one)?.[1] ?? []);
+  } catch {
+    // The rule about certificates reports a damaged one.
+    return [];
+  }
 }
 
 /**

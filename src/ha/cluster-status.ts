@@ -28,6 +28,15 @@ export interface NodeStatus {
   readonly reloadFailed: boolean;
 }
 
+export interface EndpointStatus {
+  readonly endpoint: string;
+  readonly nodes: readonly string[];
+  /** The API servers that these nodes reach there. */
+  readonly servers: readonly string[];
+  /** Why they reach none. */
+  readonly problem?: string;
+}
+
 export interface ApiServerStatus {
   readonly name: string;
   readonly address: string;
@@ -54,15 +63,25 @@ export type EtcdStatus =
     }
   | { readonly kind: 'unknown'; readonly reason: string };
 
+/** A host on which `kubeadm init` or `join` has begun and has not finished, with the playbook that completes it. */
+export interface Unfinished {
+  readonly host: string;
+  readonly command: 'init' | 'join';
+  readonly playbook: string;
+}
+
 /** The current state of the cluster, with the numbers that guards evaluate. */
 export interface ClusterStatus {
   /**
    * `violated`: a node that answered has too few live API servers, etcd has no quorum, an API server belongs to another
-   * cluster, or the shared address is not on exactly one control plane. `unknown`: a host did not answer.
+   * cluster, kubeadm has not finished on a host, or the shared address is not on exactly one control plane. `unknown`: a
+   * host did not answer.
    */
   readonly verdict: 'ok' | 'violated' | 'unknown';
   readonly margin: MarginVerdict;
   readonly nodes: readonly NodeStatus[];
+  /** The endpoints that nodes use instead of hlb's balancers. Nodes that found the same are listed together. */
+  readonly endpoints: readonly EndpointStatus[];
   readonly apiServers: readonly ApiServerStatus[];
   readonly etcd: EtcdStatus;
   /** For kube-vip: the hosts that can announce the address, and those that hold it now. */
@@ -74,6 +93,7 @@ export interface ClusterStatus {
     readonly problem?: string;
   };
   readonly unreachable: readonly { readonly host: string; readonly reason: string }[];
+  readonly unfinished: readonly Unfinished[];
 }
 
 export interface StatusInput {
@@ -82,12 +102,13 @@ export interface StatusInput {
   readonly view: ClusterView;
   /** Hosts that have not joined the cluster. */
   readonly apart: ReadonlySet<string>;
+  readonly unfinished?: readonly Unfinished[];
   /** The number of live backends that every node needs. */
   readonly least: number;
 }
 
 export function clusterStatus(input: StatusInput): ClusterStatus {
-  const { cluster, answers, view, apart, least } = input;
+  const { cluster, answers, view, apart, least, unfinished = [] } = input;
   const counted = view.nodes.filter((node) => !apart.has(node.name));
   const margin = marginOf(counted, view.healthy, new Set(), least);
   const etcd = etcdStatus(view, cluster);
@@ -101,17 +122,19 @@ export function clusterStatus(input: StatusInput): ClusterStatus {
   const isEmpty = margin.failing.some((node) => node.listed !== 'unknown');
   return {
     verdict:
-      isLost || isSplit || isEmpty || vip?.isWrong === true
+      isLost || isSplit || isEmpty || unfinished.length > 0 || vip?.isWrong === true
         ? 'violated'
         : unreachable.length > 0 || !margin.safe || vip?.status.problem !== undefined
           ? 'unknown'
           : 'ok',
     margin,
     nodes: [...cluster.balancers].map(([node, { placement }]) => nodeStatus(node, placement, input)),
+    endpoints: endpoints(view),
     apiServers: apiServers(input),
     etcd,
     ...(vip === undefined ? {} : { vip: vip.status }),
     unreachable,
+    unfinished,
   };
 }
 
@@ -132,6 +155,20 @@ function nodeStatus(node: string, placement: string, { cluster, answers, apart }
   };
 }
 
+function endpoints({ nodes }: ClusterView): readonly EndpointStatus[] {
+  const found = new Map<string, EndpointStatus & { readonly nodes: string[] }>();
+  for (const { name, through, loaded } of nodes) {
+    if (through === undefined) continue;
+    const { endpoint, problem } = through;
+    const servers = loaded === 'unknown' ? [] : [...loaded];
+    const key = JSON.stringify([endpoint, servers, problem]);
+    const same = found.get(key) ?? { endpoint, nodes: [], servers, ...(problem === undefined ? {} : { problem }) };
+    same.nodes.push(name);
+    found.set(key, same);
+  }
+  return [...found.values()];
+}
+
 function apiServers({ cluster, view }: StatusInput): readonly ApiServerStatus[] {
   return cluster.apiServers.map((server) => ({
     ...server,
@@ -139,11 +176,11 @@ function apiServers({ cluster, view }: StatusInput): readonly ApiServerStatus[] 
   }));
 }
 
-function etcdStatus({ etcd }: ClusterView, { apiServers: known }: Cluster): EtcdStatus {
+function etcdStatus({ etcd }: ClusterView, { apiServers: known, hasExternalEtcd }: Cluster): EtcdStatus {
   if (etcd.kind === 'unknown') return etcd;
   const { members } = etcd;
-  const { voting, quorum, left } = quorumOf(members, new Set(), { allowSingle: false });
-  const unknown = members.filter(
+  const { voting, quorum, left } = quorumOf(members, new Set(), { acceptDowntime: false });
+  const unknown = (hasExternalEtcd ? [] : members).filter(
     (member) => !known.some(({ name, address }) => name === member.name || isMemberAt(member, [address])),
   );
   return { kind: 'members', members, voting, quorum, healthy: left, spare: spareMembers(members), unknown };

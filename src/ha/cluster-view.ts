@@ -1,13 +1,25 @@
+import { isLoopback, sameAddress } from '../core/address.ts';
 import { type Facts, factOf } from '../host/facts.ts';
 import type { Observation } from '../host/observation.ts';
 import { apiServerAt, type ReadyStatus, readyQueries, readyStatus } from './api-server.ts';
-import { type BalancerStatus, backendQueries, balancerStatus, balancerQueries } from './balancer-status.ts';
+import { type BalancerStatus, backendQueries, balancerStatus, balancerQueries, listensOn } from './balancer-status.ts';
 import { caText, certificateFingerprints, clusterCaQuery, clustersByCa } from './certificate.ts';
 import type { Cluster } from './cluster.ts';
 import type { Server } from './config.ts';
 import { type EtcdStatus, type EtcdMember, etcdStatus, etcdQuery, memberNames } from './etcd-status.ts';
 import type { LoadedBackend } from './loaded-backends.ts';
 import type { NodeView } from './margin.ts';
+import {
+  type Endpoint,
+  endpointIn,
+  endpointQuery,
+  routesQuery,
+  serverAt,
+  serversThrough,
+  type UsedEndpoint,
+  usedEndpoint,
+  waysOf,
+} from './used-endpoint.ts';
 import { type VipStatus, vipStatus, vipQueries } from './vip-status.ts';
 
 /** The observed state of one host's part of the cluster. Parts that the host does not have are absent. */
@@ -17,6 +29,8 @@ export interface HostStatus {
   readonly ready?: ReadyStatus;
   readonly etcd?: EtcdStatus;
   readonly vip?: VipStatus;
+  /** The endpoint of a node that does not use hlb's balancers. */
+  readonly used?: UsedEndpoint;
   /** The fingerprints of the cluster's CA on a control plane. */
   readonly ca?: readonly string[];
 }
@@ -37,6 +51,7 @@ export function hostQueries(cluster: Cluster, host: string, facts: Facts): reado
     ...ownReadyQueries(cluster, host, facts),
     ...(serverOn(cluster, host) === undefined ? [] : [etcdQuery]),
     ...sharedQueries(cluster, host),
+    ...usedQueries(cluster, host, facts),
   ];
 }
 
@@ -47,6 +62,7 @@ export function marginQueries(cluster: Cluster, host: string, facts: Facts): rea
     ...(place === undefined ? [] : backendQueries(place, facts)),
     ...ownReadyQueries(cluster, host, facts),
     ...sharedQueries(cluster, host),
+    ...usedQueries(cluster, host, facts),
   ];
 }
 
@@ -59,13 +75,40 @@ function sharedQueries(cluster: Cluster, host: string): readonly Observation[] {
   return serverOn(cluster, host) === undefined || cluster.vip === undefined ? [] : vipQueries(cluster.vip);
 }
 
+/** Returns the endpoint in a node's kubeconfig, unless it leads to the balancers or the shared address of the inventory. */
+function otherEndpoint(cluster: Cluster, host: string, facts: Facts): Endpoint | undefined {
+  const fact = factOf(facts, endpointQuery(serverOn(cluster, host) !== undefined));
+  const endpoint = fact && endpointIn(fact);
+  if (endpoint === undefined) return undefined;
+  const { text, port, addresses } = endpoint;
+  const [place, vip] = [cluster.balancers.get(host), cluster.vip];
+  const isOwn = (address: string): boolean => {
+    if (vip !== undefined) return sameAddress(address, vip);
+    if (cluster.balancedEndpoint === undefined)
+      return place !== undefined && isLoopback(address) && listensOn(place, facts, port);
+    return text === cluster.balancedEndpoint.toLowerCase() && serverAt(cluster.apiServers, address, port) === undefined;
+  };
+  return addresses.length > 0 && addresses.every(isOwn) ? undefined : endpoint;
+}
+
+const routesQueryOn = (cluster: Cluster, host: string, endpoint: Endpoint) =>
+  routesQuery(serverOn(cluster, host) !== undefined, endpoint, cluster.apiServers.length);
+
+function usedQueries(cluster: Cluster, host: string, facts: Facts): readonly Observation[] {
+  const other = otherEndpoint(cluster, host, facts);
+  const first = endpointQuery(serverOn(cluster, host) !== undefined);
+  return other === undefined ? [first] : [first, routesQueryOn(cluster, host, other)];
+}
+
 export function hostStatus(cluster: Cluster, host: string, facts: Facts): HostStatus {
   const place = cluster.balancers.get(host);
   const server = serverOn(cluster, host);
   const ready = server === undefined ? undefined : readyStatus(server, facts);
   const etcd = server === undefined ? undefined : etcdStatus(facts);
   const ca = certificateFingerprints(caText(factOf(facts, clusterCaQuery)));
+  const other = otherEndpoint(cluster, host, facts);
   return {
+    ...(other && { used: usedEndpoint(other, factOf(facts, routesQueryOn(cluster, host, other))) }),
     ...(place === undefined ? {} : { balancer: balancerStatus(place, facts) }),
     ...(ready === undefined ? {} : { ready }),
     ...(etcd === undefined ? {} : { etcd }),
@@ -160,7 +203,7 @@ export function clusterView(
     );
   }
   return {
-    nodes: nodesOf(cluster, answers),
+    nodes: [...nodesOf(cluster, answers), ...otherWays(cluster, answers)],
     healthy: new Set([...ready].flatMap(([name, status]) => (status.ready ? [name] : []))),
     ready,
     etcd: etcdOf(cluster, new Map([...answers].filter(([name]) => !foreign.has(name)))),
@@ -178,6 +221,21 @@ function nodesOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): re
     return { name: host, loaded, ...(asked ? { up } : {}) };
   });
   return cluster.vip === undefined ? nodes : [...nodes, sharedAddress(cluster, cluster.vip, answers)];
+}
+
+/** Returns the nodes that use another endpoint than hlb's. A balancer that they have but do not use cannot make up for it. */
+function otherWays(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly NodeView[] {
+  const used = new Map(
+    [...answers].flatMap(([host, answer]) =>
+      answer.kind === 'answered' && answer.status.used !== undefined ? [[host, answer.status.used] as const] : [],
+    ),
+  );
+  const ways = waysOf({ apiServers: cluster.apiServers, failsOver: cluster.failsOver === true }, used);
+  return cluster.hosts.flatMap((name): readonly NodeView[] => {
+    const through = ways.get(name);
+    if (through === undefined) return cluster.hasNoBalancer ? [{ name, loaded: 'unknown' }] : [];
+    return [{ name, through, loaded: used.get(name)?.samples === undefined ? 'unknown' : serversThrough(through) }];
+  });
 }
 
 /**

@@ -11,6 +11,13 @@ export interface Cluster {
   readonly balancers: ReadonlyMap<string, BalancerPlace>;
   /** The address that control planes share through kube-vip. */
   readonly vip: string | undefined;
+  /** The endpoint of the inventory, if hlb's balancers on other hosts serve it. */
+  readonly balancedEndpoint?: string;
+  /** Set if hlb runs no balancer, so that only the nodes can tell how they reach the API. */
+  readonly hasNoBalancer?: true;
+  /** The setting `endpoint_fails_over`. */
+  readonly failsOver?: boolean;
+  readonly hasExternalEtcd?: true;
   /** All hosts of the cluster, in the order of the inventory. */
   readonly hosts: readonly string[];
 }

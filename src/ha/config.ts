@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { endpointText } from '../core/address.ts';
-import { staleSessionsScript, type SupportFile } from './stale-sessions.ts';
+import { shuttingDown, staleSessionsScript, type SupportFile } from './stale-sessions.ts';
 
 /** An API server behind the balancer. */
 export interface Server {
@@ -152,6 +152,7 @@ function linesOf(config: BalancerConfig): readonly string[] {
     '  balance leastconn',
     '  option httpchk',
     '  http-check send meth GET uri /readyz',
+    `  http-check expect error-status ${shuttingDown} ! string [-]shutdown`,
     `  http-check expect ${expect}`,
     `  default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check ${tls}`,
     ...servers.map((server) => `  server ${server.name} ${endpointText(server.address, server.port)}`),

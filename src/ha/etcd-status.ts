@@ -4,6 +4,7 @@ import { type Facts, factOf, problemOf } from '../host/facts.ts';
 import type { CommandFact, CommandQuery } from '../host/observation.ts';
 import type { Server } from './config.ts';
 import { etcdctlComplaint, etcdctlFunction } from './etcdctl.ts';
+import { asMemberList, externalMembersScript, usesExternalEtcd } from './external-etcd.ts';
 import type { Member } from './quorum.ts';
 
 /** One member, as etcd lists it. */
@@ -24,7 +25,10 @@ export type EtcdStatus =
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /** An empty line separates the members from their health. */
-const script = `${etcdctlFunction()}
+const script = `if ${usesExternalEtcd}; then
+${externalMembersScript}
+fi
+${etcdctlFunction()}
 m=$(e member list) || exit
 printf '%s\\n\\n' "$m"
 e endpoint health --cluster 2>&1
@@ -51,7 +55,7 @@ export function etcdStatus(facts: Facts): EtcdStatus | undefined {
 export function etcdLookOf(fact: CommandFact): EtcdStatus {
   if (fact.code !== 0) return { kind: 'unknown', reason: etcdctlComplaint(fact.stderr) };
   const [list = '', ...health] = fact.stdout.split('\n\n');
-  const members = parseMembers(list, health.join('\n'));
+  const members = parseMembers(asMemberList(list), health.join('\n'));
   return members.length > 0 ? { kind: 'members', members } : { kind: 'unknown', reason: 'etcdctl lists no member' };
 }
 

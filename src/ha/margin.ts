@@ -1,4 +1,5 @@
 import type { JsonObject } from '../core/value.ts';
+import type { Through } from './used-endpoint.ts';
 
 /** The current state of one node's balancer. */
 export interface NodeView {
@@ -11,6 +12,8 @@ export interface NodeView {
    * asked.
    */
   readonly up?: ReadonlySet<string>;
+  /** Set if this is no balancer of hlb but another endpoint that the node uses. `loaded` has the servers that answer there. */
+  readonly through?: Through;
 }
 
 /** The API servers that a node has left while some are unavailable. */

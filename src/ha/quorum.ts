@@ -19,14 +19,14 @@ export interface QuorumVerdict {
 
 /** Exceptions that an operator allows explicitly. */
 export interface QuorumOptions {
-  /** Allows the outage of the only member of a cluster. */
-  readonly allowSingle: boolean;
+  /** Allows the outage that a cluster of one or two members has whenever one of them stops. */
+  readonly acceptDowntime: boolean;
 }
 
 /**
  * Decides whether members may be temporarily unavailable: at least ⌊voting/2⌋ + 1 healthy members must remain. Refuses
- * if there is a learner or a member without a name, because the membership is changing. The loss of a single member is
- * an outage, and a cluster of two members can never spare one.
+ * if there is a learner or a member without a name, because the membership is changing. A cluster of one or two members
+ * cannot spare any.
  */
 export function quorumOf(
   members: readonly Member[],
@@ -41,13 +41,18 @@ export function quorumOf(
   // An unsettled member has no name yet, so it cannot be determined whether it is disrupted.
   if (taken.size > 0 && unsettled !== undefined) return verdict(false, unsettled);
   if (!voters.some((member) => taken.has(member.name))) return verdict(true, numbers);
-  if (voting === 1) {
-    return verdict(
-      options.allowSingle,
-      `${numbers}: the only member, so taking it is an outage${options.allowSingle ? ', which is allowed by name' : ''}`,
-    );
+  if (needsDowntime(members, taken)) {
+    const outcome = options.acceptDowntime ? 'the API is down meanwhile, as accepted' : 'the API would be down';
+    return verdict(options.acceptDowntime, `${outcome}: ${numbers}`);
   }
   return verdict(left >= quorum, numbers);
+}
+
+/** Reports whether the work loses the quorum only because etcd has fewer than three members. */
+export function needsDowntime(members: readonly Member[], taken: ReadonlySet<string>): boolean {
+  const { voters, voting } = countsOf(members);
+  const staying = voters.filter((member) => !taken.has(member.name));
+  return voting < 3 && staying.length === voting - 1 && healthyOf(staying) === staying.length;
 }
 
 /**

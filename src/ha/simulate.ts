@@ -15,21 +15,39 @@ export function assumeDown(host: string): readonly Assumption[] {
 
 /** Returns the cluster as it would be under the assumptions, applied in order. */
 export function simulate(cluster: Cluster, view: ClusterView, assumptions: readonly Assumption[]): ClusterView {
-  return assumptions.reduce((before, assumption) => simulateOne(cluster, before, assumption), view);
+  let now = view;
+  // A rollout loads a list on every node, so consecutive lists are applied in one pass over the nodes.
+  const lists = new Map<string, readonly string[]>();
+  for (const assumption of assumptions) {
+    if (assumption.kind === 'loaded') lists.set(assumption.host, assumption.servers);
+    else {
+      now = simulateOne(cluster, withLists(now, lists), assumption);
+      lists.clear();
+    }
+  }
+  return withLists(now, lists);
 }
 
-function simulateOne(cluster: Cluster, view: ClusterView, assumption: Assumption): ClusterView {
+function withLists(view: ClusterView, lists: ReadonlyMap<string, readonly string[]>): ClusterView {
+  const nodes = view.nodes.map((node): NodeView => {
+    const servers = lists.get(node.name);
+    if (servers === undefined || node.through !== undefined) return node;
+    return { name: node.name, loaded: new Set(servers), up: new Set(servers.filter((one) => view.healthy.has(one))) };
+  });
+  return { ...view, nodes };
+}
+
+function simulateOne(
+  cluster: Cluster,
+  view: ClusterView,
+  assumption: Exclude<Assumption, { kind: 'loaded' }>,
+): ClusterView {
   const { kind, host } = assumption;
   const nodes = (change: (node: NodeView) => NodeView, which = (node: NodeView) => node.name === host) =>
     view.nodes.map((node) => (which(node) ? change(node) : node));
   switch (kind) {
     case 'unasked':
       return { ...view, nodes: nodes(({ name }) => ({ name, loaded: 'unknown' })) };
-    case 'loaded': {
-      const loaded = new Set(assumption.servers);
-      const up = new Set(assumption.servers.filter((server) => view.healthy.has(server)));
-      return { ...view, nodes: nodes(({ name }) => ({ name, loaded, up })) };
-    }
     case 'api-down':
       return {
         ...view,

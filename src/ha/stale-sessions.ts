@@ -4,6 +4,9 @@ export interface SupportFile {
   readonly text: string;
 }
 
+/** The status that haproxy gives a check if /readyz says that the API server is shutting down. */
+export const shuttingDown = 'L7RSP';
+
 /**
  * Returns a Lua program for haproxy that closes the sessions of a server that has been down for 5 s while another one
  * was up.
@@ -12,6 +15,8 @@ export interface SupportFile {
  * seconds, all API servers fail their checks at once, and haproxy would close every session of every node although they
  * still work. With neither of them, a kubelet would keep its connection to a failing API server, because it replaces
  * only broken connections (kubernetes/kubernetes#108107).
+ *
+ * An API server that is shutting down keeps its sessions: it still serves them, and then moves them with a GOAWAY.
  */
 export function staleSessionsScript(backend: string): string {
   return `-- Written by hlb: ends the sessions of a server that stays down while another one is up.
@@ -20,13 +25,14 @@ core.register_task(function()
   while true do
     core.msleep(500)
     local servers = core.backends["${backend}"].servers
-    local status, is_any_up = {}, false
+    local stats, is_any_up = {}, false
     for name, server in pairs(servers) do
-      status[name] = server:get_stats()["status"]
-      if string.find(status[name], "^UP") then is_any_up = true end
+      stats[name] = server:get_stats()
+      if string.find(stats[name].status, "^UP") then is_any_up = true end
     end
     for name, server in pairs(servers) do
-      if is_any_up and string.find(status[name], "^DOWN") then
+      local is_shutting_down = string.find(stats[name].check_status or "", "${shuttingDown}")
+      if is_any_up and string.find(stats[name].status, "^DOWN") and not is_shutting_down then
         down[name] = (down[name] or 0) + 1
         if down[name] == 10 then server:shut_sess() end
       else

@@ -10,7 +10,7 @@ import { reboot, systemctl } from './apply/systemctl.ts';
 import { transaction } from './apply/transaction.ts';
 import { unpack } from './apply/unpack.ts';
 import { waitUntil } from './apply/wait-until.ts';
-import { copyPath, writeFile } from './apply/write-file.ts';
+import { copyPath, fillFile, writeFile } from './apply/write-file.ts';
 import type { Change, ChangeOutcome } from './change.ts';
 import { ownExit } from './exit-meaning.ts';
 import { textOf } from '../core/bytes.ts';
@@ -19,7 +19,9 @@ import type { Step, StepResult } from './session.ts';
 
 export interface ApplyOptions {
   /** Returns the path on the host to which a large content was uploaded. Required for every `handle`. */
-  readonly uploaded?: (sha256: string) => string;
+  readonly uploaded?: (sha256: string) => string | undefined;
+  /** Set if the change is the last one that needs its upload, so that it may move it. */
+  readonly takesUpload?: boolean;
   /** The task's `environment`. */
   readonly env?: Readonly<Record<string, string>>;
   /**
@@ -60,7 +62,7 @@ export function compileChange(change: Change, options: ApplyOptions = {}): Compi
 /** Returns a step that flushes the files of a group of changes to disk in one process; undefined if there are none. */
 export function compileFlush(changes: readonly Change[]): Step | undefined {
   const paths = changes.flatMap((change) => {
-    if (change.kind === 'write-file' || change.kind === 'download') return [change.path];
+    if (change.kind === 'write-file' || change.kind === 'fill-file' || change.kind === 'download') return [change.path];
     if (change.kind === 'pack' && !change.removes) return [change.packing.archive];
     return change.kind === 'copy-path' ? [change.to] : [];
   });
@@ -81,7 +83,13 @@ function bodyOf(change: Change, options: ApplyOptions, nested: boolean): string 
   const flush = options.flush !== 'later' || nested;
   switch (change.kind) {
     case 'write-file':
-      return writeFile(change, { flush, uploaded: options.uploaded ?? missingUpload });
+      return writeFile(change, {
+        flush,
+        takesUpload: options.takesUpload === true && !nested,
+        uploaded: options.uploaded ?? (() => undefined),
+      });
+    case 'fill-file':
+      return fillFile(change, flush);
     case 'make-directory':
       return makeDirectory(change);
     case 'set-attributes':
@@ -125,10 +133,6 @@ function bodyOf(change: Change, options: ApplyOptions, nested: boolean): string 
     default:
       return unreachable(change);
   }
-}
-
-function missingUpload(sha256: string): never {
-  throw new Error(`The content ${sha256} was not uploaded`);
 }
 
 /** A wait has its own time limit. The limit of its step is for a check that hangs. */

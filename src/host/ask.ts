@@ -167,6 +167,7 @@ export function command(
     readonly timeoutMs?: number;
     readonly answers?: readonly CommandAnswer[] | 'any';
     readonly about?: string;
+    readonly stdin?: string;
     readonly expandsHome?: true;
   } = {},
 ): CommandQuery {

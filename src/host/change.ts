@@ -1,3 +1,4 @@
+import type { Diff } from '../core/events.ts';
 import type { JsonObject } from '../core/value.ts';
 import type { Condition } from './condition.ts';
 import type { Known } from './facts.ts';
@@ -7,6 +8,7 @@ import type { Packing } from './pack-script.ts';
 /** A modification of a host. Each kind has one implementation in POSIX sh. */
 export type Change =
   | WriteFile
+  | FillFile
   | MakeDirectory
   | SetAttributes
   | MakeLink
@@ -75,6 +77,15 @@ export interface WriteFile extends Common, Attributes {
   readonly backup: boolean;
   /** Writes to the target of a symlink instead of replacing the link. */
   readonly follow: boolean;
+}
+
+/** Like `WriteFile`, for a content that never leaves the host. It is a no-op if the file has that content already. */
+export interface FillFile extends Common, Attributes, Pick<WriteFile, 'path' | 'validate' | 'backup' | 'follow'> {
+  readonly kind: 'fill-file';
+  /** Writes the content to "$t". `drop MESSAGE` fails the change. */
+  readonly script: string;
+  /** The whole line for the plan. */
+  readonly summary: string;
 }
 
 export interface MakeDirectory extends Common, Attributes {
@@ -174,6 +185,8 @@ export interface Run extends Common {
   readonly chdir?: string;
   readonly env: Readonly<Record<string, string>>;
   readonly stdin?: string;
+  /** A file of the host to read instead. The engine uploads a long `stdin` to one. */
+  readonly stdinPath?: string;
   /**
    * The program and, if the shell expands them, its arguments, as shell words. If the program does not exist, the
    * outcome is `not-started` instead of the shell's exit code, and stdout holds the expanded words, each followed by
@@ -186,6 +199,8 @@ export interface Run extends Common {
   /** Checked again on the host immediately before the run: does nothing if `creates` matches or `removes` does not. */
   readonly creates?: string;
   readonly removes?: string;
+  /** Set for package managers: how long the command waits while another program holds one of their locks. */
+  readonly lockSeconds?: number;
   /** Set for long commands: they run independently of the connection. */
   readonly detach: boolean;
   /**
@@ -196,6 +211,8 @@ export interface Run extends Common {
   readonly touches?: readonly string[];
   /** The whole line for the plan: a command such as `useradd deploy`, or an imperative. Default: `run COMMAND`. */
   readonly summary?: string;
+  /** What `--diff` shows of it. */
+  readonly diffs?: readonly Diff[];
   /** What check mode assumes after it, instead of forgetting what it touches. */
   readonly predicts?: {
     readonly facts: readonly Known[];
@@ -219,6 +236,8 @@ export interface StartJob extends Common {
   readonly limitMs: number;
   /** The fields of the result that are known in advance. */
   readonly known: JsonObject;
+  /** Set if the command prints its whole result as JSON. */
+  readonly printsResult?: true;
 }
 
 export interface Download extends Common, Attributes {

@@ -11,8 +11,12 @@ END { for (j = 1; j <= m; j++) { i = order[j]; ok = 1
   if (ok) print item[i, "id"] } }
 `.trim();
 
-/** kubelet's default name for the node. */
-const nodeName = "$(uname -n | tr 'A-Z' 'a-z')";
+/** Where kubeadm, the packages, Kubespray and operators put flags of kubelet. The last one counts. */
+const flagFiles =
+  '/var/lib/kubelet/kubeadm-flags.env /etc/kubernetes/kubelet.env /etc/systemd/system/kubelet.service.d/*.conf /etc/default/kubelet /etc/sysconfig/kubelet';
+
+/** A shell word for the name that kubelet gives its node: that of --hostname-override, or else the host name. */
+export const nodeNameWord = `"$({ uname -n; sed -n 's/^[^#]*--hostname-override[= ]\\([A-Za-z0-9.-]\\{1,\\}\\).*/\\1/p' ${flagFiles} 2>/dev/null; } | sed -n '$y/ABCDEFGHIJKLMNOPQRSTUVWXYZ/abcdefghijklmnopqrstuvwxyz/;$p')"`;
 
 /**
  * Returns a filter that reads crictl's JSON and prints the ids of the items with all these values. Keys are paths in
@@ -23,5 +27,5 @@ export function idsWhere(wanted: readonly (readonly [path: string, word: string]
   const begin = wanted.map(([path], index) => `key[${index + 1}] = "${path}"; val[${index + 1}] = v${index + 1}`);
   const given = wanted.map(([, word], index) => `-v v${index + 1}=${word}`);
   const program = `BEGIN { n = ${wanted.length}; ${begin.join('; ')} }\n${picker}`;
-  return `awk ${quote(flattenJson)} | awk -F '\\t' -v node="${nodeName}" ${given.join(' ')} ${quote(program)}`;
+  return `awk ${quote(flattenJson)} | awk -F '\\t' -v node=${nodeNameWord} ${given.join(' ')} ${quote(program)}`;
 }

@@ -35,6 +35,8 @@ export function describeChange(change: Change): string {
       return change.summary === undefined ? `run ${oneLine(commandLine(change))}` : oneLine(change.summary);
     case 'start-job':
       return `start in the background: ${oneLine(change.run.summary ?? commandLine(change.run))}`;
+    case 'fill-file':
+      return `${oneLine(change.summary)}${details(dress(change))}`;
     case 'download':
       return `download ${oneLine(change.url)} to ${shown(change.path)}${details(dress(change))}`;
     case 'unpack':
@@ -80,11 +82,13 @@ export function diffOf(change: Change, before: FileFact | undefined): readonly D
       return [{ subject: change.path, before: `${kindOf(before)}\n`, after: 'absent\n' }];
     case 'transaction':
       return change.do.flatMap((one) => diffOf(one, undefined));
+    case 'run':
+      return change.diffs ?? [];
     case 'rename':
     case 'copy-path':
     case 'systemctl':
-    case 'run':
     case 'start-job':
+    case 'fill-file':
     case 'download':
     case 'unpack':
     case 'pack':

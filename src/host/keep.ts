@@ -23,6 +23,7 @@ export function keepingOf(change: Change, place: string): Keeping | undefined {
     case 'make-link':
     case 'remove':
     case 'touch':
+    case 'fill-file':
     case 'download':
     case 'make-directory':
       return path(change.path, place, change.kind === 'make-directory' || change.kind === 'set-attributes');

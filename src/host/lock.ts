@@ -6,6 +6,8 @@ import type { Step, StepResult } from './session.ts';
  * the lock, a run creates the file with the next number, which only one run can do. It also deletes the notes of the previous
  * holder's shells (transport/shell-text.ts), which start no further step then. So the host itself stops a run that was
  * suspended and continues after it lost the lock; no clocks are compared.
+ *
+ * A detached step outlasts its run and that run's shell. The host stays locked until the step has ended.
  */
 
 /** The holder of a lock, as the host stores it. */
@@ -26,7 +28,8 @@ export type LockAnswer =
   /** The host cannot store state for this user, for example on a read-only file system. It has no locks. */
   | { readonly kind: 'none' }
   | { readonly kind: 'free' }
-  | { readonly kind: 'busy'; readonly holder: LockHolder }
+  /** `job` is set if the holder is gone and a detached step of it still runs. */
+  | { readonly kind: 'busy'; readonly holder: LockHolder; readonly job?: string }
   /** The run had the lock, and another run has taken it since. */
   | { readonly kind: 'lost'; readonly holder: LockHolder };
 
@@ -36,7 +39,19 @@ const idleSeconds = 300;
 const rebootSeconds = 120;
 const busyCode = 79;
 
-/** Finds the lock. If a run has it, sets `hlb_live` to the seconds since it was last confirmed. */
+/** Runs `body` for each detached step of another run that has not ended, with its directory in `hlb_f`. */
+const forForeignJobs = (body: string): string => `
+for hlb_f in "$hlb_D"/job.*; do
+[ -d "$hlb_f" ] && [ ! -s "$hlb_f/code" ] && [ ! -e "$hlb_f/abandoned" ] || continue
+read -r hlb_jr 2>/dev/null <"$hlb_f/run" && [ "$hlb_jr" != "$hlb_I" ] || continue
+read -r hlb_jp hlb_js hlb_jb 2>/dev/null <"$hlb_f/pid" && [ "$hlb_jb" = "$hlb_b" ] && hlb_kin "$hlb_jp" "$hlb_js" || continue
+${body}
+done`;
+
+/**
+ * Finds the lock. If a run has it, sets `hlb_live` to the seconds since it was last confirmed. If only a detached step keeps
+ * it, also sets `hlb_lj`.
+ */
 const findLock = `
 [ -n "\${hlb_D-}" ] && [ -f "\${hlb_R-}" ] || { echo none; exit 0; }
 read -r hlb_p hlb_x hlb_s hlb_b <"$hlb_R"; read -r hlb_u hlb_x </proc/uptime; hlb_u=\${hlb_u%%.*}
@@ -52,7 +67,12 @@ if hlb_kin "$hlb_lp" "$hlb_ls"; then
 hlb_i=$((hlb_u - \${hlb_lu:-0}))
 if [ "$hlb_i" -lt ${idleSeconds} ] || ! hlb_idle "$hlb_lp"; then hlb_live=$hlb_i; fi
 fi
-elif [ -n "$hlb_lp" ] && [ "$hlb_lp" != 0 ] && [ "$hlb_u" -lt ${rebootSeconds} ]; then hlb_live=$hlb_u; fi`;
+elif [ -n "$hlb_lp" ] && [ "$hlb_lp" != 0 ] && [ "$hlb_u" -lt ${rebootSeconds} ]; then hlb_live=$hlb_u; fi
+hlb_lj=
+[ -n "$hlb_live" ] || { ${forForeignJobs('hlb_lj=${hlb_f##*.} hlb_live=$((hlb_u - ${hlb_lu:-0}))')}; }`;
+
+/** The first word of the answer names the job, as in `busy:JOB`. */
+const sayBusy = 'echo "busy${hlb_lj:+:$hlb_lj} $hlb_live $hlb_lr $hlb_lo"';
 
 /** Creates the next lock file with the line in `hlb_m`. If two runs try at the same time, `ln` fails for one of them. */
 const makeLock = `
@@ -82,7 +102,7 @@ export function takeLock({ run, who, since, task, number }: LockClaim): Step {
     script: `${findLock}
 hlb_m="$hlb_p $hlb_s $hlb_b $hlb_u "${quote(line)}${lost}
 if [ "$hlb_lr" = ${quote(word(run))} ]; then printf '%s\\n' "$hlb_m" >"$hlb_l"; echo "held $hlb_n"; exit 0; fi
-[ -z "$hlb_live" ] || { echo "busy $hlb_live $hlb_lr $hlb_lo"; exit ${busyCode}; }${makeLock}
+[ -z "$hlb_live" ] || { ${sayBusy}; exit ${busyCode}; }${makeLock}
 echo "held $hlb_i"`,
     fatal: true,
   };
@@ -90,7 +110,7 @@ echo "held $hlb_i"`,
 
 /** Reads the holder of the lock. */
 export const readLock: Step = {
-  script: `${findLock}\nif [ -n "$hlb_live" ]; then echo "busy $hlb_live $hlb_lr $hlb_lo"; else echo free; fi`,
+  script: `${findLock}\nif [ -n "$hlb_live" ]; then ${sayBusy}; else echo free; fi`,
   fatal: true,
 };
 
@@ -99,20 +119,28 @@ export function breakLock({ who, since, task }: Pick<LockClaim, 'who' | 'since' 
   const line = `- ${word(who)} ${since} ${task.replaceAll(/\s+/g, ' ')}`;
   return {
     script: `${findLock}\n[ -n "$hlb_live" ] || { echo free; exit 0; }
-hlb_m="0 0 $hlb_b $hlb_u "${quote(line)}${makeLock}\necho "busy $hlb_live $hlb_lr $hlb_lo"`,
+hlb_m="0 0 $hlb_b $hlb_u "${quote(line)}${makeLock}${forForeignJobs(': >"$hlb_f/abandoned"')}\n${sayBusy}`,
     fatal: true,
   };
 }
 
-/** Reads the answer of these steps. Returns undefined if there is none. */
+/** Prints the exit code of a detached step that has ended, and nothing if it was killed. */
+export const readJobCode = (job: string): Step => ({
+  script: `cat "$hlb_D"/job.${word(job)}/code 2>/dev/null`,
+  fatal: false,
+});
+
+/** Reads the answer of the steps that take, read or break the lock. Returns undefined if there is none. */
 export function lockAnswer(result: StepResult | undefined): LockAnswer | undefined {
   if (result?.status !== 'done') return undefined;
-  const [kind, ...words] = Buffer.from(result.stdout).toString('utf8').trim().split(' ');
+  const [first = '', ...words] = Buffer.from(result.stdout).toString('utf8').trim().split(' ');
+  const [kind, job] = first.split(':');
   if (kind === 'none' || kind === 'free') return { kind };
   if (kind === 'held') return { kind, number: Number(words[0]) };
   if (kind !== 'busy' && kind !== 'lost') return undefined;
   const [idle = '0', run = '', who = '', since = '0', ...task] = words;
-  return { kind, holder: { idle: Number(idle), run, who, since: Number(since), task: task.join(' ') } };
+  const holder = { idle: Number(idle), run, who, since: Number(since), task: task.join(' ') };
+  return kind === 'busy' && job !== undefined ? { kind, holder, job } : { kind, holder };
 }
 
 /** Replaces characters that would split a word, since the fields of a lock are separated by spaces. */

@@ -279,6 +279,10 @@ export interface HttpQuery {
   readonly clientCertFile?: string;
   readonly clientKeyFile?: string;
   readonly followRedirects: boolean;
+  /** Set if the request must not go through the proxy of the host or of the task. */
+  readonly direct?: true;
+  /** Leaves out the middle of a longer answer. */
+  readonly mostBytes?: number;
 }
 export interface HttpFact {
   /** 0 if there was no response. */
@@ -357,6 +361,8 @@ export interface CommandQuery {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
+  /** Unlike an argument, it may be long, and other users of the host cannot read it. */
+  readonly stdin?: string;
   /**
    * The documented ways in which the program answers. Any other result leaves the question unanswered. Default: exit
    * code 0 with any output. `any` accepts every result.

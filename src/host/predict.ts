@@ -51,6 +51,9 @@ export function predict(facts: Facts, change: Change, likely = false): Facts {
         throughLink(facts, change.path, true, likely),
         touchEffect(facts, change, plainFact(facts, change.path)),
       );
+    case 'fill-file':
+      if (!likely && hasSideEffects(change)) return nothingKnown(facts);
+      return afterPath(throughLink(facts, change.path, true, likely), unknownEffect(change.path));
     case 'download':
       return afterPath(throughLink(facts, change.path, true, likely), unknownEffect(change.path));
     case 'pack':
@@ -85,6 +88,7 @@ export function conflicts(facts: Facts, observation: Observation): boolean {
 export function touchedBy(change: Change): readonly string[] {
   switch (change.kind) {
     case 'write-file':
+    case 'fill-file':
       return hasSideEffects(change) ? ['*'] : [`file:${normalPath(change.path)}`];
     case 'make-directory':
       return directoriesOf(change).map((path) => `file:${path}`);
@@ -144,7 +148,7 @@ const harmlessCheckers = new Set([
   'visudo',
 ]);
 
-function hasSideEffects({ validate }: WriteFile): boolean {
+function hasSideEffects({ validate }: Pick<WriteFile, 'validate'>): boolean {
   const program = baseOf(validate?.[0] ?? 'true');
   if (!harmlessCheckers.has(program)) return true;
   return ['sh', 'dash', 'bash'].includes(program) && validate?.[1] !== '-n';

@@ -1,4 +1,4 @@
-import type { Duplex } from 'node:stream';
+import type { Duplex, Writable } from 'node:stream';
 import type { Failure } from '../core/failure.ts';
 import type { Result } from '../core/result.ts';
 
@@ -28,9 +28,15 @@ export interface Step {
    * connection does not interrupt it. Requesting the same id after a reconnect waits for the running script and never
    * starts it twice.
    */
-  readonly detach?: { readonly id: string };
+  readonly detach?: {
+    readonly id: string;
+    /** Called about once a second after the first ten, with the last line that the step has written to stderr. */
+    readonly onWait?: (lastError: string) => void;
+  };
   /** The exit codes that count as success. Default: `[0]`. `any` never fails. */
   readonly allowed?: readonly number[] | 'any';
+  /** Of a longer stdout or stderr, only this many bytes from both ends are kept, around a line that says so. */
+  readonly mostBytes?: number;
 }
 
 export type StepResult =
@@ -77,8 +83,11 @@ export interface Connection {
   readonly host: string;
   /** Returns the number of round trips to this host, without those of connecting. */
   readonly roundTrips: () => number;
-  /** Returns the session of a user; the same one on every call. */
-  session(become?: Become): Promise<Result<Session, Failure>>;
+  /**
+   * Returns the session of a user; the same one on every call. A session runs one round trip at a time, so work that must
+   * not delay the tasks names a `purpose`, and gets a session of its own.
+   */
+  session(become?: Become, purpose?: string): Promise<Result<Session, Failure>>;
   /**
    * Writes bytes or a file of the controller directly to a path on the host, with mode 0600, through a separate
    * channel. The write is not atomic, so the caller must name a temporary file. Runs as the login user unless `become`
@@ -90,7 +99,8 @@ export interface Connection {
     signal?: AbortSignal,
     become?: Become,
   ): Promise<Result<void, Failure>>;
-  download(path: string, signal?: AbortSignal, become?: Become): Promise<Result<Uint8Array, Failure>>;
+  /** Reads a file through a separate channel. With `into`, its bytes go there as they arrive, and none are returned. */
+  download(path: string, signal?: AbortSignal, become?: Become, into?: Writable): Promise<Result<Uint8Array, Failure>>;
   /** Opens a stream through the host to a TCP port or a unix socket that the host can reach. */
   forward(
     to: { readonly host: string; readonly port: number } | { readonly socket: string },

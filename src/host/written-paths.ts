@@ -14,6 +14,7 @@ export interface WrittenPath {
 export function writtenPaths(change: Change): readonly WrittenPath[] {
   switch (change.kind) {
     case 'write-file':
+    case 'fill-file':
     case 'download':
       return [{ path: change.path, what: 'file' }];
     case 'make-link':

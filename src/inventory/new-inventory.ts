@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
-import { ClusterSettings, settings } from '../cluster/settings.ts';
+import { settings } from '../cluster/settings.ts';
+import { versionOfNewClusters } from '../cluster/versions.ts';
 
 /** A host of the new project. */
 export interface NewHost {
@@ -28,7 +29,6 @@ export function inventoryText(
 ): string {
   const group = (name: string, hosts: readonly NewHost[]): string =>
     stringify({ [name]: { hosts: Object.fromEntries(hosts.map((host) => [host.name, hostVars(host)])) } });
-  const { kubernetes_version } = ClusterSettings.parse({});
   return [
     '# The hosts of the cluster. "hlb inventory --graph" shows what hlb reads here.\n',
     group('control_plane', controlPlanes),
@@ -36,7 +36,9 @@ export function inventoryText(
     group('workers', workers),
     '\n',
     ...(balancers.length === 0 ? [] : [group('balancers', balancers), '\n']),
-    stringify({ all: { vars: { ...connection, cluster_name: clusterName, kubernetes_version } } }),
+    stringify({
+      all: { vars: { ...connection, cluster_name: clusterName, kubernetes_version: versionOfNewClusters } },
+    }),
     '\n    # Examples of common settings. "hlb doc settings" lists all of them, with their defaults.\n',
     ...[...settings.values()].flatMap(({ name, example, description }) =>
       example === undefined ? [] : ['\n', ...wrapped(description), `    # ${name}: ${example}\n`],

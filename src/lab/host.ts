@@ -70,7 +70,7 @@ for word; do
   [ "$before" != --bundle ] || sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/' "$word/config.json"
   before=$word
 done
-exec /usr/sbin/runc "$@"
+PATH=/usr/local/bin:/usr/sbin:/usr/bin:$PATH exec runc "$@"
 `;
 
 /**

@@ -31,7 +31,7 @@ export function labUp(options: LabUpOptions, io: LabIo): Promise<Result<LabUpDon
     // The files of hosts, images and packages are for other users too, and dpkg-deb refuses a private folder.
     const umask = process.umask(0o022);
     try {
-      await ensureRequirements(io);
+      await ensureRequirements(io, options.rhelLike);
       return await nspawnUp(normal, io);
     } finally {
       process.umask(umask);
@@ -177,6 +177,7 @@ function checkOptions(options: LabUpOptions): void {
     '--k8s-version': (options.k8sVersions ?? []).length > 0,
     '--k8s-dir': (options.k8sDirs ?? []).length > 0,
     '--debian': options.debian !== undefined,
+    '--rhel-like': options.rhelLike === true,
     '--second-interface': options.secondInterface === true,
     '--proxy': options.proxy === true,
   };
@@ -186,6 +187,7 @@ function checkOptions(options: LabUpOptions): void {
       throw problem('lab/bad-options', `${found.join(' and ')} cannot be used with ${other}`, 'Leave one of them out');
   };
   if (options.provider === 'vagrant')
-    refuse('--provider vagrant', ['--doubles', '--debian', '--second-interface', '--proxy']);
+    refuse('--provider vagrant', ['--doubles', '--debian', '--rhel-like', '--second-interface', '--proxy']);
+  if (given['--rhel-like']) refuse('--rhel-like', ['--doubles', '--debian']);
   if (given['--doubles']) refuse('--doubles', ['--k8s-version', '--k8s-dir', '--proxy']);
 }

@@ -2,10 +2,13 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bridgesOf, ensureBridge, removeBridges } from './bridge.ts';
 import { labProcesses, machineCgroups, removeCgroups } from './cgroups.ts';
+import { imageVersions } from './double-names.ts';
 import { knownHost, makeHost, startHost } from './host.ts';
 import { inventoryPath, removeInventory, varsPath, writeInventory } from './inventory.ts';
 import { withLock } from './lock.ts';
 import { mirrorName, startMirror, waitForMirror } from './mirror/mirror.ts';
+import { proxyPort } from './mirror/settings.ts';
+import { signingFingerprint } from './mirror/repository.ts';
 import { mountsBelow, unmountBelow } from './mounts.ts';
 import type { LabIo, LabName, LabUpOptions } from './options.ts';
 import { addParts, gatherParts, type Parts } from './parts.ts';
@@ -84,6 +87,7 @@ function checkUnchanged(state: LabState, options: LabUpOptions): void {
     options.doubles === true && !hasDoubles(state) && 'real Kubernetes',
     asksForKubernetes && hasDoubles(state) && 'test doubles',
     (options.debian ?? state.debian) !== state.debian && `Debian ${state.debian}`,
+    options.rhelLike === true && !state.rhelLike && 'apt instead of dnf',
     options.secondInterface === true && !state.secondInterface && 'no second interface',
     options.proxy === true && !state.proxy && 'no proxy',
   ].filter((one) => one !== false);
@@ -101,6 +105,7 @@ function claim(places: LabPlaces, options: LabUpOptions, parts: Parts): LabState
   const state: LabState = {
     image: parts.image,
     debian: options.debian ?? 12,
+    rhelLike: options.rhelLike ?? false,
     secondInterface: options.secondInterface ?? false,
     proxy: options.proxy ?? false,
     versions: parts.releases.map(({ version }) => version),
@@ -162,6 +167,7 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
     version === undefined
       ? // The doubles are installed already, and run no pods.
         {
+          kubernetes_version: imageVersions[0],
           kubernetes_packages: false,
           network_plugin: 'none',
           kube_proxy: false,
@@ -169,6 +175,7 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
         }
       : {
           kubernetes_version: version,
+          kubernetes_key_fingerprints: [signingFingerprint(files.mirror)],
           pod_subnet: labSubnets.pods,
           service_subnet: labSubnets.services,
           // nf_conntrack_max belongs to the machine, and kube-proxy ends if it cannot raise it.
@@ -183,11 +190,13 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
       ansible_ssh_common_args: `-o UserKnownHostsFile=${files.knownHosts}`,
       ...kubernetes,
       cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
+      // The hosts have the cgroups of the machine, and every image of etcd that the lab builds contains the same one.
+      allow_unsupported: ['cgroup', 'etcd'],
       kubelet_config: { localStorageCapacityIsolation: false },
       // A container cannot load modules, so those of the machine's kernel are used.
       node_kernel_modules: [],
+      ...(state.proxy ? { http_proxy: `http://${labNetwork(state.index).mirror}:${proxyPort}` } : {}),
       vip_address: labNetwork(state.index).vip,
-      vip_interface: 'host0',
     },
   });
 }

@@ -23,6 +23,8 @@ export interface LabUpOptions extends LabName {
   readonly k8sDirs?: readonly string[];
   /** Default: 12. */
   readonly debian?: DebianRelease;
+  /** Gives the hosts dnf, rpm, firewalld and the name of Rocky Linux. */
+  readonly rhelLike?: boolean;
   /** Gives each host a second interface, which has the default route. */
   readonly secondInterface?: boolean;
   /** Lets hosts reach packages and images only through an HTTP proxy. */

@@ -15,6 +15,7 @@ import type { LabIo, LabUpOptions } from './options.ts';
 import { type LabFiles, labPlaces } from './places.ts';
 import { LabProblem } from './problem.ts';
 import { recipeOf } from './recipe.ts';
+import { rhelLikeRecipe } from './rhel-like.ts';
 import { hasDoubles, type LabState } from './state.ts';
 
 /** The folders of the cache from which a lab is created. */
@@ -35,7 +36,12 @@ export interface Parts {
 export async function gatherParts(options: LabUpOptions, before: LabState | undefined, io: LabIo): Promise<Parts> {
   const places = labPlaces(io.env);
   const imageFor = async (doubles: boolean): Promise<string> =>
-    before?.image ?? hostImage(places, recipeOf(options.debian ?? 12, doubles), io.say);
+    before?.image ??
+    hostImage(
+      places,
+      options.rhelLike === true && !doubles ? rhelLikeRecipe() : recipeOf(options.debian ?? 12, doubles),
+      io.say,
+    );
   const withDoubles = async (): Promise<Parts> => {
     const runtime = await doublesRuntime(places);
     const [image, tree] = await both(imageFor(true), debianTree(places));
@@ -54,7 +60,7 @@ async function both<A, B>(first: Promise<A>, second: Promise<B>): Promise<readon
 
 /** Returns `undefined` if the options leave the choice to the lab and no Kubernetes is to be had. */
 async function kubernetesParts(
-  { name, k8sDirs = [], k8sVersions = [], proxy }: LabUpOptions,
+  { name, k8sDirs = [], k8sVersions = [], proxy, rhelLike }: LabUpOptions,
   before: LabState | undefined,
   io: LabIo,
 ): Promise<Omit<Parts, 'image'> | undefined> {
@@ -70,7 +76,7 @@ async function kubernetesParts(
       if (!offered.includes(version) && !found.some((one) => one.version === version))
         found.push(await findRelease(version, io));
   } catch (error) {
-    const needsKubernetes = chosen || proxy === true || before !== undefined;
+    const needsKubernetes = chosen || proxy === true || rhelLike === true || before !== undefined;
     if (needsKubernetes || !(error instanceof LabProblem) || error.diagnostic.code !== 'lab/no-kubernetes') throw error;
     io.say(error.message);
     io.say(`The lab "${name}" runs test doubles instead, which run no pods. Install micromamba, or give --k8s-dir`);

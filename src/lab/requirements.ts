@@ -20,6 +20,11 @@ const needed: readonly { readonly has: string; readonly package: string }[] = [
   { has: '/usr/share/keyrings/debian-archive-keyring.gpg', package: 'debian-archive-keyring' },
 ];
 
+const neededForRpm: typeof needed = [
+  { has: 'rpmsign', package: 'rpm' },
+  { has: 'createrepo_c', package: 'createrepo-c' },
+];
+
 export interface LabRequirements {
   readonly linux: boolean;
   readonly root: boolean;
@@ -33,13 +38,13 @@ export function findProgram(name: string, { env }: Pick<LabIo, 'env'>): string |
   return dirs.map((dir) => join(dir, name)).find((path) => existsSync(path));
 }
 
-export function labRequirements(io: Pick<LabIo, 'env'>): LabRequirements {
+export function labRequirements(io: Pick<LabIo, 'env'>, withRpm = false): LabRequirements {
   const isThere = (what: string): boolean =>
     what.startsWith('/') ? existsSync(what) : findProgram(what, io) !== undefined;
   return {
     linux: process.platform === 'linux',
     root: process.getuid?.() === 0,
-    missing: needed.filter(({ has }) => !isThere(has)).map((one) => one.package),
+    missing: [...needed, ...(withRpm ? neededForRpm : [])].filter(({ has }) => !isThere(has)).map((one) => one.package),
   };
 }
 
@@ -72,8 +77,8 @@ export function lackOf({ linux, root, missing }: LabRequirements, canInstall: bo
 }
 
 /** Prepares this machine for the nspawn provider. Installs missing packages, or throws if that is not possible. */
-export async function ensureRequirements(io: LabIo): Promise<void> {
-  const requirements = labRequirements(io);
+export async function ensureRequirements(io: LabIo, withRpm = false): Promise<void> {
+  const requirements = labRequirements(io, withRpm);
   const { missing } = requirements;
   const canInstall = missing.length === 0 || (await run('sh', ['-c', 'command -v apt-get'])).code === 0;
   const lack = lackOf(requirements, canInstall);

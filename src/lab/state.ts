@@ -18,6 +18,7 @@ const LabState = z.strictObject({
   /** The root file system that all hosts share. */
   image: z.string(),
   debian: z.literal([12, 13]),
+  rhelLike: z.boolean().default(false),
   secondInterface: z.boolean(),
   proxy: z.boolean(),
   /** The versions of Kubernetes that the mirror offers, such as "v1.34.3", the cluster's first. None with test doubles. */

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { DataObject, JsonObject } from '../core/value.ts';
 import { attempt } from '../python/error.ts';
 import type { Change, ChangeOutcome } from '../host/change.ts';
-import type { FactOf, Observation } from '../host/observation.ts';
+import type { CommandQuery, FactOf, Observation } from '../host/observation.ts';
 import type { Effect } from './effect.ts';
 import type { Inputs, Need } from './need.ts';
 
@@ -26,6 +26,39 @@ export interface Context {
   readonly verbosity: number;
   /** Seconds since the epoch, for the names of backups and the ages of caches. */
   readonly now: number;
+  /** Set if nothing registers or prints the result. A module may then leave out checksums that cost a pass over a file. */
+  readonly unread?: boolean | undefined;
+  /** Set for a bridged module. */
+  readonly bridged?: BridgedContext | undefined;
+}
+
+export interface BridgedContext {
+  /** The `ansible_python_interpreter` of the host that the task works on; undefined to search for one. */
+  readonly python: string | undefined;
+  /** The value of `Bridged.interpreterVariable` there. */
+  readonly interpreter: string | undefined;
+  /** Set by `no_log`. */
+  readonly hidden: boolean;
+}
+
+/** What the engine must know about a module of Ansible, which decides and changes on the host. */
+export interface Bridged {
+  /** The module's file on the controller. */
+  readonly path: string;
+  /** The names by which `module_defaults` reaches it, such as `group/docker`. */
+  readonly groups: readonly string[];
+  /** True if its result may have `ansible_facts`. */
+  readonly setsFacts: boolean;
+  /** True if it changes nothing in check mode, so that it can run then. */
+  readonly knowsCheckMode: boolean;
+  /** The variable that replaces the first line of a script, such as `ansible_bash_interpreter`. */
+  readonly interpreterVariable: string | undefined;
+  /** The Python of the operator's Ansible, which the implicit localhost uses. */
+  readonly controllerPython: string | undefined;
+  /** Returns a question whose exit code is 0 if the host has a Python for the module. */
+  readonly askForPython: (python: string | undefined) => CommandQuery;
+  /** Returns the message for a host that has none. */
+  readonly noPython: (python: string | undefined) => string;
 }
 
 export type Plan =
@@ -96,6 +129,8 @@ export interface ModuleDefinition<Params> {
   readonly name: string;
   /** Ansible's fully qualified names of the module, such as `ansible.builtin.copy`. */
   readonly aliases?: readonly string[];
+  /** The group of kubernetes.core by which `module_defaults` may name the module, as in `group/kubernetes.core.k8s`. */
+  readonly actionGroup?: 'k8s' | 'helm';
   readonly summary: string;
   /** One task each, in YAML. Tests parse and check them. */
   readonly examples: readonly string[];
@@ -133,6 +168,11 @@ export interface ModuleDefinition<Params> {
     inputs: Inputs,
     context: Context,
   ): DataObject;
+  /**
+   * Says what a long detached change waits for, from the last line that it has written to stderr. Undefined stands for the
+   * summary of the change.
+   */
+  waitsFor?(params: Params, lastError: string): string | undefined;
   /** Returns the interim state that the task begins or ends; undefined if it does neither. */
   interim?(params: Params): Interim | undefined;
   /** Lists what the plan disrupts. Default: `nothing`. */
@@ -157,8 +197,15 @@ export interface ModuleDefinition<Params> {
    * changes, everything after it is unknown. Default: false.
    */
   readonly farReaching?: boolean;
+  /**
+   * False if the module talks only to its host and to the cluster. Its programs then run without the host's variables of
+   * proxies; the `environment` of the task still applies. Default: true, but false in the group `kubernetes`.
+   */
+  readonly downloads?: boolean;
   /** Allows the engine to fuse tasks of this module with their neighbours into one group. Default: false. */
   readonly fuses?: boolean;
+  /** Set for a module of Ansible that `ansible_modules` brings. */
+  readonly bridged?: Bridged;
 }
 
 /** A module with its parameter type erased, for registries. */

@@ -15,7 +15,7 @@ export interface ClusterHost {
   readonly get: (variable: string) => Json | undefined;
 }
 
-/** The whole inventory, regardless of `--limit` and the batch. */
+/** The whole inventory, regardless of `--limit` and the batch, or the part of it that a guard's `concerns` names. */
 export interface Cluster {
   readonly hosts: readonly ClusterHost[];
   /** Returns the names of the hosts that match a pattern such as `control_plane:workers`. */
@@ -83,6 +83,8 @@ export interface GuardVerdict {
   readonly message: string;
   /** How to resolve a refusal. */
   readonly help?: string;
+  /** Set if the verdict is a pass only because the operator has accepted that the API is down meanwhile. */
+  readonly downtime?: true;
   /** The same numbers in machine-readable form. */
   readonly numbers: JsonObject;
 }
@@ -99,10 +101,17 @@ export interface GuardDefinition<Params> {
   readonly examples: readonly string[];
   /** A strict object with a description for each field, as for modules. */
   readonly params: z.ZodObject & z.ZodType<Params>;
+  /** True if the operator says what the guard asks, which may be behind the host's proxy. Other guards never use it. */
+  readonly downloads?: true;
   /** The host variables that the guard reads. */
   readonly variables: readonly string[];
   /**
-   * Lists the observations for each host of the whole cluster, not only of the batch. Called again with the new
+   * Returns the hosts whose answers a verdict on this work needs, or `all`. `observe` and `verdict` then get a cluster of
+   * only these hosts. The snapshot is the latest one of all hosts. Absent if the guard always needs the whole cluster.
+   */
+  concerns?(params: Params, situation: Omit<Situation, 'moment'>): readonly string[] | 'all';
+  /**
+   * Lists the observations for each host of the cluster, not only of the batch. Called again with the new
    * snapshot while it names new ones, at most 4 rounds. The observations of one host and round take one round trip.
    * Pure.
    */

@@ -14,6 +14,8 @@ export type Need =
       readonly src: string;
       /** Set to false to keep an Ansible Vault file encrypted. By default it is decrypted. */
       readonly decrypt?: false;
+      /** Set if the module reads the content. Otherwise a large file is only a handle for the upload. */
+      readonly inMemory?: true;
     }
   /** A file, or a directory with everything below it. */
   | {
@@ -24,6 +26,12 @@ export type Need =
       readonly followLinks?: false;
       /** Files and folders to skip without reading them. */
       readonly leaveOut?: TreeFilter;
+      /** Set to true to get an empty directory instead of an error if nothing is there. */
+      readonly mayBeAbsent?: true;
+      /** A file below the directory whose content is given as bytes, however large it is. */
+      readonly withBytes?: string;
+      /** Set if the plan depends on `sha1` or `md5`. */
+      readonly checksums?: true;
     }
   /** A `.j2` file rendered with the task's variables. */
   | { readonly kind: 'template'; readonly src: string; readonly options: TemplateOptions }
@@ -71,8 +79,9 @@ export interface FileInput {
   /** Permission bits of the file on the controller. */
   readonly mode: number;
   readonly content: Content;
-  readonly sha1: string;
-  readonly md5: string;
+  /** Both are absent for a large file if `Context.unread` is set, unless the need has `checksums`. */
+  readonly sha1?: string | undefined;
+  readonly md5?: string | undefined;
 }
 /** The time and the owners of a file of the controller. */
 export interface Origin {

@@ -259,6 +259,12 @@ export function mode(options: { readonly preserve?: boolean } = {}) {
   return kind(schema, { kind: 'mode' });
 }
 
+/** A mode that many playbooks give as `true`, taking it for a switch. That leaves the bits as they would be without it. */
+export function modeOrSwitch() {
+  const schema = z.preprocess((value) => (typeof value === 'boolean' ? 'u+' : value), mode({ preserve: true }));
+  return kind(schema, { kind: 'mode' });
+}
+
 /** The result of a bare expression. Mark the field with `{ expression: true }`. */
 export interface Evaluated {
   readonly expression: string;

@@ -1,18 +1,22 @@
 const bsd = 'It is for systems that hlb does not manage';
 const connection = 'The host sends requests with curl or wget; set this in their own configuration';
-const attributes = "hlb does not set a file system's own attributes; use chattr with the command module";
+const attributes = 'Set them in a task of the file module after this one';
 const vault = 'Files of the controller are always decrypted where they are encrypted';
 const local = 'hlb uses the tools of shadow, which always write local accounts';
 const internal = "It is internal to Ansible's module";
 const ranges = 'Name the number itself with uid or gid, or set the range in /etc/login.defs';
+const basic = 'Kubernetes has had no basic authentication since 1.19; use api_key or a kubeconfig';
+const cluster = {
+  password: basic,
+  persist_config: 'kubectl decides itself whether to save a refreshed token',
+  proxy_headers: 'Put the user and the password into the URL of proxy',
+  username: basic,
+};
 
 /** Parameters of Ansible's modules that hlb does not support, with the reason or an alternative. */
 const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   apt: { policy_rc_d: 'Write /usr/sbin/policy-rc.d with the copy module before, and remove it after' },
-  archive: { attributes },
-  assemble: { attributes, decrypt: vault },
-  blockinfile: { attributes },
-  copy: { attributes },
+  assemble: { decrypt: vault },
   dnf: {
     download_dir: 'hlb installs packages; use dnf download with the command module',
     download_only: 'hlb installs packages; use dnf download with the command module',
@@ -21,7 +25,6 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     update_only: 'Name only packages that package_facts found',
     validate_certs: 'Use sslverify, which is for repositories',
   },
-  file: { attributes },
   find: {
     checksum_algorithm: 'Checksums are SHA-1; use the stat module for others',
     encoding: 'Contents are read as UTF-8',
@@ -30,7 +33,6 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     mode: 'Choose among the results by their mode, with selectattr',
   },
   get_url: {
-    attributes,
     ciphers: connection,
     client_cert: connection,
     client_key: connection,
@@ -50,11 +52,13 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     verify_commit: 'Verify with git verify-commit, by the command module',
   },
   group: { gid_max: ranges, gid_min: ranges, local },
-  ini_file: { attributes },
   iptables: { numeric: 'hlb checks each rule with iptables and resolves no names' },
-  lineinfile: { attributes },
+  k8s: {
+    ...cluster,
+    append_hash: 'Put a hash into the name yourself, with the filter hash',
+  },
+  k8s_info: cluster,
   mount: { opts_no_log: 'Write no_log: true beside the module, which hides all that the task says' },
-  replace: { attributes },
   script: { decrypt: vault },
   setup: { fact_path: 'Local facts are read from /etc/ansible/facts.d' },
   synchronize: {
@@ -65,7 +69,6 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     link_dest: 'hlb writes every file separately; create links with the file module and state: hard',
   },
   systemd: { force: 'Remove the link that is in the way with the file module' },
-  template: { attributes },
   unarchive: { attributes, io_buffer_size: 'hlb unpacks with tar or unzip, which need no buffer size' },
   uri: {
     attributes,

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { defineModule } from './define.ts';
 
 /**
- * Stands in for a module that does not exist or is not named, so that the rest of its task is checked as well. A playbook
- * with such a task has errors and never runs.
+ * Stands in for a module that does not exist or is not named, so that the rest of its task is checked as well. Such a
+ * task has `errors`, and fails before it calls its module.
  */
 export const unknownModule = defineModule({
   name: 'unknown',

@@ -31,18 +31,22 @@ import synchronize from './files/synchronize.ts';
 import tempfile from './files/tempfile.ts';
 import template from './files/template.ts';
 import unarchive from './files/unarchive.ts';
+import apiserver_names from './kubernetes/apiserver_names.ts';
 import apiserver_restart from './kubernetes/apiserver_restart.ts';
 import balancer_migration from './kubernetes/balancer_migration.ts';
 import balancer_stand_in from './kubernetes/balancer_stand_in.ts';
 import cluster_check from './kubernetes/cluster_check.ts';
+import cluster_endpoint from './kubernetes/cluster_endpoint.ts';
 import cluster_findings from './kubernetes/cluster_findings.ts';
 import cluster_info from './kubernetes/cluster_info.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
+import cluster_survey from './kubernetes/cluster_survey.ts';
 import container_image from './kubernetes/container_image.ts';
+import containerd from './kubernetes/containerd.ts';
 import cluster_config from './kubernetes/cluster_config.ts';
 import crictl_wait from './kubernetes/crictl_wait.ts';
 import due from './kubernetes/due.ts';
-import endpoint_configmaps from './kubernetes/endpoint_configmaps.ts';
+import endpoint_users from './kubernetes/endpoint_users.ts';
 import encrypted_secrets from './kubernetes/encrypted_secrets.ts';
 import encryption_config from './kubernetes/encryption_config.ts';
 import encryption_info from './kubernetes/encryption_info.ts';
@@ -53,9 +57,15 @@ import etcd_member from './kubernetes/etcd_member.ts';
 import etcd_snapshot from './kubernetes/etcd_snapshot.ts';
 import haproxy_config from './kubernetes/haproxy_config.ts';
 import haproxy_server from './kubernetes/haproxy_server.ts';
-import kube_apply from './kubernetes/kube_apply.ts';
+import helm from './kubernetes/helm.ts';
+import helm_repository from './kubernetes/helm_repository.ts';
+import host_packages from './kubernetes/host_packages.ts';
+import k8s from './kubernetes/k8s.ts';
+import k8s_info from './kubernetes/k8s_info.ts';
 import kube_node from './kubernetes/kube_node.ts';
+import kube_packages from './kubernetes/kube_packages.ts';
 import kube_wait from './kubernetes/kube_wait.ts';
+import kubeadm_attempt from './kubernetes/kubeadm_attempt.ts';
 import kubeadm_certs from './kubernetes/kubeadm_certs.ts';
 import kubeadm_config from './kubernetes/kubeadm_config.ts';
 import kubeadm_init from './kubernetes/kubeadm_init.ts';
@@ -68,13 +78,27 @@ import kubelet_info from './kubernetes/kubelet_info.ts';
 import kubelet_standalone from './kubernetes/kubelet_standalone.ts';
 import labels_and_taints from './kubernetes/labels_and_taints.ts';
 import machine_findings from './kubernetes/machine_findings.ts';
+import rollout_check from './kubernetes/rollout_check.ts';
+import upgrade_step from './kubernetes/upgrade_step.ts';
+import upgrade_steps from './kubernetes/upgrade_steps.ts';
 import machine_info from './kubernetes/machine_info.ts';
 import network_proof from './kubernetes/network_proof.ts';
+import node_endpoint from './kubernetes/node_endpoint.ts';
+import node_identity from './kubernetes/node_identity.ts';
 import node_info from './kubernetes/node_info.ts';
 import node_network from './kubernetes/node_network.ts';
 import node_operation from './kubernetes/node_operation.ts';
+import node_prerequisites from './kubernetes/node_prerequisites.ts';
+import node_service from './kubernetes/node_service.ts';
+import node_system from './kubernetes/node_system.ts';
 import node_wait from './kubernetes/node_wait.ts';
+import package_restarts from './kubernetes/package_restarts.ts';
+import package_updates from './kubernetes/package_updates.ts';
+import offline_files from './kubernetes/offline_files.ts';
+import offline_images from './kubernetes/offline_images.ts';
 import pod_network from './kubernetes/pod_network.ts';
+import port_check from './kubernetes/port_check.ts';
+import port_findings from './kubernetes/port_findings.ts';
 import static_pod from './kubernetes/static_pod.ts';
 import get_url from './net/get_url.ts';
 import uri from './net/uri.ts';
@@ -124,7 +148,9 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     cluster_findings,
     cluster_info,
     cluster_membership,
+    cluster_survey,
     container_image,
+    containerd,
     cluster_config,
     crictl_wait,
     due,
@@ -139,11 +165,20 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     haproxy_config,
     balancer_migration,
     balancer_stand_in,
-    endpoint_configmaps,
+    apiserver_names,
+    cluster_endpoint,
+    endpoint_users,
+    node_endpoint,
     haproxy_server,
-    kube_apply,
+    helm,
+    helm_repository,
+    host_packages,
+    k8s,
+    k8s_info,
     kube_node,
+    kube_packages,
     kube_wait,
+    kubeadm_attempt,
     kubeadm_certs,
     kubeadm_config,
     kubeadm_init,
@@ -156,15 +191,28 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     kubelet_standalone,
     labels_and_taints,
     machine_findings,
+    rollout_check,
+    upgrade_step,
+    upgrade_steps,
     machine_info,
     network_proof,
+    node_identity,
     node_info,
     node_network,
     node_operation,
+    node_prerequisites,
+    node_service,
+    node_system,
     node_wait,
+    package_restarts,
+    package_updates,
+    offline_files,
+    offline_images,
     pod_network,
+    port_check,
+    port_findings,
     static_pod,
-  ],
+  ].map((module) => ({ downloads: false, ...module })),
   files: [
     archive,
     assemble,

@@ -22,6 +22,11 @@ export const checkCodes = {
     explanation:
       'hlb knows the fields of a registered result, since every module declares them, and those of a variable with a literal value. None of the possible values has this field.',
   },
+  'playbook/ungathered-fact': {
+    title: 'A fact of Ansible that hlb does not gather',
+    explanation:
+      'Ansible runs a further program for this fact, such as vgs or ethtool. hlb leaves it out, so a task that reads it fails, and `default` or `is defined` would take the other branch. Run the program with the command module and register its output.',
+  },
   'playbook/unknown-handler': {
     title: 'notify names a handler that is not there',
     explanation:
@@ -30,7 +35,12 @@ export const checkCodes = {
   'playbook/unknown-host-pattern': {
     title: 'hosts names an unknown host or group',
     explanation:
-      'The pattern is neither a host nor a group of the inventory, and no task before could have added it: the play would run on no host. Behind "!" it is only a warning, as there is nothing to leave out.',
+      'The pattern is neither a host nor a group of the inventory, and no task before could have added it. This is a warning, and a play without hosts is skipped, as in Ansible. It is an error if the name is one typo away from a host or a group.',
+  },
+  'playbook/unchecked-file': {
+    title: 'A file that the check could not read',
+    explanation:
+      'The name of the file or role depends on a fact, a result or a command, and too little of it is literal to find the files that it can stand for. hlb reads the file when a host gets there, possibly after changes. A literal folder and ending, as in `tasks/{{ name }}.yml`, let the check read all candidates.',
   },
   'playbook/unknown-group': {
     title: 'A group that the inventory does not have',

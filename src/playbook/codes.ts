@@ -48,7 +48,7 @@ export const playbookCodes = {
   'playbook/unknown-module': {
     title: 'A module that hlb does not have',
     explanation:
-      'The key is neither a keyword nor a module of hlb. Names with a collection such as `ansible.builtin.copy` work for the modules that hlb has; for what it does not have, use command or shell. In a file that include_tasks or include_role brings under a condition it is a warning, and the task fails where a host comes to it.',
+      'The key is neither a keyword nor a module of hlb. Names with a collection such as `ansible.builtin.copy` work for the modules that hlb has; with `ansible_modules: true` in hlb.yml, the others come from your own Ansible, unless they need an action plugin. If no host certainly runs the task it is a warning, and a host that does fails there.',
   },
   'playbook/misplaced-parameter': {
     title: 'A parameter is beside its module',

@@ -77,12 +77,14 @@ const controlRules: Rules<Loop['control']> = {
   pause: term('item'),
   extended: nothing,
   allItems: nothing,
+  parallel: nothing,
   breakWhen: formulas('after'),
 };
 
 const keywordRules: Rules<Keywords> = {
   when: formulas('item'),
   tags: nothing,
+  collections: nothing,
   become: term('item'),
   becomeUser: term('item'),
   becomeMethod: term('item'),
@@ -122,6 +124,7 @@ const taskRules: Rules<Task> = {
   file: nothing,
   action: nothing,
   module: nothing,
+  errors: nothing,
   args: (args) => terms('item')(args.kind === 'dynamic' ? [args.term] : [...args.entries.values()]),
   loop: (loop) => readsBy(loopRules, loop),
   register: nothing,

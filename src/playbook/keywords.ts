@@ -165,7 +165,12 @@ export const keywords: readonly Keyword[] = [
   keyword('diff', everywhere, 'boolean', 'Show what changes inside of files.'),
   keyword('no_log', everywhereAndInclude, 'boolean', 'Keep arguments and results out of every output.'),
   keyword('timeout', everywhereAndInclude, 'integer', 'Seconds until the task is ended and fails.'),
-  keyword('collections', everywhereAndInclude, 'literal-texts', 'Accepted for compatibility: modules are built in.'),
+  keyword(
+    'collections',
+    everywhereAndInclude,
+    'literal-texts',
+    'With `ansible_modules`, the collections in which short names of modules are searched.',
+  ),
   keyword('debugger', everywhereAndInclude, 'refused', 'a run cannot stop for a debugger'),
 ];
 

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
+import type { BridgedTask } from './check/bridged.ts';
 import { checkPlaybooks } from './check/check.ts';
 import { createLoading, type LoadOptions } from './loading.ts';
 import { readPlaybook } from './read/playbook.ts';
@@ -8,10 +9,15 @@ export interface LoadedPlaybooks {
   readonly playbooks: readonly Playbook[];
   /** The findings in all files that were read. If one of them is an error, nothing may run. */
   readonly diagnostics: readonly Diagnostic[];
+  readonly bridged: readonly BridgedTask[];
 }
 
 /** Reads playbooks and everything they import, and runs all checks that are possible before a run. */
 export function loadPlaybooks(paths: readonly string[], options: LoadOptions): LoadedPlaybooks {
+  return options.bridge?.together(() => load(paths, options)) ?? load(paths, options);
+}
+
+function load(paths: readonly string[], options: LoadOptions): LoadedPlaybooks {
   const texts = new Map<string, string>();
   const readFile = (path: string): string | undefined => {
     const text = options.readFile(path);
@@ -20,6 +26,6 @@ export function loadPlaybooks(paths: readonly string[], options: LoadOptions): L
   };
   const loading = createLoading({ ...options, readFile });
   const playbooks = paths.map((path) => readPlaybook(loading, path));
-  checkPlaybooks(loading, playbooks, texts);
-  return { playbooks, diagnostics: loading.report.all() };
+  const bridged = checkPlaybooks(loading, playbooks, texts);
+  return { playbooks, diagnostics: loading.report.all(), bridged };
 }

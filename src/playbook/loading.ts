@@ -1,25 +1,29 @@
-import type { Diagnostic } from '../core/diagnostic.ts';
+import { type Diagnostic, ifReached } from '../core/diagnostic.ts';
 import type { Source } from '../core/source.ts';
 import type { Compiled, Template } from '../expr/api.ts';
 import type { Inventory } from '../inventory/model.ts';
 import type { GuardRegistry } from '../module/guard.ts';
-import type { Registry } from '../module/registry.ts';
+import type { Bridge, Registry } from '../module/registry.ts';
 import type { Variables } from '../vars/term.ts';
 import { type Decrypt, isVaultText } from '../vars/vault.ts';
 import type { YamlNode } from '../yaml/node.ts';
 import { type ParsedYaml, parseYaml } from '../yaml/parse.ts';
 import type { Files } from './files.ts';
-import { createReport, type Report } from './read/report.ts';
+import { changingErrors, createReport, type Report } from './read/report.ts';
 
 /** The modules that a playbook can use. */
 export type Modules = Registry;
 
 export interface LoadOptions extends Files {
   readonly registry: Modules;
+  /** Set by `ansible_modules`. */
+  readonly bridge?: Bridge | undefined;
   /** Names of modules that exist but fail to load. Their errors were already reported. */
   readonly brokenModules?: readonly string[];
   /** If absent, checks that need an inventory (undefined variables, unknown host patterns) are skipped. */
   readonly inventory?: Inventory;
+  /** True if the hosts were named on the command line: an unknown name is an error then. */
+  readonly needsHosts?: boolean;
   /** Returns the names of playbooks that are found from every folder, for suggestions. */
   readonly commonPlaybooks?: () => readonly string[];
   /** Names of the variables given with `-e`. */
@@ -59,8 +63,8 @@ export interface Loading {
   readonly excusedHandlers: Set<string>;
   /** Missing files and roles. Any undefined name could have been defined in them. */
   readonly gaps: Set<string>;
-  /** Returns a reading for files that a run may never open. Their errors are not reported. */
-  readonly unreported: () => Loading;
+  /** Returns a reading for files that a run may never open. Their errors are reported as warnings. */
+  readonly ifRead: () => Loading;
 }
 
 export interface YamlFile {
@@ -69,11 +73,10 @@ export interface YamlFile {
   readonly root: YamlNode | undefined;
 }
 
-export function createLoading(options: LoadOptions): Loading {
-  const report = createReport();
+export function createLoading(options: LoadOptions, report = createReport()): Loading {
   const parsed = new Map<string, YamlFile | undefined>();
   const gaps = new Set<string>();
-  let unreported: Loading | undefined;
+  let ifRead: Loading | undefined;
   const locked = (source: Source): undefined => {
     const at = { source, start: 0, end: source.text.indexOf('\n') };
     const opened = options.decrypt?.(source.text, at);
@@ -106,7 +109,7 @@ export function createLoading(options: LoadOptions): Loading {
     excused: new Set(),
     excusedHandlers: new Set(),
     gaps,
-    unreported: () => (unreported ??= createLoading(options)),
+    ifRead: () => (ifRead ??= createLoading(options, changingErrors(report, ifReached))),
   };
 }
 

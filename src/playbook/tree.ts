@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../core/diagnostic.ts';
 import type { Location } from '../core/source.ts';
 import type { Value } from '../core/value.ts';
 import type { Expression } from '../expr/api.ts';
@@ -103,6 +104,8 @@ export interface Keywords {
   readonly delegateTo?: Term;
   readonly delegateFacts?: Term;
   readonly timeout?: Term;
+  /** The collections in which short names of bridged modules are searched. */
+  readonly collections?: readonly string[];
   /** Default arguments by module name, outermost first. */
   readonly moduleDefaults: readonly ReadonlyMap<string, Term>[];
   /** Variables of the enclosing blocks and of the task, outermost first. */
@@ -129,6 +132,8 @@ export interface Task extends Named {
   readonly action: string;
   readonly module: Module;
   readonly args: Args;
+  /** What is wrong with the module or its arguments. The task fails with it, unless it is skipped. */
+  readonly errors?: readonly Diagnostic[];
   readonly loop?: Loop;
   readonly register?: string;
   readonly until: readonly Expression[];
@@ -164,6 +169,7 @@ export interface Loop {
     | 'list'
     | 'dict'
     | 'fileglob'
+    | 'filetree'
     | 'sequence'
     | 'subelements'
     | 'nested'
@@ -192,6 +198,8 @@ export interface Loop {
     readonly extended: boolean;
     /** True if an extended loop also sets `ansible_loop.allitems`. */
     readonly allItems: boolean;
+    /** Whether items that are delegated to different hosts run at the same time. */
+    readonly parallel: boolean;
     readonly breakWhen: readonly Expression[];
   };
   readonly at: Location;
@@ -254,6 +262,8 @@ export interface Role {
   readonly name: string;
   /** The collection as `namespace.name`. */
   readonly collection?: string;
+  /** The `collections` of its meta/main.yml. */
+  readonly collections?: readonly string[];
   /**
    * Equal for uses that Ansible treats as duplicates. A host that has completed one skips the others, unless
    * `allowDuplicates` is set.
@@ -326,7 +336,10 @@ export type ArgumentType =
 
 export interface Rolling {
   readonly at: Location;
+  /** Hosts for which a condition is false take no part. */
+  readonly when: readonly Expression[];
   readonly batch: readonly Term[];
+  readonly zone?: Term;
   readonly spread?: Term;
   readonly maxFailed?: Term;
   readonly guards: readonly { readonly name: string; readonly args: Term | undefined; readonly at: Location }[];

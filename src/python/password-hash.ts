@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { hashSync } from 'bcryptjs';
 import { fail } from './error.ts';
 
 interface PasswordOptions {
@@ -6,6 +7,8 @@ interface PasswordOptions {
   readonly salt: string | undefined;
   readonly saltSize: number | undefined;
   readonly rounds: number | undefined;
+  /** The variant of bcrypt. */
+  readonly ident: string | undefined;
   readonly random: () => number;
   readonly spend: (steps: number) => void;
 }
@@ -57,26 +60,45 @@ const schemes: ReadonlyMap<string, Scheme> = new Map([
 ]);
 const alphabet = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
+const isBcrypt = (type: string): boolean => type === 'bcrypt' || type === 'blowfish';
+
+/** Returns the number of characters in a new salt. */
+export function saltSizeOf(type: string): number {
+  return isBcrypt(type) ? 22 : 16;
+}
+
 /**
- * Hashes a password with SHA-crypt, compatible with glibc and passlib. The default number of rounds is that of
+ * Hashes a password with SHA-crypt or bcrypt, compatible with glibc and passlib. The default number of rounds is that of
  * ansible-core.
  */
 export function passwordHash(password: string, options: PasswordOptions): string {
+  if (isBcrypt(options.type)) return bcrypt(password, options);
   const scheme = schemes.get(options.type);
   if (scheme === undefined)
     return fail(
       'value',
       `The kind of hash "${options.type}" is not offered`,
-      'Use sha512 or sha256; md5 and blowfish are not for new passwords',
+      'Use sha512, sha256 or bcrypt; md5 is not for new passwords',
     );
   const { rounds = scheme.rounds } = options;
   if (rounds < 1000 || rounds > 999_999_999)
     return fail('value', 'The number of rounds must be from 1,000 to 999,999,999');
-  const salt = options.salt ?? randomSalt(options.saltSize ?? 16, options.random);
+  const salt = options.salt ?? randomSalt(options.saltSize ?? saltSizeOf(options.type), options.random);
   if (!/^[./0-9A-Za-z]{0,16}$/.test(salt)) return fail('value', 'A salt has at most 16 of the characters ./0-9A-Za-z');
   options.spend(Math.ceil(rounds / 100));
   const hashed = crypt(Buffer.from(password, 'utf8'), Buffer.from(salt, 'ascii'), rounds, scheme);
   return `$${scheme.id}$${rounds === 5000 ? '' : `rounds=${rounds}$`}${salt}$${encoded(hashed, scheme)}`;
+}
+
+function bcrypt(password: string, options: PasswordOptions): string {
+  const { rounds = 12, ident = '2b' } = options;
+  if (rounds < 4 || rounds > 31) return fail('value', 'The number of rounds of bcrypt must be from 4 to 31');
+  if (!['2a', '2b', '2y'].includes(ident)) return fail('value', `The ident must be 2a, 2b or 2y, not "${ident}"`);
+  const salt = options.salt ?? randomSalt(options.saltSize ?? saltSizeOf(options.type), options.random);
+  if (!/^[./0-9A-Za-z]{22}$/.test(salt)) return fail('value', 'A salt of bcrypt has 22 of the characters ./0-9A-Za-z');
+  if (password.includes('\0')) return fail('value', 'A password for bcrypt cannot contain a NUL');
+  options.spend(2 ** rounds);
+  return hashSync(password, `$${ident}$${String(rounds).padStart(2, '0')}$${salt}`);
 }
 
 function randomSalt(size: number, random: () => number): string {

@@ -10,6 +10,7 @@ import { printable } from '../core/printable.ts';
 import { wrapped } from '../core/wrapped.ts';
 import { rowDetails, rowText, taskName } from './row-text.ts';
 import { createTaskRows, type TaskRow } from './task-rows.ts';
+import { waitText } from './wait-text.ts';
 import { warningText } from './warning-text.ts';
 
 /**
@@ -32,6 +33,7 @@ export function createFoldedLog(paint: Paint): FoldedLog {
   const rows = createTaskRows();
   const tasks = new Map<string, TaskStart>();
   const shownFailures = new Map<string, number>();
+  const waits = new Map<string, string>();
   const verdicts = new Map<string, string>();
   const retried = new Set<string>();
 
@@ -72,6 +74,11 @@ export function createFoldedLog(paint: Paint): FoldedLog {
             const text = paint('dim', `↻ ${name}retries on ${event.host}: ${printable(event.message)}`);
             return wrapped(text, '  ', paint);
           }
+          case 'host-wait': {
+            if (waits.get(event.host) === event.message) return [];
+            waits.set(event.host, event.message);
+            return wrapped(waitText(event, paint), '  ', paint);
+          }
           case 'guard-verdict': {
             if (verdicts.get(event.guard) === event.message) return [];
             verdicts.set(event.guard, event.message);
@@ -83,6 +90,7 @@ export function createFoldedLog(paint: Paint): FoldedLog {
           case 'item-result':
           case 'host-result':
           case 'api-backends':
+          case 'api-requests':
           case 'handler-not-run':
           case 'run-end':
             return [];

@@ -7,6 +7,7 @@ import { batchHeading, playHeading, skippedPlay, verdictText } from './folded-lo
 import { printable } from '../core/printable.ts';
 import { wrapped } from '../core/wrapped.ts';
 import { hostText, type ItemCounts, itemText } from './result-text.ts';
+import { waitText } from './wait-text.ts';
 import { warningText } from './warning-text.ts';
 
 export interface PrinterOptions {
@@ -60,6 +61,8 @@ export function createPrinter({ paint, verbosity }: PrinterOptions): Printer {
           const text = `retrying: [${event.host}] attempt ${event.attempt}, ${left} left: ${printable(event.message)}`;
           return [...heading(event.taskId), ...wrapped(paint('yellow', text), '  ', paint)];
         }
+        case 'host-wait':
+          return wrapped(waitText(event, paint), '  ', paint);
         case 'item-result': {
           const key = `${event.taskId} ${event.host}`;
           const { all, failed } = items.get(key) ?? { all: 0, failed: 0 };
@@ -80,6 +83,7 @@ export function createPrinter({ paint, verbosity }: PrinterOptions): Printer {
         case 'warning':
           return warningText(event, paint);
         case 'api-backends':
+        case 'api-requests':
         case 'handler-not-run':
         case 'run-end':
           return [];

@@ -3,6 +3,8 @@ import type { HostCounts } from '../core/events.ts';
 import type { Paint, Style } from '../core/paint.ts';
 import { placeText } from '../core/source.ts';
 import { textWidth } from '../core/width.ts';
+import { requestDetails, requestsText } from './api-requests.ts';
+import { lowestMarginText } from './backends.ts';
 import { counted, inOrder, someNames } from './counted.ts';
 import { durationText } from './duration.ts';
 import type { FailureGroup } from './failures.ts';
@@ -41,7 +43,13 @@ export function recapText(recap: Recap, options: RecapTextOptions): readonly str
       ...hostRows(recap.hosts, options),
       ...(options.everyHost ? slowestText(recap, paint) : []),
     ],
-    [...changesText(recap), ...marginText(recap), totals(recap, options.everyHost), ...nextText(recap, options)],
+    [
+      ...changesText(recap),
+      ...marginText(recap),
+      totals(recap, options.everyHost),
+      ...probeText(recap, paint),
+      ...nextText(recap, options),
+    ],
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
@@ -185,7 +193,13 @@ function changesText({ check, changedTasks }: Recap): readonly string[] {
 
 function marginText({ backends }: Recap): readonly string[] {
   const lowest = backends?.lowest;
-  return lowest === undefined ? [] : [`Lowest margin: ${counted(lowest.live, 'live API backend')} on ${lowest.node}`];
+  return lowest === undefined ? [] : [lowestMarginText(lowest)];
+}
+
+function probeText({ requests }: Recap, paint: Paint): readonly string[] {
+  if (requests === undefined) return [];
+  const figure = requestsText(requests);
+  return [...requestDetails(requests), requests.failed === 0 ? figure : paint('red', figure)];
 }
 
 function totals({ check, hosts, tasks, changed, durationMs, roundTrips }: Recap, withRoundTrips: boolean): string {

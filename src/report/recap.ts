@@ -1,4 +1,4 @@
-import type { Event, GuardVerdict, HandlerNotRun, HostCounts, RunEnd, TaskStart } from '../core/events.ts';
+import type { ApiFigures, Event, GuardVerdict, HandlerNotRun, HostCounts, RunEnd, TaskStart } from '../core/events.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { type Backends, createBackends } from './backends.ts';
 
@@ -20,6 +20,8 @@ export interface Recap {
   readonly roundTrips: number;
   readonly handlersNotRun: readonly HandlerNotRun[];
   readonly backends: Backends | undefined;
+  /** What the probe measured; undefined if it sent no request. */
+  readonly requests: ApiFigures | undefined;
   /** The verdicts that ended the run. */
   readonly refusals: readonly GuardVerdict[];
 }
@@ -40,6 +42,7 @@ export interface RecapGatherer {
 
 export function createRecap(): RecapGatherer {
   let check = false;
+  let requests: ApiFigures | undefined;
   const tasks = new Map<string, TaskStart>();
   const named = new Set<string>();
   const slowest = new Map<string, SlowTask>();
@@ -54,6 +57,7 @@ export function createRecap(): RecapGatherer {
       else if (event.type === 'play-start') for (const host of event.hosts) named.add(host);
       else if (event.type === 'task-start') tasks.set(event.taskId, event);
       else if (event.type === 'guard-verdict') verdicts.set(event.guard, event);
+      else if (event.type === 'api-requests') requests = event;
       else if (event.type === 'handler-not-run') handlersNotRun.push(event);
       else if (event.type === 'host-result') {
         const task = tasks.get(event.taskId);
@@ -82,6 +86,7 @@ export function createRecap(): RecapGatherer {
         roundTrips: sum('roundTrips'),
         handlersNotRun,
         backends: backends.seen(),
+        requests,
         refusals:
           exitCode === exitCodes.refused ? [...verdicts.values()].filter((one) => one.verdict === 'refuse') : [],
       };

@@ -37,6 +37,7 @@ export interface TaskRows {
  */
 export function createTaskRows(): TaskRows {
   let open: OpenRow[] = [];
+  /** Only the open rows: the results of a rollout over thousands of hosts would fill the memory. */
   const rowOf = new Map<string, OpenRow>();
   const tasks = new Map<string, TaskStart>();
   const hosts = new Set<string>();
@@ -46,6 +47,7 @@ export function createTaskRows(): TaskRows {
   function endAll(): readonly TaskRow[] {
     const over = open.filter((row) => row.results.length > 0);
     open = [];
+    rowOf.clear();
     return over;
   }
 
@@ -70,7 +72,7 @@ export function createTaskRows(): TaskRows {
    */
   function openRow(taskId: string): OpenRow | undefined {
     const row = rowOf.get(taskId);
-    if (row !== undefined && open.includes(row)) return row;
+    if (row !== undefined) return row;
     const task = tasks.get(taskId);
     return task === undefined ? undefined : add(task, [], true);
   }
@@ -98,6 +100,7 @@ export function createTaskRows(): TaskRows {
     if (!open.some(isOver)) return [];
     const over = open.filter(isOver);
     open = open.filter((one) => !isOver(one));
+    for (const [id, one] of rowOf) if (over.includes(one)) rowOf.delete(id);
     return over;
   }
 
@@ -126,8 +129,10 @@ export function createTaskRows(): TaskRows {
           return begin([]);
         case 'run-start':
         case 'intent':
+        case 'host-wait':
         case 'guard-verdict':
         case 'api-backends':
+        case 'api-requests':
         case 'handler-not-run':
         case 'warning':
           return [];

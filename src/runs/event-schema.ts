@@ -122,6 +122,7 @@ export const eventSchema: z.ZodType<Event> = z.discriminatedUnion('type', [
     hosts: texts,
     place,
   }),
+  z.object({ type: z.literal('host-wait'), at: number, host: text, message: text, seconds: number }),
   z.object({
     type: z.literal('host-retry'),
     at: number,
@@ -153,6 +154,18 @@ export const eventSchema: z.ZodType<Event> = z.discriminatedUnion('type', [
     type: z.literal('api-backends'),
     ...inPlay,
     nodes: z.array(z.object({ node: text, live: z.union([number, z.literal('unknown')]) })),
+  }),
+  z.object({
+    type: z.literal('api-requests'),
+    ...inPlay,
+    requests: number,
+    failed: number,
+    failedInDowntime: number,
+    failedAsBefore: number,
+    repeated: number,
+    slowestMs: number,
+    failures: z.array(z.object({ node: text, server: text, reason: text, count: number })),
+    withoutApi: texts,
   }),
   z.object({ type: z.literal('handler-not-run'), ...inPlay, name: text, hosts: texts, place }),
   z.object({

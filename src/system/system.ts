@@ -1,7 +1,8 @@
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { homedir } from 'node:os';
 import { isatty } from 'node:tty';
 import type { Clock, Random } from '../core/clock.ts';
+import type { Transport } from '../host/session.ts';
 import { systemClock } from './clock.ts';
 
 /** The machine that a command runs on. `main` creates it once and passes it down. */
@@ -22,6 +23,8 @@ export interface System {
   /** Sends SIGINT to this process. For code that reads the keyboard in raw mode, where Ctrl-C sends no signal. */
   readonly interrupt: () => void;
   readonly importFile: ImportFile;
+  /** Returns the way to the hosts, given the real one. Benchmarks record and simulate hosts with it. */
+  readonly network?: (real: Transport) => Transport;
   /** Ends the process immediately. */
   readonly exit: (code: number) => never;
 }
@@ -53,7 +56,8 @@ export function createSystem(process: NodeJS.Process, importFile: ImportFile): S
     cwd: process.cwd(),
     home: homeOf(),
     clock: systemClock,
-    random: Math.random,
+    // Templates draw passwords and salts from it.
+    random: () => randomInt(2 ** 47) / 2 ** 47,
     newRunId: () => {
       const now = systemClock.now();
       const time = new Date(now).toISOString().replaceAll(/[-:]|\.\d+Z/g, '');

@@ -172,7 +172,7 @@ export function shownChange(change: Change): Record<string, unknown> {
         ...(command.executable === undefined ? [] : [['executable', command.executable] as [string, unknown]]),
       ];
     }
-    if (key === 'guard' || key === 'predicts') return [];
+    if (key === 'guard' || key === 'predicts' || key === 'script') return [];
     if (change.kind === 'transaction' && Array.isArray(value)) return [[key, value.map(shownChange)]];
     return [[key, value]];
   });

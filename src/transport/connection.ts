@@ -155,8 +155,8 @@ export function createConnection(options: ConnectionOptions): Connection {
   return {
     host,
     roundTrips: () => roundTrips,
-    session: async (become) => {
-      const key = JSON.stringify(become ?? null);
+    session: async (become, purpose) => {
+      const key = JSON.stringify([become, purpose]);
       const known = sessions.get(key);
       if (known !== undefined) return ok(known);
       const session = createSession({
@@ -176,7 +176,7 @@ export function createConnection(options: ConnectionOptions): Connection {
       return ok(session);
     },
     upload: (from, path, signal, become) => upload(host, starter(become, signal), from, path, signal),
-    download: (path, signal, become) => download(host, starter(become, signal), path, signal),
+    download: (path, signal, become, into) => download(host, starter(become, signal), path, signal, into),
     forward: async (to) => {
       const open = await ready(undefined);
       return open.ok ? open.value.forward(to) : open;

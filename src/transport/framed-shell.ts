@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Clock } from '../core/clock.ts';
 import { createFrameScanner } from './frame-scanner.ts';
+import { createOutput, type Output } from './output.ts';
 import type { Pipe } from './pipe.ts';
 import { goodbyeText, preludeText, type Registration } from './shell-text.ts';
 
@@ -19,8 +20,10 @@ export interface Frame {
   readonly text: string;
   /** True if the step has no begin frames: it begins where the step before it ends. */
   readonly follows: boolean;
+  readonly mostBytes?: number | undefined;
   /** Called when the step starts on the host. `group` is undefined if it runs in the shell's own process group. */
   readonly onBegin: (group: number | undefined) => void;
+  readonly onWait?: ((lastError: string) => void) | undefined;
   /** Reports whether the step's result stops the run. `over` is true if the step was ended by its time limit. */
   readonly stops: (code: number, over: boolean) => boolean;
   readonly onEnd: (outcome: FrameOutcome) => void;
@@ -64,8 +67,8 @@ export interface FramedShell {
 
 interface Pending {
   readonly frame: Frame;
-  readonly stdout: Buffer[];
-  readonly stderr: Buffer[];
+  readonly stdout: Output;
+  readonly stderr: Output;
   begunAt: number | undefined;
   code: number;
   over: boolean;
@@ -91,8 +94,8 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
   const currentErr = (): Pending | undefined => pending.find((one) => !one.errEnded);
 
   const seenOf = (one: Pending) => ({
-    stdout: joined(one.stdout),
-    stderr: joined(one.stderr),
+    stdout: one.stdout.bytes(),
+    stderr: one.stderr.bytes(),
     durationMs: clock.monotonic() - (one.begunAt ?? clock.monotonic()),
   });
 
@@ -137,7 +140,10 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
       return true;
     }
     // The shell still waits for a detached step.
-    if (type === 'H') return true;
+    if (type === 'H') {
+      one.frame.onWait?.(rest.join(' '));
+      return true;
+    }
     if (type !== 'E' || !/^\d{1,3}$/.test(word)) return false;
     one.outEnded = true;
     one.code = Number(word);
@@ -241,8 +247,8 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
 function newPending(frame: Frame): Pending {
   return {
     frame,
-    stdout: [],
-    stderr: [],
+    stdout: createOutput(frame.mostBytes),
+    stderr: createOutput(frame.mostBytes),
     begunAt: undefined,
     code: 0,
     over: false,
@@ -250,12 +256,4 @@ function newPending(frame: Frame): Pending {
     errEnded: false,
     errBegun: frame.follows,
   };
-}
-
-const noBytes = Buffer.alloc(0);
-
-function joined(chunks: readonly Buffer[]): Buffer {
-  const [first] = chunks;
-  if (first === undefined) return noBytes;
-  return chunks.length === 1 ? first : Buffer.concat(chunks);
 }

@@ -123,7 +123,8 @@ function nameOf(become: Become | undefined): string {
 
 function becomeMessage(become: Become, host: string, stderr: string, code: string): string {
   const lines = withoutPrompts(stderr).trim().split('\n');
-  const line = lines.find((one) => one.startsWith(`${become.method}: `)) ?? lines.at(-1) ?? '';
+  const line =
+    lines.find((one) => one.replace(/^sudo-rs/, 'sudo').startsWith(`${become.method}: `)) ?? lines.at(-1) ?? '';
   const why = line === '' ? `it ended${code}` : `"${line.trim()}"`;
   return `${become.method} on "${host}" did not become "${become.user}": ${why}`;
 }
@@ -140,5 +141,5 @@ function becomeHelp(become: Become, stderr: string, reported: boolean): string |
 
 /** Removes hlb's own password prompts, which mean nothing to the reader of a message. */
 function withoutPrompts(stderr: string): string {
-  return stderr.replace(/hlb-password-[0-9a-f]+:?/g, '');
+  return stderr.replace(/\[sudo: hlb-password-[0-9a-f]+:\] [^\n:：]*[:：] ?|hlb-password-[0-9a-f]+:?/g, '');
 }

@@ -22,10 +22,19 @@ export interface Prompt {
 /** The program of a session, for `launchOf`. */
 export const shellProgram = 'exec /bin/sh';
 
+/**
+ * Adds the folders that a login of root has. In the RHEL family, sudo's secure_path lacks /usr/local, with containerd and helm.
+ * su, and sudo without a secure_path, keep the PATH of the user, in which kubeadm finds no losetup. At the end of PATH, these
+ * folders hide no program.
+ */
+const withSystemPrograms =
+  'for hlb_d in /usr/local/sbin /usr/local/bin /usr/sbin /sbin; do case :$PATH: in *:$hlb_d:*) ;; *) PATH=$PATH:$hlb_d;; esac; done; ';
+
 /** Returns how to start a program as the user to become. `program` is shell text that ends with an `exec`. */
 export function launchOf(become: Become | undefined, program: string): Launch {
   const hello = `hlb-${randomBytes(12).toString('hex')}`;
-  const words = `/bin/sh -c ${quote(`LC_ALL=C; export LC_ALL; echo ${hello}; ${program}`)}`;
+  const path = become === undefined ? '' : withSystemPrograms;
+  const words = `/bin/sh -c ${quote(`LC_ALL=C; export LC_ALL; ${path}echo ${hello}; ${program}`)}`;
   if (become === undefined) return { command: `exec ${words}`, hello };
   if (become.method === 'sudo') return sudo(become, words, hello);
   if (become.method === 'su') return su(become, words, hello);
@@ -33,7 +42,10 @@ export function launchOf(become: Become | undefined, program: string): Launch {
   return { hello, command: `exec ${doas} -u ${quote(become.user)} -- ${words}` };
 }
 
-/** The prompt is random, so that no other program on the host can ask for the password. */
+/**
+ * The prompt is random, so that no other program on the host can ask for the password. sudo-rs prints it as
+ * "[sudo: PROMPT] Password: ", with the question of PAM in the language of the host.
+ */
 function sudo(become: Become, words: string, hello: string): Launch {
   const exe = become.exe ?? 'sudo';
   const user = quote(become.user);
@@ -46,7 +58,7 @@ function sudo(become: Become, words: string, hello: string): Launch {
   return {
     hello,
     command: `exec ${exe} ${flags} -S -p ${quote(question)} -u ${user} -- ${words}`,
-    prompt: { password: become.password, pattern: new RegExp(`${question}$`) },
+    prompt: { password: become.password, pattern: new RegExp(`${question}(\\] [^\\n]*[:：] ?)?$`) },
   };
 }
 

@@ -104,7 +104,8 @@ else hlb_e "$hlb_c" "$1" "$2" "$3"; fi; }`;
 /**
  * `hlb_d MARKER ID ALLOWED JOB TEXT BEGUN` runs a detached step in its own session and writes its output and exit code to
  * files. A second call for the same job only waits: the process that creates `claim` runs the job, and no other ever
- * does. During a long wait it prints `H` frames, so that it exits when its output is no longer read. `BEGUN` is set if
+ * does. During a long wait it prints `H` frames with the job's last line of stderr, so that it also exits when its output is
+ * no longer read. `BEGUN` is set if
  * the job is known to have started: without its files, it must not start again.
  * `hlb_full WHAT` says why a job has no result where its files cannot be written.
  */
@@ -129,7 +130,7 @@ if [ -z "$hlb_p" ] && read -r hlb_p hlb_s hlb_o 2>/dev/null <"$1/pid"; then prin
 if [ -n "$hlb_p" ]; then
 if [ "$hlb_o" != "$hlb_b" ] || ! hlb_kin "$hlb_p" "$hlb_s"; then [ -s "$1/code" ] || return 126; fi
 elif [ "$hlb_n" -ge 100 ]; then return 126; fi
-hlb_n=$((hlb_n + 1)); if [ "$hlb_n" -lt 10 ]; then sleep 0.02 2>/dev/null || sleep 1; elif [ "$hlb_n" -lt 100 ]; then hlb_nap; else printf '%s H %s\\n' "$2" "$3" || exit 1; sleep 1; fi
+hlb_n=$((hlb_n + 1)); if [ "$hlb_n" -lt 10 ]; then sleep 0.02 2>/dev/null || sleep 1; elif [ "$hlb_n" -lt 100 ]; then hlb_nap; else printf '%s H %s %.500s\\n' "$2" "$3" "$([ ! -s "$1/err" ] || tail -n 1 "$1/err")" || exit 1; sleep 1; fi
 done; }
 hlb_d() { [ -z "$hlb_F" ] || return 0; hlb_b "$1" "$2"
 hlb_k=$hlb_D/job.$4

@@ -34,8 +34,10 @@ export function frameOf(
   return {
     id,
     follows,
+    mostBytes: step.mostBytes,
     onBegin,
     onEnd,
+    onWait: step.detach?.onWait,
     text:
       step.detach !== undefined
         ? detachedStepText(words, jobOf(step.detach.id), begun.includes(step.detach.id))

@@ -1,15 +1,22 @@
 import { createReadStream } from 'node:fs';
-import type { Readable } from 'node:stream';
+import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Failure } from '../core/failure.ts';
 import { messageOf, ok, type Result } from '../core/result.ts';
 import { lastLines } from '../core/last-lines.ts';
-import { quote } from '../host/quote.ts';
+import { quote, quotePath } from '../host/quote.ts';
 import { aborted, fail, isAborted } from './failures.ts';
 import type { GreetedPipe } from './greet.ts';
 
 /** Starts a program on a separate channel. */
 export type StartProgram = (program: string) => Promise<Result<GreetedPipe, Failure>>;
+
+/**
+ * Uploads lie in a folder that all users can write to, and are run or renamed into place later. So the file must be new:
+ * another user could keep a descriptor of one that exists. `set -C` opens with O_EXCL, but accepts a pipe or a device.
+ */
+const createScript = (path: string): string =>
+  `umask 077; rm -f -- ${path}; set -C; exec 3>${path}; [ -f ${path} ] && [ ! -L ${path} ] && [ -O ${path} ] && exec cat >&3`;
 
 /** Uploads a file. Only the user can read it, because its content may be secret. */
 export async function upload(
@@ -19,8 +26,8 @@ export async function upload(
   path: string,
   signal: AbortSignal | undefined,
 ): Promise<Result<void, Failure>> {
-  const input = 'localPath' in from ? createReadStream(from.localPath) : from;
-  const done = await transfer(host, start, `umask 077; exec cat >${quote(path)}`, input, signal);
+  const input = 'localPath' in from ? createReadStream(from.localPath, { highWaterMark: 1024 * 1024 }) : from;
+  const done = await transfer(host, start, createScript(quote(path)), input, signal);
   if (!done.ok) return done;
   return done.value.code === 0 ? ok(undefined) : refused(`Cannot write "${path}" on "${host}"`, done.value);
 }
@@ -30,8 +37,9 @@ export async function download(
   start: StartProgram,
   path: string,
   signal: AbortSignal | undefined,
+  into?: Writable,
 ): Promise<Result<Uint8Array, Failure>> {
-  const done = await transfer(host, start, `exec cat <${quote(path)}`, new Uint8Array(), signal);
+  const done = await transfer(host, start, `exec cat <${quotePath(path)}`, new Uint8Array(), signal, into);
   if (!done.ok) return done;
   return done.value.code === 0 ? ok(done.value.stdout) : refused(`Cannot read "${path}" on "${host}"`, done.value);
 }
@@ -57,6 +65,7 @@ async function transfer(
   program: string,
   input: Uint8Array | Readable,
   signal: AbortSignal | undefined,
+  into?: Writable,
 ): Promise<Result<Transferred, Failure>> {
   if (isAborted(signal)) return aborted(host);
   const started = await start(`echo ${begun} >&2; ${program}`);
@@ -64,7 +73,16 @@ async function transfer(
   const pipe = started.value;
   const stdout: Buffer[] = [];
   const stderr: Buffer[] = [Buffer.from(pipe.earlyStderr)];
-  pipe.stdout.on('data', (chunk: Buffer) => stdout.push(chunk)).resume();
+  if (into === undefined) pipe.stdout.on('data', (chunk: Buffer) => stdout.push(chunk)).resume();
+  else {
+    // Not `pipe`: the loop over read() below must reach the listener even while the stream is paused.
+    pipe.stdout.on('data', (chunk: Buffer) => into.write(chunk) || into.destroyed || pipe.stdout.pause()).resume();
+    into.on('drain', () => pipe.stdout.resume());
+    into.once('error', () => {
+      pipe.destroy();
+      pipe.stdout.resume();
+    });
+  }
   pipe.stderr.on('data', (chunk: Buffer) => stderr.push(chunk)).resume();
   signal?.addEventListener('abort', pipe.destroy, { once: true });
   let problem: string | undefined;

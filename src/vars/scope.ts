@@ -12,6 +12,8 @@ export interface ScopeOptions {
   /** Variables that hlb sets itself. They override every layer. */
   readonly magic?: (name: string) => Value | Deferred | undefined;
   readonly magicNames?: () => Iterable<string>;
+  /** Replaces the list of all names, which is long and serves mainly suggestions. */
+  readonly names?: Environment['names'];
   readonly answer: Environment['answer'];
   readonly now: Environment['now'];
   readonly random: Environment['random'];
@@ -81,7 +83,9 @@ export function createScope(options: ScopeOptions): Scope {
 
   const scope: Scope = {
     resolve,
-    names: () => new Set([...layersNow().flatMap((layer) => [...layer.keys()]), ...(magicNames?.() ?? [])]),
+    names:
+      options.names ??
+      (() => new Set([...layersNow().flatMap((layer) => [...layer.keys()]), ...(magicNames?.() ?? [])])),
     answer: options.answer,
     now: options.now,
     random: options.random,

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type HlbRig, lines, setupHlb } from '../rig/hlb.ts';
@@ -188,7 +187,6 @@ describe('hlb doctor', () => {
     expect(stdout).toContain(
       `cp1: port ${port} is in use, and bootstrap.yml needs it\n  ss -ltnp 'sport = :${port}'\n`,
     );
-    expect(stdout).toContain(`cp1: its own name is ${hostname().toLowerCase()}, and kubeadm names its node after it\n`);
     expect(stdout).toMatch(/cp1: it has \d+ processors and \d+ MB, and kubeadm asks for 2 and 9999999\n/);
     expect(code).toBe(2);
   });

@@ -12,6 +12,7 @@ const write = lines(
   '- hosts: cp1',
   '  gather_facts: false',
   `  vars_files: [${roles}/kube_vip/defaults/main.yml]`,
+  '  vars: {kube_vip_network: {vip_interface: eth0}}',
   '  tasks:',
   `    - template: {src: ${roles}/kube_vip/templates/kube-vip.yaml.j2, dest: "{{ playbook_dir }}/kube-vip.yaml"}`,
 );

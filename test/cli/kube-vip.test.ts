@@ -26,7 +26,16 @@ async function project(file: string): Promise<HlbRig> {
   const shown = join(rig.dir, 'addresses');
   const kubelet = 'Id=kubelet.service\\nLoadState=not-found\\nActiveState=inactive\\nNeedDaemonReload=no\\n';
   await rig.write('bin/systemctl', `#!/bin/sh\nprintf '${kubelet}'\n`, 0o755);
-  await rig.write('bin/ip', `#!/bin/sh\ncase $* in *show*) cat ${shown} ;; *) echo "$*" >${shown} ;; esac\n`, 0o755);
+  const links = JSON.stringify([
+    { ifname: 'eth0', addr_info: [{ local: '10.0.2.15', prefixlen: 24, scope: 'global' }] },
+    { ifname: 'eth1', addr_info: [{ local: '10.9.9.1', prefixlen: 24, scope: 'global' }] },
+  ]);
+  const json = `-json\\ address*) echo '${links}' ;; -json*) echo [] ;;`;
+  await rig.write(
+    'bin/ip',
+    `#!/bin/sh\ncase $* in ${json} *show*) cat ${shown} ;; *) echo "$*" >${shown} ;; esac\n`,
+    0o755,
+  );
   const env = {
     PATH: `${join(rig.dir, 'bin')}:${process.env['PATH']}`,
     ANSIBLE_ROLES_PATH: join(import.meta.dirname, '../../playbooks/roles'),
@@ -66,7 +75,7 @@ describe('hlb plan', () => {
     const hlb = `${process.execPath} ${bin} play -i hosts`;
     const due = `${hlb} ${join(import.meta.dirname, '../../playbooks/due.yml')} -e @found.json --start-at-task 'Skip hosts that are broken or have not joined'`;
     const script = `cp -a /etc etc; mount --bind etc /etc; mkdir -p /etc/kubernetes/manifests
-${hlb} make.yml >&2; ${due}; echo =====; ${due} -e vip_interface=eth7`;
+${hlb} make.yml >&2; grep vip_interface /etc/kubernetes/manifests/kube-vip.yaml; ${due}; echo =====; ${due} -e vip_interface=eth7`;
     const { stdout } = await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script], {
       cwd: dir,
       env: {
@@ -76,6 +85,7 @@ ${hlb} make.yml >&2; ${due}; echo =====; ${due} -e vip_interface=eth7`;
       },
     });
     const [same = '', other = ''] = stdout.split('=====');
+    expect(same).toContain('{name: vip_interface, value: "eth1"}');
     expect(same).toContain('Report a kube-vip that differs from the inventory  cp1 skipped');
     expect(other).toContain('Report a kube-vip that differs from the inventory  cp1\n');
   });

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { apiServer, balancer } from '../rig/answering.ts';
 import { type HlbRig, lines, setupHlb } from '../rig/hlb.ts';
-import { shipped } from '../rig/shipped.ts';
 import { takeTurns } from '../rig/machine-balancer.ts';
 
 const restart = lines(
@@ -93,16 +92,16 @@ describe('hlb plan', () => {
     expect(untouched()).toBe(true);
   });
 
-  it('goes on without a node that is switched off, where the playbooks of hlb are told its name', async () => {
-    const { hlb, dir, write } = await cluster();
+  it('goes on without a node that is switched off, where the playbook is told its name', async () => {
+    const skipping = restart.replace('patience: 0', 'patience: 0, allow_unknown: "{{ hlb_cluster.skipped_hosts }}"');
+    const { plan, dir, write } = await cluster(all, skipping);
     const off = (await readFile(join(dir, 'hosts'), 'utf8')).replace(
       /^w1 /m,
       'w1 ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1 ',
     );
     await write('hosts', off);
-    const plan = ['plan', shipped('restart-control-plane.yml'), '-i', 'hosts'];
-    expect((await hlb(plan)).stdout).toContain('"-e allow_unknown=w1"');
-    const told = await hlb([...plan, '-e', 'allow_unknown=w1']);
+    expect((await plan()).stdout).toContain('"-e allow_unknown=w1"');
+    const told = await plan('-e', 'allow_unknown=w1');
     expect(told.stdout).toContain('api_backends');
     expect(told.stdout).not.toContain('w1 cannot be asked');
   });

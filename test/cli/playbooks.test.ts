@@ -1,5 +1,4 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -110,11 +109,10 @@ describe('the playbooks that come with hlb', () => {
     }
   });
 
-  it('create no cluster whose node names would differ from the inventory, or whose API servers have no address', async () => {
+  it('create no cluster whose Nodes would share a name, or whose API servers have no address', async () => {
     const rig = await setupHlb({ inventory: here + inventory });
-    const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check']);
-    expect(named.stdout).toContain(`kubeadm names nodes after them: cp1: ${hostname().toLowerCase()}`);
-    expect(named.stdout).toContain('Set "node_name" of each host in the inventory');
+    const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_name=one']);
+    expect(named.stdout).toContain('cp1, w1: these hosts would share the Node "one"');
     const nowhere = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_address=cp1']);
     expect(nowhere.stdout).toContain('Set "node_address" of each control plane in the inventory');
   });

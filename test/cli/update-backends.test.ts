@@ -82,7 +82,8 @@ describe.skipIf(reason !== undefined)('playbooks/update-backends.yml', () => {
       ['half', 403],
     ] as const) {
       const server = createServer(tls, (_, response) => {
-        response.writeHead(status).end();
+        // haproxy's check reads the body, and counts a server without one as down.
+        response.writeHead(status).end('ok');
       });
       const port = await freePort();
       await new Promise<void>((resolve) => {
@@ -147,7 +148,7 @@ describe.skipIf(reason !== undefined)('playbooks/update-backends.yml', () => {
   it('counts all nodes, whatever --limit leaves, and names one that cannot be asked', async () => {
     const text = inventory(['cp1', 'half']).replace(
       'workers:\n  hosts:\n',
-      'workers:\n  hosts:\n    w2: {ansible_connection: ssh, ansible_host: 192.0.2.1}\n',
+      `workers:\n  hosts:\n    w2: {ansible_connection: ssh, ansible_host: 127.0.0.2, ansible_port: ${ports['dead']}}\n`,
     );
     const rig = await setupHlb({ 'hosts.yml': text });
     const ran = await rig.hlb(['play', playbook, '-i', 'hosts.yml', '--limit', 'w1', '--check', '--timeout', '1']);

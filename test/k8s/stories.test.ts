@@ -1,16 +1,16 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, describe, expect, it } from 'vitest';
 import { startClusterClients } from '../../src/lab/clients/cluster.ts';
-import { reportTable, totalsByKind } from '../../src/lab/clients/report.ts';
+import { type ClientReport, reportTable, totalsByKind } from '../../src/lab/clients/report.ts';
 import { deployWorkload } from '../../src/lab/clients/workload.ts';
 import { type Cluster, clusterOn } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
-import { contactOf, expectCluster, namesOf } from './final-state.ts';
+import { contactOf, expectCluster, expectNoLoss, namesOf } from './final-state.ts';
 import { nodesOf } from './objects.ts';
 import { changes, hasProject, io, labName, listHosts, log, logFile, makeProject, settings } from './operator.ts';
 import { writeSettings } from './settings.ts';
-import { stories } from './stories/all.ts';
+import { loneStories, stories } from './stories/all.ts';
 import { essentials } from './stories/essentials.ts';
 import { type Stage, type Story, standard, versions } from './story.ts';
 import { type Row, saveRows } from './track-record.ts';
@@ -29,6 +29,8 @@ const {
 } = process.env;
 
 const chosen = named === undefined ? essentials : stories.filter((one) => named.split(',').includes(one.playbook));
+
+const alone = loneStories.filter((one) => named?.split(',').includes(one.playbook));
 
 const reason = noKubernetesReason();
 if (reason !== undefined && required !== undefined) throw new Error(`Expected real Kubernetes, but ${reason}`);
@@ -87,8 +89,8 @@ function commit(): string {
   return `${head.stdout.trim()}${differs ? '+' : ''}`;
 }
 
-/** Returns a stage that writes what it measures into the row. */
-function stageFor(cluster: Cluster, hosts: Hosts, row: Row): Stage {
+/** Returns a stage that writes what it measures into the row, and the reports of the last clients into `reports`. */
+function stageFor(cluster: Cluster, hosts: Hosts, row: Row, reports: ClientReport[]): Stage {
   const timed: Stage['timed'] = async (work) => {
     const start = Date.now();
     await work().finally(() => (row.seconds = Math.round((Date.now() - start) / 1000)));
@@ -101,6 +103,7 @@ function stageFor(cluster: Cluster, hosts: Hosts, row: Row): Stage {
       for (const line of reportTable(stopped.value)) log(line);
       for (const { kind, host, examples } of stopped.value)
         for (const one of examples) log(`${kind} on ${host}: ${one}`);
+      reports.splice(0, Infinity, ...stopped.value);
       process.stdout.write(`${row.playbook}\n${reportTable(stopped.value).join('\n')}\n`);
       row.clients = totalsByKind(stopped.value).map(({ examples: _examples, ...figures }) => figures);
     }
@@ -138,7 +141,8 @@ describe.skipIf(reason !== undefined)('on real Kubernetes', () => {
     row.kubernetes = [settings().kubernetes_version, ...(story.upgrades ? [versions.newer] : [])];
     if (from !== 'new hosts') await noteRuntime(from);
 
-    await story.run(stageFor(cluster, hosts, row));
+    const reports: ClientReport[] = [];
+    await story.run(stageFor(cluster, hosts, row, reports));
     if (to === 'no cluster') return;
     log('checking the final state');
     await listHosts(cluster.lab, to);
@@ -147,19 +151,21 @@ describe.skipIf(reason !== undefined)('on real Kubernetes', () => {
     if (from === 'new hosts') await noteRuntime(to);
     const writes = row.clients.find(({ kind }) => kind === 'write');
     if (!story.discardsWrites) expect(writes, 'the acknowledged writes').toMatchObject({ missed: 0 });
+    if (!story.isNoticed) expectNoLoss(reports);
   }
 
   afterAll(async () => {
-    if (keep === undefined) await labGone(labName);
+    if (keep !== undefined) return;
+    for (const name of [...(chosen.length > 0 ? [labName] : []), ...alone.map((one) => one.lab)]) await labGone(name);
   });
 
-  for (const story of chosen) {
+  for (const story of [...chosen, ...alone]) {
     const playbook = `${story.playbook}.yml`;
     it(`${playbook} ${story.does}`, async () => {
       const row: Row = { playbook, does: story.does, passed: false, commit: tested, kubernetes: [], clients: [] };
       log(`=== ${playbook} begins`);
       try {
-        await run(story, row);
+        await ('lab' in story ? story.run(row) : run(story, row));
         row.passed = true;
       } catch (error) {
         log(String(error));

@@ -1,6 +1,6 @@
 import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
-import type { Figures } from './track-record.ts';
+import type { Figures, Row } from './track-record.ts';
 
 /** The versions of Kubernetes in the lab's repository. */
 export const versions = { older: 'v1.33.4', newer: 'v1.34.3' } as const;
@@ -32,5 +32,14 @@ export interface Story {
   readonly upgrades?: true;
   /** Whether the playbook discards acknowledged writes by design. */
   readonly discardsWrites?: true;
+  /** Whether clients may lose requests. `does` says why. */
+  readonly isNoticed?: true;
   readonly run: (stage: Stage) => Promise<void>;
+}
+
+/** A story whose cluster hlb has not made. It checks the end itself, and writes its figures into the row. */
+export interface LoneStory extends Pick<Story, 'playbook' | 'does'> {
+  /** The name of its lab. */
+  readonly lab: string;
+  readonly run: (row: Row) => Promise<void>;
 }

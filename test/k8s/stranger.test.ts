@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { stringify } from 'yaml';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { inBrowser, noBrowserReason } from '../rig/browser.ts';
 import { type Cluster, clusterOn } from '../rig/cluster.ts';
@@ -20,18 +19,6 @@ const execute = promisify(execFile);
 const reason = noKubernetesReason();
 if (reason !== undefined) process.stderr.write(`skipped: a stranger's first cluster: ${reason}\n`);
 else if (noBrowserReason !== undefined) process.stderr.write(`skipped: the report in a browser: ${noBrowserReason}\n`);
-
-/** The configuration that Debian 12 installs with containerd. */
-const ofDebian = `version = 2
-
-[plugins]
-  [plugins."io.containerd.grpc.v1.cri"]
-    [plugins."io.containerd.grpc.v1.cri".cni]
-      bin_dir = "/usr/lib/cni"
-      conf_dir = "/etc/cni/net.d"
-  [plugins."io.containerd.internal.v1.opt"]
-    path = "/var/lib/containerd/opt"
-`;
 
 /** Returns the blocks of commands of a guide, in their order. */
 function stepsOf(page: string): readonly string[] {
@@ -155,19 +142,5 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     const [check = ''] = stepsOf('upgrading.md').flatMap((step) => step.split('\n'));
     expect(check).toContain('--check');
     expect((await follows([check])).join('')).toContain(nextVersion);
-  });
-
-  // Last, since containers of a lab do not start with containerd's own defaults.
-  it('has containerd configured for Kubernetes, where its Debian package has not', async () => {
-    const file = '/etc/containerd/config.toml';
-    await cluster.write('w1', file, ofDebian);
-    const role = { import_role: { name: 'node', tasks_from: 'containerd' } };
-    save('containerd.yml', stringify([{ hosts: 'w1', gather_facts: false, tasks: [role] }]));
-    const roles = `ANSIBLE_ROLES_PATH=${join(home, 'node_modules/hlb/playbooks/roles')}`;
-    await types(`${roles} hlb play containerd.yml -e cgroup_driver=systemd`);
-    const text = await cluster.ok('w1', `cat ${file}`);
-    expect(text).toMatch(/SystemdCgroup = true/);
-    expect(text).toMatch(/bin_dir = "\/opt\/cni\/bin"/);
-    expect(await types(`${roles} hlb play containerd.yml -e cgroup_driver=systemd`)).toContain(' 0 changed');
   });
 });

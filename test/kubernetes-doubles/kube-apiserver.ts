@@ -152,6 +152,11 @@ program('kube-apiserver', async (argv) => {
     }
     const user = await authenticate(request, store);
     if (user === undefined) return unauthorized();
+    if (path === '/api') {
+      const host = option(flags, 'advertise-address') ?? '';
+      const serverAddress = `${host.includes(':') ? `[${host}]` : host}:${option(flags, 'secure-port') ?? 6443}`;
+      return { code: 200, body: { kind: 'APIVersions', serverAddressByClientCIDRs: [{ serverAddress }] } };
+    }
     if (!(await isAllowed(user, method, path, store))) return forbidden(forbiddenMessage(user.name, method, path));
     if (path === '/version') {
       const [, major = '', minor = ''] = /v(\d+)\.(\d+)/.exec(shownVersion()) ?? [];

@@ -140,18 +140,23 @@ export function ensureAuthority(name: string): void {
   writeNew(certificatePath(name), certify(spec, { selfKey: privatePem }), 0o644);
 }
 
+const filesOf = ({ name }: Leaf, { certificatesDir = pkiDir }: ClusterConfig) => ({
+  key: join(certificatesDir, `${name}.key`),
+  certificate: join(certificatesDir, `${name}.crt`),
+});
+
 /** Makes a certificate and its key again. */
 export function writeLeaf(leaf: Leaf, cluster: ClusterConfig, node: NodeConfig): CertificateSpec {
   const { privatePem, publicPem } = newKeyPair();
   const spec = { ...leaf.spec(cluster, node), publicPem, days: 365 };
-  writeNew(keyPath(leaf.name), privatePem, 0o600);
-  writeNew(certificatePath(leaf.name), certify(spec, authority(leaf.authority)), 0o644);
+  writeNew(filesOf(leaf, cluster).key, privatePem, 0o600);
+  writeNew(filesOf(leaf, cluster).certificate, certify(spec, authority(leaf.authority)), 0o644);
   return spec;
 }
 
 /** Makes a certificate where there is none yet, and says what it is good for, as kubeadm does. */
 export function ensureLeaf(leaf: Leaf, cluster: ClusterConfig, node: NodeConfig): void {
-  if (existsSync(certificatePath(leaf.name)) && existsSync(keyPath(leaf.name))) {
+  if (Object.values(filesOf(leaf, cluster)).every((path) => existsSync(path))) {
     return print(`[certs] Using existing ${leaf.name} certificate and key on disk`);
   }
   print(`[certs] Generating "${leaf.name}" certificate and key`);

@@ -13,6 +13,8 @@ export interface ClusterConfig {
   /** host:port; undefined for a cluster that is its first node. */
   readonly endpoint: string | undefined;
   readonly certSans: readonly string[];
+  /** Where new certificates go. The authorities are always read from the usual directory. */
+  readonly certificatesDir?: string | undefined;
   /** Additional flags and mounts of the API server. */
   readonly apiServerArgs: readonly NamedValue[];
   readonly apiServerVolumes: readonly ExtraVolume[];
@@ -118,6 +120,7 @@ export function clusterOf(value: Json | undefined, flags?: Parsed): ClusterConfi
   return {
     kubernetesVersion: textAt(value, 'kubernetesVersion') ?? flag('kubernetes-version') ?? doubleVersion(),
     endpoint: withPort(textAt(value, 'controlPlaneEndpoint') ?? flag('control-plane-endpoint')),
+    certificatesDir: textAt(value, 'certificatesDir'),
     certSans: [
       ...listAt(value, 'apiServer', 'certSANs').map(String),
       ...(flags === undefined ? [] : listOption(flags, 'apiserver-cert-extra-sans')),

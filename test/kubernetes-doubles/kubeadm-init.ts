@@ -229,7 +229,7 @@ export async function init(input: KubeadmInput, withUpload: boolean): Promise<vo
   const { cluster, node } = input;
   print(`[init] Using Kubernetes version: ${cluster.kubernetesVersion}`);
   print('[preflight] Running pre-flight checks');
-  await preflight(initChecks(cluster, node), node.ignore);
+  if (!input.skipPhases.includes('preflight')) await preflight(initChecks(cluster, node), node.ignore);
   await pullImages(cluster);
   certsPhase(cluster, node, true);
   ensureServiceAccountKey();

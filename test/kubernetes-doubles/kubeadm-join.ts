@@ -143,7 +143,8 @@ async function prepareControlPlane(input: KubeadmInput, found: Found, key: strin
     );
   }
   print('[preflight] Running pre-flight checks before initializing the new control plane instance');
-  await preflight(joinControlPlaneChecks(cluster, node), input.node.ignore);
+  if (!input.skipPhases.includes('preflight'))
+    await preflight(joinControlPlaneChecks(cluster, node), input.node.ignore);
   await pullImages(cluster);
   if (key !== undefined) {
     print('[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
@@ -197,7 +198,8 @@ export async function join(input: KubeadmInput): Promise<void> {
   const isControlPlane = controlPlane !== undefined;
   checkInput(input);
   print('[preflight] Running pre-flight checks');
-  await preflight(joinChecks(input.node, isControlPlane), input.node.ignore);
+  if (!input.skipPhases.includes('preflight'))
+    await preflight(joinChecks(input.node, isControlPlane), input.node.ignore);
   const trust = await find(input);
   print('[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
   print("[preflight] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.");
@@ -209,8 +211,10 @@ export async function join(input: KubeadmInput): Promise<void> {
   const found: Found = { cluster, kubelet, api, trust, node: input.node };
   const { node } = found;
   if (isControlPlane) await prepareControlPlane(input, found, controlPlane.certificateKey);
-  await refuseKnownNode(api, node.nodeName);
-  startKubeletPhase(found, input.join.token, isControlPlane);
+  if (!input.skipPhases.includes('kubelet-start')) {
+    await refuseKnownNode(api, node.nodeName);
+    startKubeletPhase(found, input.join.token, isControlPlane);
+  }
   if (isControlPlane) await etcdPhase(found);
   await waitForKubelet('kubelet-wait-bootstrap', () => rmSync(bootstrapConf, { force: true }));
   const asked = isControlPlane ? apiOf() : api;

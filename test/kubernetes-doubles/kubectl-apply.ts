@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { isDeepStrictEqual } from 'node:util';
-import { parseAllDocuments, stringify } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 import type { ApiClient } from './api-client.ts';
 import { mergePatch } from './apiserver-store.ts';
 import { isOn, option, type Parsed } from './flags.ts';
 import { type Json, listAt, textAt, toJson } from './json.ts';
-import { Exit, print } from './program.ts';
+import { Exit, print, printJson } from './program.ts';
 
 /** Kinds without a namespace. */
 export const clusterWide = [
@@ -16,6 +15,11 @@ export const clusterWide = [
   'clusterrolebindings',
   'customresourcedefinitions',
 ];
+
+/** The table of `api-resources`, as far as playbooks use the module k8s on doubles. */
+export const servedKinds = `configmaps cm v1 true ConfigMap
+clusterrolebindings rbac.authorization.k8s.io/v1 false ClusterRoleBinding
+clusterroles rbac.authorization.k8s.io/v1 false ClusterRole`;
 
 interface Wanted {
   readonly object: Json;
@@ -57,10 +61,11 @@ function manifestOf(flags: Parsed): readonly Wanted[] {
 export async function apply(api: ApiClient, flags: Parsed): Promise<void> {
   for (const { object, title, collection, path } of manifestOf(flags)) {
     const before = await api.find(path);
-    if (before === undefined) await api.send('POST', collection, object);
-    else await api.send('PATCH', path, object);
+    const sent = () => (before === undefined ? api.send('POST', collection, object) : api.send('PATCH', path, object));
+    const after = option(flags, 'dry-run') === undefined ? await sent() : mergePatch(before, object);
     const done = isOn(flags, 'server-side') ? 'serverside-applied' : before === undefined ? 'created' : 'configured';
-    print(`${title} ${done}`);
+    if (option(flags, 'output') === 'json') printJson(after, 4);
+    else print(`${title} ${done}`);
   }
 }
 
@@ -70,19 +75,4 @@ export async function replace(api: ApiClient, flags: Parsed): Promise<void> {
     await api.send('PUT', path, object);
     print(`${title} replaced`);
   }
-}
-
-/** Ends with 1 where an object would change, as diff does. */
-export async function diff(api: ApiClient, flags: Parsed): Promise<void> {
-  let differs = false;
-  for (const { object, title, path } of manifestOf(flags)) {
-    const before = await api.find(path);
-    const after = mergePatch(before, object);
-    if (before !== undefined && isDeepStrictEqual(after, before)) continue;
-    differs = true;
-    const lines = (value: Json | undefined, sign: string): string =>
-      value === undefined ? '' : stringify(value).trimEnd().replace(/^/gm, sign);
-    print(`diff -u -N /tmp/LIVE/${title} /tmp/MERGED/${title}\n${lines(before, '-')}\n${lines(after, '+')}`);
-  }
-  if (differs) throw new Exit(1, 'exit status 1');
 }

@@ -7,7 +7,7 @@ import { FlagError, isOn, option, type Parsed, parseFlags } from './flags.ts';
 import { klogHead, parseDuration } from './go-time.ts';
 import { at, type Json, listAt, textAt, toJson } from './json.ts';
 import { readKubeconfig } from './kubeconfig.ts';
-import { apply, clusterWide, diff, replace } from './kubectl-apply.ts';
+import { apply, clusterWide, replace, servedKinds } from './kubectl-apply.ts';
 import { nodeTable, plainTable, podTable } from './kubectl-tables.ts';
 import { shownVersion } from '../../src/lab/double-names.ts';
 import { Exit, print, printJson, program, warn, write } from './program.ts';
@@ -29,6 +29,10 @@ const table = {
     'pod-selector',
     'field-selector',
     'field-manager',
+    'dry-run',
+    'validate',
+    'type',
+    'patch',
     'v',
   ],
   switches: [
@@ -39,6 +43,7 @@ const table = {
     'disable-eviction',
     'no-headers',
     'client',
+    'local',
     'ignore-not-found',
     'all',
     'server-side',
@@ -67,6 +72,7 @@ const aliases: Readonly<Record<string, string>> = {
 const groups: Readonly<Record<string, string>> = {
   leases: 'apis/coordination.k8s.io/v1',
   certificatesigningrequests: 'apis/certificates.k8s.io/v1',
+  clusterroles: 'apis/rbac.authorization.k8s.io/v1',
   clusterrolebindings: 'apis/rbac.authorization.k8s.io/v1',
 };
 function pathOf(kind: string, flags: Parsed, name = ''): string {
@@ -127,7 +133,8 @@ async function withRetries<T>(work: () => Promise<T>): Promise<T> {
 
 function words(rest: readonly string[]): { readonly kind: string; readonly names: readonly string[] } {
   const [first = '', ...names] = rest;
-  const [kind = '', name] = first.split('/');
+  const [resource = '', name] = first.split('/');
+  const [kind = ''] = resource.split('.');
   return { kind: aliases[kind] ?? kind, names: name === undefined ? names : [name, ...names] };
 }
 
@@ -162,9 +169,16 @@ async function selected(api: ApiClient, flags: Parsed, kind: string): Promise<re
 /** `{.a.b[0].c}` and `{.items[*].a}`: as much of JSONPath as scripts here use. */
 function jsonPath(template: string, value: Json): string {
   return template.replace(/\{([^}]*)\}/g, (_, path: string) => {
+    if (path.startsWith('"')) return String(JSON.parse(path));
     let found: readonly Json[] = [value];
-    for (const step of path.match(/[^.[\]]+/g) ?? []) {
-      found = found.flatMap((one) => (step === '*' ? listAt(one) : (at(one, step.replaceAll("'", '')) ?? [])));
+    for (const step of path.match(/\?\(.*?\)|(?:\\\.|[^.[\]])+/g) ?? []) {
+      const [, field, wanted] = /^\?\(@\.(\w+)==(.*)\)$/.exec(step) ?? [];
+      found = found.flatMap((one) => {
+        if (field !== undefined) return listAt(one).filter((item) => JSON.stringify(at(item, field)) === wanted);
+        if (step === '*') return listAt(one);
+        const next = at(one, step.replaceAll(/['\\]/g, ''));
+        return next === undefined || next === null ? [] : [next];
+      });
     }
     return found.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))).join(' ');
   });
@@ -329,6 +343,13 @@ async function version(api: ApiClient, flags: Parsed): Promise<void> {
   if (server !== undefined) print(`Server Version: ${textAt(server, 'gitVersion') ?? ''}`);
 }
 
+/** `patch --local` with an empty patch, which prints each item of the list on stdin. */
+function printItems(flags: Parsed): void {
+  if (!isOn(flags, 'local') || option(flags, 'patch') !== '{}') throw new Exit(1, 'error: the double patches nothing');
+  for (const item of listAt(toJson(JSON.parse(readFileSync(0, 'utf8'))), 'items'))
+    showObject(item, option(flags, 'output') ?? '');
+}
+
 async function run(api: ApiClient, flags: Parsed): Promise<void> {
   const [command = '', name = ''] = flags.rest;
   switch (command) {
@@ -350,10 +371,14 @@ async function run(api: ApiClient, flags: Parsed): Promise<void> {
       return taint(api, flags);
     case 'apply':
       return apply(api, flags);
-    case 'diff':
-      return diff(api, flags);
+    case 'api-versions':
+      return print('rbac.authorization.k8s.io/v1\nv1');
+    case 'api-resources':
+      return print(servedKinds);
     case 'replace':
       return replace(api, flags);
+    case 'patch':
+      return printItems(flags);
     case 'version':
       return version(api, flags);
     default:

@@ -63,11 +63,11 @@ describe.skipIf(reason !== undefined)('the modules for the life of a cluster', (
     const map = (value: string): string =>
       stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' }, data: { value } });
     await converges('cp1', 1, [
-      { kube_apply: { content: `${map('a')}---\n${map('a').replace('settings', 'other')}` } },
+      { k8s: { apply: true, definition: `${map('a')}---\n${map('a').replace('settings', 'other')}` } },
       { kube_wait: { kind: 'configmap', name: 'settings', for: 'jsonpath={.data.value}=a', timeout: 20 } },
       { kube_wait: { kind: 'node', all: true, for: 'condition=MemoryPressure=False', timeout: 20 } },
     ]);
-    await converges('cp1', 1, [{ kube_apply: { content: map('b') } }]);
+    await converges('cp1', 1, [{ k8s: { apply: true, definition: map('b') } }]);
     const missed = await runs('cp1', [{ kube_wait: { kind: 'configmap', name: 'none', timeout: 3 } }]);
     expect(missed).toMatchObject({
       code: 2,

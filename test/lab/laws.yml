@@ -115,10 +115,22 @@
   law: reads
 - kubeadm_token: {}
   elsewhere: test/lab/bootstrap.test.ts
+- kubeadm_attempt: {}
+  elsewhere: test/lab/machines/unfinished-kubeadm.test.ts
+- node_identity: {}
+  law: reads
+- port_check: {state: closed}
+  law: reads
+- port_findings: {hosts: []}
+  law: reads
 - node_info: {}
   law: reads
 - machine_info: {}
   law: reads
+- node_prerequisites: {}
+  elsewhere: test/lab/machines/reboot.test.ts
+- node_system: {}
+  elsewhere: test/lab/machines/rhel-like.test.ts
 - cluster_info: {}
   law: reads
 - node_operation: {operation: reboot}
@@ -127,13 +139,23 @@
   law: reads
 - cluster_findings: {hosts: []}
   law: reads
+- cluster_survey: {hosts: []}
+  law: reads
+- node_service: {}
+  law: reads
 - machine_findings: {hosts: []}
   law: reads
+- rollout_check: {hosts: []}
+  law: reads
+- upgrade_steps: {nodes: []}
+  law: reads
+- upgrade_step: {}
+  elsewhere: test/lab/machines/upgrade.test.ts
 - cluster_membership: {}
   elsewhere: test/lab/bootstrap.test.ts
 - node_network: {node_name: w1, node_address: 192.0.2.21}
   law: reads
-- pod_network: {plugin: none, hosts: [], cluster_exists: false}
+- pod_network: {cluster_exists: false}
   law: reads
 - network_proof: {}
   skip: it needs real Kubernetes, where every run of bootstrap.yml ends with it
@@ -145,8 +167,14 @@
   elsewhere: test/lab/migrate-balancers.test.ts
 - balancer_stand_in: {}
   elsewhere: test/lab/migrate-balancers.test.ts
-- endpoint_configmaps: {}
-  elsewhere: test/lab/migrate-balancers.test.ts
+- apiserver_names: {}
+  elsewhere: test/lab/machines/move-endpoint.test.ts
+- cluster_endpoint: {}
+  elsewhere: test/lab/machines/move-endpoint.test.ts
+- endpoint_users: {}
+  elsewhere: test/lab/machines/move-endpoint.test.ts
+- node_endpoint: {}
+  elsewhere: test/lab/machines/move-endpoint.test.ts
 - haproxy_config: {}
   elsewhere: test/lab/bootstrap.test.ts
 - encrypted_secrets: {}
@@ -167,12 +195,24 @@
   elsewhere: test/lab/bootstrap.test.ts
 - kube_node: {}
   elsewhere: test/lab/cluster-modules.test.ts
-- kube_apply: {}
+- k8s: {}
   elsewhere: test/lab/cluster-modules.test.ts
+- k8s_info: {}
+  elsewhere: test/lab/machines/plugins.test.ts
+- helm: {}
+  elsewhere: test/lab/machines/plugins.test.ts
+- helm_repository: {}
+  elsewhere: test/lab/machines/plugins.test.ts
 - node_wait: {}
   elsewhere: test/lab/lifecycle.test.ts
 - container_image: {}
   elsewhere: test/lab/lifecycle.test.ts
+- containerd: {}
+  elsewhere: test/lab/machines/containerd.test.ts
+- offline_files: {}
+  elsewhere: test/lab/machines/offline.test.ts
+- offline_images: {}
+  elsewhere: test/lab/machines/offline.test.ts
 - kube_wait: {}
   elsewhere: test/lab/cluster-modules.test.ts
 - etcd_member: {}
@@ -252,3 +292,10 @@
 - async_status: { jid: law.1 }
   before: mkdir -p ~/.ansible_async; echo '{"rc":0}' > ~/.ansible_async/law.1
   law: reads
+- host_packages: { names: [tree] }
+  before: apt-get -qq remove tree
+- package_restarts: {}
+- kube_packages: {}
+  elsewhere: test/lab/machines/package-repositories.test.ts
+- package_updates: {}
+  elsewhere: test/lab/machines/package-upkeep.test.ts

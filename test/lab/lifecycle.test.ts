@@ -1,11 +1,11 @@
-import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Cluster, clusterOn, giveNetwork, until } from '../rig/cluster.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { nextPackages, nextVersion } from '../rig/next-version.ts';
 import { play, playShipped, type Recap, shipped } from '../rig/shipped.ts';
+
+const nextVersion = 'v1.35.1';
 
 // Maintenance of a cluster of doubles, in the cases that test/k8s does not run: refusals, repairs and `hlb plan`. The tests
 // use one lab, and each needs the state that the one before it leaves.
@@ -165,10 +165,10 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     const idle = await hlb('plan');
     expect(idle, idle.stderr).toMatchObject({ code: 0, stdout: 'Nothing is due.\n' });
     // An inventory that does not fit the cluster.
-    expect((await hlb('plan', '-e', 'lb_port=17443')).stdout).toContain(
-      '1. migrate-balancers.yml: cp1, cp2, cp3, w1: ',
+    expect((await hlb('plan', '-e', 'lb_port=17443')).stdout).toContain('1. move-endpoint.yml: cp1, cp2, cp3, w1: ');
+    expect((await hlb('plan', '-e', 'lb_placement=kube_vip', '-e', 'vip_address=198.19.0.9')).stdout).toContain(
+      '1. move-endpoint.yml',
     );
-    expect((await hlb('plan', '-e', 'lb_placement=kube_vip')).stdout).toContain('Set "lb_placement"');
     const older = await hlb('plan', '-e', 'kubernetes_version=v1.33.0');
     expect(older).toMatchObject({
       code: 0,
@@ -257,11 +257,10 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     expect(idle, idle.stderr).toMatchObject({ code: 0, stdout: 'Nothing is due.\n' });
   });
 
-  it('refuses to skip a minor version, and a cluster with a member of etcd that is down', async () => {
-    const [major, minor] = nextVersion.split('.');
-    const tooNew = `${major}.${Number(minor) + 1}.0`;
+  it('refuses a minor version that it cannot reach, and a cluster with a member of etcd that is down', async () => {
+    const tooNew = 'v1.50.0';
     const skipped = await playbook('upgrade.yml', '-e', `kubernetes_version=${tooNew}`);
-    const text = expect.stringContaining(`${major}.${minor} comes before ${tooNew}`);
+    const text = expect.stringContaining(`comes before ${tooNew}`);
     expect(skipped, skipped.text).toMatchObject({ code: 2, changed: 0, text });
     await cluster.ok('cp3', 'mv /etc/kubernetes/manifests/etcd.yaml /root');
     await until('the member to go', 30_000, async () => (await ready('cp3')) !== 200);
@@ -272,21 +271,12 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
   });
 
   it('is upgraded to the next minor version, the control planes first and the worker another day', async () => {
-    const folder = nextPackages();
-    const args = [
-      '-e',
-      `kubernetes_version=${nextVersion}`,
-      '-e',
-      `package_folder=${folder}`,
-      '-e',
-      `snapshots=${folder}/snapshots`,
-    ];
-    try {
-      await losesNothing('upgrade.yml', [...args, '--limit', 'control_plane']);
-      await losesNothing('upgrade.yml', args);
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    // The doubles read their version from this file.
+    const install = `- copy: {dest: /etc/hlb-lab/version, content: "${nextVersion}\\n"}\n`;
+    const { dir } = await setupHlb({ 'install.yml': install });
+    const args = ['-e', `kubernetes_version=${nextVersion} before_node=${dir}/install.yml snapshots=${dir}/snapshots`];
+    await losesNothing('upgrade.yml', [...args, '--limit', 'control_plane']);
+    await losesNothing('upgrade.yml', args);
     const { stdout } = await cluster.kubectl('get nodes --no-headers');
     expect(
       stdout

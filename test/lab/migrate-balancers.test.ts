@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { startClients } from '../../src/lab/clients/steady.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
@@ -36,20 +35,13 @@ describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
     expect(ran.stdout).not.toMatch(/changed=[1-9]/);
   });
 
-  it('replaces pods that mount their configuration as a single file, while one node at a time has no balancer', async () => {
+  it('replaces pods that mount their configuration as a single file, and no client notices', async () => {
     await runSingleFilePods(lab);
     const refused = await play('update-backends.yml');
     expect(refused.code, refused.stdout).toBe(2);
     expect(refused.stdout).toContain('mounts the single file "/etc/kubernetes/haproxy-apiserver-lb.cfg"');
 
-    const url = 'https://127.0.0.1:16443/readyz';
-    const clients = startClients(lab, hosts, { url, perSecond: 20, tlsEvery: 5 }, { say: () => {}, env: process.env });
-    const moved = await play('migrate-balancers.yml');
-    const saw = await clients.stop();
-    expect(moved.code, moved.stdout + moved.stderr).toBe(0);
-    const [first = [], second = []] = saw.map(({ lost }) => lost);
-    // The gap of one node has ended before that of the other begins.
-    expect(Math.max(...first.map((one) => one.until))).toBeLessThan(Math.min(...second.map((one) => one.at)));
+    await losesNone(lab, hosts, () => works());
     expect(await on('curl -s http://127.0.0.1:16444/hlb-config | wc -c')).toEqual(['64', '64']);
   });
 
@@ -78,9 +70,9 @@ describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
   it('moves every client to another port before the old one is closed', async () => {
     const port = ['-e', 'lb_port=17443'];
     const rig = await setupHlb();
-    const moving = rig.start(['play', shipped('migrate-balancers.yml'), '-i', lab.inventory, ...port]);
+    const moving = rig.start(['play', shipped('move-endpoint.yml'), '-i', lab.inventory, ...port]);
     // The old port is closed only when its clients have gone.
-    await losesNone(lab, hosts, () => moving.said('Switch the ConfigMaps of the cluster'));
+    await losesNone(lab, hosts, () => moving.said('Switch kube-proxy, the ConfigMaps'));
     const moved = await moving.ended;
     expect(moved.code, moved.stdout + moved.stderr).toBe(0);
     expect(await on("grep -ho 'server: .*' /etc/kubernetes/*.conf | grep -c 127.0.0.1:17443")).toEqual(['2', '1']);
@@ -100,8 +92,15 @@ describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
   it('moves the balancers to systemd and their clients to another port at once', async () => {
     const both = ['-e', 'lb_placement=service', '-e', 'lb_port=18443'];
     const rig = await setupHlb();
-    const moving = rig.start(['play', shipped('migrate-balancers.yml'), '-i', lab.inventory, ...both]);
-    await losesNone(lab, hosts, () => moving.said('Switch the ConfigMaps of the cluster'), { port: 17443 });
+    const moving = rig.start([
+      'play',
+      shipped('migrate-balancers.yml'),
+      shipped('move-endpoint.yml'),
+      '-i',
+      lab.inventory,
+      ...both,
+    ]);
+    await losesNone(lab, hosts, () => moving.said('Switch kube-proxy, the ConfigMaps'), { port: 17443 });
     const moved = await moving.ended;
     expect(moved.code, moved.stdout + moved.stderr).toBe(0);
     expect(await on('systemctl is-active haproxy-apiserver-lb; ss -ltn | grep -c :17443')).toEqual([

@@ -1,4 +1,7 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { machineCgroups } from '../../src/lab/cgroups.ts';
 import { reinstall } from '../rig/cluster.ts';
@@ -7,6 +10,7 @@ import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { detectionMs } from '../rig/losses.ts';
 import { shipped } from '../rig/shipped.ts';
+import { createRuns, idlePlaybooks, mostRoundTrips } from '../rig/simulation/runs.ts';
 
 const reason = noLabReason();
 if (reason !== undefined) process.stderr.write(`skipped: a running cluster on lab hosts, because ${reason}\n`);
@@ -47,7 +51,7 @@ const given = (values: Readonly<Record<string, string>>): readonly string[] => [
   JSON.stringify(Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parse(value)]))),
 ];
 
-describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', () => {
+describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', { timeout: 900_000 }, () => {
   let lab: TestLab;
   const play = (name: string, ...more: readonly string[]): Promise<Ran> =>
     ranHlb(['play', shipped(name), '-i', lab.inventory, '--view', 'lines', ...more]);
@@ -62,6 +66,16 @@ describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', () =
     const made = await play('bootstrap.yml');
     expect(made.code, made.stdout + made.stderr).toBe(0);
     return () => lab.down();
+  });
+
+  it('leaves the other playbooks nothing to do, in at most 8n + 40 round trips, also on 60 simulated nodes', async () => {
+    const dir = mkdtempSync(join(tmpdir(), 'hlb-simulation-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    const runs = createRuns(lab.inventory, dir);
+    for (const playbook of idlePlaybooks)
+      expect((await runs.onLab([playbook], 4)).roundTrips, playbook).toBeLessThanOrEqual(mostRoundTrips(4));
+    for (const playbook of ['configure.yml', 'due.yml', 'reboot-nodes.yml', 'upgrade.yml'])
+      expect((await runs.simulated([playbook], 60)).roundTrips, playbook).toBeLessThanOrEqual(mostRoundTrips(60));
   });
 
   it('refuses or ignores each variable that it must not follow, and no client notices', async () => {

@@ -5,6 +5,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../src/core/value.ts';
 import { system } from '../../src/host/ask.ts';
 import { factOf } from '../../src/host/facts.ts';
+import { systemFactNames } from '../../src/host/observe/system.ts';
+import { ungathered } from '../../src/playbook/check/facts.ts';
 import { runCommand } from '../rig/ansible.ts';
 import { noAnsibleCoreReason } from '../rig/ansible-core.ts';
 import { observe } from '../rig/apply.ts';
@@ -70,6 +72,21 @@ const steady = [
   'virtualization_type',
   'ssh_host_key_ed25519_public',
   'lo',
+  'device_links',
+  'distribution_file_parsed',
+  'distribution_file_path',
+  'distribution_file_variety',
+  'fibre_channel_wwn',
+  'flags',
+  'form_factor',
+  'hostnqn',
+  'iscsi_iqn',
+  'proc_cmdline',
+  'python',
+  'python_version',
+  'systemd',
+  'userspace_architecture',
+  'userspace_bits',
 ] as const;
 
 /** Lists whose order means nothing. */
@@ -116,6 +133,28 @@ describe('facts beside those of ansible setup', () => {
     const pick = (facts: JsonObject, prefix: string): object =>
       Object.fromEntries(names.map((name) => [name, comparable(name, facts[`${prefix}${name}`])]));
     expect(pick(one, '')).toEqual(pick(theirs, 'ansible_'));
+  });
+
+  it('are all gathered, or listed for the checks as not gathered', () => {
+    const [ours = {}] = before.values();
+    const fieldsOf = (value: Json | undefined): readonly string[] => (isObject(value) ? Object.keys(value) : []);
+    const lacking = (kind: string, their: Json | undefined, own: Json | undefined): readonly string[] =>
+      own === undefined
+        ? []
+        : fieldsOf(their).flatMap((field) => (fieldsOf(own).includes(field) ? [] : [`${kind}.${field}`]));
+    const [theirDisks, ourDisks] = [theirs['ansible_devices'], ours['devices']];
+    const listed = [theirs['ansible_interfaces']].flat().filter((name) => typeof name === 'string');
+    const interfaces = listed.map((name) => name.replaceAll('-', '_'));
+    const names = Object.keys(theirs).flatMap((name) => /^ansible_(.*)/.exec(name)?.[1] ?? []);
+    const missing = [
+      ...names.filter((name) => !interfaces.includes(name) && !(name in ours && systemFactNames().includes(name))),
+      ...lacking('interface', theirs['ansible_lo'], ours['lo']),
+      ...fieldsOf(theirDisks).flatMap((disk) =>
+        isObject(theirDisks) && isObject(ourDisks) ? lacking('disk', theirDisks[disk], ourDisks[disk]) : [],
+      ),
+    ];
+    expect(missing).toContain('system_capabilities');
+    expect(missing.filter((name) => !ungathered.has(name))).toEqual([]);
   });
 
   it('have the shape of those that change', async () => {

@@ -50,6 +50,25 @@ describe('no step of hlb takes the last live backend of a node, or the quorum of
   });
 });
 
+describe('a batch for which hlb asks only the nodes that it can affect', () => {
+  const violationsOf = (rest: Partial<Scenario>) =>
+    scenariosOf('batches', 3, rest).flatMap((scenario) => walked(scenario).violation?.slice(-3) ?? []);
+
+  it('takes the last live backend of no node, with up to three control planes and two failures', () => {
+    expect(violationsOf({ failures: 2 })).toEqual([]);
+  });
+
+  it('does so if hlb asks only the batch before an API server goes', () => {
+    expect(violationsOf({ without: 'all' })).toContainEqual(expect.stringMatching(/^node \d has no live backend left/));
+  });
+
+  it('does so if hlb does not ask the batch', () => {
+    expect(violationsOf({ without: 'batch' })).toContainEqual(
+      expect.stringMatching(/^node \d has no live backend left/),
+    );
+  });
+});
+
 describe('the walk finds what each guard is for, when it is removed', () => {
   const expected: Readonly<Record<Guard, readonly Operation[]>> = {
     margin: ['config'],
@@ -59,6 +78,8 @@ describe('the walk finds what each guard is for, when it is removed', () => {
     quorum: ['remove', 'replace', 'config'],
     unknown: ['remove', 'replace', 'config'],
     undo: ['add', 'remove', 'replace'],
+    all: ['config'],
+    batch: [],
   };
   it.each(guards)('%s', (guard) => {
     expect(broken(guard, 3)).toEqual(expected[guard]);

@@ -75,7 +75,7 @@ describe('the preview of a rollout', () => {
         const etcd = simulate(cluster, view, [{ kind: 'etcd-down', host }]).etcd;
         if (etcd.kind !== 'members' || view.etcd.kind !== 'members') throw new Error('The members are known');
         const left = (members: typeof etcd.members, disruptions: readonly string[]): number =>
-          quorumOf(members, new Set(disruptions), { allowSingle: false }).left;
+          quorumOf(members, new Set(disruptions), { acceptDowntime: false }).left;
         expect(left(etcd.members, [])).toBe(left(view.etcd.members, [host]));
       }),
     );

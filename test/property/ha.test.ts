@@ -150,10 +150,11 @@ describe('etcd', () => {
       fc.property(members, fc.uniqueArray(fc.integer({ min: 1, max: 7 })), (all, numbers) => {
         const disruptions = new Set(numbers.map((number) => `cp${number}`));
         const stay = all.filter((member) => !disruptions.has(member.name));
-        const verdict = quorumOf(all, disruptions, { allowSingle: false });
+        const verdict = quorumOf(all, disruptions, { acceptDowntime: false });
         const none = stay.length === all.length;
+        const isOneOfFew = all.length < 3 && stay.length === all.length - 1 && alive(stay) === stay.length;
         expect(verdict.safe).toBe(none || agrees(all, alive(stay)));
-        expect(quorumOf(all, disruptions, { allowSingle: true }).safe).toBe(verdict.safe || all.length === 1);
+        expect(quorumOf(all, disruptions, { acceptDowntime: true }).safe).toBe(verdict.safe || isOneOfFew);
       }),
     );
   });
@@ -164,7 +165,7 @@ describe('etcd', () => {
         const healthy = all.filter((member) => member.healthy);
         const spare = spareMembers(all);
         const taking = (count: number): boolean =>
-          quorumOf(all, new Set(healthy.slice(0, count).map((one) => one.name)), { allowSingle: false }).safe;
+          quorumOf(all, new Set(healthy.slice(0, count).map((one) => one.name)), { acceptDowntime: false }).safe;
         if (spare > 0) expect(taking(spare)).toBe(true);
         if (healthy.length > spare) expect(taking(spare + 1)).toBe(false);
       }),
@@ -186,7 +187,7 @@ describe('etcd', () => {
     fc.assert(
       fc.property(members, fc.constantFrom('', 'cp9'), (all, name) => {
         const joining = [...all, { name, learner: true, healthy: false }];
-        expect(quorumOf(joining, new Set(['cp1']), { allowSingle: true }).safe).toBe(false);
+        expect(quorumOf(joining, new Set(['cp1']), { acceptDowntime: true }).safe).toBe(false);
         expect(spareMembers(joining)).toBe(0);
         expect(removalOf(joining, 'cp1').safe).toBe(false);
         expect(removalOf(joining, name).safe).toBe(agrees(all, alive(all)));

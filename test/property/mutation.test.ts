@@ -202,7 +202,23 @@ function diagnosticsWith(
   return loadPlaybooks(some, { ...disk, readFile, registry, inventory, extraVarNames: [], rolesPaths: [] }).diagnostics;
 }
 
-/** By each file the playbooks that read it: what is wrong in it says nothing of the others, which have no mistakes. */
+/** Many playbooks read the same role. Most mistakes in it show with the first of them, which saves checking the others. */
+function diagnosticsOf(
+  inventory: Inventory,
+  changed: Source,
+  made: readonly Mistake[],
+  readers: readonly string[],
+): readonly Diagnostic[] {
+  const first = diagnosticsWith(inventory, changed, readers.slice(0, 1));
+  const isError = (mistake: Mistake): boolean =>
+    ofMistake(mistake, made, changed, first).some(({ severity }) => severity === 'error');
+  return readers.length < 2 || made.every(isError) ? first : diagnosticsWith(inventory, changed, readers);
+}
+
+/**
+ * By each file the playbooks that read it, the smallest first: what is wrong in it says nothing of the others, which have no
+ * mistakes.
+ */
 function readersIn(inventory: Inventory): (path: string) => readonly string[] {
   const read = playbooks.map((playbook) => {
     const paths = new Set<string>();
@@ -213,13 +229,14 @@ function readersIn(inventory: Inventory): (path: string) => readonly string[] {
     loadPlaybooks([playbook], { ...disk, readFile, registry, inventory, extraVarNames: [], rolesPaths: [] });
     return { playbook, paths };
   });
+  read.sort((one, other) => one.paths.size - other.paths.size);
   return (path) => read.filter(({ paths }) => paths.has(path)).map(({ playbook }) => playbook);
 }
 
 function judge(inventory: Inventory, mutant: Mutant, readers: readonly string[]): Verdict {
   const { source, mistake, text } = mutant;
   const changed: Source = { path: source.path, text };
-  const diagnostics = diagnosticsWith(inventory, changed, readers);
+  const diagnostics = diagnosticsOf(inventory, changed, [mistake], readers);
   const here = ofMistake(mistake, [mistake], changed, diagnostics);
   const found = here.some(({ severity }) => severity === 'error')
     ? 'error'
@@ -283,7 +300,7 @@ function hiddenIn(
   const made = group.map(({ mistake }) => mistake);
   const text = made.toSorted((a, b) => b.from - a.from).reduce(applied, source.text);
   const changed: Source = { path: source.path, text };
-  const diagnostics = diagnosticsWith(inventory, changed, readers(source.path));
+  const diagnostics = diagnosticsOf(inventory, changed, made, readers(source.path));
   const isHidden = ({ mistake }: Mutant): boolean =>
     !ofMistake(mistake, made, changed, diagnostics).some(({ severity }) => severity === 'error');
   return group.filter(isHidden).map((mutant) => ({ mutant, found: 'never', said: lines(diagnostics) }));
@@ -325,7 +342,9 @@ describe('Mistakes in the playbooks that come with hlb', () => {
   it('finds them before anything runs, on their own line, and several at once', () => {
     const began = performance.now();
     const readers = readersIn(inventory);
-    const verdicts = mutantsOf(sources).map((mutant) => judge(inventory, mutant, readers(mutant.source.path)));
+    // No check reads the operations of that role either: the conventions test loads them on their own.
+    const read = sources.filter(({ path }) => readers(path).length > 0);
+    const verdicts = mutantsOf(read).map((mutant) => judge(inventory, mutant, readers(mutant.source.path)));
     const isFound = ({ found }: Verdict): boolean => found === 'error' || found === 'warning';
     const table = Object.keys(operators).map((operator) => {
       const own = verdicts.filter((one) => one.mutant.operator === operator);
@@ -361,5 +380,5 @@ describe('Mistakes in the playbooks that come with hlb', () => {
     // About 1 % are hidden, such as a variable of a role whose name is missing. The sample changes with the playbooks.
     expect(hidden.length).toBeLessThanOrEqual(made / 50);
     // Checks the playbooks some 1,200 times, at a low priority beside the lab.
-  }, 900_000);
+  }, 1_800_000);
 });

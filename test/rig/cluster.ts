@@ -81,6 +81,8 @@ export interface Cluster {
   /** Writes a file by rename in its directory. */
   readonly write: (host: string, path: string, text: string) => Promise<void>;
   readonly writeConfig: (host: string, version: string, servers?: readonly string[]) => Promise<void>;
+  /** Starts a kubelet that runs the static pods without a cluster. */
+  readonly standalone: (host: string) => Promise<void>;
   /** Balancer and standalone kubelet, as the seed makes them. */
   readonly seed: (host: string) => Promise<void>;
   readonly unseed: (host: string) => Promise<void>;
@@ -143,13 +145,7 @@ export function clusterOn(lab: TestLab): Cluster {
   };
   const writeConfig: Cluster['writeConfig'] = (host, version, servers = controlPlanes) =>
     write(host, '/etc/kubernetes/haproxy/haproxy.cfg', haproxyConfig(servers, version));
-  const seed: Cluster['seed'] = async (host) => {
-    await ok(
-      host,
-      'mkdir -p /run/haproxy-apiserver-lb && chown 99:99 /run/haproxy-apiserver-lb && sysctl -qw net.ipv4.ip_forward=1',
-    );
-    await writeConfig(host, 'v1');
-    await write(host, '/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml', balancerManifest());
+  const standalone: Cluster['standalone'] = async (host) => {
     const driver = (await run(host, 'test -e /sys/fs/cgroup/cgroup.controllers')).code === 0 ? 'systemd' : 'cgroupfs';
     await write(
       host,
@@ -172,6 +168,15 @@ localStorageCapacityIsolation: false
       '[Service]\nExecStart=\nExecStart=/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml\n',
     );
     await ok(host, 'systemctl daemon-reload && systemctl restart kubelet');
+  };
+  const seed: Cluster['seed'] = async (host) => {
+    await ok(
+      host,
+      'mkdir -p /run/haproxy-apiserver-lb && chown 99:99 /run/haproxy-apiserver-lb && sysctl -qw net.ipv4.ip_forward=1',
+    );
+    await writeConfig(host, 'v1');
+    await write(host, '/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml', balancerManifest());
+    await standalone(host);
     await until(
       `the balancer of ${host}`,
       60_000,
@@ -220,6 +225,7 @@ localStorageCapacityIsolation: false
     run,
     write,
     writeConfig,
+    standalone,
     seed,
     unseed,
     init,

@@ -98,6 +98,8 @@ function answer(request: Request, { files = {}, env = {}, pipes = {} }: World): 
       return { kind: 'text', text: request.initial ?? 'secret' };
     case 'url':
       return { kind: 'error', message: `${request.url} does not answer` };
+    case 'tree':
+      return { kind: 'tree', entries: [] };
     case 'hosts':
       return { kind: 'list', items: [request.pattern] };
     case 'env': {

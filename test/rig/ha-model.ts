@@ -1,5 +1,6 @@
 import { marginOf, type NodeView } from '../../src/ha/margin.ts';
 import { type Member, quorumOf, removalOf } from '../../src/ha/quorum.ts';
+import { nodesToAsk } from '../../src/ha/scope.ts';
 import { type LoadStep, mayLoad, transitionOf, undoOf } from '../../src/ha/transition.ts';
 
 /**
@@ -10,12 +11,18 @@ import { type LoadStep, mayLoad, transitionOf, undoOf } from '../../src/ha/trans
  * changes no list, so it is not a step here.
  */
 
-/** What keeps a node from being emptied; each can be removed to see that the walk notices. */
-export const guards = ['margin', 'fresh', 'expand', 'verify', 'quorum', 'unknown', 'undo'] as const;
+/**
+ * What keeps a node from being emptied; each can be removed to see that the walk notices. `all`: all nodes are asked before
+ * an API server goes. `batch`: the nodes of a batch are asked.
+ */
+export const guards = ['margin', 'fresh', 'expand', 'verify', 'quorum', 'unknown', 'undo', 'all', 'batch'] as const;
 export type Guard = (typeof guards)[number];
 
-/** `config`: API servers are restarted with a new configuration, up to two at once; the others change the set. */
-export type Operation = 'add' | 'remove' | 'replace' | 'config';
+/**
+ * `config`: API servers are restarted with a new configuration, up to two at once. `batches`: a batch loads any list into one
+ * node, and may restart an API server too. The others change the set.
+ */
+export type Operation = 'add' | 'remove' | 'replace' | 'config' | 'batches';
 
 export interface Scenario {
   readonly operation: Operation;
@@ -216,8 +223,38 @@ function worldOf(scenario: Scenario) {
   const spared = memoBy(
     (state: State, disruptions: number) => visitOf(state) * 64 + disruptions,
     (state, disruptions) =>
-      without === 'margin' || marginOf(views(state), setOf(believed(state)), setOf(disruptions), least).safe,
+      without === 'margin' ||
+      marginOf(asked(state, disruptions), setOf(believed(state)), setOf(disruptions), least).safe,
   );
+
+  /** The nodes that hlb asks before a batch that takes these servers and works on this node. */
+  function asked(state: State, taken: number, node?: number): readonly NodeView[] {
+    if (without !== 'all' && nodesToAsk({ taken: setOf(taken), ordersLists: false }) === 'all') return views(state);
+    return views(state).filter(({ name }) => without !== 'batch' && name === String(node));
+  }
+
+  /** Like the guard, hlb judges the margin and the next list of only those nodes that it has asked. */
+  function* batches(state: State): Generator<Step> {
+    if (column(state, away) !== 0) return;
+    for (const taken of [0, ...names.map((_, server) => 1 << server)]) {
+      if (without !== 'quorum' && !quorumOf(membersOf(state), setOf(taken), { acceptDowntime: false }).safe) continue;
+      const healthy = setOf(believed(state) & ~taken);
+      for (const node of nodes) {
+        const seen = asked(state, taken, node);
+        if (without !== 'margin' && !marginOf(seen, healthy, new Set(), least).safe) continue;
+        const own = seen.find(({ name }) => name === String(node));
+        const from = column(state, listed(node));
+        for (let list = 1; list <= all; list++) {
+          const phase = (from & ~list) === 0 ? 'expand' : 'contract';
+          const step: LoadStep = { phase, node: String(node), from: namesOf(from), to: namesOf(list) };
+          if (own !== undefined && !mayLoad(step, own, healthy, least).safe) continue;
+          const servers = load(state, node, list).map((bits, server) => (taken & (1 << server) ? bits | away : bits));
+          const name = `load ${step.to.join(', ')} on ${node} without [${namesOf(taken).join(', ')}]`;
+          yield { name, byHlb: true, to: { ...state, servers } };
+        }
+      }
+    }
+  }
 
   function load(state: State, node: number, list: number): readonly number[] {
     return state.servers.map((bits, server) => (list & (1 << server) ? bits | listed(node) : bits & ~listed(node)));
@@ -271,7 +308,8 @@ function worldOf(scenario: Scenario) {
       for (let batch = 1; batch <= all; batch++) {
         const disruptions = namesOf(batch);
         if (disruptions.length > 2 || column(state, away) !== 0) continue;
-        const quorate = without === 'quorum' || quorumOf(membersOf(state), setOf(batch), { allowSingle: false }).safe;
+        const quorate =
+          without === 'quorum' || quorumOf(membersOf(state), setOf(batch), { acceptDowntime: false }).safe;
         if (!quorate || !spared(state, batch)) continue;
         const servers = state.servers.map((bits, server) => (batch & (1 << server) ? bits | away : bits));
         yield { name: `restart ${disruptions.join(', ')}`, byHlb: true, to: { ...state, servers } };
@@ -349,9 +387,10 @@ function worldOf(scenario: Scenario) {
         return;
       }
       yield* joining(state);
-      yield* taking(state);
+      yield* operation === 'batches' ? batches(state) : taking(state);
     }
-    if (operation === 'config' || (added !== undefined && ((state.servers[added] ?? 0) & member) === 0)) return;
+    if (operation === 'config' || operation === 'batches') return;
+    if (added !== undefined && ((state.servers[added] ?? 0) & member) === 0) return;
     yield* lists(state);
   }
 
@@ -367,7 +406,7 @@ function worldOf(scenario: Scenario) {
   }
 
   function done(state: State): boolean {
-    if (operation === 'config') return column(state, away) !== 0;
+    if (operation === 'config' || operation === 'batches') return column(state, away) !== 0;
     const gone = removed === undefined || ((state.servers[removed] ?? 0) & member) === 0;
     return gone && nodes.every((node) => column(state, listed(node)) === desired);
   }

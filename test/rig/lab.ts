@@ -49,7 +49,8 @@ export function noKubernetesReason(): string | undefined {
 }
 
 /** Without `k8sVersions`, the lab has test doubles. */
-export interface LabForOptions extends Pick<LabUpOptions, 'k8sVersions' | 'debian' | 'secondInterface' | 'proxy'> {
+export interface LabForOptions
+  extends Pick<LabUpOptions, 'k8sVersions' | 'debian' | 'rhelLike' | 'secondInterface' | 'proxy'> {
   readonly shape?: Partial<LabShape>;
   /** Begins with new hosts, whatever an earlier test left, and keeps other runs away until this process ends. */
   readonly fresh?: boolean;

@@ -1,6 +1,6 @@
 import type { TestLab } from './lab.ts';
 
-const config = (server: string): string => `global
+export const singleFileConfig = (servers: readonly string[]): string => `global
   log stdout format raw local0
   maxconn 2100
 defaults
@@ -18,10 +18,9 @@ frontend kubernetes-api
 backend kubernetes-masters
   option tcp-check
   default-server inter 1s fall 3 rise 1
-  server cp1 ${server}:6443 check
-`;
+${servers.map((address, at) => `  server cp${at + 1} ${address}:6443 check\n`).join('')}`;
 
-const manifest = `apiVersion: v1
+export const singleFileManifest = `apiVersion: v1
 kind: Pod
 metadata:
   name: haproxy-apiserver-lb
@@ -54,9 +53,9 @@ export async function runSingleFilePods(lab: TestLab): Promise<void> {
       `set -e
 rm -r /etc/kubernetes/haproxy
 cat >/etc/kubernetes/haproxy-apiserver-lb.cfg <<'END'
-${config(server)}END
+${singleFileConfig([server])}END
 cat >/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml <<'END'
-${manifest}END
+${singleFileManifest}END
 for try in $(seq 60); do
   # The former pod answers there too, but with its hash.
   curl -fs -m 2 http://127.0.0.1:16444/healthz >/dev/null && ! curl -fs -m 2 http://127.0.0.1:16444/hlb-config && exit

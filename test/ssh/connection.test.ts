@@ -70,6 +70,15 @@ describe.skipIf(noSshd !== undefined).each(kinds)('a connection by %s', (connect
       expect(await one.download('/nonexistent/x')).toMatchObject({ ok: false, error: { reason: 'command-failed' } });
     }));
 
+  it('uploads into a new file, so that whoever has prepared the path keeps no access', async () =>
+    withSession(async (session, one) => {
+      const path = join(place(), `hlb-prepared-${sshd.port}`);
+      await runSteps(session, [step(`: >"${path}"; ln -f "${path}" "${path}.kept"`)]);
+      expect(await one.upload(Buffer.from('secret'), path)).toMatchObject({ ok: true });
+      const [read] = await runSteps(session, [step(`cat "${path}.kept" "${path}"; rm "${path}.kept" "${path}"`)]);
+      expect(brief(read)).toBe('0:secret|');
+    }));
+
   it('forwards streams to ports and sockets of the host', async () =>
     withSession(async (_, one) => {
       const dir = connection === 'local' ? '/tmp' : sshd.dir;

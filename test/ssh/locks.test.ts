@@ -74,6 +74,40 @@ describe.skipIf(noSshd !== undefined)('the lock of a host', () => {
     expect(end).toMatchObject({ type: 'run-end', hosts: { w1: { changed: 1, roundTrips: 2 } } });
   });
 
+  it('lasts while a detached step of a killed run goes on, and the next run waits for its result', async () => {
+    const at = `/tmp/hlb-lock-detached-${process.pid}`;
+    onTestFinished(() => {
+      for (const path of [at, `${at}.go`]) rmSync(path, { force: true });
+    });
+    const { first, second } = await twoOperators(
+      lines(
+        '- hosts: all',
+        '  gather_facts: false',
+        '  tasks:',
+        '    - name: Long work',
+        `      shell: echo begins >> ${at}; until test -e ${at}.go || ! test -e ${at}; do sleep 0.1; done; echo ends >> ${at}`,
+        '      async: 100',
+      ),
+    );
+    const killed = first.start(args);
+    await expect.poll(() => existsSync(at), { timeout: 60_000 }).toBe(true);
+    killed.child.kill('SIGKILL');
+    await killed.ended;
+
+    const next = second.start(args);
+    let printed = '';
+    for (const stream of [next.child.stdout, next.child.stderr])
+      stream?.on('data', (text) => (printed += String(text)));
+    await expect.poll(() => printed, { timeout: 60_000 }).toContain('Waiting for "Long work", which still runs on w1');
+    expect((await second.hlb(['lock', 'list', '-i', 'hosts'])).stdout).toMatch(/^the lock of w1: .*"Long work"/);
+    expect(readFileSync(at, 'utf8')).toBe('begins\n');
+
+    writeFileSync(`${at}.go`, '');
+    expect(await next.ended).toMatchObject({ code: 0 });
+    expect(printed).toContain('"Long work" of the interrupted run has ended on w1 with exit code 0');
+    expect(readFileSync(at, 'utf8')).toBe('begins\nends\nbegins\nends\n');
+  });
+
   it('is released at the end of the run, even if that was killed', async () => {
     const at = `/tmp/hlb-lock-killed-${process.pid}`;
     onTestFinished(() => rmSync(at, { force: true }));

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Step, StepResult } from '../../src/host/session.ts';
@@ -250,6 +250,20 @@ describe.each(installedShells)('a session over %s', (shell) => {
     expect(result).toMatchObject({ ok: false, error: { reason: 'connection-lost' } });
     expect((await run(rig, [step('echo on')])).map(brief)).toEqual(['0:on\n|']);
     expect(rig.pids).toHaveLength(2);
+  });
+
+  it('reports the last error line of a detached step while it is still running', async () => {
+    await using rig = openShellSession(shell);
+    const file = join(rig.home, 'reported');
+    const reported: string[] = [];
+    const onWait = (line: string): void => {
+      reported.push(line);
+      writeFileSync(file, '');
+    };
+    const script = `echo first >&2; echo 'held by 100% of its budget' >&2; until [ -e ${file} ]; do sleep 0.2; done`;
+    const [result] = await run(rig, [step(script, { detach: { id: 'slow', onWait }, timeoutMs: 100_000 })]);
+    expect(result).toMatchObject({ status: 'done', code: 0 });
+    expect(reported[0]).toBe('held by 100% of its budget');
   });
 
   it('runs a detached step once, however often it is asked for', async () => {

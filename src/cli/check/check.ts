@@ -3,7 +3,7 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { counted } from '../../report/counted.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
-import { loadInput } from '../input/load.ts';
+import { type Input, loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
@@ -29,6 +29,7 @@ export async function check(
     color: options.color && out.color,
     redactor,
   });
+  if (options.format === 'text') out.write(bridgedText(input));
   if (hasErrors(diagnostics)) return exitCodes.badInput;
   if (options.format === 'text' && diagnostics.length === 0) {
     const plays = input.playbooks.reduce((sum, playbook) => sum + playbook.plays.length, 0);
@@ -36,4 +37,10 @@ export async function check(
     out.write(`No mistakes: ${counted(input.playbooks.length, 'playbook')}, ${counted(plays, 'play')}${hosts}\n`);
   }
   return exitCodes.ok;
+}
+
+/** Lists the modules that come from Ansible, with their files. */
+function bridgedText({ bridged }: Input): string {
+  const lines = new Set(bridged.map(({ task: { module } }) => `  ${module.name}  ${module.bridged?.path ?? ''}\n`));
+  return lines.size === 0 ? '' : `Bridged modules, which need Python on the host:\n${[...lines].sort().join('')}`;
 }

@@ -2,13 +2,15 @@ import { statSync } from 'node:fs';
 import { basename, dirname, normalize } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { builtinGuards } from '../../guards/registry.ts';
 import { loadInventory } from '../../inventory/load.ts';
+import { createGuardRegistry } from '../../module/guard.ts';
 import type { LoadOptions } from '../../playbook/loading.ts';
 import { surveyFiles } from '../../playbook/survey/survey.ts';
 import { type Unit, unitOf } from '../../playbook/survey/unit.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
-import { createModules } from '../input/modules.ts';
-import type { OutputOptions } from '../option-values.ts';
+import { createModules, openBridge } from '../input/modules.ts';
+import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { collectionsPaths, rolesPaths } from '../input/roles-paths.ts';
 import { surveyJson } from './survey-json.ts';
 import { surveyText } from './survey-text.ts';
@@ -19,7 +21,11 @@ import type { System } from '../../system/system.ts';
  * Runs `hlb check --explain-unsupported DIR`, which reports the parts of an Ansible project that hlb can run unchanged,
  * and the reasons for the others.
  */
-export async function explainUnsupported(folder: string, options: OutputOptions, system: System): Promise<number> {
+export async function explainUnsupported(
+  folder: string,
+  options: InputOptions & OutputOptions,
+  system: System,
+): Promise<number> {
   const { out } = system;
   const root = normalize(folder).replace(/(?<=.)\/$/, '');
   if (statSync(root, { throwIfNoEntry: false })?.isDirectory() !== true) {
@@ -29,10 +35,15 @@ export async function explainUnsupported(folder: string, options: OutputOptions,
   }
   const paths = filesBelow(root);
   const place = { folder: root, home: system.home, env: system.env, readFile: surveyedFiles.readFile };
+  const registry = createModules();
   const loadOptions: LoadOptions = {
     ...surveyedFiles,
-    registry: createModules(),
+    registry,
+    bridge:
+      options.ansibleModules === true ? await openBridge(registry, place, [`${root}/collections`, root]) : undefined,
     extraVarNames: [],
+    env: (name) => system.env[name],
+    guards: createGuardRegistry(builtinGuards),
     rolesPaths: rolesPathsIn(root, paths, system),
     collectionsPaths: [...collectionsPaths(place), `${root}/collections`, root],
   };
@@ -41,7 +52,7 @@ export async function explainUnsupported(folder: string, options: OutputOptions,
   for (const path of inventoriesAmong(paths)) inventories.push(await inventoryUnit(path));
   const survey = { units: [...units, ...inventories], beside };
   out.write(options.format === 'json' ? surveyJson(survey) : surveyText(survey));
-  return survey.units.every(({ verdict }) => verdict === 'unchanged' || verdict === 'conditional')
+  return survey.units.every(({ verdict }) => verdict !== 'refused' && verdict !== 'incomplete')
     ? exitCodes.ok
     : exitCodes.badInput;
 }

@@ -13,6 +13,7 @@ const titles: Readonly<Record<Unit['kind'], string>> = {
 
 const verdicts: Readonly<Record<Unit['verdict'], string>> = {
   unchanged: 'runs unchanged',
+  unchecked: 'runs unchanged as far as it could be read',
   conditional: 'runs, and fails a host that a condition leads to',
   incomplete: 'runs once what it names is there',
   refused: 'would be refused',
@@ -37,6 +38,7 @@ export function surveyText({ units, beside }: Survey): string {
     ...sections,
     ...part('What hlb does not have', isUnsupported),
     ...part('What is not in the tree', (kind) => kind === 'missing'),
+    ...part('What could not be read', (kind) => kind === 'unchecked'),
     ...part('What is wrong in any case', (kind) => kind === 'mistake'),
     ...(beside.length === 0
       ? []
@@ -55,6 +57,7 @@ function because({ reasons }: Unit): string {
   for (const { kind, subject } of reasons) kinds.set(kind, (kinds.get(kind) ?? new Set()).add(subject));
   const words: Readonly<Partial<Record<ReasonKind, string>>> = {
     missing: 'missing file',
+    unchecked: 'unchecked file',
     collection: 'role of a collection',
   };
   const parts = [...kinds].map(([kind, subjects]) => countedWord(subjects.size, words[kind] ?? kind));

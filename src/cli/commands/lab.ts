@@ -31,6 +31,7 @@ export function addLab(program: Command, system: System, end: End): void {
     .option('--k8s-dir <dir>', 'a folder with bin/ and images/ of one version of Kubernetes; repeatable', collect)
     .option('--doubles', 'test doubles instead of Kubernetes: quick and small, but they run no pods')
     .addOption(new Option('--debian <release>', 'the system of the hosts; 12 by default').choices(['12', '13']))
+    .option('--rhel-like', 'hosts with dnf, rpm and firewalld, which call themselves Rocky Linux 9')
     .option('--second-interface', 'give each host a second interface, which has the default route, as in Vagrant')
     .option('--proxy', 'let hosts reach packages and images only through an HTTP proxy')
     .action(async (options: LabUpArguments) => end(await (await import('../lab/lab.ts')).up(options, system)));

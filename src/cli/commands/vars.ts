@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { End } from './end.ts';
-import { addInputOptions, addOutputOptions, collect } from '../option-values.ts';
+import { addPlaybookOptions, addOutputOptions, collect } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
 import type { VarsOptions } from '../vars/show-vars.ts';
 
@@ -12,7 +12,7 @@ export function addVars(program: Command, system: System, end: End): void {
     .description(
       'show the value of each variable of a host, where it is defined, and which other definitions it overrides',
     );
-  addInputOptions(command)
+  addPlaybookOptions(command)
     .option(
       '--playbook <file>',
       'include the variables of the first play in this playbook that has the host, with its roles and files, and group_vars and host_vars beside the playbook; repeatable',

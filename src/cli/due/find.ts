@@ -1,6 +1,8 @@
+import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor, type Redactor } from '../../core/redact.ts';
+import { runPlay } from '../../engine/flow/play.ts';
 import { run } from '../../engine/flow/run.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { RunOptions } from '../../engine/options.ts';
@@ -13,7 +15,7 @@ import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
-import { createDueCollector } from './collect.ts';
+import { createDueCollector, type DueWork } from './collect.ts';
 import { type Margin, marginIn } from './margins.ts';
 import { duePath, duePlayText } from './play-text.ts';
 import type { PreviewedWork } from './text.ts';
@@ -22,6 +24,8 @@ export type DueOptions = InputOptions & OutputOptions & ReachOptions;
 
 export interface FoundDue {
   readonly work: readonly PreviewedWork[];
+  /** Findings that need no action now. They change no exit code. */
+  readonly warnings: readonly DueWork[];
   readonly passwords: Passwords;
   readonly redactor: Redactor;
 }
@@ -50,16 +54,18 @@ export async function findDue(
     if (exitCode !== exitCodes.ok) return exitCode;
     const work: PreviewedWork[] = [];
     const isBroken = collector.work().some((one) => one.kind === 'broken');
-    for (const one of collector.work()) {
+    const warnings = collector.work().filter(({ kind }) => kind === 'warning');
+    for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
       if (one.playbook === undefined) {
         work.push(one);
         continue;
       }
       const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
       if (hasErrors(diagnostics)) return refuse(diagnostics);
-      work.push(isBroken ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
+      const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
+      work.push(isBroken || isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
     }
-    found = { work, passwords, redactor };
+    found = { work, warnings, passwords, redactor };
     return exitCodes.ok;
   });
   return found ?? code;
@@ -69,7 +75,7 @@ export async function findDue(
 async function preview(options: RunOptions): Promise<Margin> {
   const context = createRunContext({ ...options, emit: () => undefined });
   try {
-    const rollouts = await previewRollouts(context, []);
+    const rollouts = await previewRollouts(context, [], runPlay);
     return rollouts.ok ? marginIn(rollouts.value) : { refused: rollouts.error.message };
   } finally {
     await context.pool.close();

@@ -9,7 +9,7 @@ import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { duePath, duePlayText } from './play-text.ts';
-import { commandOf, doctorText, dueText, type PreviewedWork } from './text.ts';
+import { commandOf, doctorText, dueText, type PreviewedWork, warningText } from './text.ts';
 
 export interface ShowDueOptions extends DueOptions {
   readonly json?: true;
@@ -23,11 +23,9 @@ export interface ShowDueOptions extends DueOptions {
 export async function showDue(options: ShowDueOptions, given: string, system: System): Promise<number> {
   const found = await findDue('due.yml', options, system);
   if (typeof found === 'number') return found;
-  if (options.json === true)
-    system.out.write(
-      `${found.redactor.text(JSON.stringify({ due: found.work.map((one) => dueJson(one, given)) }, null, 2))}\n`,
-    );
+  if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
+  warn(found, given, options, system);
   if (isBroken(found)) return exitCodes.refused;
   return options.exitCode === true && found.work.some(({ kind }) => kind === 'due' || kind === 'drift')
     ? exitCodes.pending
@@ -41,13 +39,14 @@ export async function doctor(options: ShowDueOptions, given: string, system: Sys
   const { work, redactor } = found;
   const text =
     options.json === true
-      ? JSON.stringify({ findings: work.map((one) => dueJson(one, given)) }, null, 2)
+      ? jsonOf('findings', found, given)
       : doctorText(
           work,
           given,
           painter(options.color && system.out.color, { ...system.out, redact: redactor.text }),
         ).join('\n');
   system.out.write(`${redactor.text(text)}\n`);
+  warn(found, given, options, system);
   return work.length === 0 ? exitCodes.ok : exitCodes.failed;
 }
 
@@ -59,6 +58,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   const found = await findDue('due.yml', options, system);
   if (typeof found === 'number') return found;
   print(found, given, options, system);
+  warn(found, given, options, system);
   if (isBroken(found)) return exitCodes.refused;
   const due = dueIn(found);
   if (due.length === 0) return exitCodes.ok;
@@ -100,6 +100,22 @@ function print(
   out.write(
     `${redactor.text(dueText(work, given, painter(color && out.color, { ...out, redact: redactor.text })).join('\n'))}\n`,
   );
+}
+
+/** On stderr, so that a script can still compare the output with "Nothing is due." */
+function warn(
+  { warnings, redactor }: FoundDue,
+  given: string,
+  { color }: { readonly color: boolean },
+  { err }: System,
+): void {
+  const lines = warningText(warnings, given, painter(color && err.color, { ...err, redact: redactor.text }));
+  for (const line of lines) err.write(`${redactor.text(line)}\n`);
+}
+
+function jsonOf(key: string, { work, warnings }: FoundDue, given: string): string {
+  const listed = (all: readonly PreviewedWork[]): readonly object[] => all.map((one) => dueJson(one, given));
+  return JSON.stringify({ [key]: listed(work), warnings: listed(warnings) }, null, 2);
 }
 
 function dueJson(one: PreviewedWork, given: string): object {

@@ -61,6 +61,16 @@ export function doctorText(work: readonly DueWork[], options: string, paint: Pai
   });
 }
 
+export function warningText(warnings: readonly DueWork[], options: string, paint: Paint): readonly string[] {
+  return warnings.flatMap((one) => {
+    const command = commandOf(one, options);
+    return [
+      ...reasonsOf(one).flatMap((reason) => wrapped(`${paint('yellow', 'warning')}: ${reason}`, '  ', paint)),
+      ...(command === undefined ? [] : [`  ${command}`]),
+    ];
+  });
+}
+
 function driftLines(drift: readonly DueWork[], options: string, paint: Paint): readonly string[] {
   if (drift.length === 0) return [];
   const commands = new Set(drift.flatMap((one) => commandOf(one, options) ?? []));

@@ -1,6 +1,9 @@
+import { passwordsIn } from '../../cluster/containerd/registries.ts';
+import { toJson } from '../../core/value.ts';
 import { type ConnectionVariable, connectionVariables } from '../../engine/connection/connection-variables.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { toText } from '../../expr/runtime/text.ts';
+import { constantOf } from '../../vars/constant.ts';
 import type { Variables } from '../../vars/term.ts';
 
 /** The connection variables that hold a password or a passphrase. */
@@ -18,10 +21,17 @@ export function connectionSecrets({ hosts, groups, spare }: Inventory, extraVars
     ...[...hosts.values(), ...groups.values()].flatMap(({ vars }) => vars),
     ...[...(spare?.hosts.values() ?? []), ...(spare?.groups.values() ?? [])].flat(),
   ];
-  return layers.flatMap((layer) =>
-    secretVariables.flatMap((name) => {
+  return layers.flatMap((layer) => [
+    ...secretVariables.flatMap((name) => {
       const term = layer.get(name)?.term;
       return term?.kind === 'constant' && term.value !== null ? [toText(term.value)] : [];
     }),
-  );
+    ...registryPasswords(layer),
+  ]);
+}
+
+/** A value with templates is registered when a run computes `hlb_node`. */
+function registryPasswords(layer: Variables): readonly string[] {
+  const term = layer.get('registries')?.term;
+  return term === undefined ? [] : passwordsIn(toJson(constantOf(term) ?? null));
 }

@@ -5,6 +5,7 @@ import { builtinGuards } from '../../guards/registry.ts';
 import { loadInventory } from '../../inventory/load.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { createGuardRegistry } from '../../module/guard.ts';
+import type { BridgedTask } from '../../playbook/check/bridged.ts';
 import type { Files } from '../../playbook/files.ts';
 import { playbookFolders } from '../../playbook/folders.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
@@ -15,7 +16,7 @@ import { connectionSecrets } from './connection-secrets.ts';
 import { readExtraVars } from './extra-vars.ts';
 import { localFiles } from '../../system/files.ts';
 import { inventorySources } from './inventory-sources.ts';
-import { createModules } from './modules.ts';
+import { createModules, openBridge } from './modules.ts';
 import type { InputOptions } from '../option-values.ts';
 import { loadOwnModules } from '../../own-modules/load.ts';
 import { collectionsPaths, rolesPaths } from './roles-paths.ts';
@@ -33,6 +34,7 @@ export interface Input {
   /** True if an inventory was given; if not, `inventory` is empty. */
   readonly hasInventory: boolean;
   readonly playbooks: readonly Playbook[];
+  readonly bridged: readonly BridgedTask[];
   readonly extraVars: Variables;
   /** Options for files that are loaded while a play runs. */
   readonly loadOptions: LoadOptions;
@@ -72,11 +74,14 @@ export async function loadInput(
   const loaded = await read();
   const own = await loadOwnModules([...new Set(paths.map(dirname))], localFiles, system.importFile);
   const place = { folder: '.', home: system.home, env: system.env, readFile: files.readFile };
+  const registry = createModules(own.modules);
   const loadOptions: LoadOptions = {
     ...files,
     decrypt,
     env: (name) => system.env[name],
-    registry: createModules(own.modules),
+    registry,
+    bridge: options.ansibleModules === true ? await openBridge(registry, place) : undefined,
+    needsHosts: texts.size > 0,
     brokenModules: own.broken,
     commonPlaybooks: () => shippedPlaybooks().map(({ name }) => name),
     guards: createGuardRegistry(builtinGuards),
@@ -87,12 +92,13 @@ export async function loadInput(
     // If the inventory has errors, parts of it are missing. Checking playbooks against it would report false errors.
     ...(sources.length === 0 || hasErrors(loaded.diagnostics) ? {} : { inventory: loaded.inventory }),
   };
-  const { playbooks, diagnostics } = loadPlaybooks(paths, loadOptions);
+  const { playbooks, diagnostics, bridged } = loadPlaybooks(paths, loadOptions);
   return {
     inventory: loaded.inventory,
     readInventory: async () => (await read()).inventory,
     hasInventory: sources.length > 0,
     playbooks,
+    bridged,
     extraVars: extra.variables,
     loadOptions,
     readTexts,

@@ -60,6 +60,16 @@ export function collectionsPaths(place: RolesPlace): readonly string[] {
   );
 }
 
+/** Returns the folders to search for a kind of plugin after those beside playbooks and in roles, in the same way. */
+export function pluginPaths(place: RolesPlace, kind: string, setting: string): readonly string[] {
+  return (
+    pathsOf(place, [`ANSIBLE_${setting.toUpperCase()}`], new RegExp(`^${setting}$`)) ?? [
+      join(place.home, '.ansible/plugins', kind),
+      join('/usr/share/ansible/plugins', kind),
+    ]
+  );
+}
+
 /**
  * Returns the first ansible.cfg that exists, in Ansible's order:
  * https://docs.ansible.com/ansible/latest/reference_appendices/config.html

@@ -1,22 +1,12 @@
-import { stringify } from 'yaml';
-import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../../cluster/model.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
 import { endpointText } from '../../core/address.ts';
 import { lastLines } from '../../core/last-lines.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { toJson } from '../../core/value.ts';
-import { hostShell } from '../../engine/connection/open-shell.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import type { RunContext } from '../../engine/context.ts';
-import { answererFor } from '../../engine/controller/answerer.ts';
-import { createAnswers, settle } from '../../engine/controller/ask.ts';
-import { openPlay } from '../../engine/play/open-play.ts';
-import { environmentOf } from '../../engine/variables/variables.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { kubectlWords } from '../../modules/lib/kubectl.ts';
 import type { Play } from '../../playbook/tree.ts';
-import { valueOf } from '../../vars/value-of.ts';
+import { describedHosts, describingPlay } from '../read-only/described-hosts.ts';
 import { firstOk } from './first-ok.ts';
 
 export interface ControlPlane {
@@ -36,51 +26,27 @@ export interface Contact extends ControlPlane {
   readonly ca: string;
 }
 
-const Settings = z.object({ cluster: ClusterModel, node: NodeModel, reachedAt: z.coerce.string() });
-
-/** A play that gives the control planes their variables. Its task never runs; an empty play would get a warning. */
-export const controlPlanesPlay = stringify([
-  {
-    hosts: '{{ hlb_cluster.control_planes | map(attribute="name") | list }}',
-    gather_facts: false,
-    tasks: [{ ping: null }],
-    vars: {
-      hlb_kubeconfig: {
-        cluster: '{{ hlb_cluster }}',
-        node: '{{ hlb_node }}',
-        reachedAt: '{{ ansible_host | default(inventory_hostname) }}',
-      },
-    },
-  },
-]);
+export const controlPlanesPlay = describingPlay('{{ hlb_cluster.control_planes | map(attribute="name") | list }}');
 
 /** Lists the hosts of `controlPlanesPlay`, without connecting. */
 export async function controlPlanesOf(run: RunContext, play: Play): Promise<Result<readonly ControlPlane[], string>> {
-  const opened = await openPlay(run, play);
-  if (!opened.ok) return err(opened.error.message);
-  const context = opened.value?.context;
-  if (context === undefined) return err(`The inventory has no host in the group "${clusterGroups.controlPlane}"`);
-  const batch = { play: context, hosts: context.hosts, size: context.hosts.length };
-  const found: ControlPlane[] = [];
-  for (const host of context.hosts) {
-    const answers = createAnswers(answererFor(context, { file: play.at.source.path }));
-    const env = environmentOf(batch, host, {}, answers);
-    const read = await settle(() => valueOf('hlb_kubeconfig', env) ?? { kind: 'value', value: null }, answers);
-    if (read.kind === 'failed') return err(`${host.name}: ${read.error.message}`);
-    const { cluster, node, reachedAt } = Settings.parse(toJson(read.value));
-    const urlOf = (address: string): string => `https://${endpointText(address, cluster.api_port)}`;
-    found.push({
-      name: host.name,
-      shell: hostShell(host, batch),
-      clusterName: cluster.cluster_name,
-      servers: [...new Set([node.node_address, reachedAt])].map(urlOf),
-      vip: cluster.lb_placement === 'kube_vip' ? urlOf(cluster.vip_address) : undefined,
-    });
-  }
-  return ok(found);
+  const hosts = await describedHosts(run, play);
+  if (!hosts.ok) return hosts;
+  return ok(
+    hosts.value.map(({ cluster, node, reachedAt, shell }) => {
+      const urlOf = (address: string): string => `https://${endpointText(address, cluster.api_port)}`;
+      return {
+        name: node.name,
+        shell,
+        clusterName: cluster.cluster_name,
+        servers: [...new Set([node.node_address, reachedAt])].map(urlOf),
+        vip: cluster.lb_placement === 'kube_vip' ? urlOf(cluster.vip_address) : undefined,
+      };
+    }),
+  );
 }
 
-const kubectl = quoteAll(kubectlWords('/etc/kubernetes/admin.conf', []));
+const kubectl = `NO_PROXY='*' ${quoteAll(kubectlWords('/etc/kubernetes/admin.conf', []))}`;
 
 /** Asks all control planes at once, so that a dead one costs no time. */
 export function findContact(controlPlanes: readonly ControlPlane[]): Promise<Result<Contact, readonly string[]>> {

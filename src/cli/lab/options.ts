@@ -11,6 +11,7 @@ export interface LabUpArguments {
   readonly k8sVersion?: readonly string[];
   readonly k8sDir?: readonly string[];
   readonly debian?: `${DebianRelease}`;
+  readonly rhelLike?: boolean;
   readonly secondInterface?: boolean;
   readonly proxy?: boolean;
 }

@@ -18,6 +18,8 @@ export interface CheckSettings {
   /** Variables over all others, as after `-e`. */
   readonly extraVars?: JsonObject;
   readonly vaultPasswordFile?: string;
+  /** True to run modules that hlb lacks from this machine's Ansible. */
+  readonly ansibleModules?: boolean;
 }
 
 export interface PlaySettings extends CheckSettings {
@@ -123,6 +125,7 @@ function optionsOf(settings: PlaySettings): PlayOptions {
     ...(forks === undefined ? {} : { forks }),
     ...(user === undefined ? {} : { user }),
     ...(privateKey === undefined ? {} : { privateKey }),
+    ...(settings.ansibleModules === true ? { ansibleModules: true } : {}),
     ...(settings.check === true ? { check: true } : {}),
     ...(settings.diff === true ? { diff: true } : {}),
     ...(settings.become === true ? { become: true } : {}),

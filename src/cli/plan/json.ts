@@ -33,6 +33,7 @@ function rolloutJson(rollout: RolloutPreview): JsonObject {
       guards: batch.judged.map(judgedJson),
     })),
     refused: rollout.refused,
+    earlier_plays: [...(rollout.earlierPlays ?? [])],
     untouched: [...rollout.untouched],
     would_stop: rollout.blockingFailures.map(({ failure, batches, guard, message, done, untouched }) => ({
       failure: failure.kind,

@@ -1,6 +1,8 @@
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { createRedactor } from '../../core/redact.ts';
+import { wrapped } from '../../core/wrapped.ts';
+import { runPlay } from '../../engine/flow/play.ts';
 import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
 import { limitHosts } from '../../inventory/patterns.ts';
 import { loadInput } from '../input/load.ts';
@@ -9,6 +11,7 @@ import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { planJson } from './json.ts';
 import type { PlanOptions } from './options.ts';
+import { preflightReport } from './preflight.ts';
 import { planText } from './text.ts';
 import { readWhatIfs } from './what-if.ts';
 
@@ -29,8 +32,11 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
     system,
     redactor,
   };
-  return readOnlyRun(setting, async ({ run, signal, refuse }) => {
-    const rollouts = await previewRollouts(run, supposed);
+  return readOnlyRun(setting, async ({ run, runOptions, signal, refuse }) => {
+    // With --what-if, the preview is about other hosts than those that would answer.
+    const report = supposed.length === 0 ? await preflightReport(runOptions) : [];
+    if (report === undefined) return exitCodes.refused;
+    const rollouts = await previewRollouts(run, supposed, runPlay);
     if (signal.aborted) return exitCodes.interrupted;
     if (!rollouts.ok) {
       const { message, at } = rollouts.error;
@@ -45,8 +51,14 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
     const paint = painter(options.color && system.out.color, { ...system.out, redact: redactor.text });
     const text =
       options.json === true
-        ? JSON.stringify(planJson(rollouts.value), null, 2)
-        : rollouts.value.map((rollout) => planText(rollout, paint).join('\n')).join('\n\n');
+        ? JSON.stringify({ ...planJson(rollouts.value), report }, null, 2)
+        : [
+            report.flatMap((line) => wrapped(line, '  ', paint)),
+            ...rollouts.value.map((rollout) => planText(rollout, paint)),
+          ]
+            .filter((lines) => lines.length > 0)
+            .map((lines) => lines.join('\n'))
+            .join('\n\n');
     system.out.write(`${redactor.text(text)}\n`);
     return rollouts.value.some((rollout) => rollout.refused) ? exitCodes.refused : exitCodes.ok;
   });

@@ -8,6 +8,7 @@ import { counted } from '../../report/counted.ts';
 
 /** Formats the preview of a rollout for a terminal. */
 export function planText(rollout: RolloutPreview, paint: Paint): readonly string[] {
+  if (rollout.hosts.length === 0) return [`${paint('bold', `PLAN [${rollout.name}]`)}  no host has anything to do`];
   const begin = rollout.begin.length === 0 ? [] : ['', 'before the first change', ...verdicts(rollout.begin, paint)];
   const lines = [
     `${paint('bold', `PLAN [${rollout.name}]`)}  ${counted(rollout.hosts.length, 'host')}  ${placeText(rollout.place)}`,
@@ -54,11 +55,15 @@ function verdicts(judged: readonly Judged[], paint: Paint): readonly string[] {
   });
 }
 
-function refusalLines({ batches, untouched }: RolloutPreview, paint: Paint): readonly string[] {
+function refusalLines({ batches, untouched, earlierPlays = [] }: RolloutPreview, paint: Paint): readonly string[] {
   const done = batches.filter((one) => !one.refused).flatMap((one) => one.hosts);
-  const where = done.length === 0 ? 'before the first change' : `before batch ${batches.length}`;
+  const where =
+    done.length === 0 && earlierPlays.length === 0
+      ? 'before the first change'
+      : `before batch ${Math.max(1, batches.length)}`;
   return [
     paint('red', `It would be refused ${where}`),
+    ...earlierPlays.map((name) => `  this play has run by then, and may have changed hosts: ${name}`),
     `  done by then: ${done.join(', ') || 'no host'}; not touched: ${untouched.join(', ')}`,
   ];
 }

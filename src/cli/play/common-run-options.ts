@@ -24,6 +24,14 @@ export interface RunBasis {
 export function commonRunOptions({ runId, input, options, passwords, system, redactor, ask, warn }: RunBasis) {
   const { clock, random, env } = system;
   const { registry, guards, readFile, decrypt } = input.loadOptions;
+  const transport = createTransport({
+    clock,
+    random,
+    runId,
+    env,
+    onWarning: warn,
+    prompt: ({ text, echo }) => ask(text, echo),
+  });
   return {
     runId,
     playbooks: input.playbooks,
@@ -34,14 +42,7 @@ export function commonRunOptions({ runId, input, options, passwords, system, red
     load: loaderOf(input),
     readFile,
     decrypt,
-    transport: createTransport({
-      clock,
-      random,
-      runId,
-      env,
-      onWarning: warn,
-      prompt: ({ text, echo }) => ask(text, echo),
-    }),
+    transport: system.network?.(transport) ?? transport,
     controller: createController(system, ask),
     connection: connectionOf(options, passwords),
     clock,

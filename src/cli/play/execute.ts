@@ -63,18 +63,19 @@ export async function execute(
     report(begun.error);
     return exitCodes.badInput;
   }
-  const { notices, journal, events, pending, earlier } = begun.value;
+  const { notices, journal, events, pending, earlier, changing } = begun.value;
   if (events !== undefined) listeners.push(events.emit);
   for (const notice of notices) warn(notice);
   try {
     const { exitCode } = await run({
       ...commonRunOptions({ runId, input, options, passwords: passwords.value, system, redactor, ask, warn }),
       readInventory: input.readInventory,
+      bridged: input.bridged,
       ...(limit === undefined ? {} : { limit }),
       ...(options.limit === undefined ? {} : { limitText: options.limit }),
       emit,
       journal,
-      endingPlays: (states) => endingPlays(input, states),
+      endingPlays: (states) => endingPlays(input, states, changing),
       pending,
       ...(earlier === undefined ? {} : { earlier }),
       locks: { who: ownName(), timeoutMs: (options.lockTimeout ?? 60) * 1000 },
@@ -87,6 +88,7 @@ export async function execute(
       ...(options.startAtTask === undefined ? {} : { startAtTask: options.startAtTask }),
       forceHandlers: options.forceHandlers === true,
       allowNoHosts: options.allowNoHosts === true,
+      hidesResults: options.json !== true && ownView === undefined && (options.verbose ?? 0) === 0,
       verbosity: options.verbose ?? 0,
     });
     return exitCode;

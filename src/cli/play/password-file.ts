@@ -12,13 +12,13 @@ const saltCharacters = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqr
  */
 export function createPasswords(): (request: PasswordRequest) => KeptPassword {
   const made = new Map<string, KeptPassword>();
-  return ({ path, length, alphabet, initial, salted, write }) => {
+  return ({ path, length, alphabet, initial, saltSize, write }) => {
     const draw = (signs: string, count: number): string =>
       Array.from({ length: count }, () => signs[randomInt(signs.length)] ?? '').join('');
     const keeps = path !== '/dev/null';
     const before = keeps ? (existsSync(path) ? parse(readFileSync(path, 'utf8')) : made.get(path)) : undefined;
     const text = before?.text ?? initial ?? draw(alphabet, length);
-    const salt = before?.salt ?? (salted ? draw(saltCharacters, 16) : undefined);
+    const salt = before?.salt ?? (saltSize === undefined ? undefined : draw(saltCharacters, saltSize));
     const password: KeptPassword = { text, ...(salt === undefined ? {} : { salt }) };
     if (!keeps) return password;
     const isNew = !existsSync(path);

@@ -11,7 +11,7 @@ import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
-import { type Earlier, earlierOf, lastRun, nothing, obsoleteRuns, workOf } from './earlier.ts';
+import { changingHosts, type Earlier, earlierOf, lastRun, nothing, obsoleteRuns, workOf } from './earlier.ts';
 import { type EventLog, openEventLog } from '../../runs/event-log.ts';
 import { inputDigests } from './inputs.ts';
 import { thisProcess } from '../../runs/process.ts';
@@ -131,10 +131,11 @@ function runRecord({ runId, options }: RunBeginning, { at, work, inputs, earlier
 }
 
 /** Returns what a run left for the run that continues it. A run that failed left the state of its hosts on purpose. */
-function resumedFrom({ run, end, pending, interims }: Progress): Earlier {
+function resumedFrom(progress: Progress): Earlier {
+  const { run, end, pending, interims } = progress;
   const isInterrupted = end === undefined || end.exitCode === exitCodes.interrupted;
   const notices = [`This run continues run ${run.runId}`];
-  return { ...nothing, pending, interims: isInterrupted ? interims : [], notices };
+  return { ...nothing, pending, interims: isInterrupted ? interims : [], changing: changingHosts(progress), notices };
 }
 
 function removeOldest(store: RunStore): void {

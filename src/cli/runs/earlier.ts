@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { addTo } from '../../core/lists-by-key.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { interimsText } from '../../engine/flow/end-interims.ts';
+import type { Progress } from '../../engine/journal/progress.ts';
 import type { InterimState, PendingHandler, RunRecord } from '../../engine/journal/record.ts';
 import { counted } from '../../report/counted.ts';
 import { elapsedText } from '../../report/duration.ts';
@@ -17,6 +18,8 @@ export interface Earlier {
   readonly pending: readonly PendingHandler[];
   /** States of hosts that must not last. This run ends them first. */
   readonly interims: readonly InterimState[];
+  /** The hosts that were being changed at the interruption. A detached step may still run there. */
+  readonly changing: readonly string[];
   /** Messages for the operator before the run. */
   readonly notices: readonly string[];
   /** The ids of runs that have not ended. A later run must read again what these leave. */
@@ -25,7 +28,7 @@ export interface Earlier {
 
 type Work = Pick<RunRecord, 'playbooks' | 'inventory'>;
 
-export const nothing: Earlier = { pending: [], interims: [], notices: [], beside: [] };
+export const nothing: Earlier = { pending: [], interims: [], changing: [], notices: [], beside: [] };
 
 function keyOf({ playbooks, inventory }: Work): string {
   return JSON.stringify([playbooks, inventory]);
@@ -57,6 +60,7 @@ export function earlierOf(store: RunStore, last: RunSummary | undefined, now: nu
   return {
     pending: all.flatMap(({ pending }) => pending),
     interims: all.flatMap(({ interims }) => interims),
+    changing: all.flatMap(({ changing }) => changing),
     notices: all.flatMap(({ notices }) => notices),
     beside: all.flatMap(({ beside }) => beside),
   };
@@ -122,11 +126,9 @@ function leftBy(store: RunStore, { run, end }: RunSummary, now: number, isLast: 
   const read = store.read(run.runId);
   const began = `${isLast ? 'The last' : 'Another'} run of these playbooks did not finish: ${who} started it ${since} (run ${run.runId})`;
   if (!read.ok) return { ...nothing, notices: [`${began}. Its journal cannot be read: ${read.error}`] };
-  const { pending, interims, interrupted } = read.value;
-  const cutText =
-    interrupted.length === 0
-      ? ''
-      : `. It was changing ${counted(new Set(interrupted.map((one) => one.host)).size, 'host')}`;
+  const { pending, interims } = read.value;
+  const changing = changingHosts(read.value);
+  const cutText = changing.length === 0 ? '' : `. It was changing ${counted(changing.length, 'host')}`;
   const pendingText = pending.length === 0 ? '' : `. Notified and never run: ${handlersText(pending)}. ${theyRun}`;
   const interimText = interims.length === 0 ? '' : `. It left, and this run ends first: ${interimsText(interims)}`;
   const resumeText = isLast ? '. --resume continues it' : '';
@@ -134,9 +136,14 @@ function leftBy(store: RunStore, { run, end }: RunSummary, now: number, isLast: 
     ...nothing,
     pending,
     interims,
+    changing,
     notices: [`${began}${cutText}${interimText}${pendingText}${resumeText}`],
   };
 }
+
+export const changingHosts = ({ interrupted }: Progress): readonly string[] => [
+  ...new Set(interrupted.map(({ host }) => host)),
+];
 
 const theyRun = 'They run with the handlers of this run';
 

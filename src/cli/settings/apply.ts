@@ -22,7 +22,8 @@ export function applySettings(command: Command, system: System): boolean {
       const isGiven = (variables[name] ?? []).some((variable) => (system.env[variable] ?? '') !== '');
       return (source === undefined || source === 'default') && !isGiven;
     });
-  if (!['inventory', 'vaultPasswordFile', 'become', 'forks'].some((name) => open.includes(name))) return true;
+  if (!['inventory', 'vaultPasswordFile', 'become', 'forks', 'ansibleModules'].some((name) => open.includes(name)))
+    return true;
   const { settings, diagnostics } = findSettings(system);
   if (diagnostics.length > 0)
     writeDiagnostics(diagnostics, { output: system.err, format: 'text', color: system.err.color });

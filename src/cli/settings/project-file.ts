@@ -15,6 +15,7 @@ export interface Settings {
   readonly vaultPasswordFile?: readonly string[];
   readonly become?: boolean;
   readonly forks?: number;
+  readonly ansibleModules?: boolean;
 }
 
 interface Read {
@@ -22,7 +23,7 @@ interface Read {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-const keys = ['inventory', 'vault_password_file', 'become', 'forks'] as const;
+const keys = ['inventory', 'vault_password_file', 'become', 'forks', 'ansible_modules'] as const;
 
 /** Reads the text of `hlb.yml` and reports all errors in it. */
 export function readProjectFile(source: Source, home: string): Read {
@@ -49,8 +50,9 @@ export function readProjectFile(source: Source, home: string): Read {
     const scalar = value.kind === 'scalar' ? value.value : undefined;
     if (name === undefined) {
       wrong(`Unknown setting "${key.text}"`, key.at, didYouMean(key.text, keys) ?? `Known: ${keys.join(', ')}`);
-    } else if (name === 'become') {
-      if (typeof scalar === 'boolean') settings = { ...settings, become: scalar };
+    } else if (name === 'become' || name === 'ansible_modules') {
+      if (typeof scalar === 'boolean')
+        settings = { ...settings, [name === 'become' ? name : 'ansibleModules']: scalar };
       else wrong('Expected true or false', value.at);
     } else if (name === 'forks') {
       if (typeof scalar === 'bigint' && scalar > 0n) settings = { ...settings, forks: Number(scalar) };

@@ -18,6 +18,12 @@ export function statusJson(status: ClusterStatus, now: number): JsonObject {
       message: marginText(margin),
     },
     nodes: status.nodes.map(nodeJson),
+    endpoints: status.endpoints.map(({ endpoint, nodes, servers, problem }) => ({
+      endpoint,
+      nodes: [...nodes],
+      servers: [...servers],
+      problem: problem ?? null,
+    })),
     api_servers: status.apiServers.map(({ name, address, port, ready, status: code, error, foreign = false }) => ({
       name,
       address,
@@ -55,6 +61,7 @@ export function statusJson(status: ClusterStatus, now: number): JsonObject {
             problem: vip.problem ?? null,
           },
     unreachable: status.unreachable.map(({ host, reason }) => ({ host, reason })),
+    unfinished: status.unfinished.map(({ host, command, playbook }) => ({ host, command, playbook })),
   };
 }
 

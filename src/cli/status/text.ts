@@ -1,6 +1,13 @@
 import { type Paint, painter } from '../../core/paint.ts';
+import { someOf } from '../../core/some-of.ts';
 import { textWidth } from '../../core/width.ts';
-import type { ApiServerStatus, ClusterStatus, EtcdStatus, NodeStatus } from '../../ha/cluster-status.ts';
+import type {
+  ApiServerStatus,
+  ClusterStatus,
+  EndpointStatus,
+  EtcdStatus,
+  NodeStatus,
+} from '../../ha/cluster-status.ts';
 import { marginText } from '../../ha/margin.ts';
 
 const header = ['node', 'backend', 'state', 'weight', 'sessions', 'check', 'config', 'haproxy', 'container'] as const;
@@ -17,8 +24,12 @@ export function statusText(status: ClusterStatus, color: boolean): readonly stri
     ...table,
     line('API', status.apiServers.map((server) => apiText(server, paint)).join('   ')),
     ...(status.vip === undefined ? [] : [line('address', addressText(status.vip, paint))]),
+    ...status.endpoints.map((one) => line('endpoint', endpointText(one, status.apiServers.length, paint))),
     line('etcd', etcdText(status.etcd, paint)),
     ...lost,
+    ...status.unfinished.map(({ host, command, playbook }) =>
+      line('kubeadm', paint('red', `${host}: "kubeadm ${command}" has not finished; ${playbook} completes it`)),
+    ),
     line('margin', paint(status.margin.safe ? 'green' : 'red', marginText(status.margin))),
   ];
 }
@@ -84,6 +95,13 @@ function addressText(vip: NonNullable<ClusterStatus['vip']>, paint: Paint): stri
   const place = `on ${holders.join(', ') || 'no control plane'}`;
   const shown = problem === undefined ? paint('green', place) : paint('red', `${place}: ${problem}`);
   return `${address} ${shown}; kube-vip runs on ${announcers.join(', ') || 'none'}`;
+}
+
+function endpointText({ endpoint, nodes, servers, problem }: EndpointStatus, total: number, paint: Paint): string {
+  const used = `${endpoint}, used by ${someOf(nodes)},`;
+  if (problem !== undefined) return `${used} ${paint('red', `leads to no API server: ${problem}`)}`;
+  const names = servers.join(', ');
+  return `${used} ${servers.length < total ? paint('yellow', `leads only to ${names}`) : paint('green', `leads to ${names}`)}`;
 }
 
 function etcdText(etcd: EtcdStatus, paint: Paint): string {

@@ -7,7 +7,8 @@ import { type SetByRun, setByRun } from '../../playbook/check/set-by-run.ts';
 import type { Loading } from '../../playbook/loading.ts';
 import { variablesOfFiles } from '../../playbook/read/play-variables.ts';
 import { literalOfTerm } from '../../playbook/read/text.ts';
-import type { Entry, Play, Playbook, Task } from '../../playbook/tree.ts';
+import { tasksIn } from '../../playbook/tasks-in.ts';
+import type { Play, Playbook, Task } from '../../playbook/tree.ts';
 import type { Variables } from '../../vars/term.ts';
 import { problem } from '../problem.ts';
 
@@ -79,11 +80,4 @@ function isIn(play: Play, inventory: Inventory, host: string): boolean {
 
 function nameOf(task: Task): string | undefined {
   return literalOfTerm(task.name);
-}
-
-function tasksIn(entries: readonly Entry[]): readonly Task[] {
-  return entries.flatMap((entry) => {
-    if (entry.kind === 'task') return [entry];
-    return entry.kind === 'block' ? tasksIn([...entry.entries, ...entry.rescue, ...entry.always]) : [];
-  });
 }

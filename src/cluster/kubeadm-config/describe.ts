@@ -24,7 +24,7 @@ export function fieldName(target: Target, field: string): string {
 }
 
 /** Hand edits come from no vault, so the redactor of a run does not know their secrets. */
-function withoutSecrets(value: Json, name: string): Json {
+export function withoutSecrets(value: Json, name: string): Json {
   if (Array.isArray(value)) return value.map((one) => withoutSecrets(one, name));
   if (isJsonObject(value)) {
     const owner = typeof value['name'] === 'string' ? value['name'] : name;
@@ -32,7 +32,13 @@ function withoutSecrets(value: Json, name: string): Json {
     return Object.fromEntries(inner);
   }
   if (typeof value !== 'string') return value;
-  if (/(password|secret|token|[_-]key(_id)?)$/i.test(name) && !value.startsWith('/')) return 'HIDDEN';
+  const isSecret = (owner: string, text: string): boolean =>
+    /(password|secret|token|(?<!service-account-)credentials?|[_-](key(_id)?|pass(wd)?))$/i.test(owner) &&
+    !/^(\/|(true|false)$)/.test(text);
+  if (isSecret(name, value)) return 'HIDDEN';
+  // Such as an argument of a sidecar.
+  const [, flag = '', given = ''] = /^(--?[\w.-]+)=(.*)$/s.exec(value) ?? [];
+  if (isSecret(flag, given)) return `${flag}=HIDDEN`;
   return value.replace(/(:\/\/[^/:@\s]*):[^/@\s]*@/g, '$1:HIDDEN@');
 }
 
@@ -93,10 +99,10 @@ const lists: Readonly<Record<string, string>> = {
 /** Where a hand edit can be kept: in a setting, as an item of a setting's list, or in a patch. hlb itself writes an `owned` field. */
 type Keeping = { readonly as: 'setting' | 'item' | 'patch' | 'owned'; readonly entry: Entry } | undefined;
 
-function keeping(target: Target, { field, live }: Difference<Json>, isGiven: (path: Path) => boolean): Keeping {
+export function keeping(target: Target, { field, live }: Difference<Json>, isGiven: (path: Path) => boolean): Keeping {
   const [kind = '', ...rest] = pathOf(field);
   const [name = '', second = ''] = rest;
-  const value = shown(live ?? null, rest);
+  const value = live ?? null;
   const [section, document] = [sections[target], documents[target]];
   const setting = (...path: Path): Keeping => {
     if (insteadOfOwned(path) !== undefined) return { as: 'owned', entry: [path, value] };
@@ -150,10 +156,11 @@ export function linesThatKeep(
   edits: readonly { readonly target: Target; readonly difference: Difference<Json> }[],
   places: Readonly<Record<string, string>>,
 ): readonly string[] {
-  const all = edits.map((edit) => ({
-    ...edit,
-    kept: keeping(edit.target, edit.difference, (path) => path.join('.') in places),
-  }));
+  const all = edits.map(({ target, difference }) => {
+    const { field, live } = difference;
+    const safe = { ...difference, live: live === undefined ? live : shown(live, pathOf(field).slice(1)) };
+    return { target, difference, kept: keeping(target, safe, (path) => path.join('.') in places) };
+  });
   const entries = (as: string, of = all): readonly Entry[] =>
     of.flatMap(({ kept }) => (kept?.as === as ? [kept.entry] : []));
   const items = entries('item');

@@ -1,7 +1,9 @@
+import { hostOfEndpoint } from '../../core/address.ts';
 import { wantedTaints } from '../labels-and-taints.ts';
 import type { ClusterModel, NodeModel } from '../model.ts';
 import type { Flag } from '../setting-types.ts';
 import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
+import { gracefulShutdownFlags } from './graceful-shutdown.ts';
 
 // kubeadm's configuration, as objects. Creating, joining, changing and upgrading a cluster all start from these.
 // https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/
@@ -12,27 +14,32 @@ export const criSocket = 'unix:///run/containerd/containerd.sock';
 /** What the configuration depends on besides the inventory. */
 export interface Situation {
   readonly version: string;
-  /** Only migrate-balancers.yml moves the endpoint of a running cluster. */
-  readonly endpoint: string;
+  /** Only a playbook that moves the endpoint changes that of a running cluster. Undefined if the cluster has none. */
+  readonly endpoint: string | undefined;
   readonly files: readonly ShippedFile[];
   /** Whether the control plane has `encryption_file`. An API server does not start without the file that it names. */
   readonly hasEncryptionFile: boolean;
   /** Replaces /etc/kubernetes/pki. */
   readonly certificatesDir?: string;
-  /** The values that only a running member of etcd knows. */
-  readonly etcd?: { readonly imageTag: string; readonly flags: readonly Flag[] };
+  /** The values that only a running member of etcd knows. Without `imageTag`, kubeadm chooses the version. */
+  readonly etcd?: { readonly imageTag: string | undefined; readonly flags: readonly Flag[] };
 }
 
 /** Returns every name by which a node may reach an API server, now or through a balancer that is placed elsewhere later. */
-export function apiServerNames(cluster: ClusterModel): readonly string[] {
-  const host = cluster.endpoint.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
+export function apiServerNames(
+  cluster: Pick<ClusterModel, 'endpoint' | 'kubeadm_config' | 'vip_address' | 'vip_name'>,
+): readonly string[] {
+  const host = hostOfEndpoint(cluster.endpoint);
   const given = cluster.kubeadm_config.apiServer?.certSANs ?? [];
   const names = ['127.0.0.1', '::1', 'localhost', host, cluster.vip_address, cluster.vip_name, ...given];
   return [...new Set(names)].filter((name) => name !== '');
 }
 
 /** Reports whether the cluster gets an add-on of kubeadm. */
-export function hasAddOn(cluster: ClusterModel, addOn: 'kube-proxy' | 'coredns'): boolean {
+export function hasAddOn(
+  cluster: Pick<ClusterModel, 'kube_proxy' | 'kubeadm_config' | 'kubeadm_skip_phases'>,
+  addOn: 'kube-proxy' | 'coredns',
+): boolean {
   const isSkipped = cluster.kubeadm_skip_phases.some((phase) => ['addon', `addon/${addOn}`].includes(phase));
   return !isSkipped && (addOn === 'kube-proxy' ? cluster.kube_proxy : cluster.kubeadm_config.dns?.disabled !== true);
 }
@@ -54,7 +61,7 @@ function apiServer(cluster: ClusterModel, situation: Situation): object {
   return {
     ...withVolumes(cluster, 'kube-apiserver', situation, encrypts ? [cluster.encryption_file] : []),
     certSANs: apiServerNames(cluster),
-    extraArgs: [...given, ...ofEncryption],
+    extraArgs: [...given, ...gracefulShutdownFlags(cluster), ...ofEncryption],
   };
 }
 
@@ -73,7 +80,10 @@ export function clusterConfiguration(cluster: ClusterModel, situation: Situation
     apiServer: apiServer(cluster, situation),
     controllerManager: withVolumes(cluster, 'kube-controller-manager', situation),
     scheduler: withVolumes(cluster, 'kube-scheduler', situation),
-    etcd: { ...given.etcd, local: { imageTag: etcd?.imageTag, ...given.etcd?.local, extraArgs } },
+    etcd:
+      cluster.external_etcd === null
+        ? { ...given.etcd, local: { imageTag: etcd?.imageTag, ...given.etcd?.local, extraArgs } }
+        : given.etcd,
     dns: { ...given.dns, disabled: !hasAddOn(cluster, 'coredns') },
     proxy: { ...given.proxy, disabled: !hasAddOn(cluster, 'kube-proxy') },
   };
@@ -123,6 +133,32 @@ export function kubeadmInput(
     { apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', ...cluster.kube_proxy_config },
   ];
   return documents.map((document) => `${JSON.stringify(document, null, 2)}\n`).join('---\n');
+}
+
+/** Returns kubeadm's input for a certificate of the API server alone. It has no other setting, so none that is due applies. */
+export function certificateInput(
+  cluster: ClusterModel,
+  node: NodeModel,
+  of: { readonly version: string; readonly directory: string; readonly names: readonly string[] },
+): string {
+  const given = cluster.kubeadm_config;
+  const documents = [
+    {
+      kind: 'InitConfiguration',
+      localAPIEndpoint: { advertiseAddress: node.node_address },
+      nodeRegistration: { name: node.node_name, criSocket },
+    },
+    {
+      kind: 'ClusterConfiguration',
+      kubernetesVersion: of.version,
+      certificatesDir: of.directory,
+      certificateValidityPeriod: given['certificateValidityPeriod'],
+      encryptionAlgorithm: given['encryptionAlgorithm'],
+      networking: { ...given.networking, serviceSubnet: cluster.service_subnet },
+      apiServer: { certSANs: of.names },
+    },
+  ];
+  return documents.map((document) => `${JSON.stringify({ apiVersion: kubeadmApi, ...document })}\n`).join('---\n');
 }
 
 const settingOfKind: Readonly<Record<string, string>> = {

@@ -126,7 +126,13 @@ export function podEntries(pod: Pod): readonly Entry[] {
   ];
 }
 
-const Flags = z.array(z.object({ name: z.string(), value: z.string().default('') }));
+const Flags = z.union([
+  z.array(z.object({ name: z.string(), value: z.string().default('') })),
+  // The form of v1beta3, which a cluster may still store.
+  z
+    .record(z.string(), z.string())
+    .transform((flags) => Object.entries(flags).map(([name, value]) => ({ name, value }))),
+]);
 
 /** Lists the fields of a ClusterConfiguration with the paths and values that they have in `kubeadm_config`. */
 export function clusterEntries(value: Json, path: Path = ['field']): readonly Entry[] {
@@ -135,7 +141,7 @@ export function clusterEntries(value: Json, path: Path = ['field']): readonly En
   // Lists replace each other in the inventory, so one that is kept must be whole.
   if (Array.isArray(value)) return value.length === 0 ? [] : [[path, value]];
   if (!isJsonObject(value)) return leaves(value, path);
-  // upgrade.yml and migrate-balancers.yml change these.
+  // upgrade.yml and move-endpoint.yml change these.
   const isOwn = ([name]: readonly [string, Json]) => !['kubernetesVersion', 'controlPlaneEndpoint'].includes(name);
   return Object.entries(value)
     .filter(isOwn)

@@ -1,10 +1,15 @@
 import { posix } from 'node:path';
 import type { ClusterModel, NodeModel } from '../model.ts';
 import type { Flag } from '../setting-types.ts';
+import { gracePeriodSeconds } from './graceful-shutdown.ts';
 
 /** The static pods that kubeadm creates on a control plane, in the order in which it upgrades them. */
 export const components = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 export type Component = (typeof components)[number];
+
+/** Returns the static pods of a control plane of this cluster. */
+export const componentsIn = ({ external_etcd }: Pick<ClusterModel, 'external_etcd'>): readonly Component[] =>
+  components.filter((name) => name !== 'etcd' || external_etcd === null);
 
 /** Holds the patches of a node and the record of what hlb applied to it. Everything in it belongs to hlb. */
 export const hlbDirectory = '/etc/kubernetes/hlb';
@@ -82,9 +87,11 @@ export function addedVolumes(
     ...extraVolumes.map(({ mountPath }) => mountPath),
   ];
   const logs = extraArgs.filter(({ name, value }) => name === 'audit-log-path' && value.startsWith('/'));
+  // Kubernetes' own example mounts an audit policy as a single file.
+  const read = filesReadBy(cluster, component, files).flatMap(({ path }) => (mounted.includes(path) ? [] : [path]));
   const needed = [
-    ...logs.map(({ value }) => volumeFor(value, false)),
-    ...[...filesReadBy(cluster, component, files).map(({ path }) => path), ...more].map((one) => volumeFor(one, true)),
+    ...logs.flatMap(({ value }) => (mounted.includes(value) ? [] : [volumeFor(value, false)])),
+    ...[...read, ...more].map((one) => volumeFor(one, true)),
   ];
   return needed.filter(({ mountPath }) => {
     const isNew = !mounted.some((directory) => isBelow(mountPath, directory));
@@ -138,8 +145,11 @@ export function patchesOf(
     ],
     volumes: volumes.map(({ name, hostPath, pathType }) => ({ name, hostPath: { path: hostPath, type: pathType } })),
   };
+  const grace = gracePeriodSeconds(cluster);
+  const ofShutdown = { spec: { terminationGracePeriodSeconds: grace } };
   return [
     ...given.patches.filter((patch) => !ofKubelet.includes(patch)),
+    ...(grace === undefined ? [] : [own('kube-apiserver~hlb+merge.json', ofShutdown)]),
     ...(volumes.length === 0 ? [] : [own('etcd~hlb+strategic.json', { spec })]),
     ...ofKubelet,
   ];

@@ -46,6 +46,9 @@ const flagsOfKubeadm = [
   'hostname-override',
   'register-with-taints',
   'node-ip',
+  // Nodes that were joined by hand have these. Labels count only when a Node registers, and containerd names the driver.
+  'node-labels',
+  'cgroup-driver',
 ];
 
 /** Reads /var/lib/kubelet/kubeadm-flags.env. */
@@ -55,17 +58,30 @@ export const kubeletFlagsIn = (text: string): readonly Flag[] =>
 export const kubeletFlagsText = (flags: readonly Flag[]): string =>
   `KUBELET_KUBEADM_ARGS="${flags.map(({ name, value }) => `--${name}=${value}`).join(' ')}"\n`;
 
-/** Returns the flags that kubelet is to have: those that kubeadm computed, and those of the inventory. */
-export function wantedKubeletFlags(node: NodeModel, live: readonly Flag[]): readonly Flag[] {
-  const given = [...(node.node_ips === '' ? [] : [{ name: 'node-ip', value: node.node_ips }]), ...node.kubelet_flags];
+/**
+ * Returns the flags that kubeadm's file is to have: those that kubeadm computed, and those of the inventory. A flag that
+ * kubelet gets from `elsewhere`, such as KUBELET_EXTRA_ARGS, is in effect already.
+ */
+export function wantedKubeletFlags(
+  node: NodeModel,
+  live: readonly Flag[],
+  elsewhere: readonly Flag[] = [],
+): readonly Flag[] {
+  const given = [
+    ...(node.node_ips === '' ? [] : [{ name: 'node-ip', value: node.node_ips }]),
+    ...node.kubelet_flags,
+  ].filter(({ name, value }) => !elsewhere.some((one) => one.name === name && one.value === value));
   const stays = ({ name }: Flag): boolean => flagsOfKubeadm.includes(name) && !given.some((one) => one.name === name);
   return [...live.filter(stays), ...given];
 }
 
+export const runningKubeletFlags = (commandLine: readonly string[]): readonly Flag[] =>
+  flagsIn(commandLine.slice(commandLine.findIndex((word) => word.includes('kubelet')) + 1));
+
 /** Returns the flags of the running kubelet that come from neither its unit, kubeadm nor the inventory. */
 export function foreignKubeletFlags(node: NodeModel, commandLine: readonly string[], ofFile: readonly Flag[]) {
   const known = [...ofFile, ...node.kubelet_flags];
-  return flagsIn(commandLine.slice(commandLine.findIndex((word) => word.includes('kubelet')) + 1)).filter(
+  return runningKubeletFlags(commandLine).filter(
     ({ name, value }) =>
       !['bootstrap-kubeconfig', 'kubeconfig', 'config', ...flagsOfKubeadm].includes(name) &&
       !known.some((one) => one.name === name && one.value === value),
@@ -124,7 +140,8 @@ export function nodeFields(
     const hashes = hashEntries(new Map([...documents.hashes].filter(([path]) => read.includes(path))));
     all.set(component, fieldsOf([...podEntries(pod), ...names, ...hashes]));
   }
-  const config = documentIn(documents.kubeletConfig, Mapping);
+  // /var/run is a link to /run, and kubeadm by hand names the socket of containerd through it.
+  const config = documentIn(documents.kubeletConfig.replace('unix:///var/run/', 'unix:///run/'), Mapping);
   if (config === undefined) return err("kubelet's configuration");
   const flags = documents.kubeletFlags.filter(({ name }) => name === 'node-ip' || !flagsOfKubeadm.includes(name));
   all.set('kubelet', fieldsOf([...leaves(config), ...flagEntries(flags)]));

@@ -1,8 +1,12 @@
+import { someOf } from '../../core/some-of.ts';
 import { clustersByCa } from '../../ha/certificate.ts';
 import type { NodeState } from '../state.ts';
 
 /** The traces of a kubeadm cluster on one host, and the readiness of its API server. */
-export type MemberState = Pick<NodeState, 'belongs' | 'api_ready' | 'problem' | 'ca' | 'endpoint_answers'>;
+export type MemberState = Pick<
+  NodeState,
+  'belongs' | 'joined' | 'unfinished' | 'api_ready' | 'problem' | 'ca' | 'endpoint_answers'
+>;
 
 export interface Refusal {
   readonly message: string;
@@ -18,7 +22,7 @@ export interface MembershipInput {
 }
 
 export type Membership =
-  /** No host belongs to a cluster, so `contact` creates one. */
+  /** There is no cluster, so `contact` creates one, or completes the one that it has begun. */
   | { readonly kind: 'new'; readonly contact: string }
   /** A cluster exists. The other hosts join through `contact`, the first control plane with a ready API server. */
   | { readonly kind: 'existing'; readonly contact: string; readonly ready: readonly string[] }
@@ -33,11 +37,16 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
   const [first, second] = clustersByCa(members.map(([name, { ca }]) => [name, ca]));
   if (first !== undefined && second !== undefined) {
     return refused(
-      `${listed(first)} and ${listed(second)} belong to different clusters: their certificate authorities differ`,
+      `${someOf(first)} and ${someOf(second)} belong to different clusters: their certificate authorities differ`,
       'Decide which cluster holds your workloads, run "kubeadm reset" on the hosts of the other one, then run this playbook again',
     );
   }
-  const ready = controlPlanes.filter((name) => hosts.get(name)?.api_ready === true);
+  const unknown = controlPlanes.filter((name) => !hosts.has(name));
+  const begun = members.find(([name, host]) => host.unfinished === 'init' && controlPlanes.includes(name))?.[0];
+  if (begun !== undefined) return completion(begun, members, unknown);
+  const ready = controlPlanes.filter(
+    (name) => hosts.get(name)?.api_ready === true && hosts.get(name)?.unfinished === '',
+  );
   const [contact] = ready;
   if (contact !== undefined) return { kind: 'existing', contact, ready };
   if (members.length > 0) {
@@ -46,14 +55,13 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
       .map(([name, { problem }]) => `${name}: ${problem}`);
     const unasked = controlPlanes.filter((name) => !hosts.has(name)).map((name) => `${name}: not asked`);
     return refused(
-      `${listed(members.map(([name]) => name))} ${members.length === 1 ? 'belongs' : 'belong'} to a cluster, and no API server of the inventory is ready (${[...states, ...unasked].join('; ') || 'no control plane belongs to it'})`,
+      `${someOf(members.map(([name]) => name))} ${members.length === 1 ? 'belongs' : 'belong'} to a cluster, and no API server of the inventory is ready (${[...states, ...unasked].join('; ') || 'no control plane belongs to it'})`,
       'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). To give the cluster up, run "kubeadm reset" on each of its hosts',
     );
   }
-  const unknown = controlPlanes.filter((name) => !hosts.has(name));
   if (unknown.length > 0) {
     return refused(
-      `No host that answered belongs to a cluster, but ${listed(unknown)} could not be asked and may belong to one`,
+      `No host that answered belongs to a cluster, but ${someOf(unknown)} could not be asked and may belong to one`,
       'Make every control plane reachable and run without --limit, or take the missing ones out of the inventory',
     );
   }
@@ -69,9 +77,24 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
   return refused('The inventory has no host in the group "control_plane"', 'Put the control planes into that group');
 }
 
-const refused = (message: string, help: string): Membership => ({ kind: 'refused', message, help });
-
-function listed(names: readonly string[]): string {
-  const shown = names.slice(0, 5).join(', ');
-  return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
+/** `kubeadm init` restarts the control plane, so it runs again only where no other node can depend on it. */
+function completion(
+  begun: string,
+  members: readonly (readonly [string, MemberState])[],
+  unknown: readonly string[],
+): Membership {
+  const joined = members.filter(([, host]) => host.joined).map(([name]) => name);
+  if (joined.length > 0) {
+    return refused(
+      `"kubeadm init" has not finished on ${begun}, but ${someOf(joined)} joined its cluster, which may be in use`,
+      `Run the missing phases with "kubeadm init phase" on ${begun}, then remove /var/lib/kubelet/hlb-kubeadm-unfinished there. To give the cluster up, run reset.yml`,
+    );
+  }
+  if (unknown.length === 0) return { kind: 'new', contact: begun };
+  return refused(
+    `"kubeadm init" has not finished on ${begun}, and ${someOf(unknown)} could not be asked and may belong to a cluster`,
+    'Make every control plane reachable, or take the missing ones out of the inventory',
+  );
 }
+
+const refused = (message: string, help: string): Membership => ({ kind: 'refused', message, help });

@@ -3,7 +3,7 @@ import { z } from 'zod';
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
   host: z.string(),
-  kind: z.enum(['due', 'broken', 'optional', 'drift']),
+  kind: z.enum(['due', 'broken', 'optional', 'drift', 'warning']),
   reason: z.string(),
   playbook: z.string().exactOptional(),
   command: z.string().exactOptional(),

@@ -1,6 +1,6 @@
 import { addressesRefusal, rangesRefusal } from './addresses.ts';
 import { type Membership, membershipOf, type Refusal } from './create-or-join.ts';
-import { hostNamesRefusal } from './host-names.ts';
+import { nodeNamesRefusal } from './node-names.ts';
 import type { AskedHost } from './plan.ts';
 import type { RuleCluster } from './rule.ts';
 import { settingsRefusal } from './running-settings.ts';
@@ -18,7 +18,8 @@ export function judgeMembership(
     asked.flatMap(({ node, state }) => ('unreachable' in state ? [] : [{ node, state }]));
   const states = new Map(reached([...hosts, ...others]).map(({ node, state }) => [node.name, state]));
   // The settings come before the membership: if the port of the API servers has changed, none of them is found.
-  const refusal = addressesRefusal(cluster) ?? hostNamesRefusal(reached(hosts)) ?? settingsRefusal(cluster, states);
+  const refusal =
+    addressesRefusal(cluster) ?? nodeNamesRefusal(reached([...hosts, ...others])) ?? settingsRefusal(cluster, states);
   if (refusal !== undefined) return refused(refusal);
   const controlPlanes = cluster.control_planes.map(({ name }) => name);
   const membership = membershipOf({ controlPlanes, hosts: states, endpoint: cluster.endpoint });

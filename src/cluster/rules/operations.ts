@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '../../core/result.ts';
 import type { ClusterState, NodeState } from '../state.ts';
-import { sameVersion, versionIn } from '../versions.ts';
+import { sameVersion } from '../versions.ts';
 import { deletedNodeText } from './deleted-node.ts';
 import { certificatesToRenew } from './expiring-certificates.ts';
 import { manifestObstacle } from './missing-manifest.ts';
@@ -24,21 +24,17 @@ export interface OperationView {
 export interface Decision {
   readonly due: boolean;
   readonly components: readonly string[];
-  readonly restarts: readonly { readonly component: string; readonly if_older_than: readonly string[] }[];
   readonly cluster_version: string;
   readonly kubelet_version: string;
   readonly command: string;
-  readonly changes_minor_version: boolean;
 }
 
 const nothing: Decision = {
   due: false,
   components: [],
-  restarts: [],
   cluster_version: '',
   kubelet_version: '',
   command: '',
-  changes_minor_version: false,
 };
 
 /** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be decided. */
@@ -62,10 +58,6 @@ function restart(
     ...nothing,
     due: names.length > 0 || (renews && certificatesToRenew(cluster, certificates.value).length > 0),
     components: names,
-    restarts: components.value.map(({ name, files }) => ({
-      component: name,
-      if_older_than: all ? [] : files.map(({ path }) => path),
-    })),
   });
 }
 
@@ -88,6 +80,5 @@ function upgrade({
     kubelet_version: running,
     // "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: sameVersion(version.value, wanted) ? 'node' : 'apply',
-    changes_minor_version: versionIn(running)?.minor !== versionIn(wanted)?.minor,
   });
 }

@@ -1,9 +1,11 @@
 /** The shipped playbooks that can be due, in the order in which `hlb apply` runs them. */
 const playbookOrder: readonly string[] = [
+  'migrate-balancers.yml',
+  // New nodes join through the endpoint of the inventory.
+  'move-endpoint.yml',
   'add-control-plane.yml',
   'add-worker.yml',
-  'migrate-balancers.yml',
-  // Creates a cluster, when none of those above can be due, or updates kube-vip.
+  // Creates a cluster, when none of those above can be due, or restores the prerequisites of nodes.
   'bootstrap.yml',
   // The guards of the playbooks below count the API servers that are in service in every balancer.
   'update-backends.yml',
@@ -24,3 +26,6 @@ export function inOrderOfWork<T extends { readonly kind: string; readonly playbo
   const sorted = work.filter((one) => rank(one) >= 0).sort((one, other) => rank(one) - rank(other));
   return work.map((one) => (rank(one) < 0 ? one : (sorted.shift() ?? one)));
 }
+
+/** Reports whether the guards of later playbooks need the result of this one, so that a preview of them would mislead. */
+export const changesWhatGuardsCount = (playbook: string | undefined): boolean => playbook === 'move-endpoint.yml';

@@ -4,17 +4,21 @@ import { changedLabels } from './changed-labels.ts';
 import { deletedNode } from './deleted-node.ts';
 import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
 import { type Finding, findingsOf } from './finding.ts';
+import { foreignBalancer, hasForeignBalancer } from './foreign-balancer.ts';
 import { kubeletDown } from './kubelet-down.ts';
 import { leftEtcd } from './left-etcd.ts';
 import { missingAnswer } from './missing-answer.ts';
 import { missingManifest } from './missing-manifest.ts';
-import { balancerMoves, movedBalancer, otherEndpoint } from './moved-balancer.ts';
+import { balancerMoves, endpointMoves, movedBalancer, movedEndpoint } from './moved-balancer.ts';
+import { otherNodeAddress } from './node-address.ts';
+import { otherNodeName } from './node-names.ts';
 import { notJoined } from './not-joined.ts';
 import { outOfService } from './out-of-service.ts';
 import { outdatedComponents } from './outdated-components.ts';
 import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
 import type { NodeView, Rule, RuleCluster, RuleNode } from './rule.ts';
+import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
 import { unknownEtcdMembers } from './unknown-etcd-members.ts';
 import { unreachableHost } from './unreachable-host.ts';
 import { wrongClock } from './wrong-clock.ts';
@@ -22,8 +26,9 @@ import { wrongClock } from './wrong-clock.ts';
 /** Steps of rules. A finding of one step would make the later ones report its effects, so they skip the host. */
 const hostSteps: readonly (readonly Rule[])[] = [
   [wrongClock],
+  [unfinishedKubeadm],
   [notJoined],
-  [otherEndpoint],
+  [otherNodeName],
   [leftEtcd],
   [apiServerDown, kubeletDown],
 ];
@@ -34,7 +39,10 @@ const apiSteps: readonly (readonly Rule[])[] = [[deletedNode], [missingAnswer], 
 const dueRules: readonly Rule[] = [
   unknownEtcdMembers,
   changedLabels,
+  otherNodeAddress,
+  foreignBalancer,
   movedBalancer,
+  movedEndpoint,
   outOfService,
   expiringCertificates,
   expiringExternalCertificates,
@@ -63,7 +71,9 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const lost = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [{ node, state }] : []));
   const reached = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [] : [{ node, state }]));
   const controlPlanes = reached.filter(({ node }) => node.is_control_plane);
-  const ready = controlPlanes.filter(({ state }) => state.api_ready).map(({ node }) => node.name);
+  const ready = controlPlanes
+    .filter(({ state }) => state.api_ready && state.unfinished === '')
+    .map(({ node }) => node.name);
   const common = { cluster, api, contact: ready[0], clusterExists: controlPlanes.some(({ state }) => state.joined) };
   const views = reached.map(({ node, state }): NodeView => {
     const kubeNode = node.is_node && api.nodes.answered ? api.nodes.value[node.node_name] : undefined;
@@ -110,7 +120,8 @@ function comparisonsOn(view: NodeView): Judged['working'][string] {
   const { cluster, node, state } = view;
   return {
     // A balancer that has to move is not where the inventory says.
-    compare_balancer: node.runs_balancer && !balancerMoves(view),
-    compare_kube_vip: cluster.lb_placement === 'kube_vip' && node.is_control_plane && state.kube_vip,
+    compare_balancer: node.runs_balancer && !balancerMoves(view) && !hasForeignBalancer(view) && !endpointMoves(view),
+    compare_kube_vip:
+      cluster.lb_placement === 'kube_vip' && node.is_control_plane && state.kube_vip && !endpointMoves(view),
   };
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ClusterModel, NodeModel } from '../model.ts';
-import type { ClusterState, KubeNode, MachineState, NodeState } from '../state.ts';
+import type { ClusterState, KubeNode, NodeState } from '../state.ts';
 import type { Work } from './finding.ts';
 
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
@@ -11,6 +11,7 @@ export const RuleCluster = z.object(
     clock_seconds: true,
     control_planes: true,
     endpoint: true,
+    external_etcd: true,
     kubernetes_version: true,
     lb_placement: true,
     pod_subnet: true,
@@ -21,19 +22,6 @@ export const RuleCluster = z.object(
 );
 export type RuleCluster = z.output<typeof RuleCluster>;
 
-/** The fields of `hlb_cluster` that the rules of `hlb doctor` read. */
-export const DoctorCluster = z.object(
-  ClusterModel.pick({
-    doctor_clock_seconds: true,
-    doctor_free_percent: true,
-    doctor_memory_mb: true,
-    doctor_processors: true,
-    kubernetes_packages: true,
-    lb_image: true,
-  }).shape,
-);
-export type DoctorCluster = z.output<typeof DoctorCluster>;
-
 /** The fields of `hlb_node` that rules read. */
 export const RuleNode = z.object(
   NodeModel.pick({
@@ -41,11 +29,13 @@ export const RuleNode = z.object(
     is_node: true,
     name: true,
     node_address: true,
+    node_ips: true,
     node_labels: true,
     node_name: true,
     node_taints: true,
     runs_balancer: true,
     skipped: true,
+    stated: true,
   }).shape,
 );
 export type RuleNode = z.output<typeof RuleNode>;
@@ -65,14 +55,3 @@ export interface NodeView {
 }
 
 export type Rule = (view: NodeView) => Work | readonly Work[] | undefined;
-
-/** What a rule of `hlb doctor` knows about one host. */
-export interface MachineView {
-  readonly cluster: DoctorCluster;
-  readonly node: RuleNode;
-  readonly state: MachineState;
-  /** The number of hosts with the host name of this one, including it. */
-  readonly namesakes: number;
-}
-
-export type MachineRule = (view: MachineView) => Work | readonly Work[] | undefined;

@@ -1,4 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
+import { someOf } from '../../core/some-of.ts';
+import { nodePlacements } from '../balancer-migration.ts';
 import { type ClusterSettings, settings } from '../settings.ts';
 import type { NodeState } from '../state.ts';
 import type { Refusal } from './create-or-join.ts';
@@ -40,7 +42,8 @@ const compared: readonly Setting[] = [
     variables: ['cgroup_driver'],
   },
   {
-    wanted: (cluster) => cluster.lb_placement,
+    // With the other placements, a balancer on a node is left from an earlier endpoint.
+    wanted: (cluster) => nodePlacements.find((one) => one === cluster.lb_placement) ?? '',
     running: (state) => state.balancer,
     what: 'the placement of the balancer',
     variables: ['lb_placement'],
@@ -72,6 +75,12 @@ export function settingsRefusal(cluster: RuleCluster, states: ReadonlyMap<string
       },
     ];
   });
+  const moving = joined.filter(([, state]) => state.moving).map(([host]) => host);
+  if (problems.length === 0 && moving.length > 0)
+    return {
+      message: `The move of the endpoint has not ended on ${someOf(moving)}, so a new node might get the old one`,
+      help: 'Run move-endpoint.yml again',
+    };
   if (problems.length === 0) return undefined;
   const effects = problems.flatMap(({ variables }) => variables.map((name) => settings.get(name)?.change.effect));
   return {

@@ -12,6 +12,8 @@ import { fixedSetting } from './fixed-settings.ts';
 export interface Compared {
   readonly of: 'control plane' | 'worker' | 'cluster';
   readonly comparisons: readonly Comparison[];
+  /** The names of the fields that "hlb adopt" found to be hlb's own additions, and that are not applied yet. */
+  readonly offered?: readonly string[];
   /** The places of the settings in the inventory. */
   readonly places: Readonly<Record<string, string>>;
   /** The installed kubeadm, the version that runs, and that of the inventory. */
@@ -45,8 +47,21 @@ function fileInUse(comparisons: readonly Comparison[], change: Difference<Json>,
   return `The removal of ${path} is refused, because ${flag} still names it. Keep the file in "control_plane_files", or remove the flag too`;
 }
 
-function refusals({ comparisons, isBetweenVersions }: Compared, overwriteEdits: boolean): readonly string[] {
-  return comparisons.flatMap((one) =>
+const isOffered = ({ offered = [] }: Compared, target: Target, { field, edited }: Difference<Json>): boolean =>
+  !edited && offered.includes(fieldName(target, field));
+
+const withoutOffered = (compared: Compared): Compared => ({
+  ...compared,
+  comparisons: compared.comparisons.map((one) => ({
+    ...one,
+    differences: one.differences.filter((difference) => !isOffered(compared, one.target, difference)),
+  })),
+});
+
+function refusals(compared: Compared, overwriteEdits: boolean): readonly string[] {
+  const { comparisons, isBetweenVersions } = compared;
+  // A ConfigMap may catch up with what runs, such as a range of pods that only the manifests have.
+  return withoutOffered(compared).comparisons.flatMap((one) =>
     changesOf(one, overwriteEdits)
       .filter(({ edited }) => edited || !isBetweenVersions)
       .flatMap((change) => fixedSetting(one.target, change) ?? fileInUse(comparisons, change, overwriteEdits) ?? []),
@@ -66,7 +81,8 @@ const isListedByNodes = (target: Target, { field }: Difference<Json>): boolean =
   (target === 'kubeadm-config' &&
     ['apiServer', 'controllerManager', 'scheduler', 'etcd'].includes(pathOf(field)[1] ?? ''));
 
-function changes({ of, comparisons, kubelet }: Compared): readonly Work[] {
+function changes(compared: Compared): readonly Work[] {
+  const { of, comparisons, kubelet } = compared;
   const effective = fieldsOf(leaves(kubelet?.effective ?? {}));
   return comparisons.flatMap(({ target, ...rest }) => {
     const all = changesOf({ target, ...rest }, false);
@@ -75,7 +91,8 @@ function changes({ of, comparisons, kubelet }: Compared): readonly Work[] {
       // The default of a field is not in kubelet's file.
       const live = change.live ?? (target === 'kubelet' ? effective.get(change.field) : undefined);
       const reason = changeText(target, { ...change, live });
-      return { playbook, reason, change: { of, effect: effectOf(target, change) } };
+      const origin = isOffered(compared, target, change) ? 'added by hlb; ' : '';
+      return { playbook, reason, change: { of, effect: `${origin}${effectOf(target, change)}` } };
     });
     const effect = 'joins and upgrades use it';
     const stored: Work = { playbook, reason: `${titleOf(target)} gets the new settings`, change: { of, effect } };
@@ -158,6 +175,13 @@ const notStored = (comparisons: readonly Comparison[]): readonly string[] =>
     .filter((change) => isListedByNodes('kubeadm-config', change))
     .map((change) => changeText('kubeadm-config', change));
 
+/** Without its patches, kubeadm would erase the hand edits that "hlb adopt" has imported. */
+const unwrittenPatches = (compared: Compared): readonly string[] =>
+  compared.comparisons
+    .filter(({ target }) => target === 'files')
+    .flatMap(({ differences }) => differences.filter((change) => isOffered(compared, 'files', change)))
+    .map((change) => changeText('files', change));
+
 /** Lists what forbids configure.yml, upgrade.yml or a playbook that joins nodes to begin. */
 export function settingsObstacles(
   before: 'configure' | 'upgrade' | 'join',
@@ -170,7 +194,9 @@ export function settingsObstacles(
   if (before === 'configure') {
     if (isBetweenVersions)
       return [
-        `It runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Finish the upgrade first: hlb play upgrade.yml`,
+        versions.running === versions.kubeadm
+          ? `Its kubelet has another minor version than ${versions.running}. Finish the upgrade first: hlb play upgrade.yml`
+          : `It runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Finish the upgrade first: hlb play upgrade.yml`,
       ];
     // A configuration is written as a whole. Edits of those that stay are no obstacle.
     const rewritten = overwriteEdits ? [] : comparisons.filter((one) => changesOf(one, false).length > 0);
@@ -182,7 +208,11 @@ export function settingsObstacles(
   // upgrade that has begun must be able to end, so only the settings of the control plane count then. A manifest that has
   // them by hand equals the inventory, and shows no hand edit.
   const hasBegun = isBetweenVersions || versions.kubeadm === versions.wanted;
-  const due = hasBegun ? notStored(comparisons) : changes(compared).map(({ reason }) => reason);
+  // Before it installs kubeadm, upgrade.yml stores what hlb adds to an adopted cluster. Another kubeadm cannot render that.
+  const own = isBetweenVersions ? compared : withoutOffered(compared);
+  const due = hasBegun
+    ? [...notStored(own.comparisons), ...unwrittenPatches(own)]
+    : changes(own).map(({ reason }) => reason);
   const advice = [
     'The inventory has changes that are not applied:',
     ...due.map((line) => `  ${line}`),

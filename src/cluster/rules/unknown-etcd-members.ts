@@ -3,7 +3,7 @@ import type { Rule } from './rule.ts';
 
 /** With an outdated inventory, update-backends.yml would remove a working control plane from every balancer. */
 export const unknownEtcdMembers: Rule = ({ cluster, node, api: { etcd }, contact }) => {
-  if (node.name !== contact || !etcd.answered) return undefined;
+  if (node.name !== contact || !etcd.answered || cluster.external_etcd !== null) return undefined;
   const known = cluster.control_planes.map(({ address }) => address);
   const others = etcd.value.members.filter((member) => !isMemberAt(member, known)).flatMap((one) => one.addresses);
   if (others.length === 0) return undefined;

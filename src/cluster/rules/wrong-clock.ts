@@ -1,4 +1,5 @@
-import type { MachineRule, Rule, RuleCluster } from './rule.ts';
+import type { MachineRule } from './machine/rule.ts';
+import type { Rule, RuleCluster } from './rule.ts';
 
 const day = 86_400;
 
@@ -21,7 +22,11 @@ export const wrongClock: Rule = ({ cluster, state }) => {
 /** `hlb doctor` has a lower limit, so that it warns before playbooks refuse the host. */
 export const driftingClock: MachineRule = ({ cluster, state }) => {
   const error = clockError(state.clock_offset, cluster.doctor_clock_seconds);
-  const command = state.can_ntp ? 'timedatectl set-ntp true' : 'apt-get install --yes systemd-timesyncd';
+  const install =
+    state.system.family === 'rhel'
+      ? 'dnf install --assumeyes chrony && timedatectl set-ntp true'
+      : 'apt-get install --yes systemd-timesyncd';
+  const command = state.can_ntp ? 'timedatectl set-ntp true' : install;
   return error === undefined ? undefined : { reason: reasonFor(error), command };
 };
 

@@ -5,7 +5,7 @@ import type { Become, Connection, Session, Target, Transport } from '../../host/
 
 /** The connections of a run. Tasks with the same target share one. */
 export interface ConnectionPool {
-  readonly session: (target: Target, become: Become | undefined) => Promise<Result<Session, Failure>>;
+  readonly session: (target: Target, become: Become | undefined, purpose?: string) => Promise<Result<Session, Failure>>;
   readonly connection: (target: Target) => Promise<Result<Connection, Failure>>;
   /** Starts to open a connection for later use. Errors are reported when it is used. */
   readonly ahead: (target: Target) => void;
@@ -71,9 +71,9 @@ export function createConnectionPool(transport: Transport, signal: AbortSignal, 
       opening(keyOf(target), target).catch(() => undefined);
     },
     connection,
-    session: async (target, become) => {
+    session: async (target, become, purpose) => {
       const result = await connection(target);
-      return result.ok ? result.value.session(become) : result;
+      return result.ok ? result.value.session(become, purpose) : result;
     },
     drop: async (target) => {
       const key = keyOf(target);

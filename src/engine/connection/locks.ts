@@ -1,7 +1,8 @@
 import type { Clock } from '../../core/clock.ts';
+import { textOf } from '../../core/bytes.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { type LockAnswer, type LockHolder, lockAnswer, takeLock } from '../../host/lock.ts';
+import { type LockAnswer, type LockHolder, lockAnswer, readJobCode, takeLock } from '../../host/lock.ts';
 import type { Session, Step, StepResult } from '../../host/session.ts';
 import { sleepUnlessAborted, stopped } from './sleep.ts';
 
@@ -52,6 +53,8 @@ interface Setting extends LockSettings {
 }
 
 const betweenTriesMs = 1000;
+/** A detached step ends by itself, and most have a shorter time limit than this. */
+const longestJobMs = 3_600_000;
 const betweenLooksMs = 1000;
 const betweenRenewalsMs = 60_000;
 
@@ -98,20 +101,41 @@ export function createHostLocks({ runId, who, timeoutMs, clock, signal, halt, wa
         renewing ??= renew();
         return true;
       };
+      const reportEnd = async ({
+        job,
+        holder,
+      }: {
+        readonly job: string;
+        readonly holder: LockHolder;
+      }): Promise<void> => {
+        const results = await session.run([readJobCode(job)], { signal: halt });
+        const [result] = results.ok ? results.value : [];
+        const code = result?.status === 'done' ? textOf(result.stdout).trim() : '';
+        warn(
+          `"${holder.task}" of the interrupted run has ended on ${host} ${code === '' ? 'without a result' : `with exit code ${code}`}`,
+        );
+      };
       const take = async (): Promise<Result<Taken, Failure>> => {
-        const until = clock.monotonic() + timeoutMs;
+        const began = clock.monotonic();
+        let awaited: Parameters<typeof reportEnd>[0] | undefined;
         for (let reported: string | undefined; ; ) {
           const results = await session.run([confirm()], { signal: halt });
           if (!results.ok) return results;
           const answer = lockAnswer(results.value[0]);
-          if (note(answer)) return ok(disturbed.delete(key) || reported !== undefined ? 'waited' : 'at-once');
+          if (note(answer)) {
+            if (awaited !== undefined) await reportEnd(awaited);
+            return ok(disturbed.delete(key) || reported !== undefined ? 'waited' : 'at-once');
+          }
           if (answer?.kind !== 'busy') return err(lostFailure(host, answer));
-          const { holder } = answer;
+          const { holder, job } = answer;
           // If two runs wait for each other's locks, the later one stops. Run ids begin with the start time.
-          const givesWay = held.size > 0 && holder.run < runId;
-          if (givesWay || clock.monotonic() >= until) return err(lockedFailure(host, holder));
-          if (reported !== holder.run) warn(`Waiting for ${holderText(host, holder)}`);
-          reported = holder.run;
+          const givesWay = job === undefined && held.size > 0 && holder.run < runId;
+          const limitMs = job === undefined ? timeoutMs : Math.max(timeoutMs, longestJobMs);
+          if (givesWay || clock.monotonic() - began >= limitMs) return err(lockedFailure(host, holder));
+          const waiting = waitingText(host, answer);
+          if (reported !== waiting) warn(waiting);
+          reported = waiting;
+          if (job !== undefined) awaited = { job, holder };
           if (!(await sleepUnlessAborted(clock, betweenTriesMs, signal))) return err(stopped);
         }
       };
@@ -139,6 +163,12 @@ interface Held {
   readonly confirm: () => Step;
   /** The time of the next renewal; never while one is running. */
   renewAt: number;
+}
+
+function waitingText(host: string, { holder, job }: Extract<LockAnswer, { kind: 'busy' }>): string {
+  return job === undefined
+    ? `Waiting for ${holderText(host, holder)}`
+    : `Waiting for "${holder.task}", which still runs on ${host} although its run has ended (${holder.who}, run ${holder.run})`;
 }
 
 function lostFailure(host: string, answer: LockAnswer | undefined): Failure {

@@ -34,9 +34,18 @@ export function createShell(
     // A task that really runs in a check-mode run (`check_mode: false`) must ignore assumed changes.
     assumed: call.context.check ? worksOn.assumed : [],
     intend: async (changes) => intend(changes, keywordsOf(await reached())),
+    ...reportersOf(worksOn.name, batch),
     ...ofHost,
     ...openerOf(pool, reached),
     lock: lockOf(worksOn.name, call.context.check, reached, batch),
+  };
+}
+
+function reportersOf(host: string, { play }: BatchContext): Pick<Shell, 'warn' | 'waits'> {
+  const { emit, clock } = play.run.options;
+  return {
+    warn: (message) => emit({ type: 'warning', at: clock.now(), message: `${host}: ${message}` }),
+    waits: (message, seconds) => emit({ type: 'host-wait', at: clock.now(), host, message, seconds }),
   };
 }
 
@@ -69,11 +78,12 @@ function lockOf(
 function openerOf(
   pool: ConnectionPool,
   reached: () => Promise<Result<Reach, Failure>>,
+  purpose?: string,
 ): Pick<Shell, 'session' | 'connection' | 'become' | 'drop'> {
   return {
     session: async () => {
       const found = await reached();
-      return found.ok ? pool.session(found.value.target, found.value.become) : found;
+      return found.ok ? pool.session(found.value.target, found.value.become, purpose) : found;
     },
     connection: async () => {
       const found = await reached();
@@ -92,9 +102,9 @@ function openerOf(
 
 /**
  * Creates a shell for the observations of guards, with the play's user. The host may be outside the play. Connects at
- * the first use.
+ * the first use. With a `purpose`, it has a session of its own.
  */
-export function hostShell(host: HostState, batch: BatchContext): Shell {
+export function hostShell(host: HostState, batch: BatchContext, purpose?: string): Shell {
   const { pool, options } = batch.play.run;
   const { keywords, at } = batch.play.play;
   const reach = async (): Promise<Result<Reach, Failure>> => {
@@ -117,7 +127,8 @@ export function hostShell(host: HostState, batch: BatchContext): Shell {
     check: true,
     assumed: [],
     intend: async () => [],
-    ...openerOf(pool, reached),
+    ...reportersOf(host.name, batch),
+    ...openerOf(pool, reached, purpose),
     lock: lockOf(host.name, options.check, reached, batch),
   };
 }

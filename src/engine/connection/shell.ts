@@ -60,6 +60,10 @@ export interface Shell {
   readonly become: () => Promise<Become | undefined>;
   /** Returns the lock that changes need; undefined in check mode, and on the controller itself. */
   readonly lock: (session: Session, task: string) => Promise<HostLock | undefined>;
+  /** Prints a line about the host while a task is still running. */
+  readonly warn: (message: string) => void;
+  /** Reports what a change has been waiting for, and for how many seconds it has run. */
+  readonly waits: (message: string, seconds: number) => void;
   /** Closes the connection, so that the next use opens a new one. */
   readonly drop: () => Promise<void>;
   /**

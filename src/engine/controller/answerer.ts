@@ -11,6 +11,7 @@ import type { Controller } from '../options.ts';
 import { compiledIfReadable } from './inputs.ts';
 import { type Answerer, mayWrite } from './ask.ts';
 import { lookAt } from './controller-path.ts';
+import { fileTree } from './file-tree.ts';
 import type { Opener } from './opener.ts';
 import { candidates } from './search.ts';
 import { templateNames } from './template-names.ts';
@@ -54,6 +55,8 @@ export function answererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Pick<
         return { kind: 'list', items: matchHosts(request.pattern, play.run.inventory).hosts };
       case 'glob':
         return { kind: 'list', items: await matches(search('files', request.pattern)) };
+      case 'tree':
+        return { kind: 'tree', entries: await fileTree(search('files', request.path)) };
       case 'path':
         return { kind: 'path', path: await lookAt(request.path, controller.workingDirectory) };
       case 'template': {
@@ -79,7 +82,7 @@ export function answererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Pick<
   };
 }
 
-const aboutFiles = new Set<Request['kind']>(['file', 'glob', 'path', 'template']);
+const aboutFiles = new Set<Request['kind']>(['file', 'glob', 'path', 'template', 'tree']);
 
 /**
  * Creates the answerer for the preparation of a task. It reads a file once for all hosts, until `InputCache.forget`.

@@ -1,5 +1,5 @@
-import { hash } from 'node:crypto';
-import { readFileSync, type Stats, statSync } from 'node:fs';
+import { createHash, hash } from 'node:crypto';
+import { createReadStream, readFileSync, type Stats, statSync } from 'node:fs';
 import { lstat, open, readdir, readFile, readlink, stat } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { bytesOf } from '../../core/bytes.ts';
@@ -118,6 +118,8 @@ function textOf(cache: InputCache, path: string): Result<string, string> {
 
 export interface InputSetting {
   readonly cache: InputCache;
+  /** See `Context.unread`. */
+  readonly unread?: boolean;
   readonly env: Environment;
   readonly answers: Answers;
   readonly search: (kind: 'files' | 'templates' | 'vars', name: string) => readonly string[];
@@ -128,6 +130,10 @@ export async function resolveNeed(need: Need, setting: InputSetting): Promise<In
   const kind = need.kind === 'template' ? 'templates' : need.kind === 'vars' ? 'vars' : 'files';
   const tried = setting.search(kind, need.src);
   const path = firstExisting(setting.cache, tried);
+  if (path === undefined && need.kind === 'tree' && need.mayBeAbsent === true) {
+    const origin = setting.cache.originOf({ mtimeMs: 0, uid: 0, gid: 0 });
+    return ok({ path: need.src, mode: 0, origin, isDirectory: true, directories: [], files: [], links: [] });
+  }
   if (path === undefined) {
     return err({
       kind: 'missing',
@@ -136,15 +142,27 @@ export async function resolveNeed(need: Need, setting: InputSetting): Promise<In
   }
   if (need.kind === 'template') return renderTemplate(need.src, path, need.options, setting);
   const { cache } = setting;
-  return getOrAdd(cache.recent.resolved, `${path}\0${keyOfNeed(need)}`, () => readInput(need, path, cache));
+  const checksums = setting.unread !== true || 'checksums' in need;
+  const key = `${path}\0${keyOfNeed(need)}\0${checksums}`;
+  return getOrAdd(cache.recent.resolved, key, () => readInput(need, path, cache, checksums));
 }
 
-async function readInput(need: Exclude<Need, { kind: 'template' }>, path: string, cache: InputCache): Promise<Input> {
+async function readInput(
+  need: Exclude<Need, { kind: 'template' }>,
+  path: string,
+  cache: InputCache,
+  checksums: boolean,
+): Promise<Input> {
   switch (need.kind) {
-    case 'file':
-      return opened(await cachedFile(cache, path), need.decrypt !== false, cache);
+    case 'file': {
+      const file = await cachedFile(cache, path, checksums);
+      const { kind, sha256 } = file.content;
+      const content: Content =
+        need.inMemory && kind === 'handle' ? { kind: 'bytes', bytes: await readFile(path), sha256 } : file.content;
+      return opened({ ...file, content }, need.decrypt !== false, cache);
+    }
     case 'tree':
-      return openedTree(await readTree(cache, path, need), need.decrypt !== false, cache);
+      return openedTree(await readTree(cache, path, need, checksums), need.decrypt !== false, cache);
     case 'vars':
       return readVarsInput(path, need.folder, cache);
     default:
@@ -173,22 +191,30 @@ function hashes(bytes: Uint8Array): { readonly sha256: string; readonly sha1: st
   return { sha256: hash('sha256', bytes), sha1: hash('sha1', bytes), md5: hash('md5', bytes) };
 }
 
-function contentOf(bytes: Uint8Array, sha256: string, localPath: string): Content {
-  return bytes.length <= inlineLimit
-    ? { kind: 'bytes', bytes, sha256 }
-    : { kind: 'handle', sha256, size: bytes.length, localPath };
+function inlineFile(path: string, mode: number, bytes: Uint8Array): FileInput {
+  const { sha256, sha1, md5 } = hashes(bytes);
+  return { path, mode, content: { kind: 'bytes', bytes, sha256 }, sha1, md5 };
 }
 
-async function cachedFile(cache: InputCache, path: string): Promise<FileInput> {
+/** Reads a large file piece by piece, since an image may be larger than the memory. */
+async function streamedFile(path: string, mode: number, checksums: boolean): Promise<FileInput> {
+  const [sha256, sha1, md5] = [createHash('sha256'), ...(checksums ? [createHash('sha1'), createHash('md5')] : [])];
+  const stream = createReadStream(path, { highWaterMark: 1024 * 1024 });
+  for await (const piece of stream) for (const one of [sha256, sha1, md5]) one?.update(piece);
+  const content: Content = { kind: 'handle', sha256: sha256.digest('hex'), size: stream.bytesRead, localPath: path };
+  return { path, mode, content, sha1: sha1?.digest('hex'), md5: md5?.digest('hex') };
+}
+
+async function cachedFile(cache: InputCache, path: string, checksums: boolean): Promise<FileInput> {
   const info = infoOf(cache, path);
-  const key = `${path}\0${info.ctimeMs}\0${info.size}`;
+  const key = `${path}\0${info.ctimeMs}\0${info.size}\0${checksums || info.size <= inlineLimit}`;
   const before = cache.files.get(key);
   if (before !== undefined) return before;
   const reading = (async (): Promise<FileInput> => {
+    const mode = info.mode & 0o7777;
+    if (info.size > inlineLimit) return streamedFile(path, mode, checksums);
     // All hosts wait for this, and an asynchronous read takes four turns of a busy event loop.
-    const bytes = info.isFile() && info.size <= inlineLimit ? readFileSync(path) : await readFile(path);
-    const { sha256, sha1, md5 } = hashes(bytes);
-    return { path, mode: info.mode & 0o7777, content: contentOf(bytes, sha256, path), sha1, md5 };
+    return inlineFile(path, mode, info.isFile() ? readFileSync(path) : await readFile(path));
   })();
   cache.files.set(key, reading);
   return reading;
@@ -239,13 +265,14 @@ async function openedTree(
 async function readTree(
   cache: InputCache,
   path: string,
-  { followLinks, leaveOut }: Need & { readonly kind: 'tree' },
+  { followLinks, leaveOut, withBytes }: Need & { readonly kind: 'tree' },
+  checksums: boolean,
 ): Promise<TreeInput> {
   const info = infoOf(cache, path);
   const { originOf } = cache;
   const top = { path, mode: info.mode & 0o7777, origin: originOf(info) };
   if (!info.isDirectory()) {
-    const file = { ...(await cachedFile(cache, path)), relative: basename(path), origin: top.origin };
+    const file = { ...(await cachedFile(cache, path, checksums)), relative: basename(path), origin: top.origin };
     return { ...top, isDirectory: false, directories: [], files: [file], links: [] };
   }
   const isLeftOut = leaveOut === undefined ? () => false : leftOutBy(leaveOut);
@@ -263,7 +290,13 @@ async function readTree(
       else if (found.isDirectory()) {
         directories.push({ path: below, mode: found.mode & 0o7777, origin });
         await visit(full);
-      } else if (found.isFile()) files.push({ ...(await cachedFile(cache, full)), relative: below, origin });
+      } else if (found.isFile()) {
+        const file =
+          below === withBytes
+            ? inlineFile(full, found.mode & 0o7777, readFileSync(full))
+            : await cachedFile(cache, full, checksums);
+        files.push({ ...file, relative: below, origin });
+      }
     }
   };
   await visit(path);

@@ -1,3 +1,4 @@
+import { constants } from 'node:buffer';
 import { textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isVaultText } from '../../vars/vault.ts';
@@ -9,6 +10,8 @@ export type Opener = (path: string, bytes: Uint8Array) => Result<string, string>
 /** Registers every line of decrypted files as a secret. */
 export function createOpener({ decrypt, onSecret }: Pick<RunOptions, 'decrypt' | 'onSecret'>): Opener {
   return (path, bytes) => {
+    if (bytes.length > constants.MAX_STRING_LENGTH)
+      return err(`"${path}" has ${bytes.length} bytes, more than a text can hold; send it with "copy" and "src"`);
     const text = textOf(bytes);
     if (!isVaultText(text)) return ok(text);
     if (decrypt === undefined) return err(`"${path}" is an Ansible Vault, and no password for it is given`);

@@ -23,6 +23,11 @@ export function originReader(): (info: Owned) => Origin {
   };
 }
 
+/** Returns the numbers of the controller's users or groups by their names. */
+export function accountIds(of: 'users' | 'groups'): ReadonlyMap<string, number> {
+  return new Map(namesIn(of === 'users' ? '/etc/passwd' : '/etc/group').map(([id, name]) => [name, id]));
+}
+
 /** Returns the user of this process, who may be missing in /etc/passwd if the account comes from a directory service. */
 function self(): readonly (readonly [number, string])[] {
   try {

@@ -72,7 +72,8 @@ export function createResultReporter(
   const keyOf = (call: Call): TaskKey => ({
     id: call.task.id,
     item: call.item?.index ?? -1,
-    arguments: journal.key.digest(call.argumentsHash),
+    // What one step of an upgrade has done is still to do in the next.
+    arguments: journal.key.digest(call.argumentsHash + (batch.play.run.step?.version ?? '')),
   });
   /** Returns whether a resumed run must not repeat the call. Handlers run until it is known that they have run. */
   const isOnce = (call: Call): boolean => !inside.handler && repeatsWork(call);
@@ -148,7 +149,7 @@ export function createResultReporter(
       finished.set(call, result.outcome);
       earlier?.use(earlierHosts, keyOf(call));
       const interim = result.outcome === 'ok' || result.outcome === 'changed' ? interimOf(call) : undefined;
-      if (interim?.isOver === true && journal.interims().length > 0) {
+      if (interim?.isOver === true && journal.hasInterims()) {
         const over = { host: call.delegate ?? host.name, module: call.task.module.name, state: interim.state };
         journal.write([{ kind: 'over', at: clock.now(), ...over }]);
       }

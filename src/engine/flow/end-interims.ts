@@ -1,3 +1,4 @@
+import { someOf } from '../../core/some-of.ts';
 import type { RunContext } from '../context.ts';
 import type { InterimState } from '../journal/record.ts';
 import { runPlay } from './play.ts';
@@ -29,5 +30,5 @@ export async function endInterims({ options, nextId }: RunContext, signal: Abort
 
 /** Formats interim states: `server cp1 out of use (w1), node w2 cordoned (cp1)`. */
 export function interimsText(states: readonly InterimState[]): string {
-  return states.map(({ state, host }) => `${state} (${host})`).join(', ');
+  return someOf(states.map(({ state, host }) => `${state} (${host})`));
 }

@@ -1,10 +1,10 @@
 import type { Block, Entry, Task } from '../../playbook/tree.ts';
-import type { BatchContext, Inside } from '../context.ts';
+import type { BatchContext, Inside, RunContext } from '../context.ts';
 import { type HostState, isActive } from '../host-state.ts';
 import { isRepeated, passesOver } from '../play/role-once.ts';
 import { selects } from '../play/selection.ts';
 import { runRollingBlock } from '../rollout/rollout.ts';
-import { groupEntries } from '../task/fuse.ts';
+import { type Grouping, groupEntries, type Unit } from '../task/fuse.ts';
 import { flushHandlers } from './handlers.ts';
 import { runInclude } from './include.ts';
 import { runMeta } from './meta.ts';
@@ -20,13 +20,13 @@ export async function runEntries(
   inside: Inside,
 ): Promise<void> {
   const { run, reads } = batch.play;
-  const units = groupEntries(entries, {
+  const grouping: Grouping = {
     fuse: run.options.fuse && batch.play.play.maxFailPercentage === undefined,
     selected: (task) => selects(batch.play, task),
     reads,
     isRepeated: (role) => isRepeated(batch.play.roleUses, role),
-  });
-  for (const unit of units) {
+  };
+  for (const unit of unitsOf(entries, grouping, run)) {
     const active = hosts.filter(isActive);
     if (active.length === 0 || run.options.signal.aborted) return;
     switch (unit.kind) {
@@ -44,6 +44,13 @@ export async function runEntries(
           : runRollingBlock(unit.block, active, batch, inside, runBlock, flush));
     }
   }
+}
+
+/** Yields the units in turn. A group is split again if `include_vars` has meanwhile defined what its tasks may read. */
+function* unitsOf(entries: readonly Entry[], grouping: Grouping, { includedVars }: RunContext): Generator<Unit> {
+  const included = includedVars.size;
+  for (const unit of groupEntries(entries, grouping))
+    yield* unit.kind === 'group' && includedVars.size !== included ? groupEntries(unit.tasks, grouping) : [unit];
 }
 
 /** Runs a group on the hosts that do not skip its roles. */

@@ -69,7 +69,7 @@ async function wantedByAll(hosts: readonly HostState[], including: Including): P
         const { target, from, isPublic, vars } = one;
         const key = JSON.stringify([target, from, isPublic, vars === undefined ? null : toData(vars)]);
         // If a loop on one host includes the same file twice, it runs twice.
-        const before = all.find((earlier) => earlier.key === key && !earlier.hosts.includes(host));
+        const before = all.find((earlier) => earlier.key === key && earlier.hosts.at(-1) !== host);
         if (before !== undefined) before.hosts.push(host);
         else all.push({ ...one, key, include: withVars(include, vars), hosts: [host] });
       }

@@ -6,6 +6,7 @@ import { createConnectionPool } from '../connection/connections.ts';
 import type { RunContext } from '../context.ts';
 import { type HostState, newHostState } from '../host-state.ts';
 import type { RunOptions } from '../options.ts';
+import { nothingProbed } from '../probed.ts';
 import { createInputCache } from '../controller/inputs.ts';
 import { createHandlerKey } from '../play/handler-names.ts';
 
@@ -29,12 +30,18 @@ export function createRunContext(options: RunOptions): RunContext {
     pool: createConnectionPool(options.transport, signal, halt),
     inputs: createInputCache(options),
     inventory: options.inventory,
-    modelVariables: createModelVariables({
-      extra: options.extraVars,
-      workingDirectory: options.controller.workingDirectory,
-      now: () => clock.now(),
-      random: options.random,
-    }),
+    modelVariables: createModelVariables(
+      {
+        extra: options.extraVars,
+        workingDirectory: options.controller.workingDirectory,
+        now: () => clock.now(),
+        random: options.random,
+      },
+      options.onSecret,
+    ),
+    step: undefined,
+    includedVars: new Set(),
+    finishedSteps: new Set(),
     states,
     writes,
     host: (name) => {
@@ -53,6 +60,7 @@ export function createRunContext(options: RunOptions): RunContext {
       return state;
     },
     silent: new Map(),
+    probed: nothingProbed(),
     takeTurn: createTurns(),
     handlerKey: createHandlerKey(options.playbooks),
     nextId: createIds(),

@@ -50,6 +50,8 @@ export async function runGroup(
     begin,
     options.emit,
   );
+  const { run } = batch.play;
+  if (chosen.length > 1) run.modelInventory = run.inventory;
   await Promise.all(
     chosen.map((host) =>
       limit(async () => {
@@ -95,6 +97,7 @@ export async function runGroup(
       }),
     ),
   );
+  run.modelInventory = undefined;
   inputs.forget();
   const { stopped } = firstHost;
   if (settings.once && stopped?.kind === 'unreachable')

@@ -3,10 +3,12 @@ import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { RunOptions } from '../options.ts';
 import { clearMarks } from './clear-marks.ts';
-import { endInterims } from './end-interims.ts';
+import { endInterims, interimsText } from './end-interims.ts';
 import { createExitCode } from './exit-code.ts';
 import { runPlay } from './play.ts';
+import { findHostsWithoutPython } from './python.ts';
 import { createRunContext } from './run-context.ts';
+import { nextPlay } from './steps.ts';
 
 export interface RunOutcome {
   readonly exitCode: number;
@@ -34,8 +36,15 @@ export async function run(options: RunOptions): Promise<RunOutcome> {
   let endedEarly = false;
   try {
     await endInterims(context, options.signal);
-    for (const play of options.playbooks.flatMap((playbook) => playbook.plays)) {
-      if (options.signal.aborted) break;
+    const withoutPython = await findHostsWithoutPython(context);
+    for (const { message, place } of withoutPython)
+      emit({ type: 'warning', severity: 'error', at: clock.now(), message, place });
+    cannotBegin = withoutPython.length > 0;
+    endedEarly = cannotBegin;
+    const plays = cannotBegin ? [] : options.playbooks.flatMap((playbook) => playbook.plays);
+    for (let index = 0; ; index = nextPlay(context, plays, index)) {
+      const play = plays[index];
+      if (play === undefined || options.signal.aborted) break;
       const done = await runPlay(context, play);
       if (done.ok && done.value === 'go-on') continue;
       endedEarly = true;
@@ -54,6 +63,12 @@ export async function run(options: RunOptions): Promise<RunOutcome> {
   // If `halt` was aborted too, the next run ends the interim states.
   const { signal, halt = new AbortController().signal } = options;
   if (signal.aborted && !halt.aborted) await endInterims(context, halt);
+  // No rescue runs on a host that cannot be reached.
+  const isHostLost = [...context.states.values()].some((state) => state.stopped?.kind === 'unreachable');
+  if (isHostLost && !signal.aborted && journal.interims().length > 0) {
+    const message = `The run could not put back: ${interimsText(journal.interims())}. Run it again when the hosts answer`;
+    emit({ type: 'warning', severity: 'error', at: clock.now(), message });
+  }
   const isIdle = !cannotBegin && options.allowNoHosts !== true && matchedNoHost(options, context);
   if (isIdle) emit({ type: 'warning', severity: 'error', at: clock.now(), message: noHostMessage });
   const hosts = Object.fromEntries([...context.states].map(([name, state]) => [name, { ...state.counts }]));

@@ -60,6 +60,7 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
     key,
     pending: pending.list,
     interims: interims.list,
+    hasInterims: interims.exist,
     write,
     commit: (records) => {
       write(records);

@@ -5,22 +5,33 @@ export interface Interims {
   readonly follow: (record: JournalRecord) => void;
   /** The latest first, which is the order to end them in. */
   readonly list: () => readonly InterimState[];
+  readonly exist: () => boolean;
 }
 
+type Named = Pick<InterimState, 'host' | 'module' | 'state'>;
+
+/** A state of the cluster is the same on whichever host it is ended. */
+const keyOf = ({ host, module, state }: Named, ofCluster: boolean): string =>
+  JSON.stringify([module, state, ofCluster ? null : host]);
+
 export function createInterims(): Interims {
-  let open: readonly InterimState[] = [];
-  const without = ({ host, module, state }: Pick<InterimState, 'host' | 'module' | 'state'>) =>
-    open.filter((one) => one.module !== module || one.state !== state || (one.ofCluster !== true && one.host !== host));
+  const open = new Map<string, InterimState>();
+  const remove = (one: Named): void => {
+    open.delete(keyOf(one, true));
+    open.delete(keyOf(one, false));
+  };
   const begin = ({ host, module, state, ofCluster, end, keywords }: InterimState): void => {
     const one = { host, module, state, end, keywords };
-    open = [ofCluster === undefined ? one : { ...one, ofCluster }, ...without(one)];
+    remove(one);
+    open.set(keyOf(one, ofCluster === true), ofCluster === undefined ? one : { ...one, ofCluster });
   };
   return {
     follow: (record) => {
       if (record.kind === 'run') for (const one of record.interims.toReversed()) begin(one);
       else if (record.kind === 'interim') begin(record);
-      else if (record.kind === 'over') open = without(record);
+      else if (record.kind === 'over') remove(record);
     },
-    list: () => open,
+    list: () => [...open.values()].reverse(),
+    exist: () => open.size > 0,
   };
 }

@@ -14,6 +14,7 @@ export interface Journal {
   readonly pending: () => readonly PendingHandler[];
   /** Returns the interim states that are not over, the latest first. */
   readonly interims: () => readonly InterimState[];
+  readonly hasInterims: () => boolean;
   readonly close: () => Promise<void>;
   readonly key: JournalKey;
 }
@@ -33,6 +34,7 @@ export const noJournal: Journal = {
   write: () => undefined,
   pending: () => [],
   interims: () => [],
+  hasInterims: () => false,
   close: async () => undefined,
   key: { digest: () => '', seal: () => '', open: () => undefined },
 };

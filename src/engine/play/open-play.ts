@@ -1,4 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
+import { perKey } from '../../core/memo.ts';
 import { ok, type Result } from '../../core/result.ts';
 import { isList } from '../../core/value.ts';
 import { toText } from '../../expr/runtime/text.ts';
@@ -87,6 +88,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
       ? templateFileNames(run.inputs, candidates(play, task, 'templates', toText(src.value)))
       : undefined;
   };
+  const readsNow = perKey((_included: number) => createReads(definitionsOf(run, play, fileVars), templateNames));
   const context: PlayContext = {
     run,
     play,
@@ -97,7 +99,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
     added: new Set(),
     hosts,
     fileVars,
-    reads: createReads(definitionsOf(run, play, fileVars), templateNames),
+    reads: (task) => readsNow(run.includedVars.size)(task),
     dynamicHandlers: [],
     publicRoles: [],
     roleUses: new Map(),

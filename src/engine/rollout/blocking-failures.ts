@@ -24,6 +24,8 @@ interface Walked {
 }
 
 const manyJudgements = 1000;
+/** Each is judged with all hosts, so their number is limited. */
+const mostUnasked = 100;
 
 /** Judges every batch with each possible single failure. Returns the failures that a guard refuses. */
 export function blockingFailures(
@@ -33,7 +35,7 @@ export function blockingFailures(
 ): readonly BlockingFailure[] {
   const whole = batches.filter((one) => !one.refused);
   return failuresOf(cluster).flatMap((failure): readonly BlockingFailure[] => {
-    // An unreachable host has the same effect in every batch. In large clusters, judge only the first batch.
+    // The first batch is judged on all hosts, so in large clusters it stands for the others.
     const isMuch = failure.kind === 'unasked' && whole.length * cluster.balancers.size > manyJudgements;
     const stopped = (isMuch ? whole.slice(0, 1) : whole).flatMap((_, index) => {
       const [refusal] = refusing(judge(index, failure));
@@ -60,6 +62,6 @@ function failuresOf(cluster: Cluster): readonly Assumption[] {
   return [
     ...servers.map((host) => ({ kind: 'api-down', host }) as const),
     ...servers.map((host) => ({ kind: 'etcd-down', host }) as const),
-    ...[...cluster.balancers.keys()].map((host) => ({ kind: 'unasked', host }) as const),
+    ...[...cluster.balancers.keys()].slice(0, mostUnasked).map((host) => ({ kind: 'unasked', host }) as const),
   ];
 }

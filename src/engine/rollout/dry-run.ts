@@ -18,8 +18,9 @@ import {
   disruptionBy,
   mayLoadLists,
   type Prediction,
-  predictDisruption,
+  predictBatches,
   predictedLists,
+  withHosts,
 } from './predict-disruption.ts';
 import { rolloutSettings } from './settings.ts';
 
@@ -58,6 +59,8 @@ export interface RolloutPreview {
   /** The batches up to the first refused one, which is included. */
   readonly batches: readonly BatchPreview[];
   readonly refused: boolean;
+  /** For a refused rollout: the names of the plays before it that may have changed hosts by then. */
+  readonly earlierPlays?: readonly string[];
   /** Hosts that do not run because of a refusal. */
   readonly untouched: readonly string[];
   readonly blockingFailures: readonly BlockingFailure[];
@@ -83,9 +86,7 @@ export async function dryRunRollout(
   const snapshot = withoutDown(await guarding.value.observe(), supposed);
   const cluster = clusterOf(guarding.value.cluster.hosts);
   const servers = cluster.ok ? cluster.value : undefined;
-  const predictions = await Promise.all(
-    settings.value.batches.map((some) => predictDisruption(entries, some, found.batchOf(some))),
-  );
+  const predictions = await predictBatches(entries, settings.value.batches, found.batchOf);
   const prediction: Prediction = new Map(predictions.flatMap((one) => [...one]));
   const begin = mayLoadLists(entries, batch)
     ? guarding.value.judge(snapshot, predictedLists(prediction), 'rollout', supposed)
@@ -93,10 +94,10 @@ export async function dryRunRollout(
   const asked = settings.value.batches.map((some) => some.map((host) => host.name));
   const isRefused = refusing(begin).length > 0;
   const walked = isRefused
-    ? { batches: [], assumed: [], leaves: supposed }
+    ? { batches: [], judges: [], leaves: supposed }
     : walk(asked, { guarding: guarding.value, snapshot, prediction, supposed, cluster: servers });
   const { batches } = walked;
-  const done = batches.filter((one) => !one.refused).flatMap((one) => one.hosts);
+  const done = new Set(batches.filter((one) => !one.refused).flatMap((one) => one.hosts));
   const names = hosts.map((host) => host.name);
   return ok({
     name: found.name,
@@ -108,19 +109,23 @@ export async function dryRunRollout(
     begin,
     batches,
     refused: isRefused || batches.some((one) => one.refused),
-    untouched: names.filter((name) => !done.includes(name)),
+    untouched: names.filter((name) => !done.has(name)),
     leaves: walked.leaves,
     blockingFailures:
       servers === undefined
         ? []
-        : blockingFailures(servers, batches, (index, failure) =>
-            guarding.value.judge(snapshot, disruptionBy(batches[index]?.hosts ?? [], prediction), 'batch', [
-              ...(walked.assumed[index] ?? supposed),
-              failure,
-            ]),
-          ),
+        : blockingFailures(servers, batches, (index, failure) => walked.judges[index]?.(failure) ?? []),
   });
 }
+
+/** Returns the preview of a rollout whose `when` is false on all hosts. */
+export function emptyRollout({ name, rolling }: FoundRollout, leaves: readonly Assumption[]): RolloutPreview {
+  const guards = rolling.guards.map((guard) => guard.name);
+  const none = { hosts: [], asked: [], begin: [], batches: [], untouched: [], blockingFailures: [] };
+  return { name, place: rolling.at, guards, maxFailed: 0, refused: false, leaves, ...none };
+}
+
+type Judge = (failure: Assumption) => readonly Judged[];
 
 interface Walking {
   readonly guarding: Guarding;
@@ -136,16 +141,19 @@ function walk(
   { guarding, snapshot, prediction, supposed, cluster }: Walking,
 ): {
   readonly batches: readonly BatchPreview[];
-  readonly assumed: readonly (readonly Assumption[])[];
+  /** For each batch: judges it again with a further failure. */
+  readonly judges: readonly Judge[];
   readonly leaves: readonly Assumption[];
 } {
   const pending = [...asked];
   const batches: BatchPreview[] = [];
-  const assumed: (readonly Assumption[])[] = [];
+  const judges: Judge[] = [];
   let now = supposed;
   for (let wanted = pending.shift(); wanted !== undefined; wanted = pending.shift()) {
+    const [work, assumed] = [withHosts(wanted, disruptionBy(wanted, prediction)), now];
+    const near = batches.length === 0 ? guarding : guarding.around(work, snapshot);
     const most = largestAllowedBatch(wanted, (some) =>
-      guarding.judge(snapshot, disruptionBy(some, prediction), 'batch', now),
+      near.judge(snapshot, disruptionBy(some, prediction), 'batch', assumed),
     );
     const size = Math.max(1, most.size);
     const names = wanted.slice(0, size);
@@ -160,12 +168,12 @@ function walk(
       judged: most.judged,
       refused: most.size === 0,
     });
-    assumed.push(now);
+    judges.push((failure) => near.judge(snapshot, disruptions, 'batch', [...assumed, failure]));
     if (most.size === 0) break;
     if (size < wanted.length) pending.unshift(wanted.slice(size));
     now = [...now, ...[...disruptions].flatMap(([host, one]) => loadedBy(host, one, cluster))];
   }
-  return { batches, assumed, leaves: now };
+  return { batches, judges, leaves: now };
 }
 
 function workOf(host: string, { disrupts, lists }: Disruption, cluster: ApiCluster | undefined): HostPreview {

@@ -3,13 +3,14 @@ import type { Assumption } from '../../core/assumption.ts';
 import type { NodeBackends } from '../../core/events.ts';
 import type { Failure } from '../../core/failure.ts';
 import { addTo } from '../../core/lists-by-key.ts';
-import { perObject } from '../../core/memo.ts';
+import { perKey, perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isMapping, type Json, type JsonObject, type Mapping, toJson } from '../../core/value.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Facts } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
 import type { Observation } from '../../host/observation.ts';
+import { withoutProxy } from '../../host/proxy.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
 import { groupNames } from '../../inventory/relations.ts';
 import { canonicalArguments } from '../../module/arguments.ts';
@@ -34,6 +35,7 @@ import { type HostState, newHostState } from '../host-state.ts';
 import { differing, type SomeHosts } from '../play/same-for-all.ts';
 import { type Knowledge, observe } from '../task/observe.ts';
 import { environmentOf } from '../variables/variables.ts';
+import { evenlySpaced, partOf } from './cluster-part.ts';
 
 /** The maximum number of rounds in which a guard can ask for observations; the same limit as for modules. */
 const maximumRounds = 4;
@@ -45,8 +47,15 @@ export interface Judged extends GuardVerdict {
 /** The guards of one rollout with their evaluated arguments. */
 export interface Guarding {
   readonly cluster: Cluster;
-  /** Takes a snapshot of the cluster for all guards together. Skips `busy` hosts, which are running a task. */
-  readonly observe: (busy?: readonly string[]) => Promise<Snapshot>;
+  /** Takes a snapshot for all guards together. */
+  readonly observe: () => Promise<Snapshot>;
+  /**
+   * Returns the same guards, which observe and judge only the hosts that this work can affect. `whole` is the latest
+   * snapshot of all hosts.
+   */
+  readonly around: (disruptions: ReadonlyMap<string, Disruption>, whole: Snapshot) => Guarding;
+  /** Returns a function that counts live API servers on a bounded number of hosts. It does not ask the `busy` ones. */
+  readonly sample: (busy: readonly string[]) => () => Promise<readonly NodeBackends[]>;
   readonly judge: (
     snapshot: Snapshot,
     disruptions: ReadonlyMap<string, Disruption>,
@@ -57,7 +66,7 @@ export interface Guarding {
    * Judges whether a host may return to its state at the snapshot `before`. Only guards with an `undo` check are asked.
    */
   readonly judgeUndo: (snapshot: Snapshot, before: Snapshot, host: string) => readonly Judged[];
-  /** Returns the live API servers behind the balancer of every node; empty if no guard counts them. */
+  /** Returns the live API servers behind the balancer of every node that the guards see; empty if no guard counts them. */
   readonly backends: (snapshot: Snapshot) => readonly NodeBackends[];
   /** Milliseconds that guards wait for a verdict to become a pass after a batch. */
   readonly patienceMs: number;
@@ -66,7 +75,12 @@ export interface Guarding {
 interface Ready {
   readonly guard: Guard;
   readonly params: unknown;
+  /** The hosts that the guard sees. */
+  readonly cluster: Cluster;
 }
+
+/** The number of nodes that are asked during a batch, beside the hosts that every verdict needs. */
+const sampledHosts = 16;
 
 /** Evaluates the arguments of the guards for every host of the rollout. They must be the same for all hosts. */
 export async function createGuarding(
@@ -74,7 +88,7 @@ export async function createGuarding(
   hosts: SomeHosts,
   batch: BatchContext,
 ): Promise<Result<Guarding, string>> {
-  const ready: Ready[] = [];
+  const ready: Omit<Ready, 'cluster'>[] = [];
   for (const use of rolling.guards) {
     const guard = batch.play.run.options.guard(use.name);
     if (guard === undefined) return err(`There is no guard "${use.name}"`);
@@ -97,27 +111,52 @@ export async function createGuarding(
     ready.push({ guard, params: parsed.data });
   }
   const cluster = await clusterFor(ready, batch);
-  return ok({
-    cluster,
-    observe: (busy = []) => takeSnapshot(ready, cluster, batch, busy),
+  const seeing = ready.map((one) => ({ ...one, cluster }));
+  return ok(guardingOf(seeing, cluster, batch));
+}
+
+/** `whole` is the cluster with all hosts, of which each guard may see a part. */
+function guardingOf(ready: readonly Ready[], whole: Cluster, batch: BatchContext): Guarding {
+  const counting = ready.find(({ guard }) => guard.backends !== undefined);
+  const guarding: Guarding = {
+    cluster: whole,
+    observe: () => takeSnapshot(ready, batch, []),
+    around: (disruptions, snapshot) => {
+      const each = ready.map(({ guard, params }) =>
+        guard.concerns?.(params, { cluster: whole, snapshot, disruptions }),
+      );
+      if (each.includes('all') || each.every((names) => names === undefined)) return guarding;
+      const names = each.flatMap((some) => some ?? []);
+      const part = partOf(whole, names);
+      if (part.hosts.length === whole.hosts.length) return guarding;
+      const seeing = ready.map((one) => (one.guard.concerns === undefined ? one : { ...one, cluster: part }));
+      return guardingOf(seeing, whole, batch);
+    },
+    sample: (busy) => {
+      if (counting === undefined) return async () => [];
+      const { guard, params, cluster } = counting;
+      const always = guard.concerns?.(params, { cluster, snapshot: new Map(), disruptions: new Map() }) ?? 'all';
+      const some = evenlySpaced(cluster.hosts, sampledHosts).map(({ name }) => name);
+      const part = partOf(cluster, [...(always === 'all' ? [] : always), ...some]);
+      return async () =>
+        guard.backends?.(params, part, await takeSnapshot([{ guard, params, cluster: part }], batch, busy)) ?? [];
+    },
     judge: (snapshot, disruptions, moment, assumed = []) =>
-      ready.map(({ guard, params }) => ({
+      ready.map(({ guard, params, cluster }) => ({
         guard: guard.name,
         ...guard.verdict(params, { cluster, snapshot, disruptions, moment, assumed }),
       })),
     judgeUndo: (snapshot, before, host) => {
       const disruptions = new Map([[host, { disrupts: new Set<never>(), lists: [] }]]);
-      return ready.flatMap(({ guard, params }) => {
+      return ready.flatMap(({ guard, params, cluster }) => {
         const verdict = guard.undo?.(params, { cluster, snapshot, disruptions }, before);
         return verdict === undefined ? [] : [{ guard: guard.name, ...verdict }];
       });
     },
-    backends: (snapshot) =>
-      ready.flatMap(({ guard, params }) =>
-        guard.backends === undefined ? [] : [guard.backends(params, cluster, snapshot)],
-      )[0] ?? [],
+    backends: (snapshot) => counting?.guard.backends?.(counting.params, counting.cluster, snapshot) ?? [],
     patienceMs: Math.max(0, ...ready.map(({ guard, params }) => guard.patience(params))) * 1000,
-  });
+  };
+  return guarding;
 }
 
 async function argumentsOf(
@@ -138,64 +177,75 @@ async function argumentsOf(
 const sharedJson = perObject((mapping: Mapping) => ({ json: toJson(mapping) }));
 
 /** Returns every host of the inventory with the variables that the guards read, as the play sees them. */
-async function clusterFor(ready: readonly Ready[], batch: BatchContext): Promise<Cluster> {
+async function clusterFor(ready: readonly Pick<Ready, 'guard'>[], batch: BatchContext): Promise<Cluster> {
   const { inventory } = batch.play.run;
   const names = [...new Set(ready.flatMap(({ guard }) => guard.variables))];
   const hosts: ClusterHost[] = [];
   for (const name of inventory.hosts.keys()) {
-    const values = new Map<string, Json>();
-    const answers = createAnswers(answererFor(batch.play, { file: batch.play.play.at.source.path }));
-    const env = environmentOf(batch, stateOf(name, batch), {}, answers);
-    for (const variable of names) {
-      if (env.resolve(variable) === undefined) continue;
-      const outcome = await settle(() => valueOf(variable, env) ?? { kind: 'value', value: null }, answers);
-      if (outcome.kind === 'value')
-        values.set(variable, isMapping(outcome.value) ? sharedJson(outcome.value).json : toJson(outcome.value));
-    }
+    const values = await variablesOf(name, names, batch);
     hosts.push({ name, groups: groupNames(inventory, name), get: (variable) => values.get(variable) });
   }
-  return { hosts, match: (pattern) => matchHosts(pattern, inventory).hosts };
+  return { hosts, match: perKey((pattern: string) => matchHosts(pattern, inventory).hosts) };
+}
+
+/** Returns those of the variables that a host defines, as the play sees them. */
+export async function variablesOf(
+  host: string,
+  names: readonly string[],
+  batch: BatchContext,
+): Promise<ReadonlyMap<string, Json>> {
+  const values = new Map<string, Json>();
+  const answers = createAnswers(answererFor(batch.play, { file: batch.play.play.at.source.path }));
+  const env = environmentOf(batch, stateOf(host, batch), {}, answers);
+  for (const variable of names) {
+    if (env.resolve(variable) === undefined) continue;
+    const outcome = await settle(() => valueOf(variable, env) ?? { kind: 'value', value: null }, answers);
+    if (outcome.kind === 'value')
+      values.set(variable, isMapping(outcome.value) ? sharedJson(outcome.value).json : toJson(outcome.value));
+  }
+  return values;
 }
 
 /**
- * Returns the state of a host. A host outside the play gets a temporary state, so that it is not counted in the run.
+ * Returns the state of a host. A host that no play has named gets a temporary state, so that it is not counted in the run.
  */
-function stateOf(name: string, batch: BatchContext): HostState {
-  return batch.play.hosts.find((host) => host.name === name) ?? newHostState(name, batch.play.run.writes);
+export function stateOf(name: string, batch: BatchContext): HostState {
+  return batch.play.run.states.get(name) ?? newHostState(name, batch.play.run.writes);
 }
 
-/** Takes a snapshot for all guards together, so that each round costs one round trip per host. */
-async function takeSnapshot(
-  ready: readonly Ready[],
-  cluster: Cluster,
-  batch: BatchContext,
-  busy: readonly string[],
-): Promise<Snapshot> {
+/** Takes a snapshot for the guards of the cluster together, so that each round costs one round trip per host. */
+async function takeSnapshot(ready: readonly Ready[], batch: BatchContext, busy: readonly string[]): Promise<Snapshot> {
   const { options } = batch.play.run;
   const limit = pLimit(Math.max(1, options.forks));
   const snapshot = new Map<string, HostSnapshot>(
     busy.map((name) => [name, { kind: 'unreachable', reason: 'busy with a task' }]),
   );
   const asked = new Map<string, Set<string>>();
-  for (let round = 0; round < maximumRounds; round += 1) {
-    const wanted = wantedNow(ready, cluster, snapshot, asked);
-    if (wanted.size === 0) break;
-    await Promise.all(
-      [...wanted].map(([name, observations]) =>
-        limit(async () => {
-          const answered = await observeSoon(name, observations, batch);
-          const before = snapshot.get(name);
-          const known: Facts = before?.kind === 'seen' ? before.facts : new Map();
-          snapshot.set(
-            name,
-            answered.ok
-              ? { kind: 'seen', facts: new Map([...known, ...answered.value.facts]) }
-              : { kind: 'unreachable', reason: answered.error.message },
-          );
-        }),
-      ),
-    );
-  }
+  const askAll = async (guards: readonly Ready[], environment: typeof withoutProxy): Promise<void> => {
+    for (let round = 0; round < maximumRounds; round += 1) {
+      const wanted = wantedNow(guards, snapshot, asked);
+      if (wanted.size === 0) break;
+      await Promise.all(
+        [...wanted].map(([name, observations]) =>
+          limit(async () => {
+            const answered = await observeSoon(name, observations, environment, batch);
+            const before = snapshot.get(name);
+            const known: Facts = before?.kind === 'seen' ? before.facts : new Map();
+            snapshot.set(
+              name,
+              answered.ok
+                ? { kind: 'seen', facts: new Map([...known, ...answered.value.facts]) }
+                : { kind: 'unreachable', reason: answered.error.message },
+            );
+          }),
+        ),
+      );
+    }
+  };
+  const downloading = ready.filter(({ guard }) => guard.downloads === true);
+  const direct = ready.filter((one) => !downloading.includes(one));
+  await askAll(direct, withoutProxy);
+  await askAll(downloading, {});
   return snapshot;
 }
 
@@ -203,14 +253,15 @@ async function takeSnapshot(
  * Observes a host. One that did not answer before gets a second, since each snapshot would otherwise take as long as a
  * connection attempt. The attempt goes on, so that a later snapshot sees the host when it is back.
  */
-async function observeSoon(
+export async function observeSoon(
   name: string,
   observations: readonly Observation[],
+  environment: typeof withoutProxy,
   batch: BatchContext,
 ): Promise<Result<Knowledge, Failure>> {
   const { silent, options } = batch.play.run;
   const before = silent.get(name);
-  const asked = observe(observations, hostShell(stateOf(name, batch), batch)).then((answered) => {
+  const asked = observe(observations, hostShell(stateOf(name, batch), batch), { environment }).then((answered) => {
     if (answered.ok) silent.delete(name);
     else silent.set(name, answered.error);
     return answered;
@@ -230,12 +281,11 @@ async function observeSoon(
  */
 function wantedNow(
   ready: readonly Ready[],
-  cluster: Cluster,
   snapshot: Snapshot,
   asked: Map<string, Set<string>>,
 ): ReadonlyMap<string, readonly Observation[]> {
   const wanted = new Map<string, Observation[]>();
-  for (const { guard, params } of ready) {
+  for (const { guard, params, cluster } of ready) {
     for (const [name, observations] of guard.observe(params, cluster, snapshot)) {
       if (snapshot.get(name)?.kind === 'unreachable') continue;
       const known = asked.get(name) ?? new Set<string>();

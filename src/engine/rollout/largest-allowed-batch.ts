@@ -10,23 +10,29 @@ export interface LargestBatch {
   readonly refusals: readonly Judged[];
 }
 
+/** Up to this size, every size of a batch is judged. Above it, the sizes double, and the last step is bisected. */
+export const smallBatch = 32;
+
 /**
- * Finds the largest number of hosts, from the start of the batch, for which every smaller number is allowed too. Hosts
+ * Finds the largest number of hosts, from the start of the batch, for which the smaller numbers are allowed too. Hosts
  * of a batch finish at different times, so a part of it must be safe without the others.
  */
 export function largestAllowedBatch(
   names: readonly string[],
   judge: (some: readonly string[]) => readonly Judged[],
 ): LargestBatch {
-  let judged: readonly Judged[] = [];
-  for (let size = 1; size <= names.length; size += 1) {
-    const next = judge(names.slice(0, size));
-    const refusals = refusing(next);
-    if (refusals.length > 0)
-      return { size: size - 1, judged: size === 1 ? next : judged, refusals: size === 1 ? [] : refusals };
-    judged = next;
+  let allowed: LargestBatch = { size: 0, judged: [], refusals: [] };
+  let refused = names.length + 1;
+  while (allowed.size + 1 < refused) {
+    const grown = Math.min(names.length, allowed.size < smallBatch ? allowed.size + 1 : 2 * allowed.size);
+    const size = refused > names.length ? grown : Math.floor((allowed.size + refused) / 2);
+    const judged = judge(names.slice(0, size));
+    const refusals = refusing(judged);
+    if (refusals.length > 0 && size === 1) return { size: 0, judged, refusals: [] };
+    if (refusals.length > 0) refused = size;
+    allowed = refusals.length > 0 ? { ...allowed, refusals } : { ...allowed, size, judged };
   }
-  return { size: names.length, judged, refusals: [] };
+  return allowed;
 }
 
 export function refusing(judged: readonly Judged[]): readonly Judged[] {

@@ -1,5 +1,6 @@
 import pLimit from 'p-limit';
 import type { Failure } from '../../core/failure.ts';
+import { getOrAdd, perObject } from '../../core/memo.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import { mayChangeBalancer } from '../../module/balancer-files.ts';
 import type { Disrupts, Listing } from '../../module/define.ts';
@@ -15,6 +16,7 @@ import { notifiedBy } from '../play/notifications.ts';
 import { passesOver } from '../play/role-once.ts';
 import { selects } from '../play/selection.ts';
 import type { CallResult } from '../task/call.ts';
+import { isParallel } from '../task/call-stream.ts';
 import { executeCalls } from '../task/calls.ts';
 import { onlyReads } from '../task/assumptions.ts';
 import { mayList, mostOf } from '../task/disruption.ts';
@@ -57,20 +59,38 @@ export async function predictDisruption(
   return new Map(visits.map((visit) => [visit.host.name, visit.disruptions]));
 }
 
+/** Predicts several batches, each as its own tasks will see it. */
+export function predictBatches(
+  entries: readonly Entry[],
+  batches: readonly (readonly HostState[])[],
+  batchOf: (hosts: readonly HostState[]) => BatchContext,
+): Promise<readonly Prediction[]> {
+  const { forks } = batchOf([]).play.run.options;
+  const largest = batches.reduce((most, { length }) => Math.max(most, length), 1);
+  const limit = pLimit(Math.max(1, Math.floor(forks / largest)));
+  return Promise.all(batches.map((some) => limit(() => predictDisruption(entries, some, batchOf(some)))));
+}
+
 /** The predicted disruptions, by the host that runs the tasks; delegated tasks may disrupt another host. */
 export type Prediction = ReadonlyMap<string, readonly TaskDisruption[]>;
 
 /** Returns whether any entry or handler may load a server list into a balancer. Dynamic includes always may. */
-export function mayLoadLists(entries: readonly Entry[], { play }: BatchContext): boolean {
-  return mayLoad([...entries, ...handlersOf(play)]);
-}
+export const mayLoadLists = (entries: readonly Entry[], { play }: BatchContext): boolean =>
+  mayLoad([...entries, ...handlersOf(play)], true);
 
-function mayLoad(entries: readonly Entry[]): boolean {
+/** The same without the dynamic includes. */
+export const namesListModule = (entries: readonly Entry[], { play }: BatchContext): boolean =>
+  mayLoad([...entries, ...handlersOf(play)], false);
+
+function mayLoad(entries: readonly Entry[], ofIncludes: boolean): boolean {
   return entries.some((entry) => {
-    if (entry.kind === 'block') return mayLoad([...entry.entries, ...entry.rescue, ...entry.always]);
-    return entry.kind === 'include' || entry.module.lists !== undefined;
+    if (entry.kind === 'block') return mayLoad([...entry.entries, ...entry.rescue, ...entry.always], ofIncludes);
+    return entry.kind === 'include' ? ofIncludes : entry.module.lists !== undefined;
   });
 }
+
+export const loadsLists = (prediction: Prediction): boolean =>
+  [...prediction.values()].some((tasks) => tasks.some(({ list }) => list !== undefined));
 
 /**
  * Returns the disruption that background tasks may still cause after their batch. Empty if the rollout waits for its
@@ -118,13 +138,12 @@ interface TaskDisruption {
   readonly problem?: string;
 }
 
-/** Copies the batch with its hosts, in check mode and without events. */
+/** Copies the batch, in check mode and without events. A host is copied when it is first used. */
 function quietly(batch: BatchContext): BatchContext {
   const { play } = batch;
-  const named = new Map(play.named.map((one) => [one.name, one]));
   const copies = new Map<string, HostState>();
   const host = (name: string): HostState => {
-    const copy = copies.get(name) ?? copyOf(named.get(name) ?? newHostState(name, play.run.writes));
+    const copy = copies.get(name) ?? copyOf(play.run.states.get(name) ?? newHostState(name, play.run.writes));
     copies.set(name, copy);
     return copy;
   };
@@ -135,8 +154,6 @@ function quietly(batch: BatchContext): BatchContext {
     play: {
       ...play,
       run,
-      named: play.named.map((one) => host(one.name)),
-      hosts: play.hosts.map((one) => host(one.name)),
       dynamicHandlers: [...play.dynamicHandlers],
       publicRoles: [...play.publicRoles],
       includedRoles: [...play.includedRoles],
@@ -185,6 +202,11 @@ async function visitEntries(entries: readonly Entry[], visit: Visit): Promise<vo
   }
 }
 
+/** The hosts of a prediction share what they include, as in a run. Each load adds roles whose variables all hosts read. */
+const includedIn = perObject((_batch: BatchContext) =>
+  perObject((_include: Include) => new Map<string, readonly Entry[]>()),
+);
+
 /** Visits the content of a dynamic include. If that is unknown, assumes the maximum disruption. */
 async function visitInclude(include: Include, visit: Visit): Promise<void> {
   const { host, batch } = visit;
@@ -200,11 +222,15 @@ async function visitInclude(include: Include, visit: Visit): Promise<void> {
   const before = host.uncertain;
   if (found.uncertain !== undefined) host.uncertain ??= { because: found.uncertain, until: 'play-end' };
   for (const one of found.wanted) {
-    const loaded = loadIncluded({ ...one, include: withVars(include, one.vars) }, batch);
-    if (!loaded.ok) continue;
-    batch.play.dynamicHandlers.push(...loaded.value.handlers);
-    batch.play.publicRoles.push(...loaded.value.roles);
-    await visitEntries(loaded.value.entries, visit);
+    const own = withVars(include, one.vars);
+    const entries = getOrAdd(includedIn(batch)(own), JSON.stringify([one.target, one.from]), () => {
+      const loaded = loadIncluded({ ...one, include: own }, batch);
+      if (!loaded.ok) return [];
+      batch.play.dynamicHandlers.push(...loaded.value.handlers);
+      batch.play.publicRoles.push(...loaded.value.roles);
+      return loaded.value.entries;
+    });
+    await visitEntries(entries, visit);
   }
   if (host.uncertain?.until !== 'run-end') host.uncertain = before;
 }
@@ -223,7 +249,10 @@ async function visitTask(written: Task, visit: Visit): Promise<void> {
     const known = await knownArguments(task, undefined, host, batch);
     atMost(task, known, await delegateOf(task, undefined, visit), visit, failure);
   }
-  if (prepared.kind === 'calls')
+  if (prepared.kind === 'calls' && prepared.further === undefined && isParallel(task)) {
+    const limit = pLimit(Math.max(1, batch.play.run.options.forks));
+    results.push(...(await Promise.all(prepared.calls.map((one) => limit(() => visitCall(task, one, visit))))));
+  } else if (prepared.kind === 'calls')
     for (let at = 0; ; at += 1) {
       const last = results.at(-1)?.result;
       const one = prepared.calls[at] ?? (last === undefined ? undefined : await prepared.further?.(at, last));
@@ -342,6 +371,15 @@ export function disruptionBy(names: readonly string[], prediction: Prediction): 
       { disrupts, lists: list === undefined ? [] : [list], problem },
     ]),
   );
+}
+
+/** Adds the hosts of a batch that have no disruption, so that guards observe them too. */
+export function withHosts(
+  names: readonly string[],
+  disruptions: ReadonlyMap<string, Disruption>,
+): ReadonlyMap<string, Disruption> {
+  const none: Disruption = { disrupts: new Set(), lists: [] };
+  return new Map([...names.map((name) => [name, none] as const), ...disruptions]);
 }
 
 /** Returns the server lists that will be loaded, by host, without any other disruption. */

@@ -1,40 +1,61 @@
 import type { Failure } from '../../core/failure.ts';
 import type { Assumption } from '../../core/assumption.ts';
 import { ok, type Result } from '../../core/result.ts';
+import { tasksIn } from '../../playbook/tasks-in.ts';
+import type { Play } from '../../playbook/tree.ts';
+import { constantOf } from '../../vars/constant.ts';
 import type { RunContext } from '../context.ts';
 import { openPlay } from '../play/open-play.ts';
-import { type RolloutPreview, dryRunRollout } from './dry-run.ts';
+import { onlyReads } from '../task/assumptions.ts';
+import { type RolloutPreview, dryRunRollout, emptyRollout } from './dry-run.ts';
 import { findRollouts } from './find-rollouts.ts';
+import { dueHosts } from './settings.ts';
+
+/** Runs a play. It comes from the caller, because the flow of a run uses rollouts, and not the other way round. */
+type RunPlay = (run: RunContext, play: Play) => Promise<unknown>;
 
 /**
  * Previews all rollouts of the playbooks. Each preview supposes the server lists that the earlier rollouts will have
- * loaded, but no other changes of earlier plays. Stops after a refusal, as the run would.
+ * loaded, but no other changes of earlier plays. Stops after a refusal, as the run would. Plays with `check_mode: true`
+ * do run, since `when` and `zone` of a rollout may read what they find. If these cannot be evaluated, all hosts take part.
  */
 export async function previewRollouts(
   run: RunContext,
   supposed: readonly Assumption[],
+  runPlay: RunPlay,
 ): Promise<Result<readonly RolloutPreview[], Failure>> {
   const rollouts: RolloutPreview[] = [];
+  const earlierPlays: string[] = [];
   let now = supposed;
   for (const play of run.options.playbooks.flatMap((playbook) => playbook.plays)) {
+    const { checkMode } = play.keywords;
+    const isChecked = checkMode !== undefined && constantOf(checkMode) === true;
+    if (isChecked && play.rolling === undefined) {
+      await runPlay({ ...run, options: { ...run.options, emit: () => undefined } }, play);
+      for (const host of run.states.values()) host.stopped = undefined;
+    }
     const opened = await openPlay(run, play);
     if (!opened.ok) return opened;
     if (opened.value === undefined) continue;
     const { context } = opened.value;
-    const [first, ...others] = context.hosts;
-    if (first === undefined) continue;
+    const batch = { play: context, hosts: context.hosts, size: context.hosts.length };
     for (const found of findRollouts(context)) {
-      const preview = await dryRunRollout(
-        found,
-        [first, ...others],
-        { play: context, hosts: context.hosts, size: context.hosts.length },
-        now,
-      );
+      const due = await dueHosts(found, context.hosts, batch);
+      const [first, ...others] = due.ok ? due.value : context.hosts;
+      if (first === undefined) {
+        rollouts.push(emptyRollout(found, now));
+        continue;
+      }
+      const { zone: _, ...withoutZone } = found.rolling;
+      const known = due.ok ? found : { ...found, rolling: withoutZone };
+      const preview = await dryRunRollout(known, [first, ...others], batch, now);
       if (!preview.ok) return preview;
+      if (preview.value.refused) return ok([...rollouts, { ...preview.value, earlierPlays }]);
       rollouts.push(preview.value);
       now = preview.value.leaves;
-      if (preview.value.refused) return ok(rollouts);
     }
+    if (!isChecked && play.sections.some(({ entries }) => tasksIn(entries).some(({ module }) => !onlyReads(module))))
+      earlierPlays.push(context.name);
   }
   return ok(rollouts);
 }

@@ -1,5 +1,7 @@
+import pLimit from 'p-limit';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { someOf } from '../../core/some-of.ts';
 import type { Block } from '../../playbook/tree.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import type { Kept } from '../connection/shell.ts';
@@ -11,7 +13,9 @@ import type { Rollout } from './find-rollouts.ts';
 import { createGuarding } from './guards.ts';
 import { halt } from './halt.ts';
 import { forgetKept, leaveKept, rollBack } from '../task/rollback.ts';
-import { rolloutSettings } from './settings.ts';
+import { smallBatch } from './largest-allowed-batch.ts';
+import { createProbe } from './probe.ts';
+import { dueHosts, type RolloutSettings, rolloutSettings } from './settings.ts';
 import { createWatch, type Watch } from './watch.ts';
 
 /**
@@ -52,26 +56,53 @@ export async function runRollout(
   runBatch: (hosts: readonly HostState[]) => Promise<void>,
 ): Promise<Result<void, Failure>> {
   const { rolling } = rollout;
-  const { options } = batch.play.run;
-  const [first, ...others] = hosts;
+  const due = await dueHosts(rollout, hosts, batch);
+  if (!due.ok) return due;
+  const [first, ...others] = due.value;
   if (first === undefined) return ok(undefined);
-  if (!(await lockHosts(hosts, batch))) return ok(undefined);
+  if (!(await lockHosts(due.value, batch))) {
+    halt('refused', hosts, batch);
+    return ok(undefined);
+  }
   const settings = await rolloutSettings(rolling, [first, ...others], batch);
   if (!settings.ok) return settings;
   const guarding = await createGuarding(rolling, [first, ...others], batch);
   if (!guarding.ok) return err(refused(guarding.error, rolling.at));
-  const { maxFailed, pauseMs } = settings.value;
-  const watch = createWatch(rollout, hosts, batch, guarding.value);
-  if (!(await watch.begin(settings.value.batches))) return ok(undefined);
-  const pending = [...settings.value.batches];
+  const probe = rolling.guards.length === 0 ? undefined : await createProbe(guarding.value.cluster, due.value, batch);
+  const watch = createWatch(rollout, hosts, batch, guarding.value, probe);
+  try {
+    if (await watch.begin(settings.value.batches))
+      await runBatches({ rolling, settings: settings.value, watch }, hosts, batch, runBatch);
+  } finally {
+    await probe?.end();
+  }
+  return ok(undefined);
+}
+
+async function runBatches(
+  {
+    rolling,
+    settings,
+    watch,
+  }: Pick<Rollout, 'rolling'> & { readonly settings: RolloutSettings; readonly watch: Watch },
+  hosts: readonly HostState[],
+  batch: BatchContext,
+  runBatch: (hosts: readonly HostState[]) => Promise<void>,
+): Promise<void> {
+  const { options } = batch.play.run;
+  const { maxFailed, pauseMs } = settings;
+  const pending = [...settings.batches];
   let failed = 0;
+  let most = hosts.length;
   for (let done = 0; ; done += 1) {
     const wanted = (pending.shift() ?? []).filter(isActive);
-    if (options.signal.aborted || (wanted.length === 0 && pending.length === 0)) return ok(undefined);
+    if (options.signal.aborted || (wanted.length === 0 && pending.length === 0)) return;
     if (wanted.length === 0) continue;
-    const allowed = await watch.before(wanted, done === 0);
-    if (allowed === undefined) return ok(undefined);
+    const allowed = await watch.before(wanted.slice(0, most), done === 0);
+    if (allowed === undefined) return;
     const some = wanted.slice(0, allowed.size);
+    // If guards allow few of many hosts, predicting all the others again for each batch would take quadratic time.
+    most = Math.max(allowed.note === undefined ? Math.min(2 * most, hosts.length) : 2 * allowed.size, smallBatch);
     if (allowed.size < wanted.length) pending.unshift(wanted.slice(allowed.size));
     const place = { index: done + 1, total: done + 1 + pending.length };
     reportBatch(some, place, allowed.note, batch);
@@ -82,24 +113,20 @@ export async function runRollout(
     );
     if (options.signal.aborted) {
       for (const host of some) leaveKept(host, 'as the run was stopped', batch);
-      return ok(undefined);
+      return;
     }
     failed += some.filter(isOut).length;
     if (failed > maxFailed) {
-      const names =
-        pending
-          .flat()
-          .map((host) => host.name)
-          .join(', ') || 'none';
+      const names = someOf(pending.flat().map((host) => host.name)) || 'none';
       const message = `The rollout stopped at batch ${place.index} of ${place.total}: ${failed} failed, "max_failed" allows ${maxFailed}; not touched: ${names}`;
       options.emit({ type: 'warning', at: options.clock.now(), message, place: rolling.at });
       await changes.undo();
       halt('failed', hosts, batch);
-      return ok(undefined);
+      return;
     }
-    if (!(await watch.after())) {
+    if (!(await watch.after(pending.length === 0))) {
       await changes.undo();
-      return ok(undefined);
+      return;
     }
     await changes.accept();
     if (pauseMs > 0 && pending.length > 0) await sleepUnlessAborted(options.clock, pauseMs, options.signal);
@@ -148,23 +175,20 @@ function keepChanges(some: readonly HostState[], mayUndo: boolean, watch: Watch,
 async function lockHosts(hosts: readonly HostState[], batch: BatchContext): Promise<boolean> {
   const { run, name } = batch.play;
   if (run.locks === undefined) return true;
-  const taken = await Promise.all(
-    hosts.map(async (host) => {
-      const shell = hostShell(host, batch);
-      const session = await shell.session();
-      // The first task will report that the host cannot be reached.
-      if (!session.ok) return undefined;
-      const lock = await shell.lock(session.value, name);
-      const result = await lock?.take();
-      return result?.ok === false && result.error.reason === 'locked' ? result.error : undefined;
-    }),
-  );
+  const taken = await pLimit(Math.max(1, run.options.forks)).map(hosts, async (host) => {
+    const shell = hostShell(host, batch);
+    const session = await shell.session();
+    // The first task will report that the host cannot be reached.
+    if (!session.ok) return undefined;
+    const lock = await shell.lock(session.value, name);
+    const result = await lock?.take();
+    return result?.ok === false && result.error.reason === 'locked' ? result.error : undefined;
+  });
   const refusal = taken.find((one) => one !== undefined);
   if (refusal === undefined) return true;
   const { clock, emit } = run.options;
   const message = refusal.help === undefined ? refusal.message : `${refusal.message}. ${refusal.help}`;
   emit({ type: 'warning', severity: 'error', at: clock.now(), message });
-  halt('refused', hosts, batch);
   return false;
 }
 

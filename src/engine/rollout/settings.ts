@@ -6,15 +6,17 @@ import { toText } from '../../expr/runtime/text.ts';
 import type { Rolling } from '../../playbook/tree.ts';
 import type { Term } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
-import type { HostState } from '../host-state.ts';
+import { awaitsHandlers, type HostState } from '../host-state.ts';
 import { differing, type SomeHosts } from '../play/same-for-all.ts';
 import { batchesOf } from '../play/serial.ts';
 import { refused, templateFailure } from '../failures.ts';
+import { holds } from '../task/conditions.ts';
 import { optional } from '../task/keyword.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { createAnswers } from '../controller/ask.ts';
 import { environmentOf } from '../variables/variables.ts';
-import { spreadBatches } from './spread.ts';
+import type { Rollout } from './find-rollouts.ts';
+import { spreadBatches, withinZones } from './spread.ts';
 
 /** The evaluated settings of a rollout. */
 export interface RolloutSettings {
@@ -26,8 +28,30 @@ export interface RolloutSettings {
 }
 
 /**
- * Evaluates the settings for every host. All must be the same for all hosts, except `spread`, which is evaluated per
- * host.
+ * Returns the hosts for which `when` of the rollout holds, and those with handlers to run. In check mode, a host for which
+ * that is unknown takes part.
+ */
+export async function dueHosts(
+  { rolling }: Rollout,
+  hosts: readonly HostState[],
+  batch: BatchContext,
+): Promise<Result<readonly HostState[], Failure>> {
+  if (rolling.when.length === 0) return ok(hosts);
+  // The condition of "import_playbook" has also skipped the tasks that set what the rollout's own condition reads.
+  const conditions = [...batch.play.play.keywords.when, ...rolling.when];
+  const due: HostState[] = [];
+  for (const host of hosts) {
+    const answers = createAnswers(answererFor(batch.play, { file: rolling.at.source.path }));
+    const verdict = await holds(conditions, environmentOf(batch, host, {}, answers), answers);
+    if (verdict.kind === 'failed' && verdict.error.reason !== 'unknown') return err(templateFailure(verdict.error));
+    if (verdict.kind !== 'false' || awaitsHandlers(host)) due.push(host);
+  }
+  return ok(due);
+}
+
+/**
+ * Evaluates the settings for every host. All must be the same for all hosts, except `zone` and `spread`, which are
+ * evaluated per host.
  */
 export async function rolloutSettings(
   rolling: Rolling,
@@ -61,8 +85,10 @@ export async function rolloutSettings(
     if (bad !== undefined) return fail(term.at, 'batch', 'at least one host, or a percentage', bad);
     sizes.push(...some);
   }
-  const batches = batchesOf(hosts, sizes.length === 0 ? [1n] : sizes);
-  if (!batches.ok) return err(refused(batches.error, rolling.at));
+  const asked = batchesOf(hosts, sizes.length === 0 ? [1n] : sizes);
+  if (!asked.ok) return err(refused(asked.error, rolling.at));
+  const batches = await byZone(asked.value, batch, rolling);
+  if (!batches.ok) return batches;
   const most = await read(rolling.maxFailed);
   if (!most.ok) return most;
   const maxFailed = countOf(most.value ?? 0n, hosts.length);
@@ -81,6 +107,21 @@ export async function rolloutSettings(
     if (zone !== undefined) zones.set(host, zone);
   }
   return ok({ batches: spreadBatches(batches.value, (host) => zones.get(host)), maxFailed, pauseMs });
+}
+
+async function byZone(
+  batches: RolloutSettings['batches'],
+  batch: BatchContext,
+  rolling: Rolling,
+): Promise<Result<RolloutSettings['batches'], Failure>> {
+  if (rolling.zone === undefined) return ok(batches);
+  const zones = new Map<HostState, string>();
+  for (const host of batches.flat()) {
+    const zone = await valueOf(rolling.zone, host, batch, rolling);
+    if (!zone.ok && zone.error.reason !== 'not-known') return zone;
+    zones.set(host, zone.ok ? toText(zone.value ?? '') : '');
+  }
+  return ok(withinZones(batches, (host) => zones.get(host) ?? ''));
 }
 
 async function jsonOf(

@@ -1,4 +1,4 @@
-import type { Snapshot } from '../../module/guard.ts';
+import type { Disruption, Snapshot } from '../../module/guard.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';
 import { type HostState, isActive } from '../host-state.ts';
@@ -9,12 +9,17 @@ import { batchLimitNote, type LargestBatch, largestAllowedBatch, refusing } from
 import {
   disruptionBy,
   lingeringDisruption,
+  loadsLists,
   mayLoadLists,
+  namesListModule,
   type Prediction,
+  predictBatches,
   predictDisruption,
   predictedLists,
+  withHosts,
 } from './predict-disruption.ts';
-import { type BackendsReporter, createBackendsReporter } from './report-backends.ts';
+import type { Probe } from './probe.ts';
+import { createBackendsReporter } from './report-backends.ts';
 
 /** Milliseconds between two snapshots while waiting for guards to pass. */
 const observeAgainMs = 1000;
@@ -28,7 +33,10 @@ interface Allowed {
   readonly note?: string;
 }
 
-/** The guard checks of a rollout. Every verdict is emitted; a refusal ends the run. */
+/**
+ * The guard checks of a rollout. Every verdict is emitted; a refusal ends the run. The guards see all hosts before the first
+ * batch and after the last one, and otherwise those that the batch can affect.
+ */
 export interface Watch {
   /**
    * Checks, before the first change, the server lists that the rollout will load on all hosts. Returns false if it must
@@ -37,9 +45,10 @@ export interface Watch {
   readonly begin: (batches: readonly (readonly HostState[])[]) => Promise<boolean>;
   /** Waits until the guards allow at least one host of a batch. Returns undefined if they refuse it. */
   readonly before: (wanted: readonly HostState[], isFirst: boolean) => Promise<Allowed | undefined>;
-  readonly during: BackendsReporter['during'];
-  /** Waits until all guards pass after a batch. Returns false if they refuse the next one. */
-  readonly after: () => Promise<boolean>;
+  /** Reports the live API servers of a sample of nodes while `work` runs on the `busy` hosts. */
+  readonly during: (busy: readonly string[], work: () => Promise<void>) => Promise<void>;
+  /** Waits until all guards pass after a batch, and then the probe. Returns false if they refuse the next one. */
+  readonly after: (isLast: boolean) => Promise<boolean>;
   /** Returns the hosts of the last batch whose changes must not be undone, each with the reason. */
   readonly back: (names: readonly string[]) => Promise<ReadonlyMap<string, string>>;
 }
@@ -49,6 +58,7 @@ export function createWatch(
   hosts: readonly HostState[],
   batch: BatchContext,
   guarding: Guarding,
+  probe: Probe | undefined,
 ): Watch {
   const { clock, emit, signal, check } = batch.play.run.options;
   if (rolling.guards.length === 0) {
@@ -84,17 +94,40 @@ export function createWatch(
     report(refusing(judged));
     halt('refused', hosts, batch);
   };
-  const backends = createBackendsReporter(guarding, batch);
-  let latest: { readonly snapshot: Snapshot; readonly at: number } | undefined;
+  /** Asks until all verdicts pass, and returns them. Ends the run if the patience of the guards is over before that. */
+  const passing = async (
+    ask: (isFinal: boolean) => Promise<readonly Judged[]>,
+  ): Promise<readonly Judged[] | undefined> => {
+    const until = clock.monotonic() + guarding.patienceMs;
+    for (;;) {
+      const isFinal = clock.monotonic() >= until;
+      const judged = await ask(isFinal);
+      if (refusing(judged).length === 0) return judged;
+      if (isFinal || signal.aborted) {
+        stop(judged);
+        return undefined;
+      }
+      reportWait(judged);
+      await sleepUnlessAborted(clock, observeAgainMs, signal);
+    }
+  };
+  const backends = createBackendsReporter(batch);
+  /** The latest snapshot of all hosts, and the time at which it was complete. */
+  let whole: { readonly snapshot: Snapshot; readonly at: number } = {
+    snapshot: new Map(),
+    at: Number.NEGATIVE_INFINITY,
+  };
+  /** The guards as they see the current batch. */
+  let near = guarding;
   const observe = async (): Promise<Snapshot> => {
-    const snapshot = await guarding.observe();
-    backends.seen(snapshot);
-    latest = { snapshot, at: clock.monotonic() };
+    const snapshot = await near.observe();
+    backends.seen(near.backends(snapshot));
+    if (near === guarding) whole = { snapshot, at: clock.monotonic() };
     return snapshot;
   };
-  /** Returns the snapshot that was just taken after the last batch. Takes another if time has passed since. */
+  /** Returns the snapshot of all hosts if it was just taken, and otherwise takes one of the hosts that the guards need. */
   const observeOnce = async (): Promise<Snapshot> =>
-    latest !== undefined && clock.monotonic() - latest.at < recentMs ? latest.snapshot : observe();
+    clock.monotonic() - whole.at < recentMs ? whole.snapshot : observe();
   let before: Snapshot = new Map();
   let lingering: Prediction = new Map();
   /** What the first batch will disrupt, by its size, if `begin` has predicted that already. */
@@ -106,22 +139,24 @@ export function createWatch(
   const fit = async (
     wanted: readonly HostState[],
     seen: Map<number, Prediction>,
-    snapshot: Snapshot,
+    isFirst: boolean,
   ): Promise<LargestBatch> => {
     let first: LargestBatch | undefined;
     for (let some = wanted; ; some = some.slice(0, first.size)) {
       const prediction = seen.get(some.length) ?? (await predictDisruption(entries, some, batchOf(some)));
       seen.set(some.length, prediction);
-      const names = some.map((host) => host.name);
-      const most = largestAllowedBatch(names, (part) => {
+      const workOf = (part: readonly string[]): ReadonlyMap<string, Disruption> => {
         const all = new Map([
           ...lingering,
-          ...part.flatMap((name) => [
-            [name, [...(lingering.get(name) ?? []), ...(prediction.get(name) ?? [])]] as const,
-          ]),
+          ...part.map((name) => [name, [...(lingering.get(name) ?? []), ...(prediction.get(name) ?? [])]] as const),
         ]);
-        return guarding.judge(snapshot, disruptionBy([...all.keys()], all), 'batch');
-      });
+        return disruptionBy([...all.keys()], all);
+      };
+      const names = some.map((host) => host.name);
+      near = isFirst ? guarding : guarding.around(withHosts(names, workOf(names)), whole.snapshot);
+      const snapshot = await observeOnce();
+      before = snapshot;
+      const most = largestAllowedBatch(names, (part) => near.judge(snapshot, workOf(part), 'batch'));
       first = { ...most, refusals: first?.refusals ?? most.refusals };
       if (most.size === 0 || most.size === some.length) return first;
       if (batchOf(some) === batch) seen.set(most.size, prediction);
@@ -132,7 +167,10 @@ export function createWatch(
       // The hosts of later serial batches load their server lists in the same rollout.
       const later = batch.play.play.serial.length === 0 ? [] : othersOf(batch);
       const parts = mayLoadLists(entries, batch) ? [...batches, ...(later.length === 0 ? [] : [later])] : [];
-      const seen = await Promise.all(parts.map((some) => predictDisruption(entries, some, batchOf(some))));
+      const ofFirst = await predictBatches(entries, parts.slice(0, 1), batchOf);
+      // An include that loads no list on the first hosts is not worth a dry run on all others. Each batch is still judged.
+      const goesOn = namesListModule(entries, batch) || ofFirst.some(loadsLists);
+      const seen = [...ofFirst, ...(goesOn ? await predictBatches(entries, parts.slice(1), batchOf) : [])];
       predicted = seen.slice(0, 1).map((one) => [batches[0]?.length ?? 0, one]);
       const all: Prediction = new Map(seen.flatMap((one) => [...one]));
       const judged = guarding.judge(await observe(), predictedLists(all), 'rollout');
@@ -145,13 +183,19 @@ export function createWatch(
       // Servers that the previous batch disrupted may still be starting.
       const until = clock.monotonic() + (isFirst || check ? 0 : guarding.patienceMs);
       for (;;) {
-        const snapshot = await observeOnce();
-        const most = await fit(wanted, seen, snapshot);
+        const most = await fit(wanted, seen, isFirst);
         if (most.size > 0) {
-          before = snapshot;
           report(most.judged);
           const { size, refusals } = most;
           const names = wanted.slice(0, size).map((host) => host.name);
+          // The batch changes the hosts, however soon it ends.
+          if (!check) whole = { ...whole, at: Number.NEGATIVE_INFINITY };
+          const work = disruptionBy(names, seen.get(size) ?? new Map());
+          await probe?.before(
+            names,
+            work,
+            most.judged.some(({ downtime }) => downtime === true),
+          );
           lingering = new Map([...lingering, ...lingeringDisruption(names, seen.get(size) ?? new Map(), entries)]);
           return size === wanted.length ? { size } : { size, note: batchLimitNote(wanted.length, size, refusals) };
         }
@@ -167,30 +211,31 @@ export function createWatch(
       const snapshot = await observe();
       return new Map(
         names.flatMap((name): readonly (readonly [string, string])[] => {
-          const [refusal] = refusing(guarding.judgeUndo(snapshot, before, name));
+          const [refusal] = refusing(near.judgeUndo(snapshot, before, name));
           return refusal === undefined ? [] : [[name, `${refusal.guard}: ${refusal.message}`]];
         }),
       );
     },
-    during: backends.during,
-    after: async () => {
+    during: (busy, work) => backends.during(near.sample(busy), work),
+    after: async (isLast) => {
       if (check) return true;
-      const until = clock.monotonic() + guarding.patienceMs;
-      for (;;) {
-        const judged = guarding.judge(await observe(), disruptionBy([...lingering.keys()], lingering), 'after');
-        if (refusing(judged).length === 0) return report(judged);
-        if (clock.monotonic() >= until || signal.aborted) {
-          stop(judged);
-          return false;
-        }
-        reportWait(judged);
-        await sleepUnlessAborted(clock, observeAgainMs, signal);
-      }
+      if (isLast) near = guarding;
+      const judged = await passing(async () =>
+        near.judge(await observe(), disruptionBy([...lingering.keys()], lingering), 'after'),
+      );
+      if (judged === undefined) return false;
+      report(judged);
+      if (probe === undefined) return true;
+      const probed = await passing(async (isFinal) => [await probe.after(isFinal)]);
+      // The figures at the end say enough about a probe that never made the rollout wait.
+      if (probed !== undefined && awaited.size > 0) report(probed);
+      return probed !== undefined;
     },
   };
 }
 
 /** Returns the active hosts of the play that are not in this batch. */
 function othersOf({ play, hosts }: BatchContext): readonly HostState[] {
-  return play.hosts.filter((host) => isActive(host) && !hosts.includes(host));
+  const own = new Set(hosts);
+  return play.hosts.filter((host) => isActive(host) && !own.has(host));
 }

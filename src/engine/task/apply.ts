@@ -1,10 +1,13 @@
+import { bytesOf, textOf } from '../../core/bytes.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { compileChange, compileFlush } from '../../host/apply.ts';
 import { ownExit } from '../../host/exit-meaning.ts';
 import { addMarks, type Mark } from '../../host/handler-marks.ts';
-import type { Change, ChangeOutcome } from '../../host/change.ts';
+import type { Change, ChangeOutcome, Content } from '../../host/change.ts';
+import { sizeOf } from '../../host/content.ts';
 import { describeChange } from '../../host/describe.ts';
+import { holderScript } from '../../host/package-lock.ts';
 import { quoteAll } from '../../host/quote.ts';
 import type { Session } from '../../host/session.ts';
 import type { HostLock } from '../connection/locks.ts';
@@ -13,6 +16,7 @@ import { stopped } from '../connection/sleep.ts';
 import { entryName } from '../../playbook/select.ts';
 import { keepWhatIsReplaced, noteOutcomes } from './rollback.ts';
 import type { Call } from './call.ts';
+import { withOutputLimit } from './output-limit.ts';
 import { rebootHost } from './reboot.ts';
 
 export interface Work {
@@ -60,9 +64,14 @@ export async function applyChanges(
     const outcome = await rebootHost(reboot, shell);
     return outcome.ok ? ok(work.map((one) => one.changes.map(() => outcome.value))) : outcome;
   }
+  await reportPackageLock(changes, session.value, shell);
   const uploads = new Map<string, string>();
   const uploaded = await upload(changes, uploads, shell);
-  const outcomes = uploaded.ok ? await send(all, { marks, uploads, lock }, session.value, shell) : uploaded;
+  const sent = all.map((one, index) => ({
+    ...one,
+    change: (uploaded.ok ? uploaded.value[index] : undefined) ?? one.change,
+  }));
+  const outcomes = uploaded.ok ? await send(sent, { marks, uploads, lock }, session.value, shell) : uploaded;
   if (uploads.size > 0) await removeUploads(uploads, outcomes, session.value);
   if (!outcomes.ok) return outcomes;
   noteOutcomes(shell, keptBefore, outcomes.value);
@@ -74,6 +83,18 @@ export async function applyChanges(
       return own;
     }),
   );
+}
+
+/** A change waits on the host and cannot report from there, so this asks beforehand what it will wait for. */
+async function reportPackageLock(changes: readonly Change[], session: Session, shell: Shell): Promise<void> {
+  const [seconds] = changes.flatMap(flatten).flatMap((one) => (one.kind === 'run' ? (one.lockSeconds ?? []) : []));
+  if (seconds === undefined) return;
+  const results = await session.run([{ script: holderScript, fatal: false, timeoutMs: 30_000 }], {
+    signal: shell.halt,
+  });
+  const [result] = results.ok ? results.value : [];
+  const holder = result?.status === 'done' ? textOf(result.stdout).trim() : '';
+  if (holder !== '') shell.warn(`Waiting up to ${seconds} s for the package manager: ${holder}`);
 }
 
 interface Sending {
@@ -90,10 +111,16 @@ async function send(
   session: Session,
   shell: Shell,
 ): Promise<Result<readonly ChangeOutcome[], Failure>> {
-  const compiled = all.map(({ call, change, last }) => {
+  const lastToWrite = new Map(
+    all.flatMap(({ change }, index) =>
+      flatten(change).flatMap((one) => (one.kind === 'write-file' ? [[one.content.sha256, index] as const] : [])),
+    ),
+  );
+  const compiled = all.map(({ call, change, last }, index) => {
     const one = compileChange(change, {
       env: call.environment,
-      uploaded: (sha256) => uploads.get(sha256) ?? '',
+      uploaded: (sha256) => uploads.get(sha256),
+      takesUpload: change.kind === 'write-file' && lastToWrite.get(change.content.sha256) === index,
       id: `${shell.runId}-${shell.nextId()}`,
       flush: 'later',
     });
@@ -102,7 +129,15 @@ async function send(
     const mayFail = last && (call.ignoreErrors || call.item !== undefined);
     const fatal = !mayFail || mayBeStale(change);
     const allowed = mayFail && fatal ? { allowed: failures } : {};
-    return { ...one, step: { ...one.step, fatal, ...allowed, ...(timeoutMs === undefined ? {} : { timeoutMs }) } };
+    const { detach } = one.step;
+    const reporting = detach === undefined ? {} : { detach: { ...detach, onWait: waitReporter(call, change, shell) } };
+    return withOutputLimit(one, call, {
+      ...one.step,
+      fatal,
+      ...allowed,
+      ...reporting,
+      ...(timeoutMs === undefined ? {} : { timeoutMs }),
+    });
   });
   const flush = compileFlush(all.map(({ change }) => change));
   const confirm = lock === undefined ? [] : [lock.confirm()];
@@ -119,6 +154,24 @@ async function send(
   return ok(compiled.map((one, index) => one.decode(done[index] ?? { status: 'skipped' })));
 }
 
+const betweenWaitReportsMs = 15_000;
+
+function waitReporter(
+  { task, params, hidden }: Call,
+  change: Change,
+  { clock, waits }: Shell,
+): (lastError: string) => void {
+  const began = clock.monotonic();
+  let last = { message: '', at: began };
+  return (lastError) => {
+    const message = hidden ? entryName(task) : (task.module.waitsFor?.(params, lastError) ?? describeChange(change));
+    const at = clock.monotonic();
+    if (message === last.message && at - last.at < betweenWaitReportsMs) return;
+    last = { message, at };
+    waits(message, Math.round((at - began) / 1000));
+  };
+}
+
 /** The exit codes of an edit that failed, but was planned for the state that the host has. */
 const failures = [0, 1, ownExit.invalid];
 
@@ -130,27 +183,44 @@ function mayBeStale(change: Change): boolean {
   return change.guard !== undefined || (change.kind === 'transaction' && change.do.some(mayBeStale));
 }
 
+/** In bytes. The shell holds several copies of a script, and reads it slowly. */
+const mostInScript = 1024 * 1024;
+
 /**
- * Uploads large files to temporary paths on the host, each content once, and adds the paths to `uploads`. Each upload has
- * a path of its own, since several hosts may delegate to the same one at once.
+ * Uploads large contents, each once, and adds their paths to `uploads`. Each upload has a path of its own, since several
+ * hosts may delegate to the same one at once. /tmp is avoided, because it may be in memory. Returns the changes to send.
  */
 async function upload(
   changes: readonly Change[],
   uploads: Map<string, string>,
   shell: Shell,
-): Promise<Result<void, Failure>> {
-  for (const change of changes.flatMap(flatten)) {
-    if (change.kind !== 'write-file' || change.content.kind !== 'handle' || uploads.has(change.content.sha256))
-      continue;
-    const { sha256, localPath } = change.content;
-    const path = `/tmp/.hlb-${shell.runId}-${shell.nextId()}-${sha256.slice(0, 16)}`;
+): Promise<Result<readonly Change[], Failure>> {
+  const put = async (
+    key: string,
+    from: Uint8Array | { readonly localPath: string },
+  ): Promise<Result<string, Failure>> => {
+    const path = `/var/tmp/.hlb-${shell.runId}-${shell.nextId()}-${key.slice(0, 16)}`;
     const connection = await shell.connection();
     if (!connection.ok) return connection;
-    uploads.set(sha256, path);
-    const sent = await connection.value.upload({ localPath }, path, shell.halt, await shell.become());
+    uploads.set(key, path);
+    const sent = await connection.value.upload(from, path, shell.halt, await shell.become());
+    return sent.ok ? ok(path) : sent;
+  };
+  const isLarge = (content: Content): boolean => content.kind === 'handle' || sizeOf(content) > mostInScript;
+  for (const change of changes.flatMap(flatten)) {
+    if (change.kind !== 'write-file' || !isLarge(change.content) || uploads.has(change.content.sha256)) continue;
+    const { content } = change;
+    const sent = await put(content.sha256, content.kind === 'handle' ? content : content.bytes);
     if (!sent.ok) return sent;
   }
-  return ok(undefined);
+  const toSend = [...changes];
+  for (const [index, change] of changes.entries()) {
+    if (change.kind !== 'run' || change.stdin === undefined || change.stdin.length <= mostInScript) continue;
+    const sent = await put(`stdin${index}`, bytesOf(change.stdin));
+    if (!sent.ok) return sent;
+    toSend[index] = { ...change, stdinPath: sent.value };
+  }
+  return ok(toSend);
 }
 
 /** Removes uploaded files, also after a failure. Does not connect again for it. */

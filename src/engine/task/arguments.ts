@@ -1,7 +1,16 @@
 import { createHash } from 'node:crypto';
-import { createMemo } from '../../core/memo.ts';
+import { createMemo, perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { type DataObject, fromData, isList, isMapping, type Mapping, toData, type Value } from '../../core/value.ts';
+import {
+  type Data,
+  type DataObject,
+  fromData,
+  isList,
+  isMapping,
+  type Mapping,
+  toData,
+  type Value,
+} from '../../core/value.ts';
 import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import { canonicalArguments, secretArguments } from '../../module/arguments.ts';
@@ -62,7 +71,7 @@ function parseArguments(task: Task, mappings: readonly Mapping[], named: Readonl
     for (const [key, value] of mapping) if (value !== OMIT) args[toText(key)] = toData(value);
   for (const [name, value] of named) {
     if (value === OMIT) delete args[name];
-    else args[name] = toData(withoutOmitted(value));
+    else args[name] = typeof value === 'object' && value !== null ? sharedData(value).data : toData(value);
   }
   const canonical = canonicalArguments(task.module, args);
   const parsed = task.module.params.safeParse(canonical);
@@ -80,8 +89,19 @@ function parseArguments(task: Task, mappings: readonly Mapping[], named: Readonl
   return ok({
     secrets,
     params: parsed.data,
-    hash: createHash('sha256').update(JSON.stringify(canonical)).digest('hex').slice(0, 16),
+    hash: digestOf(JSON.stringify(Object.entries(canonical).map(([name, data]) => [name, shortened(data)]))),
   });
+}
+
+/** All hosts pass the same `hlb_cluster`, which lists all hosts: converting it for each would take quadratic time. */
+const sharedData = perObject((value: Mapping | readonly Value[]) => ({ data: toData(withoutOmitted(value)) }));
+
+const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
+const sharedDigest = perObject((data: object) => [digestOf(JSON.stringify(data))]);
+function shortened(data: Data): Data {
+  // As JSON, the content of a large file may be longer than a string can be.
+  if (typeof data === 'string' && data.length > 1_000_000) return [digestOf(data)];
+  return typeof data === 'object' && data !== null ? sharedDigest(data) : data;
 }
 
 /** Returns the module defaults of a task. As in Ansible, the innermost mapping for a module replaces the outer ones. */

@@ -23,7 +23,9 @@ const commands = new Set(['command', 'shell']);
  */
 export function inBackground(call: Call, plan: Plan, facts: Facts): Plan {
   const { background, task } = call;
-  if (background === undefined || plan.kind !== 'plan' || !commands.has(task.module.name)) return plan;
+  if (background === undefined || plan.kind !== 'plan') return plan;
+  const isBridged = task.module.bridged !== undefined;
+  if (!isBridged && !commands.has(task.module.name)) return plan;
   const start = (change: Change): Change => {
     if (change.kind !== 'run') return change;
     if (background.awaited) return { ...change, detach: true };
@@ -32,6 +34,7 @@ export function inBackground(call: Call, plan: Plan, facts: Facts): Plan {
       id: background.id,
       directory: jobsDirectory,
       run: change,
+      ...(isBridged ? { printsResult: true } : {}),
       limitMs: background.seconds * 1000,
       known: jsonFields(task.module.result(call.params, seenIn(facts), plan, [], call.inputs, call.context)),
     };

@@ -5,6 +5,7 @@ import type { Change, ChangeOutcome } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
 import type { Plan } from '../../module/define.ts';
 import { seenIn } from '../../module/seen.ts';
+import { withReported } from './bridged-result.ts';
 import type { Call, CallResult } from './call.ts';
 import { disruptionOf, disruptionOfRefused } from './disruption.ts';
 import { changeFailure, refused } from '../failures.ts';
@@ -21,19 +22,39 @@ export interface Applied {
   readonly facts?: Facts;
   /** Check mode: why the later stages are unknown. */
   readonly unknown?: string;
+  /** Of the later stages. */
+  readonly warnings?: readonly string[];
+  /** Set if a later stage refused before anything was changed. */
+  readonly refusal?: Extract<Plan, { kind: 'refuse' }>;
 }
 
 /** Returns the result of a call after its plan was applied, or in check mode only computed. */
 export function finishedCall(planned: Planned, applied: Applied, diffs: readonly Diff[]): CallResult {
+  const finished = resultOf(planned, applied, diffs);
+  const hasReported = planned.call.task.module.bridged !== undefined && applied.outcomes.length > 0;
+  return hasReported ? withReported(finished, planned.call) : finished;
+}
+
+function resultOf(planned: Planned, applied: Applied, diffs: readonly Diff[]): CallResult {
   const { call, plan } = planned;
   const facts = applied.facts ?? planned.facts;
   const { module } = call.task;
   const own = module.result(call.params, seenIn(facts), plan, applied.outcomes, call.inputs, call.context);
+  const warnings = [
+    ...(isDataList(own['warnings']) ? own['warnings'] : []),
+    ...plan.warnings,
+    ...(applied.warnings ?? []),
+  ];
+  const warned = warnings.length === 0 ? {} : { warnings };
+  if (applied.refusal !== undefined)
+    return refusedCall(call, { ...applied.refusal, result: { ...warned, ...applied.refusal.result } }, facts);
   const failedAt = applied.outcomes.findIndex((outcome) => outcome.status === 'failed');
   const failedChange = applied.changes[failedAt];
   const failedOutcome = applied.outcomes[failedAt];
   // The steps of a transaction are the module's own, so it may say what their failure means.
-  const isExplained = failedChange?.kind === 'transaction' && own['failed'] === true;
+  const isExplained =
+    (failedChange?.kind === 'transaction' || failedChange?.kind === 'fill-file' || module.bridged !== undefined) &&
+    own['failed'] === true;
   const failure: Failure | undefined =
     failedChange !== undefined && failedOutcome?.status === 'failed' && !isExplained
       ? changeFailure(failedChange, failedOutcome, call.task.at)
@@ -41,14 +62,15 @@ export function finishedCall(planned: Planned, applied: Applied, diffs: readonly
         ? { reason: 'command-failed', message: messageOf(own), retry: 'permanent', at: call.task.at }
         : undefined;
   // Only what runs programs has a message of its own for their failure; other modules describe what they planned.
-  const hasMessage = 'msg' in own && (failedChange === undefined || ['run', 'download'].includes(failedChange.kind));
+  const hasMessage =
+    'msg' in own && (failedChange === undefined || ['run', 'download', 'fill-file'].includes(failedChange.kind));
   const changed = typeof own['changed'] === 'boolean' ? own['changed'] : hasChanged(applied, call.context.check);
   const result: DataObject = {
     ...own,
     changed,
     failed: failure !== undefined,
     ...(failure === undefined || hasMessage ? {} : { msg: failure.message }),
-    ...(plan.warnings.length === 0 ? {} : { warnings: [...plan.warnings] }),
+    ...warned,
   };
   const common = {
     item: call.item,

@@ -9,6 +9,7 @@ import type { Shell } from '../connection/shell.ts';
 import { applyChanges } from './apply.ts';
 import { anything, mayBring, onlyReads } from './assumptions.ts';
 import { settleJob } from './background.ts';
+import { checkOnHost, checksOnHost } from './bridged-check.ts';
 import type { Call, CallResult } from './call.ts';
 import { type Applied, finishedCall, refusedCall, staleCall } from './call-result.ts';
 import { diffsOf } from './diffs.ts';
@@ -81,6 +82,12 @@ async function runSegment(
   shell: Shell,
   replans: Map<Call, number>,
 ): Promise<Result<Segment, Failure>> {
+  const checked = shell.check ? calls.findIndex((call) => checksOnHost(call, shell)) : -1;
+  if (checked > 0) return runSegment(calls.slice(0, checked), before, shell, replans);
+  if (checked === 0 && calls[0] !== undefined) {
+    const result = await checkOnHost(calls[0], shell);
+    return result.ok ? ok({ results: [result.value], known: nothingKnown }) : result;
+  }
   const observed = await observeFor(calls, before, shell);
   if (!observed.ok) {
     // Calls without observations can finish even if the host is unreachable.
@@ -144,6 +151,7 @@ async function runStages(
   const outcomes: ChangeOutcome[] = [...first];
   let stage = planned.plan.then;
   let { facts } = planned;
+  const warnings: string[] = [];
   const fail = (reason: string): void => {
     outcomes.push({ status: 'failed', code: 1, stdout: '', stderr: reason, durationMs: 0, reason: 'verify' });
     changes.push(...planned.plan.changes.slice(-1));
@@ -160,16 +168,19 @@ async function runStages(
     }
     const next = stage.plan(seenIn(facts));
     if (next.kind === 'refuse') {
+      // Nothing was applied that could have failed, such as after an update of the package index.
+      if (changes.every(({ quiet }) => quiet === true)) return ok({ changes, outcomes, facts, refusal: next });
       fail(next.reason);
       break;
     }
+    warnings.push(...next.warnings);
     const applied = await applyChanges([{ call: planned.call, changes: next.changes }], shell);
     if (!applied.ok) return applied;
     changes.push(...next.changes);
     outcomes.push(...(applied.value[0] ?? []));
     stage = next.then;
   }
-  return ok({ changes, outcomes, facts });
+  return ok({ changes, outcomes, facts, warnings });
 }
 
 function allDone(outcomes: readonly ChangeOutcome[]): boolean {

@@ -1,10 +1,7 @@
-import { createHash } from 'node:crypto';
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Failure } from '../../core/failure.ts';
-import { err, messageOf, ok, type Result, unreachable } from '../../core/result.ts';
+import { err, ok, type Result, unreachable } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
-import { quote } from '../../host/quote.ts';
 import { addHost, addToGroup } from '../../inventory/change.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import type { Effect } from '../../module/effect.ts';
@@ -14,6 +11,8 @@ import type { BatchContext, RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { knownAll } from '../variables/variables.ts';
 import { includedVariables } from '../controller/vars-file.ts';
+import { saveFile } from './save-file.ts';
+import { mirrorHere } from './mirror-here.ts';
 
 /** The host of the task, and the hosts that receive its facts. */
 export interface Subjects {
@@ -35,6 +34,7 @@ export async function carryOut(
   const { clock, controller, signal } = run.options;
   switch (effect.kind) {
     case 'set-facts':
+      if (effect.as === 'include_vars') run.includedVars.add(includedVariables(effect.facts));
       for (const one of factsOf) setFacts(effect, one);
       return ok({});
     case 'add-host': {
@@ -46,6 +46,8 @@ export async function carryOut(
     }
     case 'group-by':
       return changeInventory(run, (inventory) => addToGroup(inventory, host.name, effect.key, effect.parents));
+    case 'begin-step':
+      return beginStep(run, effect.version, batch.play.play.at.source.path);
     case 'pause':
       if (effect.prompt !== undefined) {
         const answer = await controller.prompt(effect.prompt, effect.echo);
@@ -55,6 +57,12 @@ export async function carryOut(
       return ok({});
     case 'await-connection':
       return awaitConnection(effect, shell);
+    case 'mirror-here':
+      return mirrorHere(
+        effect,
+        resolve(batch.play.play.baseDir, effect.dest.replace(/^~(?=\/|$)/, controller.home)),
+        (file) => saveFile(file, file.localPath, shell),
+      ).finally(run.inputs.forget);
     case 'save-file':
       return saveFile(effect, resolve(batch.play.play.baseDir, effect.localPath), shell).finally(run.inputs.forget);
     default:
@@ -65,6 +73,26 @@ export async function carryOut(
 function changeInventory(run: RunContext, change: (inventory: Inventory) => Inventory): Result<DataObject, Failure> {
   run.inventoryChanges.push(change);
   run.inventory = change(run.inventory);
+  return ok({});
+}
+
+function beginStep(run: RunContext, version: string, playbook: string): Result<DataObject, Failure> {
+  if (run.finishedSteps.has(version)) {
+    const message = `The step to ${version} has ended, and is still due`;
+    return err({
+      reason: 'module-refused',
+      message,
+      retry: 'permanent',
+      help: '"hlb plan" lists the nodes that lack it',
+    });
+  }
+  run.step = {
+    version,
+    playbook,
+    settings: new Map(knownAll({ kubernetes_version: version }, 'extra', 'upgrade_step')),
+  };
+  // What was computed from the inventory is computed again.
+  run.inventory = { ...run.inventory };
   return ok({});
 }
 
@@ -87,34 +115,6 @@ function setFacts({ facts, as }: Of<'set-facts'>, host: HostState): void {
 
 type Of<Kind extends Effect['kind']> = Extract<Effect, { kind: Kind }>;
 
-/** Saves a file of the host on the controller. Does nothing if the local file already has the same content. */
-async function saveFile(effect: Of<'save-file'>, path: string, shell: Shell): Promise<Result<DataObject, Failure>> {
-  const old = await readFile(path).catch(() => undefined);
-  if (old !== undefined && sha256(old) === effect.sha256) return ok({ dest: path, changed: false });
-  const bytes = await readRemote(effect.remotePath, shell);
-  if (!bytes.ok) return bytes;
-  if (effect.mayChange !== true && sha256(bytes.value) !== effect.sha256) {
-    const message = `"${effect.remotePath}" changed while it was fetched`;
-    return err({ reason: 'stale', message, retry: 'transient', help: 'Set "validate_checksum: false" to accept that' });
-  }
-  // Several hosts may save to the same path at once.
-  const temporary = `${path}.hlb-${shell.runId}-${shell.nextId()}`;
-  try {
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(temporary, bytes.value);
-    await rename(temporary, path);
-    return ok({ dest: path, changed: true });
-  } catch (error) {
-    await rm(temporary, { force: true }).catch(() => undefined);
-    const message = `Cannot save "${path}" on the controller: ${messageOf(error)}`;
-    return err({ reason: 'module-refused', message, retry: 'permanent' });
-  }
-}
-
-function sha256(bytes: Uint8Array): string {
-  return createHash('sha256').update(bytes).digest('hex');
-}
-
 /** Waits until the host answers. Opens a new connection for each attempt, since an existing one may be dead. */
 async function awaitConnection(effect: Of<'await-connection'>, shell: Shell): Promise<Result<DataObject, Failure>> {
   const { clock, signal } = shell;
@@ -129,15 +129,4 @@ async function awaitConnection(effect: Of<'await-connection'>, shell: Shell): Pr
     if (elapsed + effect.intervalMs > effect.timeoutMs) return answered;
     if (!(await sleepUnlessAborted(clock, effect.intervalMs, signal))) return answered;
   }
-}
-
-/** Reads a file as the task's user, who may have more permissions than the user of the connection. */
-async function readRemote(path: string, shell: Shell): Promise<Result<Uint8Array, Failure>> {
-  const session = await shell.session();
-  if (!session.ok) return session;
-  const results = await session.value.run([{ script: `cat -- ${quote(path)}`, fatal: true }], { signal: shell.signal });
-  if (!results.ok) return results;
-  const [result] = results.value;
-  if (result?.status === 'done' && result.code === 0) return ok(result.stdout);
-  return err({ reason: 'command-failed', message: `Cannot read "${path}" on the host`, retry: 'permanent' });
 }

@@ -5,7 +5,6 @@ import type { ExprError } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Variables } from '../../vars/term.ts';
 import type { Shells } from '../connection/shells.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';
@@ -13,7 +12,7 @@ import { answererFor } from '../controller/answerer.ts';
 import { createAnswers, settle } from '../controller/ask.ts';
 import { templateFailure } from '../failures.ts';
 import type { HostState } from '../host-state.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { environmentOf, knownAll } from '../variables/variables.ts';
 import type { Call, CallResult } from './call.ts';
 import { type CallStream, streamCalls } from './call-stream.ts';
 import { carryOut } from './effects.ts';
@@ -185,11 +184,14 @@ function afterCall(task: Task, call: Call, around: Surroundings): AfterCall {
   const answers = createAnswers(answererFor(around.batch.play, task));
   const withResult: AfterCall['withResult'] = (result) => {
     const extra = call.item?.variables ?? new Map<string, Value>();
-    const own: Variables = new Map(
-      register === undefined
-        ? []
-        : [[register, { term: callTerm(task, result, true), level: 'set-fact', origin: 'register' }]],
+    // As in Ansible, these conditions see what set_fact is about to set.
+    const own = new Map(
+      result.effects.flatMap((one) =>
+        one.kind === 'set-facts' && one.as === 'set_fact' ? knownAll(one.facts, 'set-fact', 'set_fact') : [],
+      ),
     );
+    if (register !== undefined)
+      own.set(register, { term: callTerm(task, result, true), level: 'set-fact', origin: 'register' });
     return environmentOf(around.batch, around.host, { keywords, role, extra, own }, answers);
   };
   return { withResult, answers };

@@ -1,5 +1,6 @@
 import type { Expression } from '../../expr/api.ts';
 import type { Block, Entry, Include, Role, Task } from '../../playbook/tree.ts';
+import { constantOf } from '../../vars/constant.ts';
 import type { Term } from '../../vars/term.ts';
 import type { Reads } from '../variables/reads.ts';
 import { readsItself } from './reads-itself.ts';
@@ -48,6 +49,8 @@ const flow = new Set([
 /** Modules whose commands run in order with the changes of a group. */
 const pipelined = new Set(['command', 'shell']);
 
+const isCommand = ({ module }: Task): boolean => pipelined.has(module.name) || module.bridged !== undefined;
+
 /**
  * Splits entries into units. Blocks without rescue, always or rolling only pass on keywords, so their entries are
  * inlined.
@@ -93,12 +96,13 @@ export function isInlined({ rescue, always, rolling }: Block): boolean {
 function fusable(task: Task, { reads }: Grouping): boolean {
   const { keywords } = task;
   return (
-    (task.module.fuses === true || pipelined.has(task.module.name)) &&
+    (task.module.fuses === true || isCommand(task) || isAlwaysChecked(task)) &&
     !flow.has(task.module.name) &&
     keywords.delegateTo === undefined &&
     keywords.runOnce === undefined &&
     keywords.throttle === undefined &&
-    keywords.anyErrorsFatal === undefined &&
+    // Other hosts may go on after a fatal error if their tasks change nothing.
+    (keywords.anyErrorsFatal === undefined || (isAlwaysChecked(task) && keywords.ignoreErrors === undefined)) &&
     keywords.timeout === undefined &&
     task.async === undefined &&
     task.until.length === 0 &&
@@ -112,8 +116,14 @@ function fusable(task: Task, { reads }: Grouping): boolean {
   );
 }
 
+/** Returns whether a task has a literal `check_mode: true`. It sends no change then, whatever its module is. */
+function isAlwaysChecked({ keywords: { checkMode } }: Task): boolean {
+  return checkMode !== undefined && constantOf(checkMode) === true;
+}
+
 function joins({ tasks: [first], defined, definesAnything }: OpenGroup, task: Task, grouping: Grouping): boolean {
   if (!fusable(task, grouping) || !sameShell(first, task)) return false;
+  if (!sameTerm(first.keywords.anyErrorsFatal, task.keywords.anyErrorsFatal)) return false;
   if (task.role !== first.role && (grouping.isRepeated(first.role) || grouping.isRepeated(task.role))) return false;
   const reads = grouping.reads(task);
   // Hosts that fail in the group leave the play. A lookup may read a file that the group creates, and the time passes while
@@ -125,6 +135,7 @@ function joins({ tasks: [first], defined, definesAnything }: OpenGroup, task: Ta
 /** Returns the variables that a task sets. */
 function definedBy(task: Task): readonly string[] | 'anything' {
   const names = task.register === undefined ? [] : [task.register];
+  if (task.module.bridged?.setsFacts === true) return 'anything';
   if (task.module.name !== 'set_fact') return names;
   if (task.args.kind === 'dynamic') return 'anything';
   const keys = [...task.args.entries.keys()];

@@ -3,7 +3,7 @@ import { createShells } from '../connection/shells.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { Call } from './call.ts';
-import { streamCalls } from './call-stream.ts';
+import { isParallel, streamCalls, streamInParallel } from './call-stream.ts';
 import { callsIn, finishTask } from './finish-task.ts';
 import type { GroupListener } from './group-listener.ts';
 import { namedBy, nothingKnown } from './observe.ts';
@@ -43,7 +43,10 @@ export async function runGroupOnHost(
       // The first turn ends after one task, so that all hosts are dialled early.
       if (offset % tasksPerTurn === 0) await takeTurn();
     }
-    const stream = streamCalls(prepared.flatMap(callsOf), shells);
+    const calls = prepared.flatMap(callsOf);
+    // A delegated task is alone in its group.
+    const isSpread = calls[0]?.delegate !== undefined && isParallel(calls[0].task);
+    const stream = isSpread ? streamInParallel(calls, shells, options.forks) : streamCalls(calls, shells);
     for (const one of prepared) {
       const index = from;
       const task = tasks[index];

@@ -72,7 +72,7 @@ const commands = new Set(['command', 'raw', 'script', 'shell']);
 
 /** Returns whether a task declares with a literal `changed_when: false` that its command never changes anything. */
 export function declaresNoChange({ changedWhen, module }: Task): boolean {
-  return commands.has(module.name) && changedWhen?.every(isFalse) === true;
+  return (commands.has(module.name) || module.bridged !== undefined) && changedWhen?.every(isFalse) === true;
 }
 
 /** Check mode takes a declaration at its word. A real run does not, because many commands write files nevertheless. */

@@ -5,6 +5,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import { isMapping } from '../../core/value.ts';
 import { type Environment, OMIT } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
+import { withoutProxy } from '../../host/proxy.ts';
 import type { Context } from '../../module/define.ts';
 import {
   inputOf,
@@ -24,10 +25,12 @@ import { resolveNeed } from '../controller/inputs.ts';
 import { candidates } from '../controller/search.ts';
 import { refused, templateFailure } from '../failures.ts';
 import type { HostState } from '../host-state.ts';
+import type { RunOptions } from '../options.ts';
 import { environmentOf, type Setting } from '../variables/variables.ts';
 import { type Arguments, evaluateArguments } from './arguments.ts';
 import type { Background, Call, Item } from './call.ts';
 import { holds } from './conditions.ts';
+import { interpretersOf } from './interpreters.ts';
 import { type Evaluated, flag, numeric, optional } from './keyword.ts';
 
 /** A task that is being prepared on one host. */
@@ -76,12 +79,21 @@ export async function prepareCall(
   const { args, delegate } = evaluated;
   const { delegateFacts, diff, environment, timeout, background, poll } = evaluated.keywords;
   const env = delegate?.env ?? scope.env;
+  const { bridged } = task.module;
+  const interpreters =
+    bridged === undefined
+      ? undefined
+      : await interpretersOf(bridged, task, { host, delegate: delegate?.name, batch, extra: item?.variables });
+  if (interpreters?.ok === false)
+    return notPrepared(templateFailure(interpreters.error), item, { check, inputs: false });
   const context: Context = {
     host: host.name,
     check,
     diff,
     verbosity: options.verbosity,
+    unread: isUnread(task, options),
     now: Math.floor(options.clock.now() / 1000),
+    ...(interpreters === undefined ? {} : { bridged: { ...interpreters.value, hidden } }),
   };
   const needs = task.module.needs?.(args.params, context) ?? [];
   const inputs = needs.length === 0 ? noInputs : await resolveInputs(needs, env, preparation);
@@ -99,7 +111,7 @@ export async function prepareCall(
       argumentsHash: args.hash,
       inputs: inputsOf(inputs.value),
       context,
-      environment,
+      environment: task.module.downloads === false ? { ...withoutProxy, ...environment } : environment,
       ignoreErrors,
       hidden,
       delegateFacts,
@@ -110,6 +122,9 @@ export async function prepareCall(
     },
   };
 }
+
+const isUnread = ({ register }: Task, { hidesResults }: RunOptions): boolean =>
+  register === undefined && hidesResults === true;
 
 const noInputs = ok<ResolvedInputs>(new Map());
 
@@ -153,6 +168,8 @@ async function evaluateCall(
   const verdict = await holds(task.keywords.when, own, answers);
   if (verdict.kind === 'false') return { kind: 'skipped', note: verdict.text };
   if (verdict.kind === 'failed') return fail(templateFailure(verdict.error));
+  const [error] = task.errors ?? [];
+  if (error !== undefined) return fail(refused(error.message, error.at ?? task.at, error.help));
   const delegated = await optional(task.keywords.delegateTo, own, answers);
   if (!delegated.ok) return fail(templateFailure(delegated.error));
   const name = delegated.value === undefined ? undefined : toText(delegated.value);
@@ -240,6 +257,7 @@ async function resolveInputs(
   for (const need of needs) {
     const resolved = await resolveNeed(need, {
       cache: run.inputs,
+      unread: isUnread(task, run.options),
       env,
       answers,
       search: (kind, name) => candidates(play, task, kind, name),

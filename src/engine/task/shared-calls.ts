@@ -16,7 +16,7 @@ export function sharedByCalls<T extends object>(
   const slots = createMemo<{ first?: T; isOwn?: true }>();
   return (call) => {
     const { task, params, inputs, context } = call;
-    const { check, diff, verbosity } = context;
+    const { check, diff, verbosity, unread } = context;
     const slot = slots(task, [params, check, diff, verbosity], () => ({}));
     if (slot.isOwn) return compute(call);
     slot.first ??= compute({
@@ -30,9 +30,14 @@ export function sharedByCalls<T extends object>(
         check,
         diff,
         verbosity,
+        unread,
         get host() {
           slot.isOwn = true;
           return context.host;
+        },
+        get bridged() {
+          slot.isOwn = true;
+          return context.bridged;
         },
         get now() {
           slot.isOwn = true;

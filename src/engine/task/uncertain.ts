@@ -16,6 +16,7 @@ export function markUncertain(task: Task, host: HostState, because: string): voi
   } else if (
     module.name === 'set_fact' ||
     module.name === 'include_vars' ||
+    module.bridged?.setsFacts === true ||
     (module.name === 'setup' && !hasFacts(host))
   ) {
     markHostUncertain(host, because, 'run-end');

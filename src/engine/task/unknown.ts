@@ -47,6 +47,8 @@ export function callTerm(task: Task, result: CallResult, mayFail: boolean): Term
   if (result.unknown === undefined) return { kind: 'constant', value: fromData(result.result), at };
   const because = result.unknown;
   const isOpen = result.outcome === 'unknown';
+  // A module of Ansible does not declare its fields.
+  if (isOpen && task.module.bridged !== undefined) return { kind: 'unknown', because, at };
   const hidden = new Set([...(isOpen ? common : []), ...(mayFail ? ['failed'] : [])]);
   const known = Object.entries(result.result).filter(([name]) => !hidden.has(name));
   const given = new Set(known.map(([name]) => name));

@@ -35,7 +35,7 @@ export function definitionsOf(
     const before = known.get(name);
     if (before !== undefined) return before;
     const files = [...fileVars.values()].flat();
-    const terms = [...distinct, ...files].flatMap((layer) => layer.get(name)?.term ?? []);
+    const terms = [...distinct, ...files, ...run.includedVars].flatMap((layer) => layer.get(name)?.term ?? []);
     known.set(name, terms);
     return terms;
   };

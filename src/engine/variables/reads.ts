@@ -53,7 +53,9 @@ export function createReads(
       if (names === undefined) into.anything = true;
       else addNames(into, names);
     }
-    const own = task.keywords.vars;
+    // A role that include_role brings is no part of the play's definitions.
+    const { role } = task;
+    const own = [...task.keywords.vars, ...(role === undefined ? [] : [role.defaults, role.vars, role.params])];
     for (const name of into.names) {
       if (wholes.has(name)) into.anything = true;
       for (const term of [...definitions(name), ...termsNamed(own, name)])

@@ -74,7 +74,12 @@ export function ofModel(
   answer: Environment['answer'],
 ): Value | Deferred | undefined {
   return isModelName(name)
-    ? run.modelVariables(name, { inventory: run.inventory, host: host?.name, answer })
+    ? run.modelVariables(name, {
+        inventory: run.modelInventory ?? run.inventory,
+        host: host?.name,
+        answer,
+        replaced: run.step?.settings,
+      })
     : undefined;
 }
 

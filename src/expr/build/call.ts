@@ -127,7 +127,7 @@ export function buildTest(node: TestCall, scope: Scope, build: Build): Eval {
   });
 }
 
-/** Fails at run time for an unknown name. The checker has reported it, so this matters only for unchecked text. */
+/** Fails at run time for an unknown name, of which the checks have warned. */
 function unknown(message: string, at: ReturnType<Scope['at']>): Eval {
   return guarded(at, () => fail('syntax', message));
 }

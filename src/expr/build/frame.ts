@@ -84,3 +84,11 @@ export function guarded(at: () => Location, run: Eval): Eval {
     }
   };
 }
+
+export function isProgram(body: unknown): body is Program {
+  return typeof body === 'object' && body !== null && 'run' in body;
+}
+
+export function isEval(body: unknown): body is Eval {
+  return typeof body === 'function';
+}

@@ -7,6 +7,7 @@ import type { Params } from '../runtime/value.ts';
 import type { Arguments, Body, Call, Expr, Span } from '../syntax/ast.ts';
 import type { SyntaxProblem } from '../syntax/token.ts';
 import { tests } from '../tests/registry.ts';
+import { checkLiterals } from './literals.ts';
 import { checkPattern } from './patterns.ts';
 import { refusedFilters, refusedLookups, refusedTests } from './refused.ts';
 import { assignedIn } from './scope.ts';
@@ -36,9 +37,11 @@ const refused = { filter: refusedFilters, test: refusedTests, lookup: refusedLoo
 function checkPlugin(name: string, at: Span, args: Arguments, kind: Kind, problems: SyntaxProblem[]): void {
   const definition = registries[kind].get(name);
   if (definition !== undefined) {
+    const before = problems.length;
     checkArguments(definition.params, args, `${kind} "${name}"`, at, problems);
     if (kind === 'filter') checkOptions(definition.name, args, problems);
     if (kind !== 'lookup') checkPattern(name, args, problems);
+    if (!('terms' in definition) && problems.length === before) checkLiterals(definition, args, at, problems);
     return;
   }
   const short = name.slice(name.lastIndexOf('.') + 1);

@@ -225,6 +225,7 @@ export function freeNames(body: Body): (place: Place) => FreeNames {
     if (definition?.name !== 'vars') {
       if (definition === undefined || definition.asksController) controller = true;
       if (definition === undefined || passingLookups.has(definition.name)) passing = true;
+      if (definition?.name === 'varnames' || definition?.name === 'merge_variables') computed = true;
       return;
     }
     const tolerant = node.args.named.some((one) => one.name === 'default' || one.name === 'errors');

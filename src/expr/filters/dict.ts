@@ -1,5 +1,6 @@
 import { unreachable } from '../../core/result.ts';
 import { defineFilter } from '../define.ts';
+import { pairs } from '../methods/dict.ts';
 import { listSize } from '../runtime/limits.ts';
 import { folded } from '../runtime/attribute-path.ts';
 import { asDict, asFlag, asItems, asText } from '../runtime/coerce.ts';
@@ -29,7 +30,7 @@ export const dictFilters = [
     summary: 'Makes a list of dicts, each with a key and its value',
     params: [optional('key_name', 'key'), optional('value_name', 'value')],
     run(value, [keyName, valueName]) {
-      const names = [toText(keyName ?? null), toText(valueName ?? null)] as const;
+      const names = [known(keyName), known(valueName)] as const;
       return [...asDict(value, 'The input of "dict2items"')].map(
         ([key, item]) =>
           new Map<Val, Val>([
@@ -49,10 +50,15 @@ export const dictFilters = [
     },
   }),
   defineFilter({
+    name: 'dict',
+    collection: 'community.general',
+    summary: 'Makes a dict of a list of pairs',
+    run: (value, _, rt) => dictOf(pairs(value, rt)),
+  }),
+  defineFilter({
     name: 'items',
-    summary: 'Makes a list of key and value pairs; an undefined value has none',
-    takesUndefined: true,
-    run: (value) => (isUndefined(value) ? [] : [...asDict(value, 'The input of "items"')].map((pair) => tuple(pair))),
+    summary: 'Makes a list of key and value pairs',
+    run: (value) => [...asDict(value, 'The input of "items"')].map((pair) => tuple(pair)),
   }),
   defineFilter({
     name: 'dictsort',

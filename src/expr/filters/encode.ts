@@ -61,7 +61,7 @@ export const encodeFilters: readonly Filter[] = [
   }),
   defineFilter({
     name: 'password_hash',
-    summary: 'Hashes a password for /etc/shadow; without a salt a random one each time',
+    summary: 'Hashes a password with sha512, sha256 or bcrypt; without a salt a random one each time',
     params: [
       optional('hashtype', 'sha512'),
       optional('salt'),
@@ -69,12 +69,13 @@ export const encodeFilters: readonly Filter[] = [
       optional('rounds'),
       optional('ident'),
     ],
-    run: (value, [type, salt, size, rounds], rt) =>
+    run: (value, [type, salt, size, rounds, ident], rt) =>
       passwordHash(asText(value, 'The password'), {
         type: asText(type, 'The kind of hash'),
         salt: asTextOrNone(salt, 'The salt'),
         saltSize: asCountOrNone(size, 'The size of the salt'),
         rounds: asCountOrNone(rounds, 'The number of rounds'),
+        ident: asTextOrNone(ident, 'The ident'),
         random: rt.env.random,
         spend: rt.spend,
       }),

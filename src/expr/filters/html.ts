@@ -57,7 +57,7 @@ export const htmlFilters: readonly Filter[] = [
   defineFilter({
     name: 'urldecode',
     summary: 'Reads a text that was written for a URL',
-    run: (value) => unquoteUrl(toText(value)),
+    run: (value) => unquoteUrl(asText(value, 'The input of "urldecode"')),
   }),
   defineFilter({
     name: 'urlsplit',
@@ -65,7 +65,7 @@ export const htmlFilters: readonly Filter[] = [
     params: [optional('query', '')],
     run(value, [query]): Val {
       const parts = urlParts(asText(value, 'The input of "urlsplit"'));
-      const wanted = toText(query ?? null);
+      const wanted = toText(query ?? '');
       if (wanted === '') return parts;
       const part = parts.get(wanted);
       return part === undefined

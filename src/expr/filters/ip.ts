@@ -83,8 +83,10 @@ export const ipFilters: readonly Filter[] = [
     collection,
     summary: 'Whether an address or network is in this network',
     params: [required('test')],
-    run: (value, [other]) =>
-      within(networkOf(other ?? null, 'The tested value'), networkOf(value, 'The input of "network_in_network"')),
+    run(value, [other]) {
+      const [around, tested] = [value, other].map(networkIfAny);
+      return around !== undefined && tested !== undefined && within(tested, around);
+    },
   }),
   defineFilter({
     name: 'network_in_usable',
@@ -92,8 +94,8 @@ export const ipFilters: readonly Filter[] = [
     summary: 'Whether an address or network is among the usable addresses of this network',
     params: [required('test')],
     run(value, [other]) {
-      const around = networkOf(value, 'The input of "network_in_usable"');
-      const tested = networkOf(other ?? null, 'The tested value');
+      const [around, tested] = [value, other].map(networkIfAny);
+      if (around === undefined || tested === undefined) return false;
       const [first, last] = usableOf(around) ?? [around.ip, around.ip];
       return (
         tested.version === around.version && firstOf(tested) >= first && firstOf(tested) + sizeOf(tested) - 1n <= last
@@ -107,7 +109,10 @@ export const ipFilters: readonly Filter[] = [
     params: [required('network')],
     run(value, [network], rt) {
       const around = networkOf(network ?? null, 'The network');
-      return asItems(value, rt).filter((item) => within(networkOf(item, 'Each address'), around));
+      return asItems(value, rt).filter((item) => {
+        const tested = networkIfAny(item);
+        return tested !== undefined && within(tested, around);
+      });
     },
   }),
   defineFilter({
@@ -135,6 +140,10 @@ export const ipFilters: readonly Filter[] = [
     },
   }),
 ];
+
+function networkIfAny(value: Val | undefined): Network | undefined {
+  return subjectOf(known(value), undefined)?.network;
+}
 
 function wrap(value: Val): Val {
   const subject = subjectOf(known(value), undefined);

@@ -59,8 +59,10 @@ export const numberFilters = [
     params: [optional('precision', 0n), optional('method', 'common')],
     run(value, [precision, method]) {
       const how = oneOf(method, ['common', 'ceil', 'floor'], 'The method');
-      const digits = asCount(precision, 'The precision');
       const number = asNumber(value, 'The input of "round"');
+      // Python's round gives an integer without a precision.
+      if (precision === null && how === 'common') return BigInt(roundTo(number, 0));
+      const digits = asCount(precision, 'The precision');
       if (how === 'common') return roundTo(number, digits);
       const scaled = Number(number) * 10 ** digits;
       return (how === 'ceil' ? Math.ceil(scaled) : Math.floor(scaled)) / 10 ** digits;

@@ -40,7 +40,8 @@ export const pathFilters: readonly Filter[] = [
     name: 'relpath',
     summary: 'Gives the path as seen from a folder',
     params: [optional('start', '.')],
-    run: (value, [start]) => paths.relativePath(asText(value, 'The input of "relpath"'), asText(start, 'The start')),
+    run: (value, [start]) =>
+      paths.relativePath(asText(value, 'The input of "relpath"'), asText(start ?? '.', 'The start')),
   }),
   defineFilter({
     name: 'expanduser',

@@ -27,7 +27,7 @@ export const regexFilters = [
       if (!replaced.ok) return fail('value', replaced.error.message);
       const { text, times } = regex.replace(toText(value), replaced.value, asCount(count, 'The count'));
       rt.reserve(text.length);
-      const wanted = asCount(mandatory, 'The mandatory count');
+      const wanted = asCount(mandatory ?? 0n, 'The mandatory count');
       return wanted !== 0 && wanted !== times
         ? fail('value', `The pattern should match ${wanted} times, but matches ${times} times`)
         : text;

@@ -1,4 +1,6 @@
 import { type Filter, registry } from '../define.ts';
+import { settle } from '../runtime/force.ts';
+import { isList, isUndefined } from '../runtime/value.ts';
 import { commentFilters } from './comment.ts';
 import { defaultFilters } from './default.ts';
 import { dictFilters } from './dict.ts';
@@ -18,24 +20,53 @@ import { textFilters } from './text.ts';
 import { timeFilters } from './time.ts';
 import { yamlFilters } from './yaml.ts';
 
-/** Every filter that templates can use. */
-export const filters = registry<Filter>([
-  ...defaultFilters,
-  ...textFilters,
-  ...regexFilters,
-  ...commentFilters,
-  ...htmlFilters,
-  ...listFilters,
-  ...selectFilters,
-  ...dictFilters,
-  ...setFilters,
-  ...randomFilters,
-  ...numberFilters,
-  ...timeFilters,
-  ...pathFilters,
-  ...encodeFilters,
-  ...jsonFilters,
-  ...yamlFilters,
-  ...ipFilters,
-  ...otherFilters,
+const copying = new Set([
+  'batch',
+  'combinations',
+  'items2dict',
+  'list',
+  'path_join',
+  'permutations',
+  'product',
+  'reverse',
+  'slice',
+  'zip',
+  'zip_longest',
 ]);
+
+/**
+ * In ansible-core, a filter that copies an undefined item has an undefined result. So `default` applies to
+ * `users | map(attribute='x') | list` if one user has no `x`.
+ */
+function undefinedByItems(filter: Filter): Filter {
+  if (!copying.has(filter.name)) return filter;
+  const run: Filter['run'] = (value, args, rt) => {
+    const items = settle(value);
+    return (isList(items) ? items.find(isUndefined) : undefined) ?? filter.run(items, args, rt);
+  };
+  return { ...filter, run };
+}
+
+/** Every filter that templates can use. */
+export const filters = registry<Filter>(
+  [
+    ...defaultFilters,
+    ...textFilters,
+    ...regexFilters,
+    ...commentFilters,
+    ...htmlFilters,
+    ...listFilters,
+    ...selectFilters,
+    ...dictFilters,
+    ...setFilters,
+    ...randomFilters,
+    ...numberFilters,
+    ...timeFilters,
+    ...pathFilters,
+    ...encodeFilters,
+    ...jsonFilters,
+    ...yamlFilters,
+    ...ipFilters,
+    ...otherFilters,
+  ].map(undefinedByItems),
+);

@@ -124,7 +124,7 @@ export const textFilters = [
         breakLongWords: asFlag(long),
         breakOnHyphens: asFlag(hyphens),
       };
-      return splitLines(toText(value), false)
+      return splitLines(asText(value, 'The input of "wordwrap"'), false)
         .map((line) => wrapText(line, options).join(joint))
         .join(joint);
     },

@@ -5,7 +5,7 @@ import { asOption, asText } from '../runtime/coerce.ts';
 import { known } from '../runtime/force.ts';
 import { optional } from '../runtime/signature.ts';
 import { toText } from '../runtime/text.ts';
-import { type Dict, isDict, isList, isPending, or, PENDING, type Pending, type Val } from '../runtime/value.ts';
+import { type Dict, isDict, isList, isPending, PENDING, type Pending, type Val } from '../runtime/value.ts';
 import { answers, missing, textOf } from './answers.ts';
 import { firstFound } from './first-found.ts';
 import { passwordOf } from './password.ts';
@@ -23,7 +23,7 @@ export const controllerLookups = [
       answers(terms, (term) => {
         const answer = rt.ask({ kind: 'env', name: asText(term, 'The name of an environment variable') });
         if (answer.kind === 'pending') return PENDING;
-        return answer.kind === 'text' ? answer.text : or(options.get('default'), () => '');
+        return answer.kind === 'text' ? answer.text : (options.get('default') ?? '');
       }),
   }),
   defineLookup({
@@ -128,6 +128,26 @@ export const controllerLookups = [
         return answer.kind === 'list' ? answer.items : missing(answer, pattern);
       });
       return isPending(lists) ? PENDING : lists.flatMap((list) => (isList(list) ? list : [list]));
+    },
+  }),
+  defineLookup({
+    name: 'filetree',
+    collection: 'community.general',
+    terms: 'folders',
+    summary: 'Gives all files, folders and links below folders of the controller; of equal paths the first',
+    asksController: true,
+    run(terms, _, rt) {
+      const lists = answers(terms, (term): Val | Pending => {
+        const path = asText(term, 'The folder');
+        const answer = rt.ask({ kind: 'tree', path });
+        if (answer.kind === 'pending') return PENDING;
+        return answer.kind === 'tree' ? answer.entries : missing(answer, path);
+      });
+      if (isPending(lists)) return PENDING;
+      const byPath = new Map<Val, Val>();
+      for (const entry of lists.flat())
+        if (!byPath.has(rt.item(entry, 'path'))) byPath.set(rt.item(entry, 'path'), entry);
+      return [...byPath.values()];
     },
   }),
   defineLookup({

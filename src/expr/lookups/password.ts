@@ -1,4 +1,4 @@
-import { passwordHash } from '../../python/password-hash.ts';
+import { passwordHash, saltSizeOf } from '../../python/password-hash.ts';
 import { generator } from '../filters/random.ts';
 import { asCount, asText } from '../runtime/coerce.ts';
 import { fail, NeedsAnswer } from '../runtime/failure.ts';
@@ -6,12 +6,9 @@ import { known } from '../runtime/force.ts';
 import { toText } from '../runtime/text.ts';
 import { type Dict, isList, type Runtime, type Val } from '../runtime/value.ts';
 import { missing } from './answers.ts';
+import { digits, lower, punctuation, upper } from './characters.ts';
 
 const names = ['length', 'encrypt', 'chars', 'ident', 'seed'];
-const lower = 'abcdefghijklmnopqrstuvwxyz';
-const upper = lower.toUpperCase();
-const digits = '0123456789';
-const punctuation = '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~';
 
 /**
  * Character sets for the words in `chars`, named as in Python's module `string`. Any other word stands for its own
@@ -49,12 +46,13 @@ export function passwordOf(term: Val, given: Dict, rt: Runtime): string {
     length,
     alphabet,
     ...(initial === undefined ? {} : { initial }),
-    salted: encrypt !== undefined,
+    ...(encrypt === undefined ? {} : { saltSize: saltSizeOf(encrypt) }),
   });
   if (answer.kind === 'pending') throw new NeedsAnswer();
   if (answer.kind !== 'text') return missing(answer, path);
   if (encrypt === undefined) return answer.text;
-  const rest = { saltSize: undefined, rounds: undefined, random: rt.env.random, spend: rt.spend };
+  const ident = of('ident') === null ? undefined : toText(of('ident'));
+  const rest = { saltSize: undefined, rounds: undefined, ident, random: rt.env.random, spend: rt.spend };
   return passwordHash(answer.text, { type: encrypt, salt: answer.salt, ...rest });
 }
 

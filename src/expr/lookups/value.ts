@@ -8,7 +8,7 @@ import { known } from '../runtime/force.ts';
 import { patternOf } from '../runtime/pattern.ts';
 import { optional } from '../runtime/signature.ts';
 import { toText } from '../runtime/text.ts';
-import { isDict, isList, type List, or, tuple, type Val } from '../runtime/value.ts';
+import { isDict, isList, type List, tuple, type Val } from '../runtime/value.ts';
 import { sequence } from './sequence.ts';
 import { noFallback, variable } from './variable.ts';
 
@@ -18,15 +18,9 @@ export const valueLookups = [
     name: 'vars',
     terms: 'names of variables',
     summary: 'Gives variables by their names',
-    params: [optional('default', noFallback)],
+    params: [optional('default')],
     run: (terms, options, rt) =>
-      terms.map((term) =>
-        variable(
-          asText(term, 'The name of a variable'),
-          or(options.get('default'), () => noFallback),
-          rt,
-        ),
-      ),
+      terms.map((term) => variable(asText(term, 'The name of a variable'), options.get('default') ?? noFallback, rt)),
   }),
   defineLookup({
     name: 'varnames',
@@ -62,7 +56,7 @@ export const valueLookups = [
     name: 'items',
     terms: 'lists',
     summary: 'Gives the items of lists, one level flattened',
-    run: (terms) => flatten(terms, 1, true),
+    run: (terms) => flatten(terms, 1, false),
   }),
   defineLookup({ name: 'list', terms: 'values', summary: 'Gives the values as they are', run: (terms) => terms }),
   defineLookup({
@@ -70,13 +64,13 @@ export const valueLookups = [
     collection: 'community.general',
     terms: 'lists',
     summary: 'Gives the items of lists, all levels flattened',
-    run: (terms) => flatten(terms, undefined, true),
+    run: (terms) => flatten(terms, undefined, false),
   }),
   defineLookup({
     name: 'indexed_items',
     terms: 'lists',
     summary: 'Gives pairs of an index and an item',
-    run: (terms) => flatten(terms, 1, true).map((item, at) => tuple([BigInt(at), item])),
+    run: (terms) => flatten(terms, 1, false).map((item, at) => tuple([BigInt(at), item])),
   }),
   defineLookup({
     name: 'nested',
@@ -84,9 +78,9 @@ export const valueLookups = [
     summary: 'Gives every combination of one item of each list',
     run: (terms, _, rt) =>
       product(
-        terms.map((term) => listOf(term, rt)),
+        terms.map((term) => asItems(term, rt)),
         rt,
-      ).map((row) => flatten([row], undefined, true)),
+      ).map((row) => flatten([row], undefined, false)),
   }),
   defineLookup({
     name: 'together',
@@ -132,9 +126,4 @@ function flatTerms(terms: List): List {
     const value = known(term);
     return isList(value) ? value : [value];
   });
-}
-
-function listOf(term: Val, rt: Parameters<typeof asItems>[1]): List {
-  const value = known(term);
-  return isList(value) || isDict(value) ? asItems(value, rt) : [value];
 }

@@ -15,7 +15,10 @@ import { addressWithin, queries, type Subject } from './queries.ts';
  */
 export function ipaddr(given: Val, query: Val, version: 4 | 6 | undefined): Val {
   const value = known(given);
-  if (isList(value)) return value.map((item) => ipaddr(item, query, version)).filter((item) => isTruthy(item));
+  if (isList(value)) {
+    const items = value.map(known).filter((item) => item !== null && !isDict(item));
+    return items.map((item) => ipaddr(item, query, version)).filter((item) => isTruthy(item));
+  }
   if (value === null || isDict(value))
     return fail('type', `An address is a string or an integer, not ${typeName(value)}`);
   const subject = subjectOf(value, version);

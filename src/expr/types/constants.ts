@@ -1,8 +1,9 @@
 import type { Value } from '../../core/value.ts';
-import type { Environment, ExprError, FreeNames, Place } from '../api.ts';
+import type { ExprError, FreeNames, Place } from '../api.ts';
 import { build } from '../build/expression.ts';
 import { evaluateExpression } from '../evaluate.ts';
 import { filters } from '../filters/registry.ts';
+import { emptyEnvironment } from '../session.ts';
 import type { Expr } from '../syntax/ast.ts';
 import { tests } from '../tests/registry.ts';
 
@@ -12,13 +13,6 @@ export type Constant =
   | { readonly kind: 'failed'; readonly error: ExprError }
   | { readonly kind: 'open' };
 
-const nothing: Environment = {
-  resolve: () => undefined,
-  names: () => [],
-  answer: () => undefined,
-  now: () => 0,
-  random: () => 0,
-};
 const noNames: FreeNames = { variables: [], computed: false, lookups: false, passing: false };
 const known = new WeakMap<Expr, Constant>();
 
@@ -33,7 +27,7 @@ export function constantOf(node: Expr, place: Place): Constant {
   const body = build(node, { assigned: new Set(), at });
   const outcome = evaluateExpression(
     { kind: 'expression', text: '', place, body, names: noNames, syntax: [] },
-    nothing,
+    emptyEnvironment,
   );
   const constant: Constant =
     outcome.kind === 'needs' || (outcome.kind === 'failed' && isOpen(outcome.error)) ? { kind: 'open' } : outcome;

@@ -1,6 +1,12 @@
-import { plainAddress, sameAddress } from '../../core/address.ts';
+import { isLoopback, plainAddress, sameAddress } from '../../core/address.ts';
 import type { Disrupts } from '../../module/define.ts';
-import { type ClusterHost, combineDisruptions, type Disruption, type Situation } from '../../module/guard.ts';
+import {
+  type Cluster,
+  type ClusterHost,
+  combineDisruptions,
+  type Disruption,
+  type Situation,
+} from '../../module/guard.ts';
 
 /** The variables that identify the machine of a host. */
 export const machineVariables = ['node_address', 'ansible_host', 'ansible_port'] as const;
@@ -45,6 +51,10 @@ export function unknownHostProblem(
     };
   }
   return undefined;
+}
+
+export function hostNamed({ hosts }: Cluster, name: string): ClusterHost | undefined {
+  return machinesOf(hosts).named.get(name);
 }
 
 export function addressesOf(host: ClusterHost): readonly string[] {
@@ -97,8 +107,4 @@ function isSame(one: ClusterHost, other: ClusterHost): boolean {
   if (isLoopback(reached) && (port === undefined || otherPort === undefined)) return false;
   if (sameAddress(reached, otherwise)) return Number(port ?? 22) === Number(otherPort ?? 22);
   return isAt(one, otherwise) || isAt(other, reached);
-}
-
-function isLoopback(address: string): boolean {
-  return /^(localhost|127(\.\d+){3}|::1)$/i.test(address);
 }

@@ -1,27 +1,32 @@
 import { clusterOf } from '../../cluster/api-cluster.ts';
+import { completingPlaybook } from '../../cluster/rules/unfinished-kubeadm.ts';
 import { plainAddress } from '../../core/address.ts';
 import type { Assumption } from '../../core/assumption.ts';
+import { perObject } from '../../core/memo.ts';
 import { ok, type Result } from '../../core/result.ts';
 import { type ReadyStatus, readyQueries, readyStatus } from '../../ha/api-server.ts';
+import type { Unfinished } from '../../ha/cluster-status.ts';
 import type { Cluster as ApiCluster } from '../../ha/cluster.ts';
 import {
   type ClusterView,
   clusterView,
   foreignHosts,
   type HostAnswer,
-  type hostQueries,
+  hostQueries,
   hostStatus,
   nameOf,
   serversToAsk,
 } from '../../ha/cluster-view.ts';
 import type { LoadedBackend } from '../../ha/loaded-backends.ts';
+import type { NodeView } from '../../ha/margin.ts';
 import { simulate } from '../../ha/simulate.ts';
 import { file } from '../../host/ask.ts';
 import { type Facts, factOf } from '../../host/facts.ts';
 import type { Observation } from '../../host/observation.ts';
 import type { Disrupts } from '../../module/define.ts';
 import type { Cluster, Situation, Snapshot } from '../../module/guard.ts';
-import { addressesOf } from './machines.ts';
+import { progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
+import { addressesOf, hostNamed } from './machines.ts';
 
 /** The cluster as its inventory describes it and as its hosts reported it. */
 export interface Observed {
@@ -31,6 +36,7 @@ export interface Observed {
   readonly answers: ReadonlyMap<string, HostAnswer>;
   /** Hosts that have not joined the cluster, so no kubelet there depends on a balancer yet. */
   readonly apart: ReadonlySet<string>;
+  readonly unfinished: readonly Unfinished[];
 }
 
 /** The number of hosts that check an API server that cannot report its own state. One successful answer is enough. */
@@ -51,11 +57,17 @@ export function clusterQuestions(
   if (!described.ok) return new Map();
   const cluster = described.value;
   const questions = new Map<string, readonly Observation[]>(
-    cluster.hosts.map((host) => [host, [...ask(cluster, host, factsOf(snapshot, host)), joined]]),
+    cluster.hosts.map((host) => {
+      const facts = factsOf(snapshot, host);
+      // Only the whole state of a host includes kubeadm's progress: the margin is polled, and does not need it.
+      const progress = ask === hostQueries ? progressQueries((one) => factOf(facts, one)) : [];
+      return [host, [...ask(cluster, host, facts), joined, ...progress]];
+    }),
   );
   if (!cluster.hosts.every((host) => snapshot.has(host))) return questions;
-  const others = serversToAsk(cluster, answersOf(cluster, snapshot));
-  for (const host of askersOf(cluster, snapshot)) {
+  const answers = answersOf(cluster, snapshot);
+  const others = serversToAsk(cluster, answers);
+  for (const host of askersOf(answers)) {
     const facts = factsOf(snapshot, host);
     questions.set(host, [...(questions.get(host) ?? []), ...others.flatMap((server) => readyQueries(server, facts))]);
   }
@@ -71,7 +83,7 @@ export function observedCluster(
   snapshot: Snapshot,
   assumed: readonly Assumption[] = [],
 ): Result<Observed, string> {
-  const seen = seenCluster(inventory, snapshot);
+  const seen = seenIn(snapshot)(inventory);
   if (!seen.ok || assumed.length === 0) return seen;
   const { cluster, view } = seen.value;
   return ok({ ...seen.value, view: simulate(cluster, view, assumed) });
@@ -81,15 +93,7 @@ export function observedCluster(
  * Caches the cluster of a snapshot, because guards evaluate it many times: for each size of a batch, and for each
  * failure in a preview.
  */
-const known = new WeakMap<Snapshot, { readonly inventory: Cluster; readonly seen: Result<Observed, string> }>();
-
-function seenCluster(inventory: Cluster, snapshot: Snapshot): Result<Observed, string> {
-  const before = known.get(snapshot);
-  if (before?.inventory === inventory) return before.seen;
-  const seen = clusterAsSeen(inventory, snapshot);
-  known.set(snapshot, { inventory, seen });
-  return seen;
-}
+const seenIn = perObject((snapshot: Snapshot) => perObject((inventory: Cluster) => clusterAsSeen(inventory, snapshot)));
 
 function clusterAsSeen(inventory: Cluster, snapshot: Snapshot): Result<Observed, string> {
   const described = clusterOf(inventory.hosts);
@@ -98,7 +102,7 @@ function clusterAsSeen(inventory: Cluster, snapshot: Snapshot): Result<Observed,
   const answers = answersOf(cluster, snapshot);
   const others = new Map<string, ReadyStatus>();
   for (const server of serversToAsk(cluster, answers)) {
-    const reported = askersOf(cluster, snapshot).flatMap((host) => readyStatus(server, factsOf(snapshot, host)) ?? []);
+    const reported = askersOf(answers).flatMap((host) => readyStatus(server, factsOf(snapshot, host)) ?? []);
     const best = reported.find((one) => one.ready) ?? reported[0];
     if (best !== undefined) others.set(server.name, best);
   }
@@ -109,7 +113,12 @@ function clusterAsSeen(inventory: Cluster, snapshot: Snapshot): Result<Observed,
     if (cluster.balancers.get(host)?.placement === 'external') return answer.status.balancer?.fileHash === undefined;
     return factOf(factsOf(snapshot, host), joined)?.exists === false;
   });
-  return ok({ cluster, view: clusterView(cluster, answers, others), answers, apart: new Set(apart) });
+  const unfinished = cluster.hosts.flatMap((host): readonly Unfinished[] => {
+    const command = unfinishedOf((one) => factOf(factsOf(snapshot, host), one));
+    const isControlPlane = cluster.apiServers.some(({ name }) => name === host);
+    return command === '' ? [] : [{ host, command, playbook: completingPlaybook(command, isControlPlane) }];
+  });
+  return ok({ cluster, view: clusterView(cluster, answers, others), answers, apart: new Set(apart), unfinished });
 }
 
 /** Returns a function that reports whether a name or address belongs to a host whose work disrupts any of `what`. */
@@ -117,7 +126,9 @@ export function takenMachines(
   { cluster, disruptions }: Pick<Situation, 'cluster' | 'disruptions'>,
   what: readonly Disrupts[],
 ): (name: string | undefined, addresses: readonly string[]) => boolean {
-  const hosts = cluster.hosts.filter(({ name }) => what.some((one) => disruptions.get(name)?.disrupts.has(one)));
+  const hosts = [...disruptions].flatMap(([name, { disrupts }]) =>
+    what.some((one) => disrupts.has(one)) ? (hostNamed(cluster, name) ?? []) : [],
+  );
   const names = new Set(hosts.map((host) => host.name));
   const places = new Set(hosts.flatMap(addressesOf).map(plainAddress));
   return (name, addresses) =>
@@ -142,11 +153,21 @@ export function serversTaken(
   ]);
 }
 
-function listedIn(answers: Observed['answers']): readonly LoadedBackend[] {
-  return [...answers.values()].flatMap((answer) =>
+/** Returns the servers that any balancer lists, each once. */
+const listedIn = perObject((answers: Observed['answers']): readonly LoadedBackend[] => {
+  const all = [...answers.values()].flatMap((answer) =>
     answer.kind === 'answered' ? (answer.status.balancer?.backends ?? []) : [],
   );
-}
+  return [...new Map(all.map((one) => [`${one.name} ${one.address} ${one.port}`, one])).values()];
+});
+
+/** Leaves out the endpoints that hlb does not manage, whose lists no task changes. */
+export const balancersIn = (nodes: readonly NodeView[]): readonly NodeView[] =>
+  nodes.filter(({ through }) => through === undefined);
+
+const nodesByName = perObject((view: ClusterView) => new Map(balancersIn(view.nodes).map((node) => [node.name, node])));
+
+export const nodeNamed = ({ view }: Observed, name: string): NodeView | undefined => nodesByName(view).get(name);
 
 function answersOf(cluster: ApiCluster, snapshot: Snapshot): ReadonlyMap<string, HostAnswer> {
   return new Map(
@@ -160,9 +181,10 @@ function answersOf(cluster: ApiCluster, snapshot: Snapshot): ReadonlyMap<string,
   );
 }
 
-function askersOf(cluster: ApiCluster, snapshot: Snapshot): readonly string[] {
-  const foreign = foreignHosts(answersOf(cluster, snapshot));
-  return cluster.hosts.filter((host) => snapshot.get(host)?.kind === 'seen' && !foreign.has(host)).slice(0, askers);
+function askersOf(answers: Observed['answers']): readonly string[] {
+  const foreign = foreignHosts(answers);
+  const able = [...answers].filter(([host, { kind }]) => kind === 'answered' && !foreign.has(host));
+  return able.slice(0, askers).map(([host]) => host);
 }
 
 function factsOf(snapshot: Snapshot, host: string): Facts {

@@ -1,7 +1,9 @@
-import { clusterVariables } from '../../cluster/api-cluster.ts';
+import { clusterOf, clusterVariables } from '../../cluster/api-cluster.ts';
+import { clusterGroups } from '../../cluster/topology.ts';
+import { perObject } from '../../core/memo.ts';
 import type { hostQueries } from '../../ha/cluster-view.ts';
 import type { Disrupts } from '../../module/define.ts';
-import type { GuardDefinition, GuardVerdict, Situation } from '../../module/guard.ts';
+import type { Cluster, GuardDefinition, GuardVerdict, Situation } from '../../module/guard.ts';
 import { machineVariables, settledWork, unknownHostProblem } from './machines.ts';
 import { clusterQuestions, type Observed, observedCluster } from './observed.ts';
 import { refusal } from './refusal.ts';
@@ -11,17 +13,36 @@ interface Over<Params> {
   readonly ask: typeof hostQueries;
   /** The disruptions that the guard counts. */
   readonly counts: readonly Disrupts[];
+  /** Whether a verdict on this work needs the answers of all workers. */
+  readonly needsAll: (params: Params, situation: Omit<Situation, 'moment'>, observed: Observed) => boolean;
   readonly judge: (params: Params, situation: Situation, observed: Observed) => GuardVerdict;
 }
 
-/** Returns the common parts of guards that check the whole cluster as its inventory describes it. */
+/** Returns the hosts that serve other nodes: control planes, other hosts of API servers, and external balancers. */
+const servingHosts = perObject(({ hosts }: Cluster): readonly string[] => {
+  const described = clusterOf(hosts);
+  const servers = new Set(described.ok ? described.value.apiServers.map(({ name }) => name) : []);
+  const serving: readonly string[] = [clusterGroups.controlPlane, clusterGroups.balancers];
+  return hosts
+    .filter(({ name, groups }) => servers.has(name) || groups.some((group) => serving.includes(group)))
+    .map(({ name }) => name);
+});
+
+/** Returns the common parts of guards that check the cluster as its inventory describes it. */
 export function overCluster<Params extends { readonly patience: number }>({
   ask,
   counts,
+  needsAll,
   judge,
-}: Over<Params>): Pick<GuardDefinition<Params>, 'variables' | 'observe' | 'verdict' | 'patience'> {
+}: Over<Params>): Pick<GuardDefinition<Params>, 'variables' | 'concerns' | 'observe' | 'verdict' | 'patience'> {
   return {
     variables: [...new Set([...clusterVariables, ...machineVariables])],
+    concerns: (p, given) => {
+      const { situation } = settledWork({ ...given, moment: 'batch' });
+      const observed = observedCluster(situation.cluster, situation.snapshot);
+      if (!observed.ok || needsAll(p, situation, observed.value)) return 'all';
+      return [...servingHosts(situation.cluster), ...situation.disruptions.keys()];
+    },
     observe: (_, cluster, snapshot) => clusterQuestions(cluster, snapshot, ask),
     verdict: (p, given) => {
       const settled = settledWork(given);

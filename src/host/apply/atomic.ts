@@ -17,6 +17,12 @@ export interface AtomicWrite extends Attributes {
   readonly flush: boolean;
 }
 
+/** Ends the change as a no-op, and leaves the old file as it is. */
+export const keepOld = 'rm -f -- "$t"; say noop; exit 0';
+
+/** Follows a `fill` whose content is known only on the host. */
+export const unlessSame = `! cmp -s -- "$t" "$p" || { ${keepOld}; }`;
+
 /**
  * Returns a script that replaces a file atomically: temporary file in the same directory, content, owner, mode,
  * validation, flush, rename. The temporary name starts with a dot, because kubelet reads every other file in its
@@ -32,7 +38,7 @@ export function atomicWrite(write: AtomicWrite): string {
     `[ -d "$d" ] || fail "Cannot write \\"$p\\": \\"\${d%/}\\" is not a directory"`,
     `[ ! -d "$p" ]${write.follow ? '' : ' || [ -L "$p" ]'} || fail "Cannot write \\"$p\\": it is a directory"`,
     `[ ! -e "$t" ] && [ ! -L "$t" ] || rm -f -- "$t"`,
-    `trap 'rm -f -- "$t"; exit 143' HUP INT TERM`,
+    `trap 'rm -f -- "$t" "$t~"; exit 143' HUP INT TERM`,
     ...creation(write),
     write.fill.trimEnd(),
     ...attributes(write),
@@ -95,7 +101,7 @@ function creation(write: AtomicWrite): readonly string[] {
     ...(keep === ''
       ? []
       : [
-          `if ${keep}; then k=1; cp -p -- "$p" "$t" || drop "Cannot keep the attributes of \\"$p\\""; { [ -w "$t" ] && [ ! -u "$p" ] && [ ! -g "$p" ]; } || { m=$(stat -L -c %a -- "$p"); [ -w "$t" ] || chmod u+w -- "$t"; }; fi`,
+          `if ${keep}; then k=1; cp -p --attributes-only -- "$p" "$t" 2>/dev/null || cp -p -- "$p" "$t" || drop "Cannot keep the attributes of \\"$p\\""; { [ -w "$t" ] && [ ! -u "$p" ] && [ ! -g "$p" ]; } || { m=$(stat -L -c %a -- "$p"); [ -w "$t" ] || chmod u+w -- "$t"; }; fi`,
         ]),
   ];
 }

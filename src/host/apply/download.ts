@@ -1,7 +1,8 @@
 import type { Download } from '../change.ts';
 import { curl, curlOption, holdsSecret, secretWget, wgetLimit } from '../curl.ts';
 import { quote } from '../quote.ts';
-import { atomicWrite } from './atomic.ts';
+import { sumOf } from '../sum.ts';
+import { atomicWrite, unlessSame } from './atomic.ts';
 
 /**
  * Downloads with curl or wget. If the checksum does not match, the old file stays. If the content is unchanged, the
@@ -12,11 +13,10 @@ export function download(change: Download, flush: boolean): string {
   const verify =
     checksum === undefined
       ? ''
-      : `v=$(${checksum.hash}sum <"$t") && v=\${v%% *} || drop
+      : `v=$(${sumOf(checksum.hash, '"$t"')}) && v=\${v%% *} || drop
 [ "$v" = ${quote(checksum.value.toLowerCase())} ] || { s=$(sha1sum <"$t" 2>/dev/null); drop "The ${checksum.hash} of the download is $v, not "${quote(checksum.value)}"\${s:+
 Its sha1 is \${s%% *}}" 65; }\n`;
-  const same = `! cmp -s -- "$t" "$p" || { rm -f -- "$t"; say noop; exit 0; }`;
-  return atomicWrite({ ...change, follow: true, flush, fill: `${fetched(change)}\n${verify}${same}` });
+  return atomicWrite({ ...change, follow: true, flush, fill: `${fetched(change)}\n${verify}${unlessSame}` });
 }
 
 function fetched(change: Download): string {

@@ -36,7 +36,7 @@ kill -KILL "-$k" 2>/dev/null
 stamp
 if [ -e "$w/over" ]; then
 printf '{"msg": "Timeout exceeded", "failed": true, "child_pid": %d, "ansible_job_id": "%s"}' "$p" ${quote(job.id)} >"$w/json"
-else
+${job.printsResult === true ? 'elif [ -s "$w/out" ]; then mv -- "$w/out" "$w/json"\n' : ''}else
 u=$(( (s - s0) * 1000000 + 1$n - 1$n0 ))
 { printf '{%s, "rc": %d, "changed": true, "start": "%s", "end": "%s", ' ${quote(known)} "$c" "$t0.$n0" "$t.$n"
 printf '"delta": "%d:%02d:%02d.%06d", ' $((u / 3600000000)) $((u / 60000000 % 60)) $((u / 1000000 % 60)) $((u % 1000000))

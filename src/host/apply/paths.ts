@@ -14,12 +14,14 @@ export function makeDirectory(change: MakeDirectory): string {
 `;
   const mode = change.mode === undefined ? '' : `-m ${octalMode(change.mode)} `;
   const owner = ownership(change);
+  // The mkdir of the coreutils in Rust ignores the set-group-id bit of -m: it neither sets it, nor clears an inherited one.
+  const unlessRight = (change.mode ?? 0) > 0o777 ? '' : '[ $n -gt 0 ] && [ ! -g "$1" ] || ';
   return `${change.follow === true ? followed : ''}set --
 for p in ${[...parents.map(quotePath), place].join(' ')}; do [ -d "$p" ] || set -- "$@" "$p"; done
 n=$#; [ $n -gt 0 ] || set -- ${quotePath(path)}
 [ $n = 0 ] || mkdir ${mode}-- "$@" || exit
 ${owner === undefined ? '' : `chown -- ${owner} "$@" || exit\n`}${
-  change.mode === undefined ? '' : `[ $n -gt 0 ] || chmod ${octalMode(change.mode)} -- "$@" || exit\n`
+  change.mode === undefined ? '' : `${unlessRight}chmod ${octalMode(change.mode)} -- "$@" || exit\n`
 }`;
 }
 

@@ -1,4 +1,5 @@
 import { type Run, wordEnd } from '../change.ts';
+import { afterLocks } from '../package-lock.ts';
 import { matches } from '../pattern.ts';
 import { quote, quoteAll, quotePath, quotePaths } from '../quote.ts';
 import { exports, oddNames } from './script.ts';
@@ -17,6 +18,7 @@ const argumentLimit = 100_000;
 export function run(change: Run, how: { readonly apart: boolean; readonly limited: boolean }): string {
   const { creates, removes, timeoutMs } = change;
   const limit = how.limited && timeoutMs !== undefined ? Math.max(1, Math.ceil(timeoutMs / 1000)) : undefined;
+  const command = how.apart ? `${commandOf(change, limit)}; c=$?` : throughPipes(commandOf(change, limit));
   const lines = [
     exports(change.env).trimEnd(),
     ...(change.chdir === undefined
@@ -27,7 +29,7 @@ export function run(change: Run, how: { readonly apart: boolean; readonly limite
     ...(creates === undefined ? [] : [`! ${matches(creates)} || { say noop; exit 0; }`]),
     ...(removes === undefined ? [] : [`${matches(removes)} || { say noop; exit 0; }`]),
     ...(limit === undefined ? [] : [`lim=; ! command -v timeout >/dev/null 2>&1 || lim='timeout ${limit}'`]),
-    how.apart ? `${commandOf(change, limit)}; c=$?` : throughPipes(commandOf(change, limit)),
+    change.lockSeconds === undefined ? command : afterLocks(command, change.lockSeconds),
     ...(change.program === undefined ? [] : [whyNotStarted(change.program)]),
     `say code $c`,
     verdict(change.allowed),
@@ -42,6 +44,7 @@ function commandOf(change: Run, limit: number | undefined): string {
     'argv' in change.command
       ? `( exec ${before}${(change.expandsHome === true ? quotePaths : quoteAll)(change.command.argv)} )`
       : shellCommand(change.command.shell, change.command.executable ?? '/bin/sh', before);
+  if (change.stdinPath !== undefined) return `${command} <${quotePath(change.stdinPath)}`;
   return change.stdin === undefined ? command : `printf %s ${quote(change.stdin)} | ${command}`;
 }
 

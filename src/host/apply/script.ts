@@ -1,3 +1,4 @@
+import { anyProxy, unsetProxies } from '../proxy.ts';
 import { quote, quoteAll } from '../quote.ts';
 
 /**
@@ -20,13 +21,14 @@ export const quietly = `say() { :; }
 
 export function exports(env: Readonly<Record<string, string>>): string {
   const names = Object.keys(env).filter((name) => /^[A-Za-z_][A-Za-z0-9_]*$/.test(name));
-  if (names.length === 0) return '';
-  return `export ${names.map((name) => `${name}=${quote(env[name] ?? '')}`).join(' ')}\n`;
+  const removal = anyProxy in env ? unsetProxies : '';
+  if (names.length === 0) return removal;
+  return `${removal}export ${names.map((name) => `${name}=${quote(env[name] ?? '')}`).join(' ')}\n`;
 }
 
 /** Returns an `env` command for the names that the shell cannot export. */
 export function oddNames(env: Readonly<Record<string, string>>): string {
-  const odd = Object.entries(env).filter(([name]) => !/^[A-Za-z_][A-Za-z0-9_]*$/.test(name));
+  const odd = Object.entries(env).filter(([name]) => name !== anyProxy && !/^[A-Za-z_][A-Za-z0-9_]*$/.test(name));
   return odd.length === 0 ? '' : `env ${quoteAll(odd.map(([name, value]) => `${name}=${value}`))} `;
 }
 

@@ -1,12 +1,15 @@
-import type { CopyPath, WriteFile } from '../change.ts';
+import type { CopyPath, FillFile, WriteFile } from '../change.ts';
 import { printfBytes, quotePath } from '../quote.ts';
-import { atomicWrite } from './atomic.ts';
+import { sumOf } from '../sum.ts';
+import { atomicWrite, unlessSame } from './atomic.ts';
 import { slashed } from './paths.ts';
 
 export interface ContentOptions {
   readonly flush: boolean;
-  /** Returns the path on the host of an uploaded content. */
-  readonly uploaded: (sha256: string) => string;
+  /** Returns the path on the host of a content, if it was uploaded. */
+  readonly uploaded: (sha256: string) => string | undefined;
+  /** True if no other change needs the upload. */
+  readonly takesUpload: boolean;
 }
 
 export function writeFile(change: WriteFile, options: ContentOptions): string {
@@ -15,9 +18,23 @@ export function writeFile(change: WriteFile, options: ContentOptions): string {
 
 /** Verifies the hash of an uploaded content, so that an incomplete upload is never used. */
 function fillOf({ content }: WriteFile, options: ContentOptions): string {
-  if (content.kind === 'bytes') return `${printfBytes(content.bytes)} >"$t" || drop`;
-  return `cat -- ${quotePath(options.uploaded(content.sha256))} >"$t" || drop
-v=$(sha256sum <"$t") && [ "\${v%% *}" = ${content.sha256} ] || drop "The uploaded content of \\"$p\\" did not arrive whole"`;
+  const uploaded = options.uploaded(content.sha256);
+  if (uploaded === undefined) {
+    if (content.kind === 'handle') throw new Error(`The content ${content.sha256} was not uploaded`);
+    return `${printfBytes(content.bytes)} >"$t" || drop`;
+  }
+  const from = quotePath(uploaded);
+  return `${options.takesUpload ? moving(from) : `cat -- ${from} >"$t" || drop`}
+v=$(${sumOf('sha256', '"$t"')}) && [ "\${v%% *}" = ${content.sha256} ] || drop "The uploaded content of \\"$p\\" did not arrive whole"`;
+}
+
+/**
+ * Moves a file into the place of "$t" and gives it the attributes of "$t", which saves writing it a second time. It stays
+ * private until it is in the directory of its target.
+ */
+function moving(from: string): string {
+  return `mv -f -- ${from} "$t~" && if cp --attributes-only --preserve=mode,ownership -- "$t" "$t~" 2>/dev/null
+then mv -f -- "$t~" "$t"; else cat -- "$t~" >"$t" && rm -f -- "$t~"; fi || { rm -f -- "$t~"; drop '' 1; }`;
 }
 
 /** Replaces a single file with one rename. Copies a directory into an existing one. */
@@ -31,4 +48,8 @@ if [ -d "$p" ]; then cp -R -P -- ${from}/. "$p"/; else cp -R -P -- ${from} "$p";
 else
 ${file}fi
 `;
+}
+
+export function fillFile(change: FillFile, flush: boolean): string {
+  return atomicWrite({ ...change, flush, fill: `${change.script}\n${unlessSame}` });
 }

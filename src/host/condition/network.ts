@@ -124,5 +124,5 @@ case $s in ${condition.statuses.length === 0 ? 'none' : condition.statuses.join(
 function reachedAs(url: string, name: string): string {
   const { hostname, pathname, port, protocol, search } = new URL(url);
   const at = port === '' ? (protocol === 'https:' ? '443' : '80') : port;
-  return `--noproxy '*' --connect-to ${quote(`::${hostname}:${at}`)} ${quote(`${protocol}//${name}:${at}${pathname}${search}`)}`;
+  return `--noproxy '*' --connect-to ${quote(`::${hostname}:${at}`)} ${quote(`${protocol}//${endpointText(name, at)}${pathname}${search}`)}`;
 }

@@ -3,13 +3,14 @@ import { waitingScript } from '../condition-script.ts';
 import { exitMeaning } from '../exit-meaning.ts';
 import type { CommandAnswer, CommandQuery, WaitQuery } from '../observation.ts';
 import { textOf } from '../../core/bytes.ts';
-import { quoteAll, quotePaths } from '../quote.ts';
+import { quote, quoteAll, quotePaths } from '../quote.ts';
 import { type Part, asking, failed, single, utf8, type Finished, lastLine } from './part.ts';
 
 /** Runs a program; `exec` never runs a shell builtin. */
 export function observeCommand(query: CommandQuery): Part {
   const words = query.expandsHome === true ? quotePaths(query.argv) : quoteAll(query.argv);
-  const script = `${exports(query.env)}exec ${oddNames(query.env)}${words}`;
+  const input = query.stdin === undefined ? '' : `printf %s ${quote(query.stdin)} | `;
+  const script = `${exports(query.env)}${input}exec ${oddNames(query.env)}${words}`;
   return single(query, asking(script, query), (done) => {
     const { answers = [{ code: 0 }] } = query;
     const fact = { code: done.code, stdout: textOf(done.stdout), stderr: utf8(done.stderr) };

@@ -1,4 +1,4 @@
-import { idsWhere } from '../crictl.ts';
+import { idsWhere, nodeNameWord } from '../crictl.ts';
 import { parseGoJson } from '../go-json.ts';
 import type { ContainersFact, ContainersQuery } from '../observation.ts';
 import { quote } from '../quote.ts';
@@ -6,16 +6,19 @@ import { type Finished, type Part, asking, single, utf8, type Answer, failed } f
 
 /**
  * Asks crictl for its JSON, and for the first process of each running container, which only `crictl inspect` returns.
- * The node's name comes from the kernel.
+ * If a container ends between the two commands, the list is outdated, and the host makes it again.
  */
 export function observeContainers(query: ContainersQuery): Part {
   const ofPod = query.pod === undefined ? [] : ([['labels/io.kubernetes.pod.name', quote(query.pod)]] as const);
   const running = idsWhere([['state', 'CONTAINER_RUNNING'], ...ofPod]);
-  const script = `p=$(crictl pods -o json) && c=$(crictl ps -a -o json) || exit
-read -r n </proc/sys/kernel/hostname
-printf '%s\\0' "$p" "$c" "$n"
-i=$(printf '%s\\n' "$c" | ${running})
-[ ! "$i" ] || exec crictl inspect -o json $i`;
+  const script = `for try in 1 2 3; do
+  p=$(crictl pods -o json) && c=$(crictl ps -a -o json) || exit
+  i=$(printf '%s\\n' "$c" | ${running})
+  d=
+  [ ! "$i" ] || d=$(crictl inspect -o json $i) || continue
+  case $d in *'"CONTAINER_EXITED"'*) ;; *) break;; esac
+done
+printf '%s\\0%s\\0%s\\0%s' "$p" "$c" ${nodeNameWord} "$d"`;
   return single(query, asking(script, { timeoutMs: 60_000 }), (done) => read(query, done));
 }
 
@@ -39,13 +42,12 @@ function read(query: ContainersQuery, done: Finished): Answer {
       .flatMap((one) => (Array.isArray(one) ? one : [one]))
       .map((one) => [text(at(one, 'status', 'id')), Number(at(one, 'info', 'pid') ?? 0)] as const),
   );
-  // kubelet's default name for the node.
+  // kubelet appends the name of its node to that of a static pod.
   const withNode = `${query.pod ?? ''}-${node.toLowerCase()}`;
   const isWanted = ({ pod }: { readonly pod: string }): boolean =>
     query.pod === undefined || pod === query.pod || pod === withNode;
   const containers = containerItems.map((one) => containerOf(one, pids)).filter(isWanted);
-  // The container ended after it was listed, so the list is outdated. Process id 0 must not be used: a signal to it
-  // would reach hlb's own processes.
+  // Process id 0 must not be used: a signal to it would reach hlb's own processes.
   const lost = containers.find((one) => one.state === 'running' && one.pid === 0);
   if (lost !== undefined) return failed(query, `crictl did not say which process runs container "${lost.name}"`, done);
   return { observation: query, fact: { sandboxes: sandboxItems.map(sandboxOf).filter(isWanted), containers } };

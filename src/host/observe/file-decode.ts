@@ -179,7 +179,10 @@ function readHash(input: Reader, name: string): string | undefined {
 
 const hashStart = /\\?([0-9a-f]+) [ *]/y;
 
-/** Returns the rest of a line about a file, as bytes. GNU's tools escape some characters of its name, busybox does not. */
+/**
+ * Returns the rest of a line about a file, as bytes. GNU's tools escape some characters of its name, busybox does not, and
+ * the coreutils in Rust also replace bytes that are not UTF-8.
+ */
 function spellingsOf(name: string): readonly string[] {
   if (/^[\w./-]*$/.test(name)) return [`${name}\n`];
   const raw = Buffer.from(bytesOf(name)).toString('latin1');
@@ -187,7 +190,8 @@ function spellingsOf(name: string): readonly string[] {
     .replaceAll('\\', String.raw`\\`)
     .replaceAll('\n', String.raw`\n`)
     .replaceAll('\r', String.raw`\r`);
-  return [`${raw}\n`, `${escaped}\n`];
+  const replaced = Buffer.from(Buffer.from(escaped, 'latin1').toString('utf8')).toString('latin1');
+  return [`${raw}\n`, `${escaped}\n`, `${replaced}\n`];
 }
 
 /**

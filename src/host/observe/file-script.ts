@@ -1,9 +1,10 @@
 import type { HashName } from '../observation.ts';
+import { quickSumOf } from '../sum.ts';
 
 /**
  * The parameters of the script behind file and directory observations. The script's positional parameters are the
  * paths. Regardless of their number, it starts one process each for stat, for each kind of hash and for all contents
- * together, and one for each symlink.
+ * together, and one for each symlink and each hash of a large file.
  *
  * The output, in this order:
  * - the umask;
@@ -78,11 +79,17 @@ printf '\\0'
 for i in $y; do eval "readlink -f -- \\"\\\${$i}\\"" ; printf '%s\\0' $?; done
 `;
 
+/** In bytes. Such a file is worth a process of its own. */
+const largeFile = 8_000_000;
+
 function hashing(name: HashName, numbers: readonly number[] | 'all'): string {
   const over = numbers === 'all' ? '$x $y' : numbers.join(' ');
+  const hashAll = `[ ! "$a" ] || eval "${name}sum -- $a" 2>/dev/null`;
   return `a=
-for i in ${over}; do eval "t=\\$m$i"; case $t in 8*) [ $i = 0 ] || a="$a \\"\\\${$i}\\"";; esac; done
-[ ! "$a" ] || eval "${name}sum -- $a" 2>/dev/null
+for i in ${over}; do eval "t=\\$m$i z=\\$z$i p=\\"\\\${$i}\\""; case $i$t in 0*) ;; "$i"8*)
+if [ $z -gt ${largeFile} ] && z=$(${quickSumOf(name, '"$p"')}); then ${hashAll}; a=; printf '%s  %s\\n' "\${z%% *}" "$p"
+else a="$a \\"\\\${$i}\\""; fi;; esac; done
+${hashAll}
 echo .
 `;
 }

@@ -14,7 +14,12 @@ const noTool = 69;
 export function observeHttp(query: HttpQuery): Part {
   const script = `if command -v curl >/dev/null; then ${byCurl(query)}; exit 0; fi
 case $(wget --version 2>/dev/null) in *GNU*) echo; ${byWget(query)};; *) exit ${noTool};; esac`;
-  return single(query, asking(script, { timeoutMs: query.timeoutMs + 10_000 }), (done) => read(query, done));
+  const { mostBytes } = query;
+  const step = {
+    ...asking(script, { timeoutMs: query.timeoutMs + 10_000 }),
+    ...(mostBytes === undefined ? {} : { mostBytes }),
+  };
+  return single(query, step, (done) => read(query, done));
 }
 
 function byCurl(query: HttpQuery): string {
@@ -25,6 +30,7 @@ function byCurl(query: HttpQuery): string {
   const flags = [
     query.method === 'HEAD' ? '-I' : '-i',
     '-sS',
+    ...(query.direct ? ["--noproxy '*'"] : []),
     ...(query.verifyTls ? [] : ['-k']),
     ...(query.followRedirects ? ['-L'] : []),
     `-m ${seconds(query)}`,
@@ -34,14 +40,16 @@ function byCurl(query: HttpQuery): string {
   return `echo curl; ${curl(config, flags.join(' '))}${curlFiles(query)}`;
 }
 
-function byWget(query: HttpQuery): string {
+/** `output` is a shell word. The headers go to stderr. */
+export function byWget(query: HttpQuery, output = '-'): string {
   const flags = [
     '-nv',
     '-S',
-    '-O -',
+    `-O ${output}`,
     '-t 1',
     `-T ${seconds(query)}`,
     '--content-on-error',
+    ...(query.direct ? ['--no-proxy'] : []),
     ...(query.method === 'HEAD' ? ['--method=HEAD'] : []),
     ...(query.verifyTls ? [] : ['--no-check-certificate']),
     ...(query.followRedirects ? [] : ['--max-redirect=0']),

@@ -1,3 +1,4 @@
+import { once } from '../../core/memo.ts';
 import type { SystemFact, SystemPart, SystemQuery } from '../observation.ts';
 import { distributionFacts } from '../system/distribution.ts';
 import { gatheredFrom } from '../system/gathered.ts';
@@ -18,7 +19,24 @@ export function observeSystem(query: SystemQuery): Part {
   }));
 }
 
-/** Returns the facts under their `ansible_facts` names. Facts about Python are missing. */
+/** The output of a host that has everything on which the existence of a fact depends, and no interface. */
+const richestOutput = [
+  [
+    '/etc/os-release:ID=rhel',
+    '/etc/redhat-release:Red Hat release 9.0',
+    ...['dsa', 'ecdsa', 'ed25519', 'rsa'].map((kind) => `/etc/ssh/ssh_host_${kind}_key.pub:type key`),
+  ].join('\n'),
+  'machine\nx86_64',
+  'python\n3 0 0 final 0 cpython 1 python3',
+  'systemd\nsystemd 1\n',
+].join('\0');
+
+/** Returns the names of the facts that a host can have, besides those of its interfaces. */
+export const systemFactNames = once(() =>
+  Object.keys(systemFacts(Buffer.from(richestOutput), ['hardware', 'network'])),
+);
+
+/** Returns the facts under their `ansible_facts` names. */
 function systemFacts(output: Uint8Array, parts: readonly SystemPart[]): SystemFact {
   const from = gatheredFrom(output);
   const machine = from.section('machine').trim();

@@ -183,7 +183,11 @@ export function setAttributesEffect(facts: Facts, change: SetAttributes): PathEf
     return dress === undefined ? undefined : redressed(old, dress);
   };
   const heirs = heirsOf(facts, change, rule);
-  const below: FileRule = (query, old) => (old.exists && change.recursive ? rule(query, old) : heirs(query, old));
+  const below: FileRule = (query, old) => {
+    if (!old.exists || !change.recursive) return heirs(query, old);
+    // A link in the tree may get the attributes itself, whatever `follow` says.
+    return old.type === 'link' && change.follow ? undefined : rule(query, old);
+  };
   return { path: change.path, relists: false, same: rule, below };
 }
 

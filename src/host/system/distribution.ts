@@ -58,8 +58,32 @@ export function distributionFacts(from: Gathered): JsonObject {
       : { distribution_minor_version: minor }),
     distribution_release: codename(from, id, release),
     os_family: families.find(([, ids]) => ids.test(id))?.[0] ?? familyLike(release.get('ID_LIKE') ?? '') ?? name,
+    ...fileFacts(from, id),
     lsb: lsbFacts(from, release, name),
   };
+}
+
+/** Returns the file by which Ansible recognizes the distribution, and its name for that kind of file. */
+function fileFacts(from: Gathered, id: string): JsonObject {
+  const has = (path: string, text = ''): boolean => from.lines(path).some((line) => line.includes(text));
+  const facts = (path: string, variety: string, search?: string): JsonObject => ({
+    distribution_file_path: path,
+    distribution_file_variety: variety,
+    distribution_file_parsed: true,
+    ...(search !== undefined && has(path, search) ? { distribution_file_search_string: search } : {}),
+  });
+  if (has('/etc/oracle-release')) return facts('/etc/oracle-release', 'OracleLinux', 'Oracle Linux');
+  if (has('/etc/centos-release', 'CentOS Stream')) return facts('/etc/centos-release', 'CentOS');
+  if (has('/etc/redhat-release')) return facts('/etc/redhat-release', 'RedHat', 'Red Hat');
+  if (has('/etc/alpine-release')) return facts('/etc/alpine-release', 'Alpine');
+  const own: Readonly<Record<string, string>> = {
+    amzn: 'Amazon',
+    flatcar: 'Flatcar',
+    Suse: 'SUSE',
+    Debian: 'Debian',
+    Archlinux: 'Archlinux',
+  };
+  return facts('/etc/os-release', own[id] ?? own[familyLike(id) ?? ''] ?? 'NA');
 }
 
 function familyLike(like: string): string | undefined {

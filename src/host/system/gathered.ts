@@ -9,6 +9,8 @@ export interface Gathered {
   readonly first: (path: string) => string | undefined;
   /** Returns the paths with this prefix, in the order of the output. */
   readonly paths: (prefix: string) => readonly string[];
+  /** Returns the symbolic links whose paths have this prefix, each with the last part of its target. */
+  readonly links: (prefix: string) => readonly (readonly [path: string, target: string])[];
   readonly section: (name: string) => string;
   /** Returns the sections whose names have this prefix, with the rest of each name. */
   readonly sections: (prefix: string) => readonly (readonly [rest: string, text: string])[];
@@ -34,8 +36,12 @@ export function gatheredFrom(output: Uint8Array): Gathered {
     break;
   }
   const lines = (path: string): readonly string[] => files.get(path) ?? [];
+  const links = [...(sections.get('links') ?? '').matchAll(/^l.*? (\/\S+) -> (?:\S*\/)?(\S+)$/gm)].map(
+    ([, path = '', target = '']) => [path, target] as const,
+  );
   return {
     lines,
+    links: (prefix) => links.filter(([path]) => path.startsWith(prefix)),
     first: (path) => lines(path)[0]?.trim(),
     paths: (prefix) => [...files.keys()].filter((path) => path.startsWith(prefix)),
     section: (name) => sections.get(name) ?? '',

@@ -1,5 +1,6 @@
 import type { Json, JsonObject } from '../../core/value.ts';
 import { unescapedPath } from '../path.ts';
+import { deviceFacts, uuidOf } from './devices.ts';
 import type { Gathered } from './gathered.ts';
 
 export function hardwareFacts(from: Gathered, architecture: string): JsonObject {
@@ -8,7 +9,8 @@ export function hardwareFacts(from: Gathered, architecture: string): JsonObject 
     ...memoryFacts(from),
     ...productFacts(from),
     mounts: mountFacts(from),
-    devices: deviceFacts(from),
+    ...deviceFacts(from),
+    flags: from.section('flags').split(':')[1]?.trim().split(' ') ?? [],
     uptime_seconds: Math.floor(Number((from.first('/proc/uptime') ?? '0').split(' ')[0])),
   };
 }
@@ -98,11 +100,20 @@ const firmware = [
   'product_version',
 ] as const;
 
+/** The types of enclosure by their numbers in SMBIOS (DSP0134, section 7.4.1), as Ansible spells them. */
+const chassisTypes = [
+  'Unknown,Other,Unknown,Desktop,Low Profile Desktop,Pizza Box,Mini Tower,Tower,Portable,Laptop,Notebook,Hand Held',
+  'Docking Station,All In One,Sub Notebook,Space-saving,Lunch Box,Main Server Chassis,Expansion Chassis,Sub Chassis',
+  'Bus Expansion Chassis,Peripheral Chassis,RAID Chassis,Rack Mount Chassis,Sealed-case PC,Multi-system,CompactPCI',
+  'AdvancedTCA,Blade,Blade Enclosure,Tablet,Convertible,Detachable,IoT Gateway,Embedded PC,Mini PC,Stick PC',
+].flatMap((line) => line.split(','));
+
 function productFacts(from: Gathered): JsonObject {
   const read = (name: string): string => from.first(`/sys/class/dmi/id/${name}`) || 'NA';
   return {
     ...Object.fromEntries(firmware.map((name) => [name, read(name)])),
     system_vendor: read('sys_vendor'),
+    form_factor: chassisTypes[Number(read('chassis_type'))] ?? 'NA',
   };
 }
 
@@ -134,6 +145,7 @@ function mountFacts(from: Gathered): readonly Json[] {
         options,
         dump: Number(dump),
         passno: Number(passno),
+        uuid: uuidOf(from, device) ?? 'N/A',
         ...(sizes === undefined ? {} : sizeFacts(sizes)),
       },
     ];
@@ -152,44 +164,6 @@ function sizeFacts([size = 0, blocks = 0, , available = 0, inodes = 0, freeInode
     inode_available: freeInodes,
     inode_used: inodes - freeInodes,
   };
-}
-
-/** Sizes in sysfs are in sectors of 512 bytes. */
-function deviceFacts(from: Gathered): JsonObject {
-  const names = from.paths('/sys/block/').flatMap((path) => /^\/sys\/block\/([^/]+)\/size$/.exec(path)?.[1] ?? []);
-  return Object.fromEntries(
-    names.map((name) => {
-      const base = `/sys/block/${name}`;
-      const sectors = from.first(`${base}/size`) ?? '0';
-      const partitions = from
-        .paths(`${base}/`)
-        .flatMap((path) => /^\/sys\/block\/[^/]+\/([^/]+)\/start$/.exec(path)?.[1] ?? []);
-      return [
-        name,
-        {
-          model: from.first(`${base}/device/model`) ?? null,
-          vendor: from.first(`${base}/device/vendor`) ?? null,
-          removable: from.first(`${base}/removable`) ?? '0',
-          rotational: from.first(`${base}/queue/rotational`) ?? '0',
-          sectors: Number(sectors),
-          sectorsize: from.first(`${base}/queue/hw_sector_size`) ?? '512',
-          size: human(Number(sectors) * 512),
-          partitions: Object.fromEntries(partitions.map((one) => [one, partitionFacts(from, `${base}/${one}`)])),
-        },
-      ];
-    }),
-  );
-}
-
-function partitionFacts(from: Gathered, base: string): JsonObject {
-  const sectors = from.first(`${base}/size`) ?? '0';
-  return { start: from.first(`${base}/start`) ?? '0', sectors, sectorsize: 512, size: human(Number(sectors) * 512) };
-}
-
-function human(bytes: number): string {
-  const units = ['Bytes', 'KB', 'MB', 'GB', 'TB', 'PB'];
-  const power = Math.min(units.length - 1, bytes < 1024 ? 0 : Math.floor(Math.log2(bytes) / 10));
-  return `${(bytes / 1024 ** power).toFixed(2)} ${units[power] ?? ''}`;
 }
 
 export function loadFacts(from: Gathered): JsonObject {

@@ -27,9 +27,14 @@ export function networkFacts(from: Gathered): JsonObject {
     ...Object.fromEntries([...interfaces].map(([name, fields]) => [name.replace(/[:-]/g, '_'), fields])),
     default_ipv4: defaultRoute(from.section('route4'), v4, interfaces),
     default_ipv6: defaultRoute(from.section('route6'), v6, interfaces),
+    locally_reachable_ips: { ipv4: reachable(from.section('reachable4')), ipv6: reachable(from.section('reachable6')) },
     all_ipv4_addresses: v4.map((one) => one.address).filter((one) => !one.startsWith('127.')),
     all_ipv6_addresses: v6.map((one) => one.address).filter((one) => one !== '::1'),
   };
+}
+
+function reachable(routes: string): readonly string[] {
+  return [...new Set([...routes.matchAll(/^local (\S+)/gm)].map(([, address = '']) => address))];
 }
 
 function devicesIn(from: Gathered): readonly string[] {
@@ -54,8 +59,12 @@ function deviceFields(from: Gathered, name: string): Fields {
     .section('markers')
     .split('\n')
     .flatMap((path) => (path.startsWith(`/sys/class/net/${name}/brif/`) ? [path.split('/').at(-1) ?? ''] : []));
+  const links = new Map(from.links(`/sys/class/net/${name}/`));
+  const [pciid, module] = ['device', 'device/driver/module'].map((link) => links.get(`/sys/class/net/${name}/${link}`));
   return {
     device: name,
+    ...(pciid === undefined ? {} : { pciid }),
+    ...(module === undefined ? {} : { module }),
     ...(mac === undefined || mac === '' || mac === '00:00:00:00:00:00' ? {} : { macaddress: mac }),
     mtu: Number(read('mtu') ?? 0),
     active: read('operstate') !== 'down',

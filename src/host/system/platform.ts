@@ -1,3 +1,4 @@
+import { addTo } from '../../core/lists-by-key.ts';
 import type { Json, JsonObject } from '../../core/value.ts';
 import type { Gathered } from './gathered.ts';
 
@@ -16,7 +17,10 @@ export function platformFacts(from: Gathered, machine: string): JsonObject {
     fqdn,
     domain: fqdn.split('.').slice(1).join('.'),
     machine_id: from.first('/var/lib/dbus/machine-id') ?? from.first('/etc/machine-id') ?? '',
-    cmdline: cmdline(from.first('/proc/cmdline') ?? ''),
+    ...cmdlineFacts(from.first('/proc/cmdline') ?? ''),
+    ...pythonFacts(from.section('python'), machine),
+    ...systemdFacts(from.section('systemd')),
+    ...storageNames(from),
     is_chroot: markers.has('chroot'),
     fips: from.first('/proc/sys/crypto/fips_enabled') === '1',
     selinux: selinux(from),
@@ -31,15 +35,60 @@ export function platformFacts(from: Gathered, machine: string): JsonObject {
   };
 }
 
-/** Parses the kernel command line. Values keep their quotes; the last of several equal names wins. */
-function cmdline(text: string): JsonObject {
-  const words = text.match(/(?:[^\s"']+|"[^"]*"|'[^']*')+/g) ?? [];
-  return Object.fromEntries(
-    words.map((word) => {
-      const at = word.indexOf('=');
-      return at === -1 ? [word, true] : [word.slice(0, at), word.slice(at + 1)];
-    }),
-  );
+/**
+ * Parses the kernel command line. Values keep their quotes. Of several equal names, `cmdline` has the last value, and
+ * `proc_cmdline` a list of all.
+ */
+function cmdlineFacts(text: string): JsonObject {
+  const values = new Map<string, Json[]>();
+  for (const word of text.match(/(?:[^\s"']+|"[^"]*"|'[^']*')+/g) ?? []) {
+    const at = word.indexOf('=');
+    if (at === -1) values.set(word, [true]);
+    else addTo(values, word.slice(0, at), word.slice(at + 1));
+  }
+  const facts = (pick: (all: readonly Json[]) => Json | undefined): JsonObject =>
+    Object.fromEntries([...values].map(([name, all]) => [name, pick(all) ?? null]));
+  return { cmdline: facts((all) => all.at(-1)), proc_cmdline: facts((all) => (all.length === 1 ? all[0] : all)) };
+}
+
+/** A host without Python has no facts about it. Ansible takes the width of programs from Python, too. */
+function pythonFacts(text: string, machine: string): JsonObject {
+  const found = /^(\d+) (\d+) (\d+) (\w+) (\d+) (\w+) (\d+) (.*)$/m.exec(text);
+  const [, major, minor, micro, releaselevel = '', serial, type = '', largest, executable = ''] = found ?? [];
+  const isWide = largest === undefined ? /64|s390x/.test(machine) : Number(largest) > 2 ** 32;
+  const userspace = {
+    userspace_bits: isWide ? '64' : '32',
+    ...(/^(x86_64|i[3-6]86)$/.test(machine) ? { userspace_architecture: isWide ? 'x86_64' : 'i386' } : {}),
+  };
+  if (found === null) return userspace;
+  const version = {
+    major: Number(major),
+    minor: Number(minor),
+    micro: Number(micro),
+    releaselevel,
+    serial: Number(serial),
+  };
+  return {
+    ...userspace,
+    python_version: `${major}.${minor}.${micro}`,
+    python: { executable, has_sslcontext: true, type, version, version_info: Object.values(version) },
+  };
+}
+
+function systemdFacts(text: string): JsonObject {
+  const [, version, features = ''] = /^systemd (\d+).*\n(.*)/.exec(text) ?? [];
+  return version === undefined ? {} : { systemd: { version: Number(version), features } };
+}
+
+/** Returns the names of the host in networks of storage. */
+function storageNames(from: Gathered): JsonObject {
+  const value = (path: string, pattern: RegExp): string =>
+    from.lines(path).flatMap((line) => pattern.exec(line)?.[1] ?? [])[0] ?? '';
+  return {
+    hostnqn: value('/etc/nvme/hostnqn', /^(nqn\..*)$/),
+    iscsi_iqn: value('/etc/iscsi/initiatorname.iscsi', /^InitiatorName=(.*)$/),
+    fibre_channel_wwn: from.paths('/sys/class/fc_host/').map((path) => value(path, /^0x(.*)$/)),
+  };
 }
 
 function selinux(from: Gathered): JsonObject {

@@ -1,11 +1,6 @@
 import type { JsonObject } from '../../core/value.ts';
 import type { Gathered } from './gathered.ts';
 
-interface Verdict {
-  readonly type: string;
-  readonly role: 'guest' | 'host';
-}
-
 /** Names in the firmware's data that identify a hypervisor. */
 const vendors: readonly (readonly [file: string, names: readonly string[], type: string])[] = [
   ['product_name', ['KVM', 'KVM Server', 'Bochs', 'AHV'], 'kvm'],
@@ -23,37 +18,51 @@ const vendors: readonly (readonly [file: string, names: readonly string[], type:
   ['sys_vendor', ['OpenStack Foundation'], 'openstack'],
 ];
 
-/** Checks for a container first, then for a virtual machine, then for the host of virtual machines. */
+/** The first that is found names the type: a container, then a virtual machine, then the host of virtual machines. */
 export function virtualizationFacts(from: Gathered): JsonObject {
   const markers = new Set(from.section('markers').split('\n'));
-  const found = container(from, markers) ?? machine(from, markers) ?? host(markers);
-  return { virtualization_type: found?.type ?? 'NA', virtualization_role: found?.role ?? 'NA' };
+  const containers = containersIn(from, markers);
+  const guests = [...containers, ...machinesIn(from, markers)];
+  const hosts = present([
+    [markers.has('/proc/vz') && markers.has('/proc/bc'), 'openvz'],
+    [markers.has('/sys/module/kvm') || markers.has('/dev/kvm'), 'kvm'],
+    [markers.has('/sys/module/vboxdrv'), 'virtualbox'],
+  ]);
+  return {
+    virtualization_type: guests[0] ?? hosts[0] ?? 'NA',
+    virtualization_role: guests.length > 0 ? 'guest' : hosts.length > 0 ? 'host' : 'NA',
+    virtualization_tech_guest: [...new Set([...guests, ...(containers.length > 0 ? ['container'] : [])])].sort(),
+    virtualization_tech_host: hosts,
+  };
 }
 
-function container(from: Gathered, markers: ReadonlySet<string>): Verdict | undefined {
+function present(types: readonly (readonly [isPresent: boolean, type: string])[]): readonly string[] {
+  return types.flatMap(([isPresent, type]) => (isPresent ? [type] : []));
+}
+
+function containersIn(from: Gathered, markers: ReadonlySet<string>): readonly string[] {
   const groups = from.lines('/proc/1/cgroup').join('\n');
   const own = from.section('environment');
-  const guest = (type: string): Verdict => ({ type, role: 'guest' });
-  if (/\/docker(\/|-[0-9a-f]+\.scope)/.test(groups)) return guest('docker');
-  if (/\/lxc\/|\/machine\.slice\/machine-lxc/.test(groups)) return guest('lxc');
-  if (groups.includes('/system.slice/containerd.service')) return guest('containerd');
-  if (own.includes('container=lxc')) return guest('lxc');
-  if (own.includes('container=podman')) return guest('podman');
-  if (/^container=./m.test(own)) return guest('container');
-  if (markers.has('/proc/vz')) return { type: 'openvz', role: markers.has('/proc/bc') ? 'host' : 'guest' };
-  const systemd = from.first('/run/systemd/container');
-  if (systemd !== undefined && systemd !== '') return guest(systemd);
-  return markers.has('/.dockerenv') ? guest('docker') : undefined;
+  const systemd = from.first('/run/systemd/container') ?? '';
+  return present([
+    [/\/docker(\/|-[0-9a-f]+\.scope)/.test(groups), 'docker'],
+    [/\/lxc\/|\/machine\.slice\/machine-lxc/.test(groups), 'lxc'],
+    [groups.includes('/system.slice/containerd.service'), 'containerd'],
+    [own.includes('container=lxc'), 'lxc'],
+    [own.includes('container=podman'), 'podman'],
+    [/^container=./m.test(own), 'container'],
+    [markers.has('/proc/vz') && !markers.has('/proc/bc'), 'openvz'],
+    [systemd !== '', systemd],
+    [markers.has('/.dockerenv'), 'docker'],
+  ]);
 }
 
-function machine(from: Gathered, markers: ReadonlySet<string>): Verdict | undefined {
-  if (markers.has('/proc/xen')) return { type: 'xen', role: 'guest' };
-  const vendor = vendors.find(([file, names]) => names.includes(from.first(`/sys/class/dmi/id/${file}`) ?? ''));
-  if (vendor !== undefined) return { type: vendor[2], role: 'guest' };
-  return from.section('cpu').includes('QEMU Virtual CPU') ? { type: 'kvm', role: 'guest' } : undefined;
-}
-
-function host(markers: ReadonlySet<string>): Verdict | undefined {
-  if (markers.has('/sys/module/kvm') || markers.has('/dev/kvm')) return { type: 'kvm', role: 'host' };
-  return markers.has('/sys/module/vboxdrv') ? { type: 'virtualbox', role: 'host' } : undefined;
+function machinesIn(from: Gathered, markers: ReadonlySet<string>): readonly string[] {
+  return present([
+    [markers.has('/proc/xen'), 'xen'],
+    ...vendors.map(
+      ([file, names, type]) => [names.includes(from.first(`/sys/class/dmi/id/${file}`) ?? ''), type] as const,
+    ),
+    [from.section('cpu').includes('QEMU Virtual CPU'), 'kvm'],
+  ]);
 }

@@ -1,8 +1,10 @@
+import { passwordsIn } from '../../cluster/containerd/registries.ts';
 import type { Location } from '../../core/source.ts';
 import { fromData, type Mapping, type DataObject, type Value } from '../../core/value.ts';
 import type { Answer, Deferred, Environment, Request } from '../../expr/api.ts';
 import { valueOf } from '../../expr/evaluate.ts';
 import { isModelName } from '../../vars/names.ts';
+import type { Variables } from '../../vars/term.ts';
 import { raise } from '../../vars/trail.ts';
 import type { Surroundings } from '../host-scope.ts';
 import type { Inventory } from '../model.ts';
@@ -14,6 +16,8 @@ interface Reader {
   /** Undefined in the settings of a play, which has no hosts yet. */
   readonly host: string | undefined;
   readonly answer: Environment['answer'];
+  /** Settings that win even over `-e`. When they change, `inventory` must be another object. */
+  readonly replaced?: Variables | undefined;
 }
 
 /** Returns `hlb_cluster` or `hlb_node`, and undefined for any other name. */
@@ -30,7 +34,10 @@ interface Known {
  * Creates the two variables for a run. Each is computed when a template first reads it, and again only after the inventory
  * has changed. A lookup in a setting is answered once, so that all tasks see the same value.
  */
-export function createModelVariables(outside: Omit<Surroundings, 'answer'>): ModelVariables {
+export function createModelVariables(
+  outside: Omit<Surroundings, 'answer'>,
+  onSecret?: (secret: string) => void,
+): ModelVariables {
   const states = new WeakMap<Inventory, Known>();
   const answers = new Map<string, Answer>();
   const keeping = (answer: Reader['answer']) => (request: Request) => {
@@ -39,11 +46,12 @@ export function createModelVariables(outside: Omit<Surroundings, 'answer'>): Mod
     if (found !== undefined) answers.set(key, found);
     return found;
   };
-  return (name, { inventory, host, answer }) => {
+  return (name, { inventory, host, answer, replaced }) => {
     if (!isModelName(name)) return undefined;
     const known: Known = states.get(inventory) ?? { nodes: new Map() };
     states.set(inventory, known);
-    const around: Surroundings = { ...outside, answer: keeping(answer) };
+    const extra = replaced === undefined ? outside.extra : new Map([...outside.extra, ...replaced]);
+    const around: Surroundings = { ...outside, extra, answer: keeping(answer) };
     const read = (): ClusterReading => {
       if (known.reading === undefined || known.reading.requests.some((one) => around.answer(one) !== undefined))
         known.reading = readCluster(inventory, around);
@@ -54,7 +62,9 @@ export function createModelVariables(outside: Omit<Surroundings, 'answer'>): Mod
     return (
       known.nodes.get(host) ??
       deferred(() => {
-        const node = known.nodes.get(host) ?? mappingOf(complete(read().node(host, around)).model);
+        const { model } = complete(read().node(host, around));
+        for (const password of passwordsIn(model.registries)) onSecret?.(password);
+        const node = known.nodes.get(host) ?? mappingOf(model);
         known.nodes.set(host, node);
         return node;
       })

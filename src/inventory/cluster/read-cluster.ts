@@ -215,7 +215,8 @@ function report(found: Findings, definitions: Definitions, problems: readonly Se
 
 /** Gives a problem its place in the inventory. */
 export function diagnosticOf({ code, path, message, help }: SettingProblem, definitions: Definitions): Diagnostic {
-  const place = placeOf(definitions, path);
+  // A diagnostic shows the line of its place.
+  const place = settings.get(path[0])?.secret === true ? undefined : placeOf(definitions, path);
   const at = code === 'cluster/owned-field' ? place?.key : place?.value;
   return { code, severity: 'error', message, ...(at === undefined ? {} : { at }), help };
 }

@@ -14,8 +14,8 @@ import { accessTo, namespace, probeOf } from './workload.ts';
 export interface ClusterClientOptions {
   /** The nodes on which clients run. The last one also has the clients `write` and `watch`. */
   readonly hosts: readonly string[];
-  /** The port of each node's balancer. Default: 16443. */
-  readonly lbPort?: number;
+  /** The address and port at which the nodes reach the API. Default: the balancer of each node, 127.0.0.1:16443. */
+  readonly endpoint?: string;
 }
 
 export interface ClusterClients {
@@ -32,7 +32,7 @@ const firstAnswerSeconds = 90;
  */
 export async function startClusterClients(
   lab: Pick<LabName, 'name'>,
-  { hosts, lbPort = 16443 }: ClusterClientOptions,
+  { hosts, endpoint = '127.0.0.1:16443' }: ClusterClientOptions,
   io: LabIo,
 ): Promise<ClusterClients> {
   for (const host of hosts) runningLeader(lab, host, io);
@@ -48,7 +48,7 @@ export async function startClusterClients(
     return [
       keepGroup(
         { host, name: `the host "${host}"`, owner: leader },
-        { ...common, via: 'balancer', apiOrigin: `https://127.0.0.1:${lbPort}`, writes },
+        { ...common, via: 'balancer', apiOrigin: `https://${endpoint}`, writes },
       ),
       keepGroup(
         { host, name: `the probe pod on "${host}"`, owner: probe },

@@ -133,6 +133,7 @@ export function lastingConnection({ origin, api, clock, limitMs }: Target): Last
       const used = connection();
       const stream = used.session.request({ ':path': path, ...(api && { authorization: `Bearer ${api.token}` }) });
       let status: number | undefined;
+      let body = '';
       let error: Error | undefined;
       const cancelLimit = clock.after(limitMs, () => {
         resolve(silence(limitMs));
@@ -141,11 +142,11 @@ export function lastingConnection({ origin, api, clock, limitMs }: Target): Last
       });
       stream.on('response', (headers) => (status = headers[':status']));
       stream.on('error', (one: Error) => (error = one));
-      stream.resume();
+      stream.setEncoding('utf8').on('data', (text: string) => (body += text));
       stream.on('close', () => {
         cancelLimit();
         if (stream.rstCode === constants.NGHTTP2_REFUSED_STREAM && mayMove) resolve(send(path, false));
-        else if (status !== undefined && stream.rstCode === constants.NGHTTP2_NO_ERROR) resolve({ status, body: '' });
+        else if (status !== undefined && stream.rstCode === constants.NGHTTP2_NO_ERROR) resolve({ status, body });
         else {
           // A request that waited for its connection gets the error of the connection as its cause.
           const cause = error?.cause instanceof Error ? error.cause : error;

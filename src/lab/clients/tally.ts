@@ -26,6 +26,12 @@ export function timed(text: string): string {
   return `${new Date().toISOString().slice(11, 23)} ${text}`;
 }
 
+/** An API server gives the cause of an error in the field `message` of a Status object. */
+function statusText({ status, body }: { readonly status: number; readonly body: string }): string {
+  const message = /"message":\s*"((?:[^"\\]|\\.)*)"/.exec(body)?.[1];
+  return message === undefined ? `status ${status}` : `status ${status} (${message})`;
+}
+
 export function tally(kind: ClientKind, rules: TallyRules): Tally {
   const counts = { requests: 0, refused: 0, cut: 0, failed: 0, throttled: 0, slow: 0, slowestMs: 0, missed: 0 };
   const examples = new Map<string, string>();
@@ -55,7 +61,7 @@ export function tally(kind: ClientKind, rules: TallyRules): Tally {
       }
       if (!rules.hasNetwork()) return undefined;
       const counter = 'lost' in outcome ? outcome.lost : outcome.status === 429 ? 'throttled' : 'failed';
-      note(`${counter}: ${'lost' in outcome ? outcome.why : `status ${outcome.status}`}`);
+      note(`${counter}: ${'lost' in outcome ? outcome.why : statusText(outcome)}`);
       if (!warming) add(outcome.ms, counter);
       return undefined;
     },

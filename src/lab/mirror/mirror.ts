@@ -15,6 +15,7 @@ import { supervise } from '../supervise.ts';
 import { mirrorCertificate } from './certificates.ts';
 import { registryFiles } from './registry.ts';
 import { repositoryFiles } from './repository.ts';
+import { rpmRepositoryFiles } from './rpm-repository.ts';
 import { type MirrorSettings, proxyPort } from './settings.ts';
 
 // The mirror stands in for the internet: it serves a lab's packages and images under their official names, so that playbooks
@@ -46,9 +47,11 @@ shift 3
 exec "$@"`;
 
 /** Starts the mirror of a lab as a detached process. */
-export async function startMirror({ index, versions, proxy }: LabState, files: LabFiles): Promise<ProcessId> {
+export async function startMirror({ index, versions, proxy, rhelLike }: LabState, files: LabFiles): Promise<ProcessId> {
+  const packages = new Map(versions.map((version) => [version, packagesOf(files, version)]));
   const served = {
-    ...(await repositoryFiles(new Map(versions.map((version) => [version, packagesOf(files, version)])), files.mirror)),
+    ...(await repositoryFiles(packages, files.mirror)),
+    ...(rhelLike ? await rpmRepositoryFiles(packages, files.mirror) : {}),
     ...registryFiles(['common', ...versions].flatMap((name) => storedImages(imagesOf(files, name)))),
   };
   const names = [...new Set(Object.keys(served).map((url) => url.replace(/[:/].*/, '')))];

@@ -6,6 +6,9 @@ import { architecture } from '../oci.ts';
 import { must } from '../run.ts';
 import type { ServedFiles } from './settings.ts';
 
+/** Returns the fingerprint of the key with which `repositoryFiles` has signed. Each lab has its own. */
+export const signingFingerprint = (home: string): string => readFileSync(join(home, 'fingerprint'), 'utf8');
+
 /**
  * Signs one flat apt repository for each minor version, with the layout of pkgs.k8s.io. Returns their files. See
  * https://kubernetes.io/blog/2023/08/15/pkgs-k8s-io-introduction/
@@ -23,6 +26,7 @@ export async function repositoryFiles(packages: ReadonlyMap<string, string>, hom
   try {
     if ((await gpg(['--list-secret-keys'])) === '')
       await gpg(['--passphrase', '', '--quick-generate-key', 'hlb lab packages', 'ed25519', 'sign', 'never']);
+    put(home, 'fingerprint', /^fpr:+(\w+):/m.exec(await gpg(['--with-colons', '--list-keys']))?.[1] ?? '');
     for (const minor of new Set([...packages.keys()].map(minorOf))) {
       const url = `pkgs.k8s.io/core:/stable:/${minor}/deb`;
       const folders = [...packages].filter(([version]) => minorOf(version) === minor).map(([, folder]) => folder);

@@ -18,6 +18,7 @@ const params = z
     cmd: optional(text(), 'The command with its arguments, split as a shell splits words'),
     argv: optional(list(text()), 'The command and its arguments as a list, instead of `cmd`'),
     ...commandParams,
+    executable: optional(text(), 'Has no effect, as in Ansible; use the shell module to choose a shell'),
     expand_argument_vars: withDefault(
       bool(),
       true,

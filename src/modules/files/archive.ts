@@ -3,6 +3,7 @@ import type { DataObject } from '../../core/value.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { FileQuery } from '../../host/observation.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { bool, choice, list, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -99,7 +100,7 @@ function refusalOf(look: Look, p: Params): string | undefined {
     : undefined;
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'archive',
   aliases: ['community.general.archive'],
   summary: 'Creates an archive of files on the host',
@@ -181,3 +182,5 @@ export default defineModule({
     };
   },
 });
+
+export default withFileFlags(module);

@@ -1,17 +1,35 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { directory, file } from '../../host/ask.ts';
+import type { Content } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
 import type { DirectoryQuery, FileQuery } from '../../host/observation.ts';
-import { attributeParams, attributeReturns, attributesOf, identityQueries } from '../lib/attributes.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { targetQuery } from '../lib/destination.ts';
+import { quote, quoteAll, quotePath } from '../../host/quote.ts';
+import { writeFile } from '../../module/change.ts';
+import {
+  attributeFields,
+  attributeParams,
+  attributeReturns,
+  attributesOf,
+  identityQueries,
+} from '../lib/attributes.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { targetQuery, temporaryPath, writtenQuery } from '../lib/destination.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import type { Inputs, Need } from '../../module/need.ts';
 import { bool, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
 import { refuse } from '../../module/plan.ts';
 import { unescape } from '../../python/escapes.ts';
 import { regexOf } from '../../python/regex.ts';
-import { backupFields, type FileSpec, fileFields, planFile } from '../lib/put-file.ts';
+import {
+  backupFields,
+  checksumFields,
+  type FileSpec,
+  fileFields,
+  planFile,
+  planFilled,
+  validateWords,
+} from '../lib/put-file.ts';
 
 const params = z.strictObject({
   src: required(path(), 'Directory with the fragments'),
@@ -46,6 +64,42 @@ function names(p: Params, seen: Seen): readonly string[] {
     .sort();
 }
 
+/** In bytes. Larger fragments are put together on the host, where no diff and no prediction is possible. */
+const mostInMemory = 4 * 1024 * 1024;
+
+function localFragments(p: Params, inputs: Inputs): readonly Content[] {
+  const isTaken = isFragment(p);
+  return inputs(needOf(p)).files.flatMap((one) =>
+    !one.relative.includes('/') && isTaken(one.relative) ? [one.content] : [],
+  );
+}
+
+function isLarge(p: Params, seen: Seen, inputs: Inputs): boolean {
+  if (!p.remote_src)
+    return inputs(needOf(p)).isDirectory && localFragments(p, inputs).some(({ kind }) => kind === 'handle');
+  const isTaken = isFragment(p);
+  const entries = seen.maybe(listQuery(p))?.entries.filter((entry) => isTaken(entry.path)) ?? [];
+  return entries.reduce((sum, entry) => sum + entry.file.size, 0) > mostInMemory;
+}
+
+function planOnHost(p: Params, seen: Seen, inputs: Inputs, context: Context): Plan {
+  const validate = validateWords(p.validate);
+  if (typeof validate === 'string') return refuse(validate);
+  const sent = (p.remote_src ? [] : localFragments(p, inputs)).map((content, index) =>
+    writeFile(temporaryPath(content.sha256, String(index), context), content, { mode: 0o600, quiet: true }),
+  );
+  const paths = p.remote_src ? names(p, seen).map((name) => posix.join(p.src, name)) : sent.map((one) => one.path);
+  const script = `${sent.length === 0 ? '' : `trap ${quote(`rm -f -- ${quoteAll(paths)}`)} EXIT\n`}l=
+for f in ${paths.map(quotePath).join(' ')}; do [ -f "$f" ] || continue
+[ ! "$l" ] || { [ "$(tail -c 1 <"$l" | od -An -tx1)" = ' 0a' ] || echo; printf %s ${quote(delimiterOf(p))}; } || drop
+cat <"$f" || drop; l=$f
+done >"$t"`;
+  const fill = { script, summary: `assemble ${p.src} into ${p.dest}`, backup: p.backup, follow: false };
+  const spec = { ...fill, path: p.dest, ...(validate === undefined ? {} : { validate }) };
+  const planned = planFilled(spec, attributesOf(p), seen(targetQuery(p.dest, false)), seen, context);
+  return planned.kind === 'plan' ? { ...planned, changes: [...sent, ...planned.changes] } : planned;
+}
+
 /** Returns the contents of the fragments, or a string with the reason why they cannot be read. */
 function fragments(p: Params, seen: Seen, inputs: Inputs): readonly Uint8Array[] | string {
   if (p.remote_src) {
@@ -54,14 +108,8 @@ function fragments(p: Params, seen: Seen, inputs: Inputs): readonly Uint8Array[]
       return fact.exists && fact.content !== undefined ? [fact.content] : [];
     });
   }
-  const tree = inputs(needOf(p));
-  if (!tree.isDirectory) return `Source (${p.src}) is not a directory`;
-  const isTaken = isFragment(p);
-  const taken = tree.files.filter((one) => !one.relative.includes('/') && isTaken(one.relative));
-  const parts = taken.map((one) => one.content).flatMap((one) => (one.kind === 'bytes' ? [one.bytes] : []));
-  return parts.length === taken.length
-    ? parts
-    : 'A fragment of the controller is too big; copy the directory to the host first';
+  if (!inputs(needOf(p)).isDirectory) return `Source (${p.src}) is not a directory`;
+  return localFragments(p, inputs).flatMap((one) => (one.kind === 'bytes' ? [one.bytes] : []));
 }
 
 function delimiterOf(p: Params): string {
@@ -96,7 +144,7 @@ function specOf(p: Params, parts: readonly Uint8Array[]): FileSpec {
   };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'assemble',
   aliases: ['ansible.builtin.assemble', 'ansible.legacy.assemble'],
   summary: 'Combines the fragments in a directory into one file',
@@ -113,18 +161,26 @@ export default defineModule({
   }),
   convergence: () => 'converges',
   needs: (p) => (p.remote_src ? [] : [needOf(p)]),
-  observe: (p, seen) => [
+  observe: (p, seen, inputs) => [
     targetQuery(p.dest, false),
     ...identityQueries(p),
-    ...(p.remote_src ? [listQuery(p), ...names(p, seen).map((name) => fragmentQuery(p, name))] : []),
+    ...(p.remote_src ? [listQuery(p)] : []),
+    ...(p.remote_src && !isLarge(p, seen, inputs) ? names(p, seen).map((name) => fragmentQuery(p, name)) : []),
   ],
   plan: (p, seen, inputs, context) => {
     if (p.remote_src && !seen(listQuery(p)).exists) return refuse(`Source (${p.src}) does not exist`);
+    if (isLarge(p, seen, inputs)) return planOnHost(p, seen, inputs, context);
     const parts = fragments(p, seen, inputs);
     if (typeof parts === 'string') return refuse(parts);
     return planFile(specOf(p, parts), seen(targetQuery(p.dest, false)), seen, context, undefined);
   },
-  result: (p, seen, _plan, done, inputs) => {
+  result: (p, seen, _plan, done, inputs, context) => {
+    if (isLarge(p, seen, inputs)) {
+      const written = seen.maybe(writtenQuery(p.dest, context));
+      const sums = written?.exists === true ? checksumFields(written.hashes) : {};
+      const fields = attributeFields(p, written, seen, { type: 'file' });
+      return { dest: p.dest, src: p.src, ...sums, ...fields, ...backupFields(done) };
+    }
     const parts = fragments(p, seen, inputs);
     const fact = seen.maybe(targetQuery(p.dest, false));
     if (typeof parts === 'string' || fact === undefined) return { dest: p.dest, src: p.src };
@@ -141,3 +197,5 @@ export default defineModule({
   },
   fuses: true,
 });
+
+export default withFileFlags(module);

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
 import { editBlock } from './blockinfile/block-edit.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { type Edited, type EditSpec, editFields, editQuery, planEdit } from '../lib/edit-file.ts';
 import { bool, choice, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
@@ -51,7 +52,7 @@ function edit(p: Params, old: string, seen: Seen): Edited {
   return editBlock(old, { ...p, block: p.state === 'absent' ? '' : p.block }, isNew);
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'blockinfile',
   aliases: ['ansible.builtin.blockinfile', 'ansible.legacy.blockinfile'],
   summary: 'Adds, replaces or removes a block of lines between two markers in a text file',
@@ -81,3 +82,5 @@ export default defineModule({
   },
   fuses: true,
 });
+
+export default withFileFlags(module);

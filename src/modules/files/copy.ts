@@ -14,15 +14,16 @@ import {
 } from '../lib/attributes.ts';
 import { type HostCopy, hostCopyFields, hostCopyQueries, planHostCopy } from './copy/copy-on-host.ts';
 import { planTree, treeFields, type TreeSpec, treeQueries } from './copy/copy-tree.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule } from '../../module/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../lib/destination.ts';
 import { dumpJson } from '../../python/json.ts';
 import { str } from '../../python/repr.ts';
 import { fromData, isList, isMapping } from '../../core/value.ts';
 import type { Inputs, Need } from '../../module/need.ts';
-import { bool, json, mode, optional, path, required, text, withDefault } from '../../module/params.ts';
+import { bool, json, modeOrSwitch, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { refuse } from '../../module/plan.ts';
-import { backupFields, type FileSpec, fileFields, planFile } from '../lib/put-file.ts';
+import { backupFields, checksumFields, type FileSpec, fileFields, planFile } from '../lib/put-file.ts';
 
 const params = z
   .strictObject({
@@ -38,7 +39,10 @@ const params = z
     backup: withDefault(bool(), false, 'Keep the old file beside the new one'),
     force: withDefault(bool(), true, 'Replace an existing file', { aliases: ['thirsty'] }),
     validate: optional(text(), 'Command that must accept the new file before it replaces the old one; %s is its path'),
-    directory_mode: optional(mode({ preserve: true }), 'Permission bits of the directories that are made'),
+    directory_mode: optional(
+      modeOrSwitch(),
+      'Permission bits of the directories that are made; `true` and `false` have no effect',
+    ),
     remote_src: withDefault(bool(), false, 'The source is on the host'),
     follow: withDefault(bool(), false, 'Write through a symlink at `dest` rather than replace it'),
     local_follow: withDefault(bool(), true, 'Follow symlinks in the source folder of the controller'),
@@ -72,6 +76,7 @@ const needOf = perObject((p: Params): Need & { kind: 'tree' } => ({
   src: p.src ?? '',
   ...(p.decrypt ? {} : { decrypt: false }),
   ...(p.local_follow ? {} : { followLinks: false }),
+  ...(p.checksum === undefined ? {} : { checksums: true }),
 }));
 
 /** `mode` applies only to files. */
@@ -88,8 +93,8 @@ type Work =
 interface Source {
   readonly content: Content;
   readonly mode?: number;
-  readonly sha1: string;
-  readonly md5: string;
+  readonly sha1?: string | undefined;
+  readonly md5?: string | undefined;
   readonly path?: string;
 }
 
@@ -135,7 +140,7 @@ function specOf(p: Params, source: Source, path: string): FileSpec {
   return { path, content: source.content, attributes, sourceMode: source.mode, backup, validate, follow, force };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'copy',
   aliases: ['ansible.builtin.copy', 'ansible.legacy.copy'],
   summary: 'Copies a file, a folder or given content to the host',
@@ -176,7 +181,7 @@ export default defineModule({
     if (work.kind === 'tree') return planTree(work.spec, seen, context);
     if (work.kind === 'host') return planHostCopy(work.copy, seen, context);
     if (p.checksum !== undefined && p.checksum !== work.source.sha1) {
-      return refuse(`The source has the checksum ${work.source.sha1}, expected ${p.checksum}`);
+      return refuse(`The source has the checksum ${work.source.sha1 ?? ''}, expected ${p.checksum}`);
     }
     const path = destinationPath(work.to, seen);
     const fact = seen(targetQuery(path, p.follow));
@@ -194,11 +199,12 @@ export default defineModule({
     return {
       dest: path,
       ...(work.source.path === undefined ? {} : { src: work.source.path }),
-      checksum: work.source.sha1,
-      md5sum: work.source.md5,
+      ...checksumFields(work.source),
       ...fileFields(specOf(p, work.source, path), fact, seen),
       ...backupFields(done),
     };
   },
   fuses: true,
 });
+
+export default withFileFlags(module);

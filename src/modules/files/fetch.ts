@@ -2,7 +2,8 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { file } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { defineModule } from '../../module/define.ts';
+import { type Context, defineModule } from '../../module/define.ts';
+import { largeFile } from '../../module/effect.ts';
 import { bool, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 
@@ -29,7 +30,8 @@ const params = z
 
 type Params = z.output<typeof params>;
 
-const queryOf = (p: Params): FileQuery => file(p.src, { follow: true, hashes: ['sha256', 'sha1', 'md5'] });
+const queryOf = (p: Params, { unread }: Context): FileQuery =>
+  file(p.src, { follow: true, hashes: unread === true ? ['sha256'] : ['sha256', 'sha1', 'md5'] });
 
 function localPath(p: Params, host: string): string {
   if (!p.flat) return posix.join(p.dest, host, p.src.replace(/^~/, ''));
@@ -50,9 +52,9 @@ export default defineModule({
     md5sum: z.string().optional().meta({ description: 'MD5 of the file' }),
   }),
   convergence: () => 'reads',
-  observe: (p) => [queryOf(p)],
+  observe: (p, _seen, _inputs, context) => [queryOf(p, context)],
   plan: (p, seen, _inputs, context) => {
-    const fact = seen(queryOf(p));
+    const fact = seen(queryOf(p, context));
     if (!fact.exists) {
       const reason = `the remote file does not exist, not transferring: ${p.src}`;
       return p.fail_on_missing ? refuse(reason) : plan([], { why: reason });
@@ -74,6 +76,7 @@ export default defineModule({
           remotePath: p.src,
           localPath: to,
           sha256,
+          ...(fact.size > largeFile ? { isLarge: true } : {}),
           ...(p.validate_checksum ? {} : { mayChange: true }),
         },
       ],
@@ -81,10 +84,11 @@ export default defineModule({
     });
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
-    const fact = seen(queryOf(p));
+    const fact = seen(queryOf(p, context));
     if (!fact.exists) return { file: p.src, msg: 'the remote file does not exist, not transferring, ignored' };
     if (fact.type !== 'file') return { file: p.src };
-    const { sha1 = '', md5 = '' } = fact.hashes;
-    return { dest: localPath(p, context.host), file: p.src, checksum: sha1, remote_checksum: sha1, md5sum: md5 };
+    const { sha1, md5 } = fact.hashes;
+    const sums = sha1 === undefined ? {} : { checksum: sha1, remote_checksum: sha1, md5sum: md5 ?? '' };
+    return { dest: localPath(p, context.host), file: p.src, ...sums };
   },
 });

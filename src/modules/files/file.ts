@@ -11,6 +11,7 @@ import {
   isEmpty,
 } from '../lib/attributes.ts';
 import { removePath } from '../../module/change.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { hardLinkQueries, linkQueries, planHardLink, planLink } from './file/link.ts';
 import { directoryQueries, planDirectory } from './file/make-directory.ts';
@@ -175,7 +176,7 @@ function resultOf(p: Params, seen: Seen) {
   };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'file',
   aliases: ['ansible.builtin.file', 'ansible.legacy.file'],
   summary: 'Creates and removes files, directories and links, and sets their attributes',
@@ -213,3 +214,5 @@ export default defineModule({
   result: (p, seen) => resultOf(withHome(p, seen), seen),
   fuses: true,
 });
+
+export default withFileFlags(module);

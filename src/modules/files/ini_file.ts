@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { type Edited, editableText, editQuery, type EditSpec, planEdit } from '../lib/edit-file.ts';
 import {
@@ -238,7 +239,7 @@ function planIni(p: Params, seen: Seen, context: Context): Plan {
   };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'ini_file',
   aliases: ['community.general.ini_file'],
   summary: 'Sets or removes an option of an INI file',
@@ -264,3 +265,5 @@ export default defineModule({
   },
   fuses: true,
 });
+
+export default withFileFlags(module);

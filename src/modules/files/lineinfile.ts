@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule } from '../../module/define.ts';
 import { type EditSpec, editFields, editQuery, planEdit } from '../lib/edit-file.ts';
 import { editLine } from './lineinfile/line-edit.ts';
@@ -54,7 +55,7 @@ function specOf(p: Params): EditSpec {
   return { path, attributes, backup, validate, create, calledWhenMissing: 'Destination' };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'lineinfile',
   aliases: ['ansible.builtin.lineinfile', 'ansible.legacy.lineinfile'],
   summary: 'Adds, replaces or removes a line of a text file',
@@ -81,3 +82,5 @@ export default defineModule({
   },
   fuses: true,
 });
+
+export default withFileFlags(module);

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule } from '../../module/define.ts';
 import { type EditSpec, editFields, editQuery, planEdit } from '../lib/edit-file.ts';
 import { bool, choice, depends, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
@@ -32,7 +33,7 @@ function specOf(p: Params): EditSpec {
   return { path: p.path, attributes, backup: p.backup, validate: p.validate, create: false };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'replace',
   aliases: ['ansible.builtin.replace', 'ansible.legacy.replace'],
   summary: 'Replaces every match of a pattern in a text file',
@@ -55,3 +56,5 @@ export default defineModule({
   }),
   fuses: true,
 });
+
+export default withFileFlags(module);

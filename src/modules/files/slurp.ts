@@ -33,7 +33,9 @@ export default defineModule({
     if (fact.content === undefined) {
       const tooBig = fact.type === 'file' && fact.size > sizeLimit;
       return refuse(
-        tooBig ? `"${p.src}" has ${fact.size} bytes, more than ${sizeLimit}` : `file is not readable: ${p.src}`,
+        tooBig
+          ? `"${p.src}" has ${fact.size} bytes, more than ${sizeLimit}; use fetch`
+          : `file is not readable: ${p.src}`,
       );
     }
     return plan([], { why: 'reading changes nothing' });

@@ -11,6 +11,7 @@ import { plan, refuse } from '../../module/plan.ts';
 import { leftOutBy, type TreeFilter } from '../../module/tree-filter.ts';
 import { mirrorChanges, mirrorQueries, type MirrorSpec } from './synchronize/mirror.ts';
 import { type Mirroring, withOptions } from './synchronize/options.ts';
+import { planPull, pullQueries, type PullSpec } from './synchronize/pull.ts';
 
 const byArchive = 'as `archive` when left out';
 const unused = 'Accepted for compatibility; hlb uses its own connection, and no rsync';
@@ -22,7 +23,11 @@ const params = z
       path(),
       'Destination on the host; in an existing directory, a file, or a folder without a slash at the end, keeps its name',
     ),
-    mode: withDefault(choice(['push', 'pull']), 'push', 'Only `push`, to the host; use fetch for the other way'),
+    mode: withDefault(
+      choice(['push', 'pull']),
+      'push',
+      '`pull` mirrors the other way: `src` lies on the host, and `dest` on the controller',
+    ),
     archive: withDefault(bool(), true, 'Switches on `recursive`, `links`, `perms`, `times`, `owner` and `group`'),
     recursive: optional(bool(), `Include subfolders; ${byArchive}`),
     links: optional(bool(), `Copy links as links; ${byArchive}`),
@@ -55,8 +60,6 @@ const params = z
   .superRefine((p, context) => {
     const issue = (field: string, message: string): void =>
       context.addIssue({ code: 'custom', message, path: [field] });
-    if (p.mode === 'pull')
-      issue('mode', 'hlb does not pull; use the fetch module, which brings files to the controller');
     for (const field of ['src', 'dest'] as const) {
       if (/^[^/]*:/.test(p[field]))
         issue(field, 'Expected a path, found another host; hlb copies to the host of the play');
@@ -119,6 +122,8 @@ function needOf(p: Params): Need & { kind: 'tree' } {
   };
 }
 
+const pullOf = (p: Params): PullSpec => ({ src: p.src, dest: p.dest, how: knownMirroring(p), filter: filterOf(p) });
+
 const directoryOf = (p: Params): string => p.dest.replace(/(.)\/+$/, '$1');
 const destQuery = (p: Params): FileQuery => file(directoryOf(p), { follow: true });
 
@@ -157,7 +162,7 @@ function madeFirst(p: Params, { root, how }: MirrorSpec, seen: Seen): readonly C
 export default defineModule({
   name: 'synchronize',
   aliases: ['ansible.posix.synchronize'],
-  summary: 'Mirrors a file or folder from the controller to the host, like rsync, which it does not need',
+  summary: 'Mirrors a file or folder from the controller to the host or back, like rsync, which it does not need',
   examples: [
     'synchronize:\n  src: site/\n  dest: /var/www/site\n  delete: true\n  rsync_opts:\n    - "--exclude=.git"',
     'synchronize:\n  src: manifests\n  dest: /srv\n  owner: false\n  group: false',
@@ -167,15 +172,17 @@ export default defineModule({
     rc: z.int().meta({ description: 'Always 0, since a failed task has no result' }),
     stdout_lines: z
       .array(z.string())
-      .meta({ description: 'Paths on the host that were created or updated; removed ones have the prefix "deleting"' }),
+      .meta({ description: 'Paths that were created or updated; removed ones have the prefix "deleting"' }),
   }),
-  convergence: () => 'converges',
-  needs: (p) => [needOf(p)],
+  convergence: (p) => (p.mode === 'pull' ? 'reads' : 'converges'),
+  needs: (p) => (p.mode === 'pull' ? [] : [needOf(p)]),
   observe: (p, seen, inputs): readonly Observation[] => {
+    if (p.mode === 'pull') return pullQueries(pullOf(p), seen);
     const spec = specOf(p, seen, inputs);
     return [destQuery(p), ...(spec === undefined ? [] : mirrorQueries(spec))];
   },
-  plan: (p, seen, inputs) => {
+  plan: (p, seen, inputs, context) => {
+    if (p.mode === 'pull') return planPull(pullOf(p), seen, context);
     seen(destQuery(p));
     const spec = specOf(p, seen, inputs);
     if (spec === undefined) throw new Error('The destination was not looked at');

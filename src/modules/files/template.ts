@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { perObject } from '../../core/memo.ts';
 import { attributeParamsOfCopies, attributeReturns, attributesOf, identityQueries } from '../lib/attributes.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../lib/destination.ts';
 import type { Inputs, Need, TemplateOptions } from '../../module/need.ts';
@@ -79,7 +80,7 @@ function specOf(p: Params, inputs: Inputs, seen: Seen): FileSpec {
   return { path, content, attributes, sourceMode: mode, backup, validate, follow, force };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'template',
   aliases: ['ansible.builtin.template', 'ansible.legacy.template'],
   summary: 'Renders a template into a file on the host',
@@ -119,3 +120,5 @@ export default defineModule({
   },
   fuses: true,
 });
+
+export default withFileFlags(module);

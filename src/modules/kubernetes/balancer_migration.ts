@@ -3,12 +3,14 @@ import {
   type Balancer,
   BalancerMigration,
   balancerMigration,
+  leftoversFor,
   type NodePlacement,
   nodePlacements,
 } from '../../cluster/balancer-migration.ts';
 import { defaultPlace } from '../../ha/balancer-place.ts';
-import { file } from '../../host/ask.ts';
-import { defineModule } from '../../module/define.ts';
+import { standIn } from '../../ha/stand-in.ts';
+import { file, unit } from '../../host/ask.ts';
+import { defineModule, type Seen } from '../../module/define.ts';
 import { manifestsDirectory } from '../../module/kubernetes.ts';
 import { filledText, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -29,6 +31,13 @@ const manifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`, { hashes
 
 const placementOf = (p: Params): NodePlacement | undefined => nodePlacements.find((one) => one === p.placement);
 
+const standInUnit = unit(standIn.name);
+const leftovers = (p: Params) => leftoversFor[placementOf(p) ?? 'static_pod'].map((path) => file(path));
+
+/** Returns whether an interrupted run has left a stand-in, or files of the old balancer. */
+const isUnfinished = (p: Params, seen: Seen): boolean =>
+  seen(standInUnit).activeState !== 'inactive' || leftovers(p).some((query) => seen(query).exists);
+
 export default defineModule({
   name: 'balancer_migration',
   summary: "Compares a node's balancer with the inventory, and reports the steps that replace it",
@@ -39,19 +48,29 @@ export default defineModule({
   returns: BalancerMigration,
   convergence: () => 'reads',
   needs: (p) => [manifestTemplate(p.template)],
-  observe: () => [manifest],
+  observe: (p) => [manifest, standInUnit, ...leftovers(p)],
   plan: (p) => {
     if (placementOf(p) === undefined) {
-      return refuse(`"lb_placement" is ${p.placement}, but a running cluster can move only to static_pod or service`, {
-        help: 'Set "lb_placement" to one of these. Other placements need a new cluster',
-      });
+      return refuse(
+        `"lb_placement" is ${p.placement}, but this playbook replaces only balancers that run as static_pod or service`,
+        {
+          help: 'move-endpoint.yml moves a cluster to the other placements',
+        },
+      );
     }
     if (p.state.joined && p.state.endpoint === '') {
       return refuse('The node has joined, but its kubeconfigs name no server, so the port in use is unknown', {
         help: 'Repair /etc/kubernetes/kubelet.conf, then run this again',
       });
     }
-    return plan([], { why: 'comparing changes nothing' });
+    const moves = p.state.joined && p.state.endpoint !== p.endpoint;
+    const uses = `The node reaches the API at ${p.state.endpoint}, and the inventory says ${p.endpoint}`;
+    if (moves && p.state.balancer === '')
+      return refuse(`${uses}. It has no balancer to replace`, { help: 'Run move-endpoint.yml' });
+    return plan([], {
+      why: 'comparing changes nothing',
+      warnings: moves ? [`${uses}. Run move-endpoint.yml next`] : [],
+    });
   },
   result: (p, seen, _plan, _done, inputs) => {
     const placement = placementOf(p);
@@ -63,6 +82,12 @@ export default defineModule({
       manifest: current.exists ? current.hashes.sha256 : undefined,
     };
     const next = placement === 'static_pod' ? inputs(manifestTemplate(p.template)).content.sha256 : undefined;
-    return balancerMigration(running, { placement, endpoint: p.endpoint, manifest: next });
+    const steps = balancerMigration(
+      running,
+      { placement, endpoint: p.endpoint, manifest: next },
+      isUnfinished(p, seen),
+    );
+    // A new host gets its balancer when it joins, and may have no container runtime so far.
+    return p.state.joined || current.exists ? steps : { ...steps, due: false };
   },
 });

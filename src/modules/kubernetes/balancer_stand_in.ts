@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { configName, layoutOf, podLayout, socketName } from '../../ha/layout.ts';
-import { standIn, standInConfig } from '../../ha/stand-in.ts';
-import { command, file, http, silence, unit, wait } from '../../host/ask.ts';
+import { standIn, standInBeside, standInConfig } from '../../ha/stand-in.ts';
+import { command, file, http, port, silence, unit, wait } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { Condition } from '../../host/condition.ts';
 import { contentOf } from '../../host/content.ts';
 import { run, writeFile } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, choice, filledText, optional, required, withDefault } from '../../module/params.ts';
+import { choice, filledText, optional, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 
 const params = z
@@ -19,11 +19,6 @@ const params = z
     ),
     image: optional(filledText(), 'With `started`: the image of haproxy, which must be on the host'),
     placement: withDefault(choice(['static_pod', 'service']), 'static_pod', 'How the balancer runs now'),
-    allow_gap: withDefault(
-      bool(),
-      false,
-      'Continue without a stand-in if the balancer has no socket through which it can hand over its listener',
-    ),
   })
   .refine((p) => p.state === 'stopped' || p.image !== undefined, {
     error: '"state: started" needs the image of haproxy',
@@ -56,15 +51,25 @@ const configQuery = (p: Params) =>
   file(`${layoutOf(p.placement).directory}/${configName}`, { contentLimit: 256 * 1024 });
 
 const successorSeconds = 120;
+/** A balancer that hlb did not write may answer /healthz on the same port. */
+const successorServes: Condition = {
+  kind: 'http',
+  url: `http://127.0.0.1:${defaultPlace.healthPort}/hlb-servers`,
+  statuses: [200],
+  search: '^[1-9][0-9]* ',
+  verifyTls: false,
+  timeoutMs: 3000,
+};
 /** In check mode, looks only once, because the task that starts the new balancer has not run. */
 const successorQuery = ({ check }: Pick<Context, 'check'>) =>
-  wait(hasLiveServer(defaultPlace.healthPort), { timeoutMs: check ? 0 : successorSeconds * 1000 });
+  wait(successorServes, { timeoutMs: check ? 0 : successorSeconds * 1000 });
 
 /** systemctl exits with 5 if the unit is not loaded, and a transient unit is unloaded as soon as it ends. */
 const stopUnit = (...flags: readonly string[]): Change =>
   run(['systemctl', 'stop', ...flags, standIn.name], { allowed: [0, 5] });
 
-function startUnit({ placement, image = '' }: Params): Change {
+/** With `rule`, the stand-in has a port of its own, and the rule ends with its unit: before it stops, or after it has crashed. */
+function startUnit({ placement, image = '' }: Params, rule: readonly string[] | undefined): Change {
   const { directory, inside } = layoutOf(placement);
   const systemdRun = ['systemd-run', '--quiet', '--collect', `--unit=${standIn.name}`];
   const softStop = ['--property=KillSignal=SIGUSR1', '--property=TimeoutStopSec=40'];
@@ -73,33 +78,62 @@ function startUnit({ placement, image = '' }: Params): Change {
     `type=bind,src=${directory},dst=${inside},options=rbind:ro`,
     `type=bind,src=${socketDirectory},dst=${socketDirectory},options=rbind:rw`,
   ].flatMap((mount) => ['--mount', mount]);
-  const haproxy = ['haproxy', '-W', '-db', '-x', balancerSocket, '-f', `${inside}/${standIn.configName}`];
-  return run([...systemdRun, ...softStop, ...ctr, ...mounts, image, standIn.name, ...haproxy], {
-    summary: 'start a stand-in, which takes over the listener of the balancer',
+  const handOver = rule === undefined ? ['-x', balancerSocket] : [];
+  const ending = (rule === undefined ? [] : ['ExecStop', 'ExecStopPost']).map(
+    (when) => `--property=${when}=-iptables -w -D ${rule?.join(' ')}`,
+  );
+  const haproxy = ['haproxy', '-W', '-db', ...handOver, '-f', `${inside}/${standIn.configName}`];
+  return run([...systemdRun, ...softStop, ...ending, ...ctr, ...mounts, image, standIn.name, ...haproxy], {
+    summary: `start a stand-in, which ${rule === undefined ? 'takes over the listener of' : 'listens beside'} the balancer`,
   });
 }
 
+const redirecting = (rule: readonly string[]): Change =>
+  run(['iptables', '-w', '-I', ...rule], { summary: 'send new connections to the stand-in' });
+
+/** Returns the rule for a stand-in that an earlier run has started beside a balancer that still has no socket. */
+function earlierRule(p: Params, seen: Seen): readonly string[] | undefined {
+  const config = seen.maybe(configQuery(p));
+  if (seen.maybe(standInHealth)?.status !== 200 || seen.maybe(listening)?.code !== 1 || !config?.exists)
+    return undefined;
+  return standInBeside(new TextDecoder().decode(config.content)).rule;
+}
+
+const besideQuery = port(standIn.port);
+/** Some versions of iptables print the rule that they have found. */
+const ruleQuery = (rule: readonly string[]) =>
+  command(['iptables', '-w', '-C', ...rule], {
+    answers: [
+      { code: 0, says: silence },
+      { code: 0, says: 'DNAT' },
+      { code: 1, says: 'Bad rule|No chain/target/match' },
+    ],
+  });
+
 function start(p: Params, seen: Seen): Plan {
+  const rule = earlierRule(p, seen);
+  if (rule !== undefined && seen(besideQuery).listeners.length > 0 && seen(ruleQuery(rule)).code !== 0)
+    return plan([redirecting(rule)]);
   if (seen(standInHealth).status === 200) return plan([], { why: 'the stand-in of an earlier run still serves' });
-  if (seen(listening).code !== 0) {
-    if (p.allow_gap) return plan([], { why: 'the balancer cannot hand over its listener' });
-    return refuse(`The balancer does not listen on ${balancerSocket}, so it cannot hand over its listener`, {
-      help: 'Check with "hlb status" that it runs. migrate-balancers.yml replaces a balancer that has no such socket',
-    });
-  }
   const config = seen(configQuery(p));
   if (!config.exists || config.content === undefined) {
     return refuse(`A stand-in needs the configuration of the balancer, but "${configQuery(p).path}" is missing`, {
       help: 'Run update-backends.yml, which writes it',
     });
   }
-  const text = standInConfig(new TextDecoder().decode(config.content));
+  const current = new TextDecoder().decode(config.content);
+  const beside = seen(listening).code === 0 ? undefined : standInBeside(current);
+  const text = beside?.config ?? standInConfig(current);
   return plan([
     writeFile(`${layoutOf(p.placement).directory}/${standIn.configName}`, contentOf(text), { mode: 0o644 }),
     stopUnit(),
     // The stand-in runs as the user of the image (99). The socket of a service belongs to root.
-    run(['chown', '99', socketDirectory, balancerSocket]),
-    startUnit(p),
+    run(
+      beside === undefined
+        ? ['chown', '99', socketDirectory, balancerSocket]
+        : ['install', '--directory', '--owner=99', socketDirectory],
+    ),
+    startUnit(p, beside?.rule),
     {
       kind: 'wait-until',
       until: hasLiveServer(standIn.healthPort),
@@ -108,6 +142,7 @@ function start(p: Params, seen: Seen): Plan {
       intervalMs: 500,
       onTimeout: ['journalctl', '--unit', standIn.name, '--lines', '10', '--no-pager'],
     },
+    ...(beside === undefined ? [] : [redirecting(beside.rule)]),
   ]);
 }
 
@@ -138,10 +173,11 @@ export default defineModule({
   params,
   returns: z.object({}),
   convergence: () => 'converges',
-  observe: (p, _seen, _inputs, context) =>
-    p.state === 'started'
-      ? [standInHealth, listening, configQuery(p)]
-      : [successorQuery(context), standInUnit, standInSocket],
+  observe: (p, seen, _inputs, context) => {
+    if (p.state === 'stopped') return [successorQuery(context), standInUnit, standInSocket];
+    const rule = earlierRule(p, seen);
+    return [standInHealth, listening, configQuery(p), ...(rule === undefined ? [] : [besideQuery, ruleQuery(rule)])];
+  },
   plan: (p, seen, _inputs, context) => (p.state === 'started' ? start(p, seen) : stop(seen, context)),
   result: () => ({}),
   disrupts: () => ['nothing'],

@@ -1,8 +1,11 @@
 import { z } from 'zod';
+import { unlistedName } from '../../cluster/endpoint/node.ts';
+import { withAdopted } from '../../cluster/kubeadm-config/adopted.ts';
 import { type ClusterTarget, type Comparison, changesOf, editsOf } from '../../cluster/kubeadm-config/comparison.ts';
 import { hasAddOn, kubeadmInput, rejection } from '../../cluster/kubeadm-config/documents.ts';
 import { titleOf } from '../../cluster/kubeadm-config/describe.ts';
 import { documentIn, recordIn, recordText } from '../../cluster/kubeadm-config/fields.ts';
+import { filesOfOperator } from '../../cluster/kubeadm-config/needed-files.ts';
 import {
   ConfigMap,
   compareStored,
@@ -12,6 +15,7 @@ import {
   storedFields,
   Workload,
 } from '../../cluster/kubeadm-config/stored.ts';
+import { findingsOf } from '../../cluster/rules/finding.ts';
 import { type Compared, settingsObstacles } from '../../cluster/rules/settings.ts';
 import { versionIn } from '../../cluster/versions.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -29,6 +33,8 @@ import {
   findingsField,
   findingsFor,
   kubeadmVersion,
+  offeredField,
+  offeredIn,
   rejected,
   renderQuery,
   rollbackMessage,
@@ -38,8 +44,9 @@ import {
   sourcesOf,
   withKubeadmInput,
 } from '../lib/kubeadm-render.ts';
+import { inSystem, kubeProxyPods, readyProxyNodes } from '../lib/kube-proxy.ts';
 import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
-import { coreDnsReconfigured, inSystem, kubeProxyReconfigured } from './cluster_config/add-ons.ts';
+import { coreDnsReconfigured, kubeProxyReconfigured } from './cluster_config/add-ons.ts';
 
 const params = z.strictObject({
   state: required(
@@ -58,25 +65,6 @@ const get = (kind: string, name: string) =>
 const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', recordName].map((name) => get('configmap', name));
 const workloadOf = (addOn: 'kube-proxy' | 'coredns') => get(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
 const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
-/** The pod of a node that is switched off is not ready. It reads the ConfigMap when the node is back. */
-const proxyNodes = kubectlQuery(adminKubeconfig, [
-  ...inSystem,
-  'get',
-  'pods',
-  '-l',
-  'k8s-app=kube-proxy',
-  '-o',
-  'json',
-]);
-const ProxyPods = z.object({
-  items: z.array(
-    z.object({
-      spec: z.object({ nodeName: z.string().optional() }),
-      status: z.object({ conditions: z.array(z.object({ type: z.string(), status: z.string() })).default([]) }),
-    }),
-  ),
-});
-
 const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
 
 interface Live {
@@ -138,8 +126,8 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
   return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'));
 }
 
-function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
-  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [proxyNodes] : [];
+export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [kubeProxyPods] : [];
   const first = [kubeadmVersion, file(p.cluster.encryption_file), ...maps, ...addOnsOf(p).map(workloadOf), ...pods];
   if (p.state === 'recorded' || first.some((one) => seen.maybe(one) === undefined)) return first;
   const live = liveOf(p, seen);
@@ -155,7 +143,7 @@ interface ComparedCluster extends Compared {
 const unreadable = (name: string): string => `Expected YAML in the ConfigMap ${name}, but it is missing or damaged`;
 
 /** Returns a string if the settings are rejected, or if the cluster gave no answer. */
-function compared(p: Params, sources: Sources, seen: Seen): ComparedCluster | string {
+export function compared(p: Params, sources: Sources, seen: Seen): ComparedCluster | string {
   const live = liveOf(p, seen);
   if (!live.ok) return live.error;
   if (seen(kubeadmVersion).code !== 0) return 'Expected kubeadm on a control plane, found none';
@@ -168,12 +156,17 @@ function compared(p: Params, sources: Sources, seen: Seen): ComparedCluster | st
   const [ofLive, ofWanted] = [storedFields(live.value.stored), storedFields(wanted)];
   if (!ofLive.ok) return unreadable(ofLive.error);
   if (!ofWanted.ok) return `kubeadm did not render the ConfigMap ${ofWanted.error}`;
-  const applied = new Map([...ofLive.value.keys()].map((one) => [one, recordIn(live.value.record[one])]));
+  const { offered, ...fields } = withAdopted(p.cluster, {
+    live: ofLive.value,
+    wanted: ofWanted.value,
+    recorded: new Map([...ofLive.value.keys()].map((one) => [one, recordIn(live.value.record[one])])),
+  });
   const [kubeadm, running] = [seen(kubeadmVersion).stdout.trim(), live.value.running.kubernetesVersion];
   const ofProxy = minorOf(live.value.stored.kubeProxy?.image ?? '') ?? minorOf(running);
   return {
     of: 'cluster',
-    comparisons: compareStored(p.cluster, { live: ofLive.value, wanted: ofWanted.value, applied }),
+    comparisons: compareStored(p.cluster, fields),
+    offered,
     places,
     versions: { kubeadm, running, wanted: p.cluster.kubernetes_version },
     // kubeadm upgrades the add-ons with the last control plane.
@@ -181,6 +174,14 @@ function compared(p: Params, sources: Sources, seen: Seen): ComparedCluster | st
     live: live.value,
     wanted,
   };
+}
+
+/** The ConfigMap is the last that a move changes. Until then, nodes may need the name of the old endpoint. */
+function unmovedEndpoint(p: Params, seen: Seen): string | undefined {
+  const live = liveOf(p, seen);
+  const stored = live.ok ? live.value.running.controlPlaneEndpoint : '';
+  if (stored === '' || unlistedName(stored, p) === undefined) return undefined;
+  return `the cluster stores the endpoint ${stored}, and the inventory says ${p.cluster.endpoint}`;
 }
 
 function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
@@ -230,13 +231,8 @@ function changing(
   if (target === 'coredns')
     return coreDns ? coreDnsReconfigured(phase('addon coredns'), seconds) : phase('addon coredns');
   if (former === undefined || next === undefined) return phase('addon kube-proxy');
-  const pods = kubectlObject(seen(proxyNodes), ProxyPods);
-  if (!pods.ok || pods.value === undefined)
-    return `kubectl did not list the pods of kube-proxy: ${pods.ok ? 'it printed nothing' : pods.error}`;
-  const nodes = pods.value.items
-    .filter(({ status }) => status.conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True'))
-    .flatMap(({ spec }) => spec.nodeName ?? []);
-  return kubeProxyReconfigured({ former, next, nodes: nodes.toSorted(), seconds });
+  const nodes = readyProxyNodes(seen(kubeProxyPods));
+  return nodes.ok ? kubeProxyReconfigured({ former, next, nodes: nodes.value, seconds }) : nodes.error;
 }
 
 /** The plan has one change for each of these, in this order. */
@@ -267,17 +263,40 @@ export default defineModule({
   summary: "Compares kubeadm's ConfigMaps, kube-proxy and CoreDNS with the inventory, and changes them with a rollback",
   examples: ['cluster_config:\n  state: compared\n  before: upgrade', 'cluster_config:\n  state: applied'],
   params,
-  returns: z.object({ findings: findingsField }),
+  returns: z.object({
+    findings: findingsField,
+    offered: offeredField,
+    needed_files: z.array(z.string()).optional().meta({
+      description:
+        'With `before: join`: the paths that a new control plane needs, and that neither kubeadm nor hlb brings',
+    }),
+  }),
   convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
   needs: (p: Params) => sourceNeeds(p),
   observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
+    const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
+    if (unmoved !== undefined)
+      return refuse(`The certificates would lose a name that nodes may use: ${unmoved}`, {
+        help: 'Run move-endpoint.yml first',
+      });
     if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
     return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
-    if (p.state === 'compared') return { findings: findingsFor(p, compared(p, sourcesOf(p, inputs), seen)) };
+    if (p.state === 'compared') {
+      const found = compared(p, sourcesOf(p, inputs), seen);
+      const reason = unmovedEndpoint(p, seen);
+      const move = reason === undefined ? [] : findingsOf([() => ({ playbook: 'move-endpoint.yml', reason })], [p]);
+      const stored = typeof found === 'string' || p.before !== 'join' ? [] : [found.live.stored, found.wanted];
+      const needed = [...new Set(stored.flatMap((one) => filesOfOperator(p.cluster, one.clusterConfiguration)))];
+      return {
+        findings: [...move, ...findingsFor(p, found)],
+        ...offeredIn(found),
+        ...(needed.length > 0 && { needed_files: needed }),
+      };
+    }
     const at = done.findIndex(({ status }) => status === 'failed');
     const [change, outcome] = [made.kind === 'plan' ? made.changes[at] : undefined, done[at]];
     if (change?.kind !== 'transaction' || outcome?.status !== 'failed') return { findings: [] };

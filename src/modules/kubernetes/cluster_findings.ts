@@ -4,12 +4,13 @@ import { judgeCluster } from '../../cluster/rules/plan.ts';
 import { RuleCluster } from '../../cluster/rules/rule.ts';
 import { NodeState, Unreachable } from '../../cluster/state.ts';
 import { defineModule } from '../../module/define.ts';
+import { required } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
-import { apiParam, clusterParam, hostsParam } from '../lib/cluster-params.ts';
+import { answersOfHosts, apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
 
 const params = z.strictObject({
-  hosts: hostsParam(
-    z.union([Unreachable, NodeState]),
+  hosts: required(
+    computed(answersOfHosts(z.union([Unreachable, NodeState]))),
     'For each host its `hlb_node` as `node`, and the result of `node_info` with certificates and versions as `state`',
   ),
   api: apiParam('The result of `cluster_info`, if an API server is ready'),

@@ -3,17 +3,18 @@ import { judgeMembership } from '../../cluster/rules/membership.ts';
 import { RuleCluster } from '../../cluster/rules/rule.ts';
 import { NodeState, Unreachable } from '../../cluster/state.ts';
 import { defineModule } from '../../module/define.ts';
+import { required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { clusterParam, hostsParam } from '../lib/cluster-params.ts';
+import { answersOfHosts, clusterParam, computed } from '../lib/cluster-params.ts';
 
 const state = z.union([Unreachable, NodeState]);
 
 const params = z.strictObject({
-  hosts: hostsParam(
-    state,
+  hosts: required(
+    computed(answersOfHosts(state)),
     'For each host of the play its `hlb_node` as `node`, and the result of `node_info` as `state`',
   ),
-  others: hostsParam(state, 'The same for the control planes that the play leaves out'),
+  others: required(computed(answersOfHosts(state)), 'The same for the control planes that the play leaves out'),
   cluster: clusterParam(RuleCluster),
 });
 

@@ -24,6 +24,7 @@ const params = z
       '`absent` removes the member permanently, if the others keep a quorum',
     ),
     leader: optional(bool(), '`false` moves the leadership from the member to another healthy one'),
+    successor: optional(filledText(), 'With `leader`: the member that is to lead instead, if it is healthy'),
   })
   .superRefine((p, context) => {
     if (p.member === undefined && (p.state === 'absent' || p.leader !== undefined))
@@ -115,8 +116,9 @@ const titleOf = ({ id, name }: EtcdMember): string => (name === '' ? `${id} (not
 const patience = '--command-timeout=15s';
 
 /** Sends the request to the leader, because it accepts the request only directly. */
-function moveLeadership(from: EtcdMember, { members, endpoint }: Etcd): Change | string {
-  const to = members.find((one) => one.healthy && !one.learner && one.id !== from.id);
+function moveLeadership(from: EtcdMember, { members, endpoint }: Etcd, successor = ''): Change | string {
+  const able = members.filter((one) => one.healthy && !one.learner && one.id !== from.id);
+  const to = able.find(isMeant(successor)) ?? able[0];
   if (to === undefined) return `no other member is healthy enough to lead instead of ${titleOf(from)}`;
   if (endpoint === undefined) return `the leader ${titleOf(from)} does not answer`;
   return runShell(`${etcdctlFunction(endpoint)}\ne ${patience} move-leader ${to.id}`, {
@@ -136,7 +138,8 @@ function planFor(p: Params, etcd: Etcd): Plan {
   }
   const leads = etcd.leader === found.id;
   // If the leader is removed without this, requests have to wait for an election.
-  const moved = leads && (p.leader === false || p.state === 'absent') ? moveLeadership(found, etcd) : undefined;
+  const moved =
+    leads && (p.leader === false || p.state === 'absent') ? moveLeadership(found, etcd, p.successor) : undefined;
   if (p.state === 'present') {
     if (typeof moved === 'string') return refuse(`The leadership of etcd cannot be moved: ${moved}`);
     return moved === undefined ? plan([], { why: `${titleOf(found)} does not lead etcd` }) : plan([moved]);

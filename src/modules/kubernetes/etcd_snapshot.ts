@@ -13,6 +13,7 @@ import { choice, dict, filledText, int, path, required, withDefault } from '../.
 import { plan, refuse } from '../../module/plan.ts';
 import { flagIn, imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import { complaintOf } from '../lib/kubectl.ts';
+import { savedExternal, savingExternal } from './etcd_snapshot/external.ts';
 
 const params = z
   .strictObject({
@@ -150,8 +151,28 @@ if [ -e ${quote(`${data}/member`)} ]; then mkdir -p -- ${quote(kept)} && mv -- $
 mv -- ${quote(`${made}/member`)} ${quote(`${data}/member`)} && rmdir -- ${quote(made)}`;
 }
 
+const optionsOf = (p: Params) => ({
+  detach: true,
+  timeoutMs: p.timeout * 1000,
+  touches: ['etcd', `file:${folderOf(p)}`],
+});
+
+const apiServer = manifestQueryOf('kube-apiserver');
+
+function planWithoutMember(p: Params, seen: Seen): Plan {
+  if (!seen(apiServer).exists)
+    return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
+  if (p.state === 'saved')
+    return plan([
+      runShell(savingExternal(p.path), { ...optionsOf(p), summary: `save a snapshot of etcd to ${p.path}` }),
+    ]);
+  return refuse(`The API server of this host uses an external etcd, for which only "state: saved" works`, {
+    help: 'Use etcdutl on the hosts of that etcd',
+  });
+}
+
 function planFor(p: Params, seen: Seen, etcd: Etcd, context: Context): Plan {
-  const options = { detach: true, timeoutMs: p.timeout * 1000, touches: ['etcd', `file:${folderOf(p)}`] };
+  const options = optionsOf(p);
   const runs = seen(containers('etcd')).containers.some((one) => one.name === 'etcd' && one.state === 'running');
   if (p.state === 'saved') {
     if (!runs)
@@ -203,7 +224,9 @@ export default defineModule({
   params,
   returns: z.object({
     path: z.string().meta({ description: 'Path of the snapshot' }),
-    hash: z.string().meta({ description: 'Hash of its content, as etcdutl shows it' }),
+    hash: z.string().meta({
+      description: 'Hash of its content, as etcdutl shows it; of an external etcd, the beginning of its SHA-256',
+    }),
     revision: z.int().meta({ description: 'Revision of the cluster that it holds' }),
     keys: z.int().meta({ description: 'Number of its keys' }),
     size: z.int().meta({ description: 'Bytes of its data' }),
@@ -224,12 +247,12 @@ export default defineModule({
     const first = [manifestQueryOf('etcd'), stoppedQueryOf('etcd'), containers('etcd')] as const;
     if (first.some((one) => seen.maybe(one) === undefined)) return first;
     const etcd = etcdOf(seen);
-    return etcd === undefined || p.state === 'saved' ? first : [...first, statusQuery(p, etcd)];
+    if (etcd === undefined) return [...first, apiServer];
+    return p.state === 'saved' ? first : [...first, statusQuery(p, etcd)];
   },
   plan: (p, seen, _inputs, context) => {
     const etcd = etcdOf(seen);
-    if (etcd === undefined)
-      return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
+    if (etcd === undefined) return planWithoutMember(p, seen);
     if (p.state !== 'verified') return planFor(p, seen, etcd, context);
     const fact = seen(statusQuery(p, etcd));
     if (statusIn(fact.stdout) === undefined) return refuse(`"${p.path}" is not a snapshot: ${complaintOf(fact)}`);
@@ -237,7 +260,10 @@ export default defineModule({
   },
   result: (p, seen, _plan, [done], _inputs, context) => {
     const etcd = etcdOf(seen);
-    if (etcd === undefined) return {};
+    if (etcd === undefined) {
+      if (done?.status !== 'done') return shown(p, '');
+      return { ...shown(p, ''), ...(savedExternal(done.stdout) ?? { failed: true, msg: 'etcd reports no keys' }) };
+    }
     if (p.state !== 'saved') {
       const kept = p.state === 'restored' && done?.status === 'done' ? { kept: keptPath(etcd.data, context) } : {};
       const { stdout } = seen(statusQuery(p, etcd));

@@ -74,6 +74,12 @@ function planFor(p: Params, seen: Seen, running: Running): Plan {
   return running === undefined ? planForStopped(p, seen) : planForRunning(p, seen, running);
 }
 
+function loading(p: Params, seen: Seen): Plan {
+  const found = serversOf(p, seen, currentText(p, seen));
+  if (found.kind !== 'unknown') return planFor(settled(p, seen), seen, runningOf(p, seen));
+  return refuse(found.reason, { help: 'Repair the balancer of this node first, or give the whole list in "servers"' });
+}
+
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
 /** Plans for a pod that mounts its configuration as a single file, which it never reads again. */
@@ -109,7 +115,7 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
   const users = closed.length === 0 ? '' : seen(usersQuery(closed)).stdout.trim();
   if (users !== '') {
     return refuse(`${closed.join(', ')} would be closed, and is still in use: ${users.replaceAll('\n', ', ')}`, {
-      help: 'Run playbooks/migrate-balancers.yml: it serves both ports until nothing uses the old one',
+      help: 'Run playbooks/move-endpoint.yml: it serves both ports until nothing uses the old one',
     });
   }
   const served = seen(servedQuery(p));
@@ -165,21 +171,19 @@ export default defineModule({
     path: z.string().meta({ description: 'Path of the configuration on the host' }),
     hash: z.string().meta({ description: 'Answer of /hlb-config after the configuration is loaded' }),
     servers: z.array(z.string()).meta({ description: 'Names of the servers' }),
+    due: z.boolean().meta({ description: 'With `compared`: whether `loaded` would change anything' }),
   }),
   convergence: () => 'converges',
   observe: (p, seen) => [...queries(p, seen), ...portQueries(p, seen)],
   plan: (p, seen) => {
-    const found = serversOf(p, seen, currentText(p, seen));
-    if (found.kind === 'unknown') {
-      return refuse(found.reason, {
-        help: 'Repair the balancer of this node first, or give the whole list in "servers"',
-      });
-    }
-    return planFor(settled(p, seen), seen, runningOf(p, seen));
+    const made = loading(p, seen);
+    return p.state === 'compared' && made.kind === 'plan' ? plan([], { why: 'comparing changes nothing' }) : made;
   },
   result: (p, seen) => {
     const own = settled(p, seen);
+    const made = p.state === 'compared' ? loading(p, seen) : undefined;
     return {
+      due: made !== undefined && (made.kind === 'refuse' || made.changes.length > 0),
       path: onHost(p, configName),
       hash: configHash(configOf(own)),
       servers: own.servers.map((one) => one.name),

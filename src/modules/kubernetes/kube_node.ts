@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasAddress } from '../../cluster/rules/node-address.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
@@ -15,7 +16,7 @@ import {
   withDefault,
 } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { cordonMark as mark, isReady, NodeObject as Node } from '../lib/node-object.ts';
+import { cordonMark as mark, internalAddresses, isReady, NodeObject as Node } from '../lib/node-object.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 import { type DrainView, drainView, PodList } from '../lib/pods-on-node.ts';
 
@@ -32,6 +33,11 @@ const params = z.strictObject({
     bool(),
     false,
     'With `uncordoned`: only if hlb has cordoned the node, in this run or in an earlier one that was interrupted',
+  ),
+  addresses: withDefault(
+    list(filledText()),
+    [],
+    'Fail unless the Node has these addresses, which only its kubelet sets',
   ),
   labels: withDefault(dict(text().nullable()), {}, 'Labels by name; null removes one'),
   taints: withDefault(
@@ -54,6 +60,7 @@ const params = z.strictObject({
   ),
   grace_period: optional(int({ min: 0 }), 'Seconds that each pod has to end; by default the value of the pod'),
   pod_selector: optional(filledText(), 'Labels of the pods to evict; all of them when left out'),
+  wait: withDefault(bool(), true, 'With `drained`: false only requests the evictions that budgets allow now'),
   timeout: withDefault(int({ min: 1 }), 300, 'Seconds until a drain fails; the node stays cordoned then'),
   kubeconfig: kubeconfigParam,
 });
@@ -118,6 +125,12 @@ function uncordon(p: Params, node: Node): readonly Change[] {
   ];
 }
 
+/** https://github.com/kubernetes/kubectl/blob/v0.34.0/pkg/drain/drain.go */
+const heldByBudget = /^error when evicting pods\/"([^"]+)" -n "([^"]+)".*disruption budget/;
+
+/** kubectl has no option not to wait for the pods, so it gets only the time to send its requests. */
+const requestSeconds = 2;
+
 /** Runs detached, so that the drain continues if the connection is lost. */
 function drain(p: Params): Change {
   const flags = [
@@ -127,8 +140,13 @@ function drain(p: Params): Change {
     `--disable-eviction=${p.disable_eviction}`,
     ...(p.grace_period === undefined ? [] : [`--grace-period=${p.grace_period}`]),
     ...(p.pod_selector === undefined ? [] : [`--pod-selector=${p.pod_selector}`]),
-    `--timeout=${p.timeout}s`,
+    `--timeout=${p.wait ? p.timeout : requestSeconds}s`,
   ];
+  if (!p.wait)
+    return kubectlRun(p.kubeconfig, ['drain', p.name, ...flags], {
+      allowed: 'any',
+      summary: `begin to drain node ${p.name}`,
+    });
   return kubectlRun(p.kubeconfig, ['drain', p.name, ...flags], {
     detach: true,
     timeoutMs: (p.timeout + 30) * 1000,
@@ -159,7 +177,7 @@ function planFor(p: Params, node: Node, seen: Seen): Plan {
   const { evicted, blocked } = drained(p, seen);
   if (blocked.length > 0) {
     return refuse(`kubectl would refuse to drain node "${p.name}": ${blocked.join(', ')}`, {
-      help: 'Move these pods, or allow it with the parameter in brackets',
+      help: 'Move these pods, or allow it with the parameter in brackets. hlb\'s playbooks take "-e drain_delete_emptydir_data=true" and "-e drain_force=true"',
     });
   }
   const leaving = evicted.length === 0 ? [] : [drain(p)];
@@ -216,6 +234,12 @@ export default defineModule({
         help: 'Delegate this task to a control plane whose API server is ready',
       });
     }
+    const found = node.value === undefined ? [] : internalAddresses(node.value);
+    if (!p.addresses.every((one) => hasAddress(found, one))) {
+      return refuse(`Expected the Node "${p.name}" to have ${p.addresses.join(', ')}, found ${found.join(', ')}`, {
+        help: 'Look for another --node-ip in "systemctl cat kubelet" and in /etc/default/kubelet',
+      });
+    }
     if (node.value !== undefined && p.state !== 'absent') return planFor(p, node.value, seen);
     if (node.value !== undefined)
       return plan([kubectlRun(p.kubeconfig, ['delete', 'node', p.name], { summary: `delete node ${p.name}` })]);
@@ -225,6 +249,10 @@ export default defineModule({
   result: (p, seen, _plan, done) => {
     const node = kubectlObject(seen(nodeQuery(p)), Node);
     return resultOf(p, node.ok ? node.value : undefined, seen, done);
+  },
+  waitsFor: ({ name }, lastError) => {
+    const [, pod, namespace] = heldByBudget.exec(lastError) ?? [];
+    return pod === undefined ? undefined : `drain of ${name}: ${namespace}/${pod} is held by its budget`;
   },
   interim: ({ name, state, kubeconfig }) => {
     if (state === 'present') return undefined;

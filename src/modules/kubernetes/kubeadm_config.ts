@@ -9,15 +9,18 @@ import {
   namedCertificates,
   nodeFields,
 } from '../../cluster/kubeadm-config/node.ts';
+import { fixedSetting } from '../../cluster/rules/fixed-settings.ts';
 import { overriddenFields, settingsObstacles } from '../../cluster/rules/settings.ts';
+import { isOlder } from '../../cluster/versions.ts';
 import { endpointText } from '../../core/address.ts';
 import { containers, file, wait } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
-import { removePath, run, runShell } from '../../module/change.ts';
+import { quote } from '../../host/quote.ts';
+import { removePath, runShell } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { kubeletConfig, manifestsDirectory } from '../../module/kubernetes.ts';
+import { kubeletConfig, kubeletFlagsFile, manifestsDirectory } from '../../module/kubernetes.ts';
 import { choice, optional, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import {
@@ -26,6 +29,7 @@ import {
   imageIn,
   manifestQueryOf,
   manifestText,
+  starting,
   stoppedQueryOf,
 } from '../lib/control-plane.ts';
 import {
@@ -33,6 +37,8 @@ import {
   findingsField,
   findingsFor,
   kubeadmVersion,
+  offeredField,
+  offeredIn,
   rollbackMessage,
   type Sources,
   settingsParams,
@@ -46,8 +52,8 @@ import * as reconfigure from './kubeadm_config/reconfigure.ts';
 const params = z
   .strictObject({
     state: required(
-      choice(['compared', 'staged', 'applied', 'recorded', 'recovered']),
-      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted',
+      choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered']),
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted',
     ),
     part: optional(
       choice([...components, 'kubelet', 'files']),
@@ -60,8 +66,12 @@ const params = z
     ),
     ...settingsParams,
   })
-  .refine((p) => (p.part !== undefined) === ['applied', 'recovered'].includes(p.state), {
-    error: 'The states "applied" and "recovered" need "part", and the others take none',
+  .refine((p) => (p.part !== undefined) === ['applied', 'upgraded', 'recovered'].includes(p.state), {
+    error: 'The states "applied", "upgraded" and "recovered" need "part", and the others take none',
+    path: ['part'],
+  })
+  .refine((p) => p.state !== 'upgraded' || p.part === 'etcd', {
+    error: 'kubeadm upgrades all other parts, so the state "upgraded" needs "part: etcd"',
     path: ['part'],
   });
 type Params = z.output<typeof params>;
@@ -79,9 +89,14 @@ const savedQuery = (program: reconfigure.Program) =>
 const healthQuery = (component: Component, seen: Seen) =>
   wait(healthOf(component, manifestText(component, seen) ?? ''), { timeoutMs: 30_000, intervalMs: 500 });
 
+/** Returns the API server if etcd is to restart under it. `manifest` is undefined if the API server is to stay stopped. */
+const dependentsOf = (part: Component, manifest: string | undefined): reconfigure.Dependents =>
+  new Map(part === 'etcd' && manifest !== undefined ? [['kube-apiserver', manifest]] : []);
+
 function recoveryQueries({ part }: Params, seen: Seen): readonly Observation[] {
   if (!isComponent(part)) return [savedQuery('kubelet')];
-  const first = [savedQuery(part), manifestQueryOf(part), stoppedQueryOf(part)];
+  const manifests = [part, 'kube-apiserver' as const].flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]);
+  const first = [savedQuery(part), ...manifests];
   return seen.maybe(savedQuery(part))?.exists === true ? [...first, healthQuery(part, seen)] : first;
 }
 
@@ -89,7 +104,9 @@ function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[
   if (p.state === 'recovered') return recoveryQueries(p, seen);
   const files = observed.fileQueries(p, sources, seen);
   const isJoined = seen.maybe(observed.joined)?.exists;
-  if (isJoined === undefined) return files;
+  // Most nodes have joined, and asking at once saves them a round trip.
+  const isNew = p.state === 'staged' || p.before === 'join';
+  if (isJoined === undefined) return isNew ? files : [...files, ...observed.liveQueries(p)];
   const live = [...files, ...(isJoined ? observed.liveQueries(p) : [initQuery])];
   const own = [...live, ...(isJoined && isComponent(p.part) ? [containers(p.part)] : [])];
   const renders = p.state !== 'recorded' && !(p.state === 'staged' && isJoined);
@@ -166,7 +183,7 @@ function changing(
   if (p.part === 'kubelet') {
     const files = new Map([
       [kubeletConfig, node.wanted.kubeletConfig],
-      [observed.kubeletFlagsFile, kubeletFlagsText(node.wanted.kubeletFlags)],
+      [kubeletFlagsFile, kubeletFlagsText(node.wanted.kubeletFlags)],
     ]);
     const former = kubeletHealth(observed.liveDocuments(p, sources, seen).kubeletConfig);
     const health = { former, next: kubeletHealth(node.wanted.kubeletConfig) };
@@ -177,12 +194,19 @@ function changing(
   const certificates = namedCertificates.filter(({ phase }) => named('certificate').includes(phase));
   const phases = certificates.map(({ phase }) => `phase certs ${phase}`).join('\n');
   const { script, env } = withKubeadmInput(observed.inputOf(p, sources, seen), [], phases);
+  const image = imageIn(manifest) ?? '';
+  const pull = runShell(`crictl inspecti ${quote(image)} >/dev/null 2>&1 || crictl pull ${quote(image)}`, {
+    summary: `pull ${image} if it is missing`,
+    timeoutMs: 900_000,
+  });
+  const apiServer = seen(manifestQueryOf('kube-apiserver')).exists ? manifestText('kube-apiserver', seen) : undefined;
   return [
     // Before the component stops, so that a wrong repository costs nothing.
-    ...(named('image').length === 0 ? [] : [run(['crictl', 'pull', imageIn(manifest) ?? ''], { timeoutMs: 900_000 })]),
+    ...(named('image').length === 0 ? [] : [pull]),
     reconfigure.componentReconfigured(p.part, {
       former: manifestText(p.part, seen) ?? '',
       manifest,
+      dependents: dependentsOf(p.part, apiServer),
       files: new Map([...observed.wantedFiles(sources)].filter(([path]) => named('file').includes(path))),
       certificates: {
         bases: certificates.map(({ base }) => base),
@@ -204,9 +228,33 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   if (changesOf(own, p.overwrite_edits).length > 0)
     return plan([...changing(p, sources, seen, node, own), ...record(own.target, own.wanted, seen)]);
   if (editsOf(own).length > 0) return plan([], { why: `the hand edits of ${p.part} stay` });
+  return plan(recordOfUnchanged(own, seen), { why: 'the settings are in effect' });
+}
+
+/** Updates the record of a part that has the settings of the inventory already. */
+function recordOfUnchanged(own: Comparison<NodeTarget>, seen: Seen): readonly Change[] {
   // The hand edit of a file that a component reads is listed with that component.
-  const isWhole = p.part !== 'files' || recordText(own.live) === recordText(own.wanted);
-  return plan(isWhole ? record(own.target, own.wanted, seen) : [], { why: 'the settings are in effect' });
+  const isWhole = own.target !== 'files' || recordText(own.live) === recordText(own.wanted);
+  return isWhole && editsOf(own).length === 0 ? record(own.target, own.wanted, seen) : [];
+}
+
+/** Does what `kubeadm upgrade` does to etcd, except that no API server runs meanwhile. */
+function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
+  const node = compared(p, sources, seen);
+  if (typeof node === 'string') return refuse(node);
+  const own = node?.comparisons.find(({ target }) => target === 'etcd');
+  if (node === undefined || own === undefined) return plan([], { why: 'the host has no etcd' });
+  const [running, next] = [manifestText('etcd', seen), node.wanted.manifests.get('etcd')].map(
+    (manifest) =>
+      imageIn(manifest ?? '')
+        ?.split(':')
+        .at(-1) ?? '',
+  );
+  if (isOlder(next ?? '', running ?? '')) return plan([], { why: `etcd ${running} is newer than kubeadm's ${next}` });
+  const obstacles = changesOf(own, p.overwrite_edits).flatMap((change) => fixedSetting('etcd', change) ?? []);
+  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  if (changesOf(own, p.overwrite_edits).length === 0) return plan([], { why: 'etcd is upgraded' });
+  return plan([...changing(p, sources, seen, node, own), ...record('etcd', own.wanted, seen)]);
 }
 
 function recovering({ part, cluster }: Params, seen: Seen): Plan {
@@ -214,10 +262,14 @@ function recovering({ part, cluster }: Params, seen: Seen): Plan {
   if (!saved.exists || part === 'files') return plan([], { why: 'no change was interrupted' });
   const former = new TextDecoder().decode(saved.content);
   if (!isComponent(part)) return plan(reconfigure.kubeletRestored(kubeletHealth(former), cluster.return_seconds));
+  const seconds = cluster.return_seconds;
+  const dependents = dependentsOf(part, manifestText('kube-apiserver', seen));
   // The manifest is written last, so a component that works with it has all of its files.
-  if (seen(manifestQueryOf(part)).exists && seen(healthQuery(part, seen)).met)
-    return plan([removePath(reconfigure.savedPath(part)), removePath(stoppedQueryOf(part).path)]);
-  return plan(reconfigure.componentRestored(part, former, cluster.return_seconds));
+  if (seen(manifestQueryOf(part)).exists && seen(healthQuery(part, seen)).met) {
+    const saves = [reconfigure.savedPath(part), stoppedQueryOf(part).path];
+    return plan([...starting(dependents, seconds), ...saves.map(removePath)]);
+  }
+  return plan(reconfigure.componentRestored(part, { former, dependents, seconds }));
 }
 
 export default defineModule({
@@ -231,7 +283,9 @@ export default defineModule({
   returns: z.object({
     joined: z.boolean().meta({ description: 'Whether the host has joined a cluster' }),
     findings: findingsField,
+    offered: offeredField,
     due: z.array(z.string()).meta({ description: 'With `compared`: the parts that `applied` would change' }),
+    outdated: z.boolean().meta({ description: 'With `compared`: whether `applied` would change a part or its record' }),
     evicts: z
       .boolean()
       .meta({ description: 'With `compared`: whether the change of kubelet needs a node without pods' }),
@@ -249,7 +303,7 @@ export default defineModule({
     const sources = sourcesOf(p, inputs);
     if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
     if (p.state === 'recovered') return recovering(p, seen);
-    return { staged: staging, recorded: recording, applied: applying }[p.state](p, sources, seen);
+    return { staged: staging, recorded: recording, applied: applying, upgraded: upgrading }[p.state](p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
     const found = p.state === 'compared' ? compared(p, sourcesOf(p, inputs), seen) : undefined;
@@ -262,7 +316,9 @@ export default defineModule({
     return {
       joined: seen.maybe(observed.joined)?.exists ?? true,
       findings: findingsFor(p, found),
+      ...offeredIn(found),
       due: due.map(({ target }) => target),
+      outdated: due.length > 0 || (node?.comparisons ?? []).some((one) => recordOfUnchanged(one, seen).length > 0),
       evicts: invalidCheckpoints(ofKubelet).length > 0,
       overridden: node === undefined ? [] : [...overriddenFields(node)],
       config: initFile,
@@ -276,7 +332,7 @@ export default defineModule({
       ? undefined
       : {
           state: `${part} with untried settings`,
-          ...(state === 'applied' ? { end: { state: 'recovered', part } } : {}),
+          ...(state !== 'recovered' ? { end: { state: 'recovered', part } } : {}),
           isOver: true,
         },
   disrupts: ({ part }, made) =>
@@ -286,7 +342,7 @@ export default defineModule({
   mayDisrupt: (p) =>
     p === undefined
       ? ['etcd', 'api_server']
-      : p.state === 'applied' && isComponent(p.part)
+      : p.state !== 'recovered' && isComponent(p.part)
         ? componentDisrupts(p.part)
         : ['nothing'],
 });

@@ -2,11 +2,12 @@ import { z } from 'zod';
 import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
-import { run } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Change } from '../../host/change.ts';
+import { runShell } from '../../module/change.ts';
+import { defineModule } from '../../module/define.ts';
+import { progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
   adminKubeconfig,
-  kubeletConfig,
   kubeletKubeconfig,
   manifestsDirectory,
   preflightFlag,
@@ -14,6 +15,7 @@ import {
 } from '../../module/kubernetes.ts';
 import { bool, filledText, float, int, list, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
 
 const params = z
   .strictObject({
@@ -35,7 +37,7 @@ const params = z
   });
 type Params = z.output<typeof params>;
 
-/** The files that `kubeadm init` writes, in its order. If only some exist, the init was interrupted. */
+/** The files that `kubeadm init` writes, in its order. */
 const admin = file(adminKubeconfig);
 const kubelet = file(kubeletKubeconfig);
 const apiServer = file(`${manifestsDirectory}/kube-apiserver.yaml`);
@@ -43,11 +45,7 @@ const etcd = file(`${manifestsDirectory}/etcd.yaml`);
 const dropIn = file(standaloneDropIn);
 const traces = [admin, kubelet, apiServer, etcd];
 
-function isDone(seen: Seen): boolean {
-  return traces.every((one) => seen(one).exists);
-}
-
-/** Runs kubeadm detached, so that it continues if the connection is lost and is not started twice. */
+/** Runs kubeadm detached, so that it continues if the connection is lost and is not started twice. It completes an earlier attempt, since each phase of kubeadm keeps what exists. */
 export default defineModule({
   name: 'kubeadm_init',
   summary: 'Makes a host the first control plane of a cluster',
@@ -58,17 +56,16 @@ export default defineModule({
   }),
   farReaching: true,
   convergence: () => 'converges',
-  observe: () => [...traces, dropIn, file(kubeletConfig)],
+  observe: (_, seen) => [...traces, dropIn, ...progressQueries(seen.maybe)],
   plan: (p, seen) => {
-    if (isDone(seen)) return plan([], { why: 'the host is a control plane already' });
+    const unfinished = unfinishedOf(seen.maybe);
     const found = traces.filter((one) => seen(one).exists).map((one) => one.path);
-    if (found.length > 0) {
-      return refuse(
-        `An earlier "kubeadm init" or "join" was cut: ${found.map((one) => `"${one}"`).join(', ')} is there, the rest is not`,
-        {
-          help: 'Look at "journalctl -u kubelet"; "kubeadm reset" removes what is left, the balancer\'s manifest too',
-        },
-      );
+    if (unfinished === '' && found.length === traces.length)
+      return plan([], { why: 'the host is a control plane already' });
+    if (unfinished !== 'init' && found.length > 0) {
+      return refuse(`The host has files of a cluster that it has not begun to create: ${found.join(', ')}`, {
+        help: 'Look at "journalctl -u kubelet". To give that cluster up, run reset.yml',
+      });
     }
     if (seen(dropIn).exists) {
       return refuse(
@@ -78,18 +75,20 @@ export default defineModule({
         },
       );
     }
-    return plan([initialise(p), ready(p)]);
+    // The checks of kubeadm would stop at the files and ports of its earlier attempt, which has passed them.
+    return plan([...marking('init', seen), initialise(p, found.length > 0 ? ['preflight'] : []), ready(p)]);
   },
   result: () => ({ admin_conf: adminKubeconfig }),
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),
 });
 
-function initialise(p: Params): ReturnType<typeof run> {
+function initialise(p: Params, passed: readonly string[]): Change {
   const argv = ['kubeadm', 'init', '--config', p.config, ...(p.upload_certs ? ['--upload-certs'] : [])];
-  const skip = p.skip_phases.length === 0 ? [] : [`--skip-phases=${p.skip_phases.join(',')}`];
-  return run([...argv, ...skip, ...preflightFlag(p.ignore_preflight_errors)], {
+  const flags = [...skipFlag([...passed, ...p.skip_phases]), ...preflightFlag(p.ignore_preflight_errors)];
+  return runShell(markedScript([...argv, ...flags]), {
     detach: true,
     timeoutMs: p.timeout * 1000,
+    summary: `kubeadm init --config ${p.config}`,
   });
 }
 

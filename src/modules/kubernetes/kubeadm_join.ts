@@ -3,13 +3,13 @@ import { z } from 'zod';
 import { criSocket, kubeadmApi } from '../../cluster/kubeadm-config/documents.ts';
 import { endpointText } from '../../core/address.ts';
 import { jsonFields } from '../../core/value.ts';
-import { clusterCa, ofThisCluster } from '../../ha/certificate.ts';
+import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
-import { quote } from '../../host/quote.ts';
 import { runShell, writeFile } from '../../module/change.ts';
-import { defineModule, type Plan } from '../../module/define.ts';
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { hasJoined, isRegistered, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
   bool,
   dict,
@@ -31,6 +31,7 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../module/kubernetes.ts';
+import { markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
 
 const params = z
   .strictObject({
@@ -78,8 +79,6 @@ const configPath = '/etc/kubernetes/.hlb-join.yaml';
 const kubeconfig = file(kubeletKubeconfig);
 const bootstrap = file(bootstrapKubeconfig);
 const dropIn = file(standaloneDropIn);
-const certificate = file('/var/lib/kubelet/pki/kubelet-client-current.pem');
-const ca = file(clusterCa);
 const etcdManifest = file(`${manifestsDirectory}/etcd.yaml`);
 const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
 
@@ -103,11 +102,25 @@ function configOf(p: Params): string {
   );
 }
 
-function join(p: Params): Plan {
+/**
+ * Returns the phases that an earlier attempt has passed and that cannot run twice: the checks stop at its files, and
+ * `kubelet-start` at its Node. All other phases keep what exists, a member of etcd too.
+ */
+function passedPhases(seen: Seen): readonly string[] {
+  if (isRegistered(seen.maybe)) return ['preflight', 'kubelet-start'];
+  return [kubeconfig, bootstrap, apiManifest, etcdManifest].some((one) => seen(one).exists) ? ['preflight'] : [];
+}
+
+const startKubelet: Change = { kind: 'systemctl', verb: 'start', unit: 'kubelet.service', scope: 'system' };
+
+function join(p: Params, seen: Seen): Plan {
+  const flags = [...skipFlag(passedPhases(seen)), ...preflightFlag(p.ignore_preflight_errors)];
   // The file contains the token and the key, so it is removed even if kubeadm fails.
-  const argv = ['kubeadm', 'join', '--config', configPath, ...preflightFlag(p.ignore_preflight_errors)];
-  const script = `${argv.map(quote).join(' ')}; code=$?; rm -f ${configPath}; exit $code`;
+  const argv = ['kubeadm', 'join', '--config', configPath, ...flags];
+  const script = `${markedScript(argv)}; code=$?; rm -f ${configPath}; exit $code`;
   return plan([
+    ...marking('join', seen),
+    ...(isRegistered(seen.maybe) ? [startKubelet] : []),
     { kind: 'make-directory', path: '/etc/kubernetes', parents: true },
     writeFile(configPath, contentOf(configOf(p)), { mode: 0o600 }),
     runShell(script, {
@@ -163,14 +176,13 @@ export default defineModule({
   }),
   farReaching: true,
   convergence: () => 'converges',
-  observe: () => [kubeconfig, bootstrap, dropIn, certificate, ca, etcdManifest, apiManifest],
+  observe: (_, seen) => [bootstrap, dropIn, etcdManifest, apiManifest, ...progressQueries(seen.maybe)],
   plan: (p, seen) => {
-    const joined = seen(kubeconfig).exists;
+    const joined = hasJoined(seen.maybe);
     const complete = joined && (!p.control_plane || (seen(etcdManifest).exists && seen(apiManifest).exists));
     if (complete && !seen(bootstrap).exists) return plan([], { why: 'the host has joined already' });
     // kubelet completed the join of an interrupted kubeadm. Only the bootstrap kubeconfig is left.
-    if (complete && seen(certificate).exists)
-      return plan([{ kind: 'remove', path: bootstrapKubeconfig, recursive: false }]);
+    if (complete) return plan([{ kind: 'remove', path: bootstrapKubeconfig, recursive: false }]);
     if (seen(dropIn).exists) {
       return refuse(
         `"${standaloneDropIn}" is still there: it overrides the kubelet's start, and kubeadm would wait 4 minutes for it in vain`,
@@ -179,20 +191,14 @@ export default defineModule({
         },
       );
     }
-    const left = [kubeconfig, bootstrap, ca, apiManifest, etcdManifest]
-      .filter((one) => seen(one).exists)
-      .map((one) => one.path);
-    if (left.length > 0) {
+    const left = [kubeconfig, bootstrap, apiManifest, etcdManifest].filter((one) => seen(one).exists);
+    if (left.length > 0 && unfinishedOf(seen.maybe) !== 'join') {
       return refuse(
-        `An earlier "kubeadm join" was cut: ${left.map((one) => `"${one}"`).join(', ')} is there, the rest is not`,
-        {
-          help: p.control_plane
-            ? 'Look at "etcdctl member list" on a healthy control plane: a learner of this host must be removed; then "kubeadm reset", and run the play again'
-            : 'Run "kubeadm reset" on the host, then the play again: it puts the balancer back',
-        },
+        `The host has files of a cluster, but not from an unfinished join: ${left.map(({ path }) => path).join(', ')}`,
+        { help: '"hlb plan" says what the host needs' },
       );
     }
-    return join(p);
+    return join(p, seen);
   },
   result: (p) => ({ control_plane: p.control_plane }),
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),

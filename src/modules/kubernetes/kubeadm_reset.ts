@@ -8,6 +8,7 @@ import { directory, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { removePath, run, runShell } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
+import { unfinishedMark } from '../../module/kubeadm-progress.ts';
 import { bool, filledText, int, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { flagIn, manifestQueryOf } from '../lib/control-plane.ts';
@@ -38,8 +39,8 @@ type Params = z.output<typeof params>;
 const networks = directory('/etc/cni/net.d', { depth: 1 });
 const manifests = directory(manifestsDirectory, { depth: 1 });
 const etcd = manifestQueryOf('etcd');
-const traces = [kubeletKubeconfig, bootstrapKubeconfig, adminKubeconfig, clusterCa, kubeletConfig].map((path) =>
-  file(path),
+const traces = [kubeletKubeconfig, bootstrapKubeconfig, adminKubeconfig, clusterCa, kubeletConfig, unfinishedMark].map(
+  (path) => file(path),
 );
 
 /** Returns the files that a complete or interrupted init or join has left. */

@@ -6,8 +6,14 @@ import { contentOf, hashOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { kubeletConfig, kubeletKubeconfig, manifestsDirectory, standaloneDropIn } from '../../module/kubernetes.ts';
-import { bool, choice, filledText, float, int, required, withDefault } from '../../module/params.ts';
+import {
+  kubeletConfig,
+  kubeletFlagsFile,
+  kubeletKubeconfig,
+  manifestsDirectory,
+  standaloneDropIn,
+} from '../../module/kubernetes.ts';
+import { bool, choice, filledText, float, int, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 
 const params = z.strictObject({
@@ -18,6 +24,7 @@ const params = z.strictObject({
   pod: withDefault(filledText(), 'haproxy-apiserver-lb', 'Static pod to wait for'),
   container: withDefault(filledText(), 'haproxy', 'Its container'),
   port: withDefault(int({ min: 1, max: 65535 }), 16443, 'TCP port of 127.0.0.1 that the pod must answer on'),
+  node_name: withDefault(text(), '', 'Name that the Node will have, if it may differ from the host name'),
   cgroup_driver: withDefault(choice(['systemd', 'cgroupfs']), 'systemd', 'Cgroup driver of the container runtime'),
   cri_socket: withDefault(filledText(), criSocket, 'Socket of the container runtime'),
   kubelet: withDefault(filledText(), '/usr/bin/kubelet', 'Path of the kubelet'),
@@ -57,8 +64,11 @@ function configOf(p: Params): string {
   ].join('\n')}\n`;
 }
 
+/** The name of the Node is part of the identity of a static pod, which would otherwise be replaced at the join. */
+const nameFlag = ({ node_name: name }: Params): string => (name === '' ? '' : `--hostname-override=${name}`);
+
 function dropInOf(p: Params): string {
-  return `# Written by hlb: kubelet without a cluster, until the balancer runs.\n[Service]\nExecStart=\nExecStart=${p.kubelet} --config=${kubeletConfig}\n`;
+  return `# Written by hlb: kubelet without a cluster, until the balancer runs.\n[Service]\nExecStart=\nExecStart=${p.kubelet} --config=${kubeletConfig}${nameFlag(p) === '' ? '' : ` ${nameFlag(p)}`}\n`;
 }
 
 function queries(p: Params): readonly Observation[] {
@@ -108,6 +118,15 @@ function up(p: Params, seen: Seen): Plan {
           writeFile(standaloneDropIn, contentOf(dropIn), { mode: 0o644 }),
         ]
       : []),
+    // hlb finds the pod by the name in this file, until kubeadm replaces it.
+    ...(nameFlag(p) === ''
+      ? []
+      : [
+          writeFile(kubeletFlagsFile, contentOf(`KUBELET_KUBEADM_ARGS="${nameFlag(p)}"\n`), {
+            mode: 0o644,
+            quiet: true,
+          }),
+        ]),
     daemonReload,
     systemctl('restart'),
     {

@@ -1,14 +1,16 @@
 import { z } from 'zod';
+import { moveFile } from '../../cluster/endpoint/node.ts';
 import { ClusterModel } from '../../cluster/model.ts';
 import { RuleNode } from '../../cluster/rules/rule.ts';
 import { NodeState, notAsked } from '../../cluster/state.ts';
-import { endpointText } from '../../core/address.ts';
 import { defaultPlace } from '../../ha/balancer-place.ts';
-import { caText, certificateFingerprints, clusterCaQuery, ofThisCluster } from '../../ha/certificate.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../ha/certificate.ts';
 import { configName, layoutOf } from '../../ha/layout.ts';
-import { command, file, hostname, http, wait, silence } from '../../host/ask.ts';
+import { manifestQuery, mountedFile } from '../../ha/pod-manifest.ts';
+import { command, file, http, silence } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
+import { hasJoined, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
   adminKubeconfig,
   bootstrapKubeconfig,
@@ -19,20 +21,27 @@ import {
 import { choice, float, list, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
+import { kubesprayQuery, kubesprayRefusal } from '../lib/kubespray.ts';
+import { adopting, nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
 import {
+  apiReadyQuery,
   certificatesOf,
   clockOffsetOf,
   clockQuery,
   componentQueries,
   componentsOf,
-  rebootQuery,
+  kubeletHealth,
+  kubeVipManifest,
   versionQueries,
   versionsOf,
 } from '../lib/node-state.ts';
+import { needsReboot, rebootQuery } from '../lib/reboot-required.ts';
 
 const params = z.strictObject({
   cluster: clusterParam(z.object({ api_port: ClusterModel.shape.api_port, endpoint: ClusterModel.shape.endpoint })),
-  node: nodeParam(RuleNode.pick({ node_address: true, is_control_plane: true })),
+  node: nodeParam(
+    RuleNode.pick({ name: true, node_name: true, node_address: true, is_control_plane: true, stated: true }),
+  ),
   gather: withDefault(
     list(choice(['certificates', 'versions'])),
     [],
@@ -54,7 +63,7 @@ const traces: readonly FileQuery[] = [joined, joining, file(adminKubeconfig), ap
 const version = command(['kubelet', '--version'], {
   answers: [{ code: 0, says: String.raw`^Kubernetes v\d` }, { code: 127 }],
 });
-const podManifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`);
+const podManifest = manifestQuery(defaultPlace.pod);
 const serviceConfig = file(`${layoutOf('service').directory}/${configName}`);
 /**
  * The first address in the output is the cluster's endpoint, because the kubelet of a control plane uses the API server
@@ -79,29 +88,17 @@ const running = command(
   },
 );
 
-const readyQuery = (p: Params) =>
-  wait(
-    {
-      kind: 'http',
-      url: `https://${endpointText(p.node.node_address, p.cluster.api_port)}/readyz`,
-      statuses: [200],
-      ...ofThisCluster,
-      timeoutMs: 3000,
-    },
-    { timeoutMs: p.timeout * 1000, intervalMs: 500 },
-  );
+const readyQuery = (p: Params) => apiReadyQuery(p.node.node_address, p.cluster.api_port, p.timeout);
 
 const endpointQuery = (endpoint: string) =>
   http(`https://${endpoint}/readyz`, { verifyTls: false, followRedirects: false, timeoutMs: 3000 });
 
-const kubeletHealth = http('http://127.0.0.1:10248/healthz', { timeoutMs: 5000 });
-const kubeVip = file(`${manifestsDirectory}/kube-vip.yaml`);
-
-const hasJoined = (seen: Seen): boolean => seen.maybe(joined)?.exists === true;
+const mayHaveJoined = (seen: Seen): boolean => seen.maybe(joined)?.exists !== false;
 const readsCertificates = (p: Params, seen: Seen): boolean =>
-  p.gather.includes('certificates') && p.node.is_control_plane && hasJoined(seen);
-const readsVersions = (p: Params, seen: Seen): boolean => p.gather.includes('versions') && hasJoined(seen);
+  p.gather.includes('certificates') && p.node.is_control_plane && hasJoined(seen.maybe);
+const readsVersions = (p: Params, seen: Seen): boolean => p.gather.includes('versions') && hasJoined(seen.maybe);
 
+/** If the inventory does not state the name of a joined Node, later tasks find it in `hlb_node.node_name`. */
 export default defineModule({
   name: 'node_info',
   summary: 'Reports the state of a host: whether it has joined a cluster, its health, clock, certificates and versions',
@@ -113,42 +110,51 @@ export default defineModule({
     clockQuery,
     ...traces,
     clusterCaQuery,
-    hostname(),
+    ...progressQueries(seen.maybe),
+    ...nodeNameQueries,
     version,
     running,
     podManifest,
     serviceConfig,
-    kubeVip,
+    kubeVipManifest,
+    file(moveFile),
     rebootQuery,
+    kubesprayQuery,
     endpointQuery(p.cluster.endpoint),
     ...(seen.maybe(apiManifest)?.exists === true ? [readyQuery(p)] : []),
-    ...(hasJoined(seen) ? [kubeletHealth] : []),
+    // Most hosts have joined, and asking at once saves them a round trip.
+    ...(mayHaveJoined(seen) ? [kubeletHealth] : []),
     ...(readsCertificates(p, seen) ? componentQueries : []),
-    ...(readsVersions(p, seen) ? versionQueries : []),
+    ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
   ],
-  plan: () => plan([], { why: 'asking changes nothing' }),
+  plan: (p, seen) =>
+    kubesprayRefusal(seen) ??
+    plan([], { effects: seen(joined).exists ? adopting(p.node, nodeNameOf(seen)) : [], why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
-    const isJoined = hasJoined(seen);
+    const isJoined = hasJoined(seen.maybe);
     const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');
     const ready = isControlPlane ? seen(readyQuery(p)) : { met: false, last: 'it runs no API server' };
     return {
       belongs: traces.some((one) => seen(one).exists),
       joined: isJoined,
+      unfinished: unfinishedOf(seen.maybe),
       control_plane: isControlPlane,
       api_ready: ready.met,
       problem: ready.met ? '' : ready.last,
       ca: [...certificateFingerprints(caText(seen(clusterCaQuery)))],
       endpoint_answers: seen(endpointQuery(p.cluster.endpoint)).status !== 0,
-      node_name: seen(hostname()).current.toLowerCase(),
+      node_name: nodeNameOf(seen),
       version: /v\d+\.\d+\.\d+\S*/.exec(seen(version).stdout)?.[0] ?? '',
       endpoint: said(/^server: https:\/\/(\S+)/m),
+      moving: isJoined && seen(file(moveFile)).exists,
       api_port: Number(said(/^--secure-port=(\d+)/m)),
       balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
+      ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),
       cgroup_driver: said(/^cgroupDriver: (\S+)/m),
-      kube_vip: seen(kubeVip).exists,
+      kube_vip: seen(kubeVipManifest).exists,
       kubelet_healthy: isJoined && seen(kubeletHealth).status === 200,
-      reboot_required: seen(rebootQuery).exists,
+      reboot_required: needsReboot(seen),
       clock_offset: clockOffsetOf(seen, now),
       certificates: readsCertificates(p, seen) ? certificatesOf(seen, now) : notAsked,
       components: readsCertificates(p, seen) ? componentsOf(seen) : notAsked,

@@ -1,32 +1,27 @@
 import { z } from 'zod';
-import { sameAddress } from '../../core/address.ts';
+import { interfaceFor, ownAddress } from '../../cluster/machine/network.ts';
 import { command, directory, file } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { kubeletKubeconfig } from '../../module/kubernetes.ts';
-import { filledText, list, required, withDefault } from '../../module/params.ts';
+import { filledText, list, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { addressQueries, hostAddresses, resolvedAddresses } from '../lib/host-addresses.ts';
 import { cniDirectory, type NodeNetwork, nodeNetwork } from '../lib/node-network.ts';
 
 const params = z.strictObject({
   node_name: required(filledText(), 'Name of the Node'),
   node_address: required(filledText(), 'Address or name at which the other nodes reach the host'),
   node_ips: withDefault(list(z.string()), [], 'Addresses of the Node, if they are not just `node_address`'),
+  vip_address: withDefault(text(), '', 'The address that the control planes share, for `vip_interface`'),
 });
 type Params = z.output<typeof params>;
 
-const links = command(['ip', '-json', 'address', 'show']);
 const routes4 = command(['ip', '-json', '-4', 'route', 'show']);
 const routes6 = command(['ip', '-json', '-6', 'route', 'show']);
 const joined = file(kubeletKubeconfig);
 const plugins = directory(cniDirectory, { depth: 1 });
 
-const linkList = z.array(
-  z.object({
-    ifname: z.string(),
-    addr_info: z.array(z.object({ local: z.string(), scope: z.string() })).default([]),
-  }),
-);
 const routeList = z.array(
   z.object({
     dst: z.string(),
@@ -38,24 +33,25 @@ const routeList = z.array(
 
 /** Returns undefined if `ip` printed something else than its lists. */
 function networkOf(p: Params, seen: Seen): NodeNetwork | undefined {
-  const interfaces = linkList.safeParse(parseGoJson(seen(links).stdout)).data;
+  const own = hostAddresses(seen);
   const [four, six] = [routes4, routes6].map((one) => routeList.safeParse(parseGoJson(seen(one).stdout)).data);
-  if (interfaces === undefined || four === undefined || six === undefined) return undefined;
+  if (own === undefined || four === undefined || six === undefined) return undefined;
   const routes = [...four, ...six].filter((one) => one.type === 'unicast' && one.dev !== undefined);
-  const own = interfaces.flatMap(({ ifname, addr_info: all }) =>
-    all.filter((one) => one.scope === 'global').map((one) => ({ ifname, address: one.local })),
-  );
   // kubelet rejects an address that the host does not have, such as a public one that a router translates.
-  const isOwn = own.some((one) => sameAddress(one.address, p.node_address));
+  const ofSetting = ownAddress(own, resolvedAddresses(p.node_address, seen));
   const given = p.node_ips.filter((one) => one !== '');
-  const chosen = given.length > 0 ? given : isOwn ? [p.node_address] : [];
+  const chosen = given.length > 0 ? given : ofSetting === undefined ? [] : [ofSetting.address];
   const outward = routes.find((one) => one.dst === 'default')?.dev;
-  const ofDefaultRoute = own.filter((one) => one.ifname === outward).map((one) => one.address);
+  const ofDefaultRoute = own.filter((one) => one.interface === outward).map((one) => one.address);
+  const addresses = chosen.length > 0 ? [...chosen] : ofDefaultRoute.slice(0, 1);
+  const ofNode = ownAddress(own, addresses);
   return {
     node_name: p.node_name,
     joined: seen(joined).exists,
     node_ips: chosen.join(','),
-    addresses: chosen.length > 0 ? [...chosen] : ofDefaultRoute.slice(0, 1),
+    addresses,
+    interface: ofNode?.interface ?? '',
+    vip_interface: interfaceFor(own, p.vip_address, ofNode),
     networks: routes.filter((one) => one.gateway === undefined && one.dst !== 'default').map((one) => one.dst),
     cni_files: seen(plugins)
       .entries.map((one) => one.path)
@@ -70,7 +66,7 @@ export default defineModule({
   params,
   returns: nodeNetwork,
   convergence: () => 'reads',
-  observe: () => [links, routes4, routes6, joined, plugins],
+  observe: (p) => [...addressQueries(p.node_address), routes4, routes6, joined, plugins],
   plan: (p, seen) =>
     networkOf(p, seen) === undefined
       ? refuse('"ip -json" did not print the addresses and routes of the host', { help: 'Install iproute2' })

@@ -6,14 +6,8 @@ import { type Context, defineModule, type Seen } from '../../module/define.ts';
 import { bool, choice, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, clusterParam, nodeParam } from '../lib/cluster-params.ts';
-import {
-  certificatesOf,
-  componentQueries,
-  componentsOf,
-  rebootQuery,
-  versionQueries,
-  versionsOf,
-} from '../lib/node-state.ts';
+import { certificatesOf, componentQueries, componentsOf, versionQueries, versionsOf } from '../lib/node-state.ts';
+import { needsReboot, rebootQuery } from '../lib/reboot-required.ts';
 
 const params = z.strictObject({
   operation: required(choice(operations), 'The operation to check'),
@@ -31,7 +25,7 @@ function decide(p: Params, seen: Seen, { now }: Context) {
     certificates: restarts(p) ? certificatesOf(seen, now) : notAsked,
     components: restarts(p) ? componentsOf(seen) : notAsked,
     versions: p.operation === 'upgrade' ? versionsOf(seen) : notAsked,
-    reboot_required: p.operation === 'reboot' && seen(rebootQuery).exists,
+    reboot_required: p.operation === 'reboot' && needsReboot(seen),
   };
   return decideOperation(p.operation, { ...p, state });
 }
@@ -48,15 +42,9 @@ export default defineModule({
   returns: z.object({
     due: z.boolean().meta({ description: 'Whether the operation is due' }),
     components: z.array(z.string()).meta({ description: 'The static pods whose restart is due now' }),
-    restarts: z.array(z.object({ component: z.string(), if_older_than: z.array(z.string()) })).meta({
-      description: 'The arguments of `apiserver_restart` for every static pod, in the order in which they restart',
-    }),
     cluster_version: z.string().meta({ description: 'For `upgrade`: the version in the configuration of the cluster' }),
     kubelet_version: z.string().meta({ description: 'For `upgrade`: the version of the running kubelet' }),
     command: z.string().meta({ description: 'For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`' }),
-    changes_minor_version: z.boolean().meta({
-      description: 'For `upgrade`: whether the running kubelet has another minor version than the wanted one',
-    }),
   }),
   convergence: () => 'reads',
   observe: (p) => (restarts(p) ? componentQueries : p.operation === 'upgrade' ? versionQueries : [rebootQuery]),

@@ -13,6 +13,7 @@ const params = z.strictObject({
   node: required(
     z.looseObject({
       is_control_plane: bool(),
+      runs_etcd: bool().optional(),
       api_server: z.looseObject({ address: filledText(), port: int({ min: 1, max: 65_535 }) }).nullable(),
     }),
     'The node: `hlb_node`',
@@ -53,7 +54,7 @@ function partsOf({ node, timeout }: Params, { check }: Context): readonly Part[]
             `The API server is not ready after ${timeout} s. See "crictl ps -a" and "crictl logs" on the node.`,
           ),
         ]),
-    ...(node.is_control_plane
+    ...((node.runs_etcd ?? node.is_control_plane)
       ? [part(votes, `The member of etcd does not vote after ${timeout} s. See "hlb status".`)]
       : []),
   ];

@@ -1,14 +1,16 @@
 import { z } from 'zod';
+import { defaultPlace } from '../../ha/balancer-place.ts';
 import { attempt, command, containers, file, silence, unit } from '../../host/ask.ts';
 import { contentOf } from '../../host/content.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { writeFile } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import { removePath, writeFile } from '../../module/change.ts';
+import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { kubeletConfig, manifestsDirectory } from '../../module/kubernetes.ts';
 import type { Inputs, Need } from '../../module/need.ts';
 import { bool, choice, filledText, float, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { podDisrupts } from '../../module/pod-manifests.ts';
+import { stopped } from '../lib/control-plane.ts';
 import { manifestTemplate } from '../lib/manifest-template.ts';
 
 const params = z
@@ -20,14 +22,22 @@ const params = z
       text(),
       'The manifest to leave behind if the run is interrupted before another task writes or removes the pod, for one that must not last',
     ),
-    state: withDefault(choice(['present', 'absent']), 'present', 'Whether the pod must exist'),
+    state: withDefault(
+      choice(['present', 'absent', 'pinned']),
+      'present',
+      'Whether the pod must exist. `pinned` writes the UID of the running pod into its manifest, so that a kubelet of another version keeps the pod',
+    ),
     directory: withDefault(path(), manifestsDirectory, 'Directory of static pods'),
     replace: withDefault(
       bool(),
       true,
       'Whether a running pod may be replaced: if the manifest changes, kubelet stops the old pod before it starts the new one',
     ),
-    wait: withDefault(bool(), true, 'If kubelet runs, wait until exactly one sandbox of the pod is ready'),
+    wait: withDefault(
+      bool(),
+      true,
+      'If kubelet runs, wait until exactly one sandbox of the pod is ready, or until its containers have stopped',
+    ),
     timeout: withDefault(float(), 180, 'Seconds to wait'),
   })
   .superRefine((p, context) => {
@@ -88,6 +98,39 @@ function unknownHosts(p: Params, seen: Seen): readonly string[] {
     .filter((line) => line !== '' && line !== manifestPath(p));
 }
 
+const manifestQuery = (p: Params) => file(manifestPath(p), { hashes: ['sha256'], contentLimit: 64 * 1024 });
+
+function manifestText(p: Params, seen: Seen): string {
+  const fact = seen(manifestQuery(p));
+  return fact.exists ? new TextDecoder().decode(fact.content) : '';
+}
+
+const pinComment = '# hlb: with this UID, a kubelet of another version keeps the pod';
+const withoutPin = (manifest: string): string => manifest.replace(new RegExp(`^ +uid: \\S+ ${pinComment}\n`, 'm'), '');
+
+function hasContent(p: Params, seen: Seen, inputs: Inputs): boolean {
+  const current = seen(manifestQuery(p));
+  const hashes = current.exists ? [current.hashes.sha256, contentOf(withoutPin(manifestText(p, seen))).sha256] : [];
+  return hashes.includes(contentFor(p, inputs).sha256);
+}
+
+/**
+ * Without a UID in the manifest, kubelet takes a hash of the pod as it has parsed it, which changes with each minor version.
+ * https://github.com/kubernetes/kubernetes/blob/v1.34.0/pkg/kubelet/config/common.go
+ */
+function pinning(p: Params, seen: Seen): Plan {
+  const running = seen(runningQuery(p));
+  if (!running.answered) return refuse(running.reason);
+  const [sandbox, ...others] = running.fact.sandboxes.filter(({ ready }) => ready);
+  if (sandbox === undefined || others.length > 0)
+    return refuse(`Expected one running pod "${p.name}", found ${sandbox === undefined ? 'none' : 'several'}`);
+  const manifest = manifestText(p, seen);
+  if (manifest.includes(sandbox.uid)) return plan([], { why: 'the manifest has the UID of the pod' });
+  const pinned = manifest.replace(/^metadata:\n( +)/m, `$&uid: "${sandbox.uid}" ${pinComment}\n$1`);
+  if (pinned === manifest) return refuse(`Expected a line "metadata:" in ${manifestPath(p)}, found none`);
+  return plan([writeFile(manifestPath(p), contentOf(pinned), { mode: 0o600 })]);
+}
+
 /** Renames the manifest into place, so that kubelet never reads an incomplete file. */
 export default defineModule({
   name: 'static_pod',
@@ -100,22 +143,21 @@ export default defineModule({
   returns: z.object({
     path: z.string().meta({ description: 'Path of the manifest' }),
     checksum: z.string().optional().meta({ description: 'SHA-256 of the manifest' }),
+    same_content: z.boolean().meta({ description: 'Whether the manifest had this content before, whatever its mode' }),
   }),
   convergence: () => 'converges',
   needs: (p) => needOf(p),
-  observe: (p) => [
-    file(manifestPath(p), { hashes: ['sha256'] }),
-    namesakes(p),
-    kubelet,
-    kubeletConfiguration,
-    runningQuery(p),
-  ],
+  observe: (p) => [manifestQuery(p), namesakes(p), kubelet, kubeletConfiguration, runningQuery(p)],
   plan: (p, seen, inputs) => {
-    const current = seen(file(manifestPath(p), { hashes: ['sha256'] }));
+    if (p.state === 'pinned') return pinning(p, seen);
+    const current = seen(manifestQuery(p));
     const follows = p.wait && seen(kubelet).activeState === 'active' && seen(kubeletConfiguration).exists;
     if (p.state === 'absent') {
       if (!current.exists) return plan([], { why: 'there is no such manifest' });
-      return plan([{ kind: 'remove', path: manifestPath(p), recursive: false }]);
+      const running = follows ? seen(runningQuery(p)) : undefined;
+      if (running?.answered === false) return refuse(running.reason);
+      const names = new Set(running?.fact.containers.map(({ name }) => name));
+      return plan([removePath(manifestPath(p)), ...[...names].map((name) => stopped(name, p.timeout))]);
     }
     const others = unknownHosts(p, seen);
     if (others.length > 0) {
@@ -124,7 +166,7 @@ export default defineModule({
       });
     }
     const content = contentFor(p, inputs);
-    if (current.exists && current.hashes.sha256 === content.sha256 && current.mode === 0o600)
+    if (current.exists && hasContent(p, seen, inputs) && current.mode === 0o600)
       return plan([], { why: 'the manifest is as it should be' });
     const running = follows || !p.replace ? seen(runningQuery(p)) : undefined;
     if (running?.answered === false) return refuse(running.reason);
@@ -134,6 +176,8 @@ export default defineModule({
         help: 'Replace it in a rolling play with guards; of the API balancers, playbooks/migrate-balancers.yml does that',
       });
     }
+    // The balancer of hlb may replace one whose container has another name.
+    const keptName = p.name === defaultPlace.pod ? defaultPlace.container : (container?.name ?? '');
     return plan([
       { kind: 'make-directory', path: p.directory, parents: true },
       writeFile(manifestPath(p), content, { mode: 0o600 }),
@@ -141,7 +185,7 @@ export default defineModule({
         ? [
             {
               kind: 'wait-until',
-              until: { kind: 'container', pod: p.name, container: container?.name ?? '', stableMs: 3000 },
+              until: { kind: 'container', pod: p.name, container: keptName, stableMs: 3000 },
               timeoutMs: p.timeout * 1000,
               intervalMs: 1000,
               summary: `wait until the pod ${p.name} has one ready sandbox`,
@@ -151,9 +195,10 @@ export default defineModule({
         : []),
     ]);
   },
-  result: (p, _seen, _plan, _done, inputs) => ({
+  result: (p, seen, _plan, _done, inputs) => ({
     path: manifestPath(p),
     ...(p.state === 'present' ? { checksum: contentFor(p, inputs).sha256 } : {}),
+    same_content: p.state === 'present' && hasContent(p, seen, inputs),
   }),
   interim: ({ name, directory, if_interrupted: content }) => ({
     state: `pod ${name} with a manifest that must not last`,
@@ -161,6 +206,7 @@ export default defineModule({
     isOver: content === undefined,
   }),
   // kubelet replaces the pod when its manifest changes, so its containers are down until the new ones run.
-  disrupts: (p, made) => (made.kind === 'plan' && made.changes.length > 0 ? podDisrupts(p.name) : []),
-  mayDisrupt: (p) => (p === undefined ? ['node'] : podDisrupts(p.name)),
+  disrupts: (p, made) =>
+    made.kind === 'plan' && made.changes.length > 0 && p.state !== 'pinned' ? podDisrupts(p.name) : [],
+  mayDisrupt: (p) => (p === undefined ? ['node'] : p.state === 'pinned' ? ['nothing'] : podDisrupts(p.name)),
 });

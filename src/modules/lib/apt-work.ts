@@ -161,7 +161,13 @@ function planInstallation(p: AptParams, seen: Seen, context: Context, cleaning: 
 function markManual(p: AptParams, seen: Seen): readonly Change[] {
   const names = packagesOf(p, seen).flatMap((one) => (seen(packageQuery(one, p)).automatic === true ? [one.name] : []));
   if (names.length === 0) return [];
-  return [run(['apt-mark', 'manual', ...names], { quiet: true, touches: ['file:/var/lib/apt/extended_states'] })];
+  return [
+    run(['apt-mark', 'manual', ...names], {
+      quiet: true,
+      lockSeconds: p.lock_timeout,
+      touches: ['file:/var/lib/apt/extended_states'],
+    }),
+  ];
 }
 
 /** Returns whether apt-get would install a package, or the plan of the task if it cannot. */

@@ -22,6 +22,8 @@ export const aptEnvironment = {
   DEBIAN_FRONTEND: 'noninteractive',
   DEBIAN_PRIORITY: 'critical',
   APT_LISTCHANGES_FRONTEND: 'none',
+  // needrestart would restart services that no guard has counted, such as the balancer.
+  NEEDRESTART_SUSPEND: '1',
 } as const;
 
 /** Returns the options that determine which packages apt-get selects. */
@@ -53,7 +55,12 @@ export function aptGet(words: readonly string[], o: AptOptions): Run {
     ...choosing(o),
     ...words,
   ];
-  return run(argv, { env: aptEnvironment, detach: true, summary: `apt-get ${words.join(' ')}` });
+  return run(argv, {
+    env: aptEnvironment,
+    detach: true,
+    lockSeconds: o.lock_timeout,
+    summary: `apt-get ${words.join(' ')}`,
+  });
 }
 
 /** Returns a command that simulates apt-get and changes nothing. */
@@ -73,19 +80,17 @@ export function wouldChange(stdout: string): boolean {
 export function updateCache(retries: number, maxDelay: number, lockTimeout: number, quiet: boolean): Run {
   const update = quoteAll(['apt-get', '-q', 'update', '-o', 'APT::Update::Error-Mode=any']);
   const script = `at() { ${[stamp, lists].map(({ path }) => `stat -c %Y ${path} 2>/dev/null`).join(' || ')} || echo 0; }
-b=$(at) n=0 w=0
+b=$(at) n=0
 while :; do
   e=$(${update} 2>&1) && { echo "$b $(at)"; exit 0; }
-  case $e in
-  *"Could not get lock"*|*"Unable to lock"*) [ $w -lt ${lockTimeout} ] || break; w=$((w + 2)); sleep 2;;
-  *) n=$((n + 1)); [ $n -lt ${Math.max(1, retries)} ] || break; d=$((1 << n)); [ $d -le ${maxDelay} ] || d=${maxDelay}; sleep $d;;
-  esac
+  n=$((n + 1)); [ $n -lt ${Math.max(1, retries)} ] || break; d=$((1 << n)); [ $d -le ${maxDelay} ] || d=${maxDelay}; sleep $d
 done
 printf '%s\\n' "$e" >&2
 exit 100`;
   return runShell(script, {
     env: aptEnvironment,
     detach: true,
+    lockSeconds: lockTimeout,
     quiet,
     touches: ['packages', 'file:/var/lib/apt'],
     summary: 'apt-get update',

@@ -1,10 +1,21 @@
 import { z } from 'zod';
+import { occasions } from '../../cluster/machine/inputs.ts';
 import { RuleNode } from '../../cluster/rules/rule.ts';
 import { ClusterState, unaskedCluster } from '../../cluster/state.ts';
-import { required } from '../../module/params.ts';
+import { perObject } from '../../core/memo.ts';
+import { choice, required, withDefault } from '../../module/params.ts';
 
 /** Parameters whose values hlb computes. Nobody writes them by hand, so the reference and editors do not list their fields. */
-const computed = <S extends z.ZodType>(schema: S) => z.unknown().pipe(schema);
+export function computed<S extends z.ZodType>(schema: S) {
+  // All hosts pass the same object, whose size may grow with their number.
+  const shared = perObject((value: object) => schema.safeParse(value));
+  return z.unknown().transform((value, context): z.output<S> => {
+    const parsed = typeof value === 'object' && value !== null ? shared(value) : schema.safeParse(value);
+    if (parsed.success) return parsed.data;
+    for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path: [...path] });
+    return z.NEVER;
+  });
+}
 
 export const clusterParam = <S extends z.ZodType>(fields: S) =>
   required(computed(fields), 'The cluster as the inventory describes it', { variable: 'hlb_cluster' });
@@ -24,5 +35,11 @@ export const apiParam = (description: string) =>
   );
 
 /** One entry for each host: `node` is its `hlb_node`, and `state` what it has answered. */
-export const hostsParam = <S extends z.ZodType>(state: S, description: string) =>
-  required(computed(z.array(z.object({ node: RuleNode, state }))), description);
+export const answersOfHosts = <S extends z.ZodType>(state: S) => z.array(z.object({ node: RuleNode, state }));
+
+export const occasionParam = () =>
+  withDefault(
+    choice(occasions),
+    'doctor',
+    'What follows: `join`, `upgrade` or other `maintenance` of nodes, or the report of `doctor` or `plan`',
+  );

@@ -5,7 +5,7 @@ import { etcdLookOf } from '../../ha/etcd-status.ts';
 import type { CommandFact, CommandQuery } from '../../host/observation.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { kubectlObject, kubectlQuery } from './kubectl.ts';
-import { cordonMark, isReady, NodeObject } from './node-object.ts';
+import { cordonMark, internalAddresses, isReady, NodeObject } from './node-object.ts';
 
 /** The questions to the API and to etcd, and what their answers mean. */
 
@@ -48,6 +48,7 @@ function stateOf(node: NodeObject): KubeNode {
   return {
     ready: isReady(node),
     version: node.status.nodeInfo.kubeletVersion,
+    addresses: internalAddresses(node),
     cordoned_by_hlb: annotations[cordonMark] !== undefined,
     labels,
     annotations,

@@ -2,9 +2,10 @@ import type { Component } from '../../cluster/kubeadm-config/files.ts';
 import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
-import type { WaitUntil } from '../../host/change.ts';
+import type { Change, WaitUntil } from '../../host/change.ts';
 import type { Condition } from '../../host/condition.ts';
 import type { FileQuery } from '../../host/observation.ts';
+import { runShell } from '../../module/change.ts';
 import type { Disrupts, Seen } from '../../module/define.ts';
 import { manifestsDirectory } from '../../module/kubernetes.ts';
 
@@ -79,8 +80,8 @@ const localOf = (address: string): string => (address === '0.0.0.0' || address =
 /** Succeeds only if crictl answers and lists no container. */
 const goneScript = 'c=$(crictl ps -q --name "^$1\\$") && [ -z "$c" ]';
 
-/** Waits until kubelet has stopped a component whose manifest is gone. */
-export function stopped(component: Component, seconds: number): WaitUntil {
+/** Waits until kubelet has stopped the container with this name, whose manifest is gone. */
+export function stopped(component: string, seconds: number): WaitUntil {
   return {
     kind: 'wait-until',
     until: { kind: 'command', argv: ['sh', '-c', goneScript, 'sh', component], code: 0 },
@@ -93,19 +94,13 @@ export function stopped(component: Component, seconds: number): WaitUntil {
 
 /**
  * Waits until the component itself reports that it is healthy, without using a balancer. Call it after `stopped`, so that
- * a running container is a new one.
+ * the answer comes from a new container.
  */
 export function healthy(component: Component, manifest: string, seconds: number): WaitUntil {
   const check = healthOf(component, manifest);
   return {
     kind: 'wait-until',
-    until: {
-      kind: 'all',
-      of: [
-        { kind: 'container', pod: component, container: component, stableMs: 1000 },
-        { kind: 'successive', times: 2, of: check },
-      ],
-    },
+    until: { kind: 'successive', times: 2, of: check },
     timeoutMs: seconds * 1000,
     intervalMs: 500,
     summary: `wait until ${component} runs and ${check.url} answers ${check.statuses.join(' or ')}`,
@@ -117,4 +112,66 @@ export function healthy(component: Component, manifest: string, seconds: number)
       component,
     ],
   };
+}
+
+/**
+ * An API server uses only the etcd on its own host, and without it lets every request hang instead of refusing it. So etcd
+ * stops after the other components, and starts before them.
+ */
+function inOrderOfStart(all: readonly Component[]): readonly (readonly Component[])[] {
+  return [all.filter((one) => one === 'etcd'), all.filter((one) => one !== 'etcd')].filter((some) => some.length > 0);
+}
+
+const pathsOf = (component: Component) => ({
+  running: manifestQueryOf(component).path,
+  away: stoppedQueryOf(component).path,
+});
+
+/** kubelet takes the ended container of a pod that returns for a crash, and delays the second such start by 10 s or more. */
+const forgetting = (some: readonly Component[]): Change =>
+  runShell(`ids=$(crictl ps -a -q --name '^(${some.join('|')})$'); [ -z "$ids" ] || crictl rm $ids`, {
+    summary: `remove the ended containers of ${some.join(', ')}`,
+    allowed: 'any',
+    quiet: true,
+  });
+
+/**
+ * If a changed manifest appears while kubelet still cleans up after the old pod, kubelet looks at it again only 10 to 15 s
+ * later. It removes the folder of the old pod last. A pod of the cluster may have a container of that name, so the wait is short.
+ * https://github.com/kubernetes/kubernetes/blob/v1.34.0/pkg/kubelet/pod_workers.go (allowPodStart)
+ */
+export const cleanedUp = (component: Component): Change =>
+  runShell(
+    `for n in $(seq 25); do set -- /var/lib/kubelet/pods/*/containers/${component}; [ -e "$1" ] || break; sleep 0.2; done`,
+    { summary: `wait until kubelet has removed the old pod of ${component}`, quiet: true },
+  );
+
+/** Stops components by moving their manifests out of kubelet's directory. One that is stopped already stays so. */
+export function stopping(all: readonly Component[], seconds: number): readonly Change[] {
+  return inOrderOfStart(all)
+    .toReversed()
+    .flatMap((some) => {
+      const moves = some
+        .map(pathsOf)
+        .map(({ running, away }) => `[ ! -e ${running} ] || mv -f ${running} ${away} || exit`);
+      return [
+        runShell(moves.join('\n'), { summary: `stop ${some.join(', ')}` }),
+        ...some.map((one) => stopped(one, seconds)),
+        forgetting(some),
+      ];
+    });
+}
+
+/** Puts the manifests of stopped components back, without waiting. */
+export function puttingBack(some: readonly Component[]): Change {
+  const moves = some.map(pathsOf).map(({ running, away }) => `[ -e ${running} ] || mv ${away} ${running} || exit`);
+  return runShell(moves.join('\n'), { summary: `start ${some.join(', ')}` });
+}
+
+/** Starts stopped components, which `manifests` lists with their texts, and waits until each is healthy. */
+export function starting(manifests: ReadonlyMap<Component, string>, seconds: number): readonly Change[] {
+  return inOrderOfStart([...manifests.keys()]).flatMap((some) => [
+    puttingBack(some),
+    ...some.map((one) => healthy(one, manifests.get(one) ?? '', seconds)),
+  ]);
 }

@@ -8,6 +8,11 @@ export function targetQuery(path: string, follow: boolean): FileQuery {
   return file(path, { follow, hashes: ['sha256'] });
 }
 
+/** Asks about a file whose content was made on the host, for the result. */
+export function writtenQuery(path: string, { unread }: Context): FileQuery {
+  return file(path, { follow: true, exact: true, hashes: unread === true ? [] : ['sha1', 'md5'] });
+}
+
 /**
  * The destination of a file: a path below `dest` if that is a directory or ends with a slash, otherwise `dest` itself.
  */

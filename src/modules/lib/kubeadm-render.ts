@@ -36,8 +36,17 @@ export interface SettingsParams {
 
 export const findingsField = z.array(Finding).meta({ description: 'With `compared`: what `hlb plan` lists' });
 
-const fileNeed = (cluster: ClusterModel, path: string) =>
+export const offeredField = z.array(z.string()).optional().meta({
+  description:
+    'With `compared`: what hlb adds to an adopted configuration that it has not changed yet; absent if nothing',
+});
+
+export const offeredIn = (compared: Compared | string | undefined) =>
+  typeof compared === 'object' && compared.offered?.length ? { offered: [...compared.offered] } : {};
+
+export const fileNeed = (cluster: Pick<ClusterModel, 'inventory_dir'>, path: string) =>
   ({ kind: 'file', src: posix.resolve(cluster.inventory_dir, path) }) as const;
+export const shippedPath = (path: string): string => posix.join('/etc/kubernetes', path);
 const patchesNeeds = ({ inventory_dir: base, kubeadm_patches: folder }: ClusterModel) =>
   folder === '' ? [] : [{ kind: 'tree', src: posix.resolve(base, folder) } as const];
 
@@ -58,7 +67,7 @@ const textOf = (content: Content): string => (content.kind === 'bytes' ? new Tex
 export function sourcesOf({ cluster, node }: SettingsParams, inputs: Inputs): Sources {
   const files = (node.is_control_plane ? cluster.control_plane_files : []).map((path) => {
     const { content } = inputs(fileNeed(cluster, path));
-    return { path: posix.join('/etc/kubernetes', path), text: textOf(content), content };
+    return { path: shippedPath(path), text: textOf(content), content };
   });
   // kubeadm reads no subfolders.
   const found = patchesNeeds(cluster).flatMap((need) =>

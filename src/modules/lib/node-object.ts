@@ -18,6 +18,7 @@ export const NodeObject = z.looseObject({
     })
     .prefault({}),
   status: z.looseObject({
+    addresses: z.array(z.looseObject({ type: z.string(), address: z.string() })).default([]),
     conditions: z.array(z.looseObject({ type: z.string(), status: z.string() })).default([]),
     nodeInfo: z.looseObject({ kubeletVersion: z.string().default('') }).default({ kubeletVersion: '' }),
   }),
@@ -26,3 +27,6 @@ export type NodeObject = z.output<typeof NodeObject>;
 
 export const isReady = ({ status }: NodeObject): boolean =>
   status.conditions.some((one) => one.type === 'Ready' && one.status === 'True');
+
+export const internalAddresses = ({ status }: NodeObject): string[] =>
+  status.addresses.filter(({ type }) => type === 'InternalIP').map(({ address }) => address);

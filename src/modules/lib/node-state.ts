@@ -8,9 +8,12 @@ import {
   type Versions,
 } from '../../cluster/state.ts';
 import { versionIn, versionText } from '../../cluster/versions.ts';
-import { attempt, command, containers, file } from '../../host/ask.ts';
+import { endpointText } from '../../core/address.ts';
+import { ofThisCluster } from '../../ha/certificate.ts';
+import { attempt, command, containers, file, http, wait } from '../../host/ask.ts';
 import type { CommandFact, Observation } from '../../host/observation.ts';
 import type { Seen } from '../../module/define.ts';
+import { manifestsDirectory } from '../../module/kubernetes.ts';
 import { daysLeft, expirationOf, expirationQuery, places } from './certificates.ts';
 import { imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
 import { complaintOf } from './kubectl.ts';
@@ -25,8 +28,21 @@ export const clockQuery = command(['date', '+%s'], {
 
 export const clockOffsetOf = (seen: Seen, now: number): number => Number(seen(clockQuery).stdout) - Math.floor(now);
 
-/** Debian's packages leave this file behind; a reboot removes it. */
-export const rebootQuery = file('/run/reboot-required');
+export const kubeletHealth = http('http://127.0.0.1:10248/healthz', { timeoutMs: 5000 });
+export const kubeVipManifest = file(`${manifestsDirectory}/kube-vip.yaml`);
+
+/** Waits up to `seconds` for an API server that is starting. */
+export const apiReadyQuery = (address: string, port: number, seconds: number) =>
+  wait(
+    {
+      kind: 'http',
+      url: `https://${endpointText(address, port)}/readyz`,
+      statuses: [200],
+      ...ofThisCluster,
+      timeoutMs: 3000,
+    },
+    { timeoutMs: seconds * 1000, intervalMs: 500 },
+  );
 
 export function certificatesOf(seen: Seen, now: number): Answer<Certificates> {
   const found = expirationOf(seen(expirationQuery));

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { JsonObject } from '../../core/value.ts';
-import type { Attributes, Change, ChangeOutcome, Content } from '../../host/change.ts';
+import type { Attributes, Change, ChangeOutcome, Content, FillFile } from '../../host/change.ts';
 import type { FileFact } from '../../host/observation.ts';
 import {
   type AttributeParams,
@@ -13,7 +13,8 @@ import {
 } from './attributes.ts';
 import { sizeOf } from '../../host/content.ts';
 import type { Context, Plan, Seen } from '../../module/define.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { writtenQuery } from './destination.ts';
+import { plan, refuse, staged } from '../../module/plan.ts';
 import { wordsOf } from '../../python/shell-words.ts';
 
 /** The desired state of a regular file, shared by `copy`, `template` and similar modules. */
@@ -58,6 +59,34 @@ export function planFile(
     });
   }
   return plan([{ kind: 'make-directory', path: directory, parents: true, ...parents }, change], { warnings });
+}
+
+/** Plans a file whose content a script makes on the host. Afterwards the file is observed with `writtenQuery`. */
+export function planFilled(
+  fill: Omit<FillFile, 'kind'>,
+  attributes: AttributeParams,
+  fact: FileFact,
+  seen: Seen,
+  context: Context,
+): Plan {
+  const { path, follow } = fill;
+  const problem = context.check ? undefined : identityProblem(attributes, seen);
+  if (problem !== undefined) return refuse(problem);
+  if (fact.exists && fact.type === 'directory') return refuse(`Cannot write "${path}": it is a directory`);
+  if (!fact.exists && fact.parentMissing) return refuse(`Destination directory ${posix.dirname(path)} does not exist`);
+  const old = fact.exists && fact.type === 'file' ? fact : undefined;
+  // The same content changes nothing, so the attributes are set apart.
+  const differing = old === undefined ? {} : differingAttributes(attributes, old);
+  const changes: readonly Change[] = [
+    { kind: 'fill-file', ...fill, ...newAttributes(attributes, old?.mode ?? newFileMode(seen), false) },
+    ...(isEmpty(differing) ? [] : [setAttributes(path, differing, follow)]),
+  ];
+  if (!context.check) return staged(changes, { observe: () => [writtenQuery(path, context)], plan: () => plan([]) });
+  const isOpen = old !== undefined && changes.length === 1;
+  return plan(
+    changes,
+    isOpen ? { unknown: 'whether the file differs is only known once its content is on the host' } : {},
+  );
 }
 
 /**
@@ -116,4 +145,15 @@ export function backupFields(done: readonly ChangeOutcome[]): { readonly backup_
     if (outcome.status === 'done' && outcome.backup !== undefined) return { backup_file: outcome.backup };
   }
   return {};
+}
+
+/** Returns `checksum` and `md5sum`, as far as they were computed. */
+export function checksumFields({
+  sha1,
+  md5,
+}: {
+  readonly sha1?: string | undefined;
+  readonly md5?: string | undefined;
+}): JsonObject {
+  return { ...(sha1 === undefined ? {} : { checksum: sha1 }), ...(md5 === undefined ? {} : { md5sum: md5 }) };
 }

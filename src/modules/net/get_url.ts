@@ -18,8 +18,9 @@ import {
   newFileMode,
   type PresentFile,
 } from '../lib/attributes.ts';
+import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
-import { urlName } from '../lib/destination.ts';
+import { urlName, writtenQuery } from '../lib/destination.ts';
 import { noAnswerText } from '../lib/no-answer.ts';
 import { bool, dict, int, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
@@ -122,8 +123,6 @@ function fileQuery(p: Params, at: string): FileQuery {
   return file(at, { follow: true, hashes: ['sha1', ...(sum === undefined || sum.hash === 'sha1' ? [] : [sum.hash])] });
 }
 
-/** Observed after the download. It must differ from the query before the download, so it asks for other hashes. */
-const fetchedQuery = (at: string): FileQuery => file(at, { follow: true, hashes: ['sha1', 'md5'] });
 const timeQuery = (at: string): FileQuery => file(at, { follow: true, exact: true });
 
 /** Asks the server whether its file is newer than the existing one. */
@@ -170,7 +169,7 @@ function wantedHash(p: Params, seen: Seen): Sum | string | undefined {
   return value === undefined ? `${sum.value} has no hash of "${urlName(p.url)}"` : { hash: sum.hash, value };
 }
 
-export default defineModule({
+const module = defineModule({
   name: 'get_url',
   aliases: ['ansible.builtin.get_url', 'ansible.legacy.get_url'],
   summary: 'Downloads a file to the host over HTTP or FTP',
@@ -230,19 +229,19 @@ export default defineModule({
     // A download that finds the same content changes nothing, so the attributes are set apart.
     const differing = fact.exists && wanted === undefined ? differingAttributes(p, fact) : {};
     const changes = isEmpty(differing) ? [download] : [download, setAttributes(at, differing, true)];
-    if (!context.check) return staged(changes, { observe: () => [fetchedQuery(at)], plan: () => plan([]) });
+    if (!context.check) return staged(changes, { observe: () => [writtenQuery(at, context)], plan: () => plan([]) });
     // Without a hash, only the downloaded file shows whether it differs.
     const isOpen = fact.exists && wanted === undefined && changes.length === 1;
     return plan(changes, isOpen ? { unknown: 'whether the file differs is only known once it was fetched' } : {});
   },
-  result: (p, seen, planned, done): JsonObject => {
+  result: (p, seen, planned, done, _inputs, context): JsonObject => {
     const at = pathOf(p, seen);
     const fact = seen.maybe(fileQuery(p, at));
     const wanted = wantedHash(p, seen);
     const outcome = done.find((_one, index) => planned.kind === 'plan' && planned.changes[index]?.kind === 'download');
     if (outcome?.status === 'failed') return { url: p.url, dest: at, ...whyNotFetched(p, outcome, fact, seen) };
     const fetched = outcome?.status === 'done';
-    const after = fetched ? seen.maybe(fetchedQuery(at)) : undefined;
+    const after = fetched ? seen.maybe(writtenQuery(at, context)) : undefined;
     const { sha1 = null, md5 = null } = after?.exists === true ? after.hashes : {};
     const isOld = planned.kind === 'plan' && !planned.changes.some((change) => change.kind === 'download');
     if (isOld && wanted === undefined && fact?.exists === true && asksServer(p)) {
@@ -295,3 +294,5 @@ function mustFetch(p: Params, fact: PresentFile, wanted: Sum | undefined, at: st
   if (wanted === undefined) return p.force || at !== p.dest || isNewer(p, at, seen);
   return fact.hashes[wanted.hash] !== wanted.value;
 }
+
+export default withFileFlags(module);

@@ -1,21 +1,29 @@
+import { posix } from 'node:path';
 import { z } from 'zod';
 import type { DataObject } from '../../core/value.ts';
-import { glob } from '../../host/ask.ts';
-import { contentOf } from '../../host/content.ts';
-import type { Observation } from '../../host/observation.ts';
-import { bytesOf } from '../../core/bytes.ts';
-import { attributeFields, attributeReturns, identityQueries } from '../lib/attributes.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { type Destination, destinationPath, destinationQueries, targetQuery, urlName } from '../lib/destination.ts';
+import { file, glob } from '../../host/ask.ts';
+import type { FileQuery, Observation } from '../../host/observation.ts';
+import { attributeFields, attributeReturns, attributesOf, identityQueries } from '../lib/attributes.ts';
+import { removePath, writeFile } from '../../module/change.ts';
+import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import { temporaryPath, urlName, writtenQuery } from '../lib/destination.ts';
 import { plan } from '../../module/plan.ts';
-import { planFile } from '../lib/put-file.ts';
-import { type Answer, answerFields, answerOfFact, answerOfRun } from './uri/answer.ts';
+import { planFilled } from '../lib/put-file.ts';
+import { answerFields, answerOfFact, answerOfRun } from './uri/answer.ts';
 import { type UriParams, uriParams } from './uri/params.ts';
-import { isRead, readQuery, requestRun } from './uri/request.ts';
+import { isRead, readQuery, requestRun, savingScript } from './uri/request.ts';
 
-function destination(p: UriParams): Destination {
-  return { dest: p.dest ?? '', name: urlName(p.url), follow: true };
+const placeQuery = (path: string): FileQuery => file(path, { follow: true });
+
+/** In a directory, the file gets the last part of the URL as its name. */
+function pathOf(p: UriParams, dest: string, seen: Seen): string {
+  const fact = seen.maybe(placeQuery(dest));
+  const isFolder = dest.endsWith('/') || (fact?.exists === true && fact.type === 'directory');
+  return isFolder ? posix.join(dest, urlName(p.url)) : dest;
 }
+
+/** The result has no checksum of the file. */
+const withoutSums = (context: Context): Context => ({ ...context, unread: true });
 
 /** Returns why no request is necessary; undefined if it must be sent. */
 function idleReason(p: UriParams, seen: Seen): string | undefined {
@@ -29,10 +37,6 @@ function idleReason(p: UriParams, seen: Seen): string | undefined {
 
 function guards(p: UriParams): readonly Observation[] {
   return [p.creates, p.removes].flatMap((pattern) => (pattern === undefined ? [] : [glob(pattern)]));
-}
-
-function isGood(p: UriParams, answer: Answer): boolean {
-  return p.status_code.includes(answer.status);
 }
 
 export default defineModule({
@@ -57,42 +61,42 @@ export default defineModule({
     ...attributeReturns,
   }),
   convergence: (p) => (isRead(p) ? (p.dest === undefined ? 'reads' : 'converges') : 'always'),
+  needs: (p) => (p.src === undefined || p.remote_src ? [] : [{ kind: 'file', src: p.src }]),
   observe: (p, seen) => {
     const blocked = guards(p).length > 0 && !guards(p).every((one) => seen.maybe(one) !== undefined);
-    if (blocked) return guards(p);
-    if (idleReason(p, seen) !== undefined || !isRead(p)) return guards(p);
-    const file = p.dest === undefined ? [] : [...destinationQueries(destination(p), seen), ...identityQueries(p)];
-    return [...guards(p), readQuery(p), ...file];
+    if (blocked || idleReason(p, seen) !== undefined) return guards(p);
+    if (p.dest === undefined) return [...guards(p), ...(isRead(p) ? [readQuery(p)] : [])];
+    const below = pathOf(p, p.dest, seen);
+    return [...guards(p), placeQuery(p.dest), ...(below === p.dest ? [] : [placeQuery(below)]), ...identityQueries(p)];
   },
-  plan: (p, seen, _inputs, context) => {
+  plan: (p, seen, inputs, context) => {
     const idle = idleReason(p, seen);
     if (idle !== undefined) return plan([], { why: idle });
-    if (!isRead(p)) return plan([requestRun(p)], { unknown: 'what a request changes is only known once it was sent' });
-    const answer = answerOfFact(seen(readQuery(p)));
-    if (p.dest === undefined || !isGood(p, answer))
-      return plan([], { why: 'a request that only reads changes nothing' });
-    const path = destinationPath(destination(p), seen);
-    const { mode, owner, group } = p;
-    const rest = { backup: false, validate: undefined, follow: true, force: true };
-    const spec = { path, content: contentOf(bytesOf(answer.body)), attributes: { mode, owner, group }, ...rest };
-    return planFile(spec, seen(targetQuery(path, true)), seen, context, undefined);
+    if (p.dest !== undefined) {
+      const path = pathOf(p, p.dest, seen);
+      const fill = { path, script: savingScript(p), summary: `save ${p.url} as ${path}`, backup: false, follow: true };
+      return planFilled(fill, attributesOf(p), seen(placeQuery(path)), seen, withoutSums(context));
+    }
+    if (isRead(p)) return plan([], { why: 'a request that only reads changes nothing' });
+    const unknown = 'what a request changes is only known once it was sent';
+    if (p.src === undefined || p.remote_src) return plan([requestRun(p, p.src)], { unknown });
+    const { content } = inputs({ kind: 'file', src: p.src });
+    const at = temporaryPath(content.sha256, 'body', context);
+    const bring = writeFile(at, content, { mode: 0o600, quiet: true });
+    return plan([bring, requestRun(p, at), { ...removePath(at), quiet: true }], { unknown });
   },
-  result: (p, seen, _plan, done): DataObject => {
+  result: (p, seen, planned, done, _inputs, context): DataObject => {
     const idle = idleReason(p, seen);
     if (idle !== undefined) return { msg: idle, stdout: idle, stdout_lines: [idle], url: p.url, changed: false };
-    const [outcome] = done;
-    if (!isRead(p) && outcome === undefined) return { url: p.url };
-    const answer = isRead(p)
-      ? answerOfFact(seen(readQuery(p)))
-      : outcome === undefined
-        ? undefined
-        : answerOfRun(outcome, p.url);
-    if (answer === undefined) return { url: p.url };
-    const fields = answerFields(answer, p.url, { statuses: p.status_code, content: p.return_content });
-    if (p.dest === undefined || !isGood(p, answer)) return fields;
-    const path = destinationPath(destination(p), seen);
-    const fact = seen.maybe(targetQuery(path, true));
-    const attributes = attributeFields(p, fact, seen, { type: 'file', size: bytesOf(answer.body).length });
-    return { ...fields, path, dest: path, ...attributes };
+    const wanted = { statuses: p.status_code, content: p.return_content };
+    if (p.dest === undefined && isRead(p)) return answerFields(answerOfFact(seen(readQuery(p))), p.url, wanted);
+    const changes = planned.kind === 'plan' ? planned.changes : [];
+    const outcome = done[changes.findIndex(({ kind }) => kind !== 'write-file')];
+    if (outcome === undefined || outcome.status === 'skipped') return { url: p.url };
+    const fields = answerFields(answerOfRun(outcome, p.url), p.url, wanted);
+    if (p.dest === undefined || outcome.status !== 'done') return fields;
+    const path = pathOf(p, p.dest, seen);
+    const written = seen.maybe(writtenQuery(path, withoutSums(context)));
+    return { ...fields, path, dest: path, ...attributeFields(p, written, seen, { type: 'file' }) };
   },
 });

@@ -31,7 +31,8 @@ const params = z
     if (sources > 1) issue('Only one of "data", "file", "keyserver" and "url" can be given', 'url');
     if (p.state === 'present' && sources === 0)
       issue('One of "data", "file", "keyserver" and "url" is required', 'url');
-    if (p.state === 'absent' && p.id === undefined) issue('"id" is required with state "absent"', 'id');
+    if (p.state === 'absent' && p.id === undefined && sources === 0)
+      issue('One of "id", "data", "file" and "url" is required with state "absent"', 'id');
     if (p.keyserver !== undefined && p.id === undefined) issue('"id" is required with "keyserver"', 'id');
   });
 
@@ -65,23 +66,28 @@ function isTrusted(p: Params, seen: Seen): boolean {
  * Compares the trusted keys before and after, because without an id this is the only way to find out whether the key is
  * new.
  */
-function addScript(p: Params): string {
-  const apt = ['apt-key', ...ring(p)];
+function changeScript(p: Params): string {
+  const apt = quoteAll(['apt-key', ...ring(p)]);
   const list = `${quoteAll(listWords(p))} 2>/dev/null | grep '^fpr:' | sort`;
   const insecure = p.validate_certs ? ['', ''] : ['-k ', '--no-check-certificate '];
   const url = quote(p.url ?? '');
+  // As in Ansible, the first key of a file is the one to remove.
+  const remove = (key: string): string =>
+    `{ i=$(gpg --batch --with-colons --show-keys ${key} | sed -n 's/^fpr:*\\([0-9A-F]*\\):.*/\\1/p' | head -n 1)
+if [ -z "$i" ]; then echo 'Found no key there' >&2; false; else case $b in *"$i"*) ${apt} del "$i";; esac; fi; }`;
+  const use = (key: string): string => (p.state === 'absent' ? remove(key) : `${apt} add ${key}`);
   const fetched = `k=$(mktemp) || exit
 if command -v curl >/dev/null 2>&1; then curl -fsSL ${insecure[0]}-o "$k" ${url}; else wget -q ${insecure[1]}-O "$k" ${url}; fi &&
-${quoteAll([...apt, 'add'])} "$k"; c=$?; rm -f "$k"; [ $c -eq 0 ] || exit $c`;
-  const add =
+${use('"$k"')}; c=$?; rm -f "$k"; [ $c -eq 0 ] || exit $c`;
+  const change =
     p.url !== undefined
       ? fetched
       : p.keyserver !== undefined
-        ? `${quoteAll([...apt, 'adv', '--no-tty', '--keyserver', p.keyserver, '--recv', shortId(p.id ?? '')])} || exit`
-        : `${quoteAll([...apt, 'add', p.file ?? '-'])} || exit`;
+        ? `${apt} ${quoteAll(['adv', '--no-tty', '--keyserver', p.keyserver, '--recv', shortId(p.id ?? '')])} || exit`
+        : `${use(quote(p.file ?? '-'))} || exit`;
   return `export APT_KEY_DONT_WARN_ON_DANGEROUS_USAGE=1
 b=$(${list})
-${add}
+${change}
 [ "$b" != "$(${list})" ] || echo hlb-same-keys`;
 }
 
@@ -106,15 +112,21 @@ export default defineModule({
       });
     }
     const there = p.id !== undefined && isTrusted(p, seen);
-    if (p.state === 'absent') {
+    if (p.state === 'absent' && p.id !== undefined) {
       if (!there) return plan([], { why: 'there is no such key' });
-      const words = ['apt-key', ...ring(p), 'del', shortId(p.id ?? '')];
-      return plan([runShell(quoteAll(words), { touches, summary: `apt-key del ${shortId(p.id ?? '')}` })]);
+      const words = ['apt-key', ...ring(p), 'del', shortId(p.id)];
+      return plan([runShell(quoteAll(words), { touches, summary: `apt-key del ${shortId(p.id)}` })]);
     }
     if (there) return plan([], { why: 'apt trusts the key' });
     const stdin = p.data === undefined ? {} : { stdin: p.data };
-    const add: Change = runShell(addScript(p), { ...stdin, touches, summary: 'apt-key add' });
-    return plan([add], p.id === undefined ? { unknown: 'without an id, the key is not known before it is added' } : {});
+    const isRemoved = p.state === 'absent';
+    const change: Change = runShell(changeScript(p), {
+      ...stdin,
+      touches,
+      summary: isRemoved ? 'apt-key del' : 'apt-key add',
+    });
+    const unknown = `without an id, the key is not known before it is ${isRemoved ? 'removed' : 'added'}`;
+    return plan([change], p.id === undefined ? { unknown } : {});
   },
   result: (p, _seen, _plan, done) => {
     const [outcome] = done;

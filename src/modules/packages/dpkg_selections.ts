@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { command } from '../../host/ask.ts';
 import type { CommandQuery } from '../../host/observation.ts';
+import { longLockSeconds } from '../../host/package-lock.ts';
 import { run } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { choice, filledText, required } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { plan, refuse } from '../../module/plan.ts';
 
 const params = z.strictObject({
   name: required(filledText(), 'Package'),
@@ -30,16 +31,28 @@ export default defineModule({
   examples: ['dpkg_selections:\n  name: kubelet\n  selection: hold'],
   params,
   returns: z.object({
-    before: z.string().meta({ description: 'The previous selection; "not present" if dpkg does not know the package' }),
+    before: z.string().meta({ description: 'The previous selection' }),
     after: z.string().meta({ description: 'The selection that was asked for' }),
   }),
   convergence: () => 'converges',
   observe: (p) => [queryOf(p.name)],
   plan: (p, seen) => {
     if (current(p.name, seen) === p.selection) return plan([], { why: `the selection is ${p.selection}` });
+    // dpkg would ignore the selection, and exit with 0.
+    if (current(p.name, seen) === undefined)
+      return refuse(`Failed to find package '${p.name}' to perform selection '${p.selection}'.`, {
+        help: 'dpkg knows only packages that are or were installed. Install it in a task before this one',
+      });
     const touches = [`package:${p.name}`];
     const summary = `set the selection of ${p.name} to ${p.selection}`;
-    return plan([run(['dpkg', '--set-selections'], { stdin: `${p.name} ${p.selection}\n`, touches, summary })]);
+    return plan([
+      run(['dpkg', '--set-selections'], {
+        stdin: `${p.name} ${p.selection}\n`,
+        touches,
+        summary,
+        lockSeconds: longLockSeconds,
+      }),
+    ]);
   },
-  result: (p, seen) => ({ before: current(p.name, seen) ?? 'not present', after: p.selection }),
+  result: (p, seen) => ({ before: current(p.name, seen) ?? '', after: p.selection }),
 });

@@ -1,39 +1,44 @@
+import { once } from '../../core/memo.ts';
 import type { Template } from '../../expr/api.ts';
 import { type Moment, type Read, readsOfTask } from '../evaluated.ts';
 import type { Loading } from '../loading.ts';
 import type { Play, Playbook, Task } from '../tree.ts';
+import { type BridgedTask, noteBridged } from './bridged.ts';
 import { checkClusterSettings, checkMisplacedSettings } from './cluster-settings.ts';
+import { checkComputedInputs } from './computed-inputs.ts';
 import { checkConditions } from './conditions.ts';
 import { define, defineVarsFiles, ownResult } from './definitions.ts';
 import { checkFiles } from './files.ts';
-import { addHandlers, checkNotify } from './handlers.ts';
+import { addHandlers, checkNotify, isNotified } from './handlers.ts';
 import { checkDelegate, checkHosts } from './hosts.ts';
 import { enterInclude } from './includes.ts';
 import { outside } from './inside.ts';
 import { lookedUp } from './lookups.ts';
 import { checkLoop } from './loops.ts';
 import { checkModelReads } from './model-reads.ts';
-import { checkBehindEnds, checkNever } from './never-runs.ts';
-import { asReached } from './only-if.ts';
+import { checkBehindEnds, checkNever, isEnd } from './never-runs.ts';
+import { loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
+import { reachOf } from './reach.ts';
 import { checkPlaySettings } from './play-settings.ts';
 import { checkRoleArguments } from './role-arguments.ts';
 import { anything, type Sources, templateNames } from './sources.ts';
 import { targetsOf } from './static-targets.ts';
-import { createTemplateFiles, type TemplateFile, type TemplateFiles } from './templates.ts';
+import type { TemplateFile, TemplateFiles } from './templates.ts';
+import { createTools, type Tools } from './tools.ts';
 import { checkUnread } from './unread.ts';
 import { checkUnreadExtra } from './unread-extra.ts';
 import { checkReads, type Reader, readerOf, visible } from './variables.ts';
 import { checkVarsSchema } from './vars-schema.ts';
-import { createExpander, type Expander, tasksBelow, type Visitor, walk } from './walk.ts';
+import { tasksBelow, type Visitor, walk } from './walk.ts';
 import { createPlayScope, createWorld, type PlayScope, type View, type World } from './world.ts';
 
-/** Checks playbooks for everything that can be known before a run: names, fields, handlers, hosts and files. */
+/** Checks playbooks for everything that can be known before a run: names, fields, handlers, hosts and files. Returns the tasks with modules of Ansible. */
 export function checkPlaybooks(
   loading: Loading,
   playbooks: readonly Playbook[],
   /** The texts of all files that were read, by path. */
   texts: ReadonlyMap<string, string>,
-): void {
+): readonly BridgedTask[] {
   const world = createWorld(loading);
   const tools = createTools(loading);
   const scopes = playbooks.flatMap(({ plays }) => plays.map((play) => checkPlay(world, tools, play)));
@@ -45,22 +50,13 @@ export function checkPlaybooks(
     settings,
   );
   checkUnreadExtra(world, scopes, texts, settings);
-}
-
-/** Caches shared by the checks of all plays. */
-export interface Tools {
-  readonly expander: Expander;
-  readonly templates: TemplateFiles;
-}
-
-export function createTools(loading: Loading): Tools {
-  return { expander: createExpander(loading), templates: createTemplateFiles(loading) };
+  return world.bridged.all;
 }
 
 export function checkPlay(world: World, tools: Tools, play: Play): PlayScope {
-  checkHosts(world, play);
+  const isMisspelt = checkHosts(world, play);
   if (!(play.gatherFacts?.kind === 'constant' && play.gatherFacts.value === false)) world.facts = true;
-  const scope = createPlayScope(world, play);
+  const scope = createPlayScope(world, play, isMisspelt);
   const { expander } = tools;
   defineVarsFiles(scope);
   checkPlaySettings(scope);
@@ -72,11 +68,13 @@ export function checkPlay(world: World, tools: Tools, play: Play): PlayScope {
     walk(section.entries, visitor, expander, outside);
     checkBehindEnds(world.loading.report, section.entries);
   }
-  walk(play.handlers, visitor, expander, outside);
-  for (const task of scope.notifying) checkNotify(scope, task);
+  for (const handler of play.handlers)
+    walk([handler], visitor, expander, { ...outside, isLedTo: once(() => isNotified(scope, handler)) });
+  for (const { view, task } of scope.notifying) checkNotify(view, task);
   checkVarsSchema(scope);
   checkModelReads(scope);
   checkMisplacedSettings(scope);
+  refuseMistakesOnCluster(scope);
   return scope;
 }
 
@@ -85,11 +83,12 @@ function visitorOf(scope: PlayScope, tools: Tools): Visitor {
     task: (task, inside) => {
       const reader = readerOf({ scope, ...inside }, task);
       checkTask(reader, task, tools.templates);
+      noteBridged(scope.world.bridged, scope.play, task, inside);
       // The variables of a loop may hide others of the same name.
       define(scope, task, task.loop === undefined ? reader.own.outsideLoop.ofName : undefined);
     },
     targets: (include, inside) => targetsOf({ scope, ...inside }, include),
-    include: (include, inside, brought) => enterInclude(scope, tools.expander, include, inside, brought),
+    include: (include, inside, brought) => enterInclude(scope, tools, include, inside, brought),
   };
 }
 
@@ -98,13 +97,19 @@ function checkTask(reader: Reader, task: Task, templates: TemplateFiles): void {
   const { scope } = view;
   const { ofName } = reader.own.outsideLoop;
   const reads = readsOfTask(task);
+  if (task.errors !== undefined) loadingAt(view, task).report.add(task.errors);
   checkReads(reader, reads, () => ownResult(task));
   checkTemplates(reader, task, reads, templates);
   checkOnce(view, task);
   checkDelegate(scope.world, task);
-  checkLoop(scope.world.loading, task, ofName);
-  checkConditions(scope.world.loading, task, ofName);
-  if (task.notify.length > 0) scope.notifying.push(task);
+  checkLoop(view, task, ofName);
+  checkConditions(view, task, ofName);
+  if (task.notify.length > 0) scope.notifying.push({ view, task });
+  if (isEnd(task)) {
+    // Earlier ends only make a place less certain, which does not matter here.
+    const before: View = { ...view, scope: { ...scope, ends: [] } };
+    scope.ends.push(once(() => reachOf(before, task) !== 'never'));
+  }
   checkNever(scope.world.loading.report, task);
 }
 
@@ -119,18 +124,23 @@ function checkOnce(view: View, task: Task): void {
 
 /** Checks the files that a task needs or looks up, and the variables that templates among them read. */
 function checkTemplates(reader: Reader, task: Task, reads: readonly Read[], templates: TemplateFiles): void {
-  const { scope } = reader.view;
-  const from = { file: task.file, role: task.role, baseDir: scope.play.baseDir };
-  for (const { formula } of reads) {
-    for (const file of lookedUp(scope.world, from, formula, templates)) checkTemplate(reader, file);
+  const { view } = reader;
+  const { world, play } = view.scope;
+  const from = { file: task.file, role: task.role, baseDir: play.baseDir };
+  for (const { formula } of reads.filter((read) => read.formula.names.lookups)) {
+    const loading = loadingAt(view, task, { formula });
+    for (const file of lookedUp({ ...world, loading }, from, formula, templates)) checkTemplate(reader, file);
   }
-  for (const { need, path } of checkFiles(scope.world, task, scope.play.baseDir)) {
+  if (task.module.needs === undefined) return;
+  const files = checkFiles({ ...world, loading: loadingAt(view, task) }, task, play.baseDir);
+  for (const { need, path } of files) {
     if (need.kind === 'template') checkTemplate(reader, templates.read(path, need.options, from));
   }
+  checkComputedInputs(view, task, templates);
 }
 
 function checkTemplate(reader: Reader, { template, includes, sets, found }: TemplateFile): void {
-  reader.view.scope.world.loading.report.add(asReached(reader.view, reader.entry, found));
+  reportFound(reader.view, reader.entry, found);
   const inFile: Sources = new Map(templateNames.map((name) => [name, [anything]]));
   const readIn = (formula: Template, moment: Moment): void => {
     const outsideLoop = visible(reader.view, [inFile, ...reader.own.outsideLoop.layers]);

@@ -1,25 +1,26 @@
 import { resolve } from 'node:path';
 import { missingHosts } from '../../cluster/setting-conflicts.ts';
-import { fileProblems } from '../../cluster/setting-files.ts';
+import { authorityProblems, fileProblems } from '../../cluster/setting-files.ts';
 import { meantSetting, removedSettings } from '../../cluster/setting-names.ts';
 import { settings } from '../../cluster/settings.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
 import type { Location } from '../../core/source.ts';
 import { toJson } from '../../core/value.ts';
 import { diagnosticOf, readCluster } from '../../inventory/cluster/read-cluster.ts';
+import type { Surroundings } from '../../inventory/host-scope.ts';
 import { layersOutsidePlays } from '../../inventory/host-scope.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { hostsOf } from '../../inventory/relations.ts';
 import { constantOf } from '../../vars/constant.ts';
 import type { Term, Variables } from '../../vars/term.ts';
 import { readOnlyName } from '../../vars/variables.ts';
-import { formulasOf } from '../evaluated.ts';
+import { formulasOf, readsOfTask } from '../evaluated.ts';
+import { tasksOf } from '../load-include.ts';
 import type { Loading } from '../loading.ts';
 import { placeOfKey, placeOfRegister } from './name-place.ts';
 import { everyLayer } from './sources.ts';
-import type { PlayScope, World } from './world.ts';
-
-const readsModel = ({ readNames }: PlayScope): boolean => readNames.has('hlb_cluster') || readNames.has('hlb_node');
+import { createExpander, tasksBelow } from './walk.ts';
+import { type PlayScope, readsModel, type World } from './world.ts';
 
 /**
  * Checks the settings of the cluster, if a play reads them. Returns the names that this check accounts for: the settings, and
@@ -33,13 +34,14 @@ export function checkClusterSettings(
   const { inventory, extraVars = new Map() } = world.loading.options;
   const first = scopes.find(readsModel);
   if (inventory === undefined || first === undefined) return new Set();
-  checkValues(world.loading, inventory, extraVars, first.mayHaveMoreHosts);
+  checkValues(world, inventory, extraVars, first.mayHaveMoreHosts);
   return new Set([...settings.keys(), ...checkNames(world.loading, inventory, extraVars, scopes, texts)]);
 }
 
-function checkValues({ options, report }: Loading, inventory: Inventory, extra: Variables, mayGrow: boolean): void {
+function checkValues(world: World, inventory: Inventory, extra: Variables, mayGrow: boolean): void {
+  const { options, report } = world.loading;
   // Other lookups may run commands, so the run checks the settings that use them.
-  const { model, diagnostics, definitions, requests } = readCluster(inventory, {
+  const around: Surroundings = {
     extra,
     workingDirectory: resolve('.'),
     answer: (request) => {
@@ -48,10 +50,30 @@ function checkValues({ options, report }: Loading, inventory: Inventory, extra: 
     },
     now: () => 0,
     random: () => 0,
-  });
+  };
+  const { model, node, diagnostics, definitions, requests } = readCluster(inventory, around);
+  const nodes = [...model.control_planes.map(({ name }) => name), ...model.workers].map(
+    (name) => node(name, around).model,
+  );
   const isKnown = !mayGrow && requests.length === 0 && diagnostics.length === 0;
-  const problems = [...(isKnown ? missingHosts(model) : []), ...fileProblems(model, options)];
+  const problems = [
+    ...(isKnown ? missingHosts(model) : []),
+    ...fileProblems(model, options),
+    ...authorityProblems(model, nodes, options),
+  ];
   report.add([...diagnostics, ...problems.map((problem) => diagnosticOf(problem, definitions))]);
+  for (const path of new Set(nodes.flatMap((one) => [one.before_node, one.after_node])))
+    if (typeof path === 'string' && path !== '' && options.exists(path)) checkHook(world, path);
+}
+
+/** Reads a file of `before_node` or `after_node`. What is wrong in a task without a condition of its own is an error. */
+function checkHook({ loading, hookInclude }: World, path: string): void {
+  if (hookInclude === undefined) return;
+  for (const task of tasksBelow(tasksOf(loading, path, hookInclude)?.entries ?? [], createExpander(loading))) {
+    if (task.keywords.when.length > hookInclude.apply.when.length) continue;
+    const calls = readsOfTask(task).flatMap(({ formula }) => formula.badCalls ?? []);
+    loading.report.add([...(task.errors ?? []), ...calls.map(({ error }) => error)]);
+  }
 }
 
 /** Reports variables of the cluster's hosts that nothing reads and that look like settings. Returns their names. */

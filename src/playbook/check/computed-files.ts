@@ -2,7 +2,7 @@ import type { Term } from '../../vars/term.ts';
 import { folderOf, resolvePath } from '../files.ts';
 import type { Loading } from '../loading.ts';
 import { candidatePaths, findFile, type SearchFrom } from '../search.ts';
-import type { Loop } from '../tree.ts';
+import type { Include, Loop, Task } from '../tree.ts';
 
 /**
  * Returns the files that a computed name can refer to, such as all of `vars/` for `vars/{{ ansible_os_family }}.yml`,
@@ -13,12 +13,26 @@ export function possibleFiles(
   from: SearchFrom,
   kind: string,
   term: Term,
-  loop?: Loop,
+  entry?: Task | Include,
 ): readonly string[] | undefined {
-  const items = (loop === undefined ? undefined : itemsNamedBy(term, loop)) ?? [term];
+  const items = (entry?.loop === undefined ? searchedBy(term, entry) : itemsNamedBy(term, entry.loop)) ?? [term];
   const found = items.map((item) => filesNamed(loading, from, kind, item));
   const all = found.flatMap((one) => one ?? []);
   return all.length === 0 || found.includes(undefined) ? undefined : all;
+}
+
+/** Names a file that the checks could not read, so that it does not count as one without mistakes. */
+export function reportUnread({ report }: Loading, name: Term, what: 'tasks' | 'role' | 'variables' | 'template'): void {
+  // A name that cannot be computed was reported for that.
+  if (name.kind === 'template' && name.template.badCalls !== undefined) return;
+  const written = name.at.source.text.slice(name.at.start, name.at.end).replace(/^(["'])(.*)\1$/s, '$2');
+  const subject = { tasks: 'file of tasks', role: 'role', variables: 'file of variables', template: 'template' }[what];
+  report.warning(
+    'playbook/unchecked-file',
+    name.at,
+    `The ${subject} "${written}" was not checked, since only a run can find it`,
+    'What hlb cannot do in it fails a host that gets there',
+  );
 }
 
 function filesNamed(loading: Loading, from: SearchFrom, kind: string, term: Term): readonly string[] | undefined {
@@ -78,6 +92,15 @@ function itemsNamedBy(term: Term, loop: Loop): readonly Term[] | undefined {
   const listed = loop.term.kind === 'list' ? loop.term.items : [loop.term];
   if (loop.kind !== 'first_found') return loop.term.kind === 'list' ? listed : undefined;
   return listed.flatMap((item) => firstFound(item) ?? [item]);
+}
+
+/** Returns the files of `lookup('first_found', params)`, if the task itself defines `params`. */
+function searchedBy(term: Term, entry: Task | Include | undefined): readonly Term[] | undefined {
+  const search = /^\s*\{\{\s*lookup\(\s*['"](?:ansible\.builtin\.)?first_found['"],\s*(\w+)\s*\)\s*\}\}\s*$/;
+  const [, name = ''] = (term.kind === 'template' ? search.exec(term.template.text) : undefined) ?? [];
+  const given = entry?.keywords.vars.findLast((layer) => layer.has(name))?.get(name)?.term;
+  if (given === undefined) return undefined;
+  return given.kind === 'list' ? given.items : firstFound(given);
 }
 
 /** Returns the files of `{files: [...], paths: [...]}` below their path. */

@@ -3,10 +3,12 @@ import { infer } from '../../expr/types/infer.ts';
 import { type Type, type TypeOfName, typeName } from '../../expr/types/type.ts';
 import type { Loading } from '../loading.ts';
 import type { Include, Task } from '../tree.ts';
+import { loadingAt } from './only-if.ts';
+import type { View } from './world.ts';
 
 /** Reports conditions whose value is always true or always false, such as a whole result. */
-export function checkConditions(loading: Loading, entry: Task | Include, ofName: TypeOfName): void {
-  for (const condition of entry.keywords.when) checkCondition(loading, condition, ofName);
+export function checkConditions(view: View, entry: Task | Include, ofName: TypeOfName): void {
+  for (const formula of entry.keywords.when) checkCondition(loadingAt(view, entry, { formula }), formula, ofName);
 }
 
 function checkCondition(loading: Loading, condition: Expression, ofName: TypeOfName): void {

@@ -8,7 +8,7 @@ import { literalOfTerm } from '../read/text.ts';
 import { readVariablesFile } from '../read/variables.ts';
 import { findFile, similarFile } from '../search.ts';
 import type { Task } from '../tree.ts';
-import { possibleFiles } from './computed-files.ts';
+import { possibleFiles, reportUnread } from './computed-files.ts';
 import { possibleTexts } from './literal-arguments.ts';
 import { typeOf } from './loop-type.ts';
 import { attemptType, resultType } from './result-type.ts';
@@ -54,7 +54,8 @@ export function define(scope: PlayScope, task: Task, ofName: TypeOfName = () => 
 
 /** Returns true if a task can create files on the controller: it fetches one, or it may run there. */
 function mayWriteHere(scope: PlayScope, task: Task): boolean {
-  if (task.module.name === 'fetch') return true;
+  if (task.module.name === 'fetch' || (task.module.name === 'synchronize' && argument(task, 'mode') === 'pull'))
+    return true;
   const { delegateTo, connection } = task.keywords;
   const isHere = (term: Term): boolean => isLocalhost(literalOfTerm(term) ?? 'localhost');
   if (delegateTo !== undefined) return isHere(delegateTo);
@@ -63,10 +64,13 @@ function mayWriteHere(scope: PlayScope, task: Task): boolean {
   return connection !== undefined || (hosts.kind === 'list' ? hosts.items : [hosts]).some(isHere);
 }
 
-/** Returns the result of a task as its own `until`, `changed_when` and `failed_when` see it. */
+/** Returns the result of a task, and what set_fact sets, as its own `until`, `changed_when` and `failed_when` see it. */
 export function ownResult(task: Task): Sources {
-  if (task.register === undefined) return new Map();
-  return new Map([[task.register, [{ type: attemptType(task), at: task.at }]]]);
+  const own: Sources = new Map();
+  if (task.module.name === 'set_fact')
+    for (const [name] of argumentsOf(task)) if (name !== undefined) own.set(name, [anything]);
+  if (task.register !== undefined) own.set(task.register, [{ type: attemptType(task), at: task.at }]);
+  return own;
 }
 
 function argument(task: Task, name: string): string | undefined {
@@ -119,16 +123,20 @@ function includeVars({ world, play }: PlayScope, task: Task): void {
     else world.open = true;
   }
   if (literal !== undefined) return;
-  const paths = term === undefined ? undefined : possibleFiles(loading, from, 'vars', term, task.loop);
+  const paths = term === undefined ? undefined : possibleFiles(loading, from, 'vars', term, task);
   if (paths === undefined) world.open = true;
   for (const path of paths ?? []) addFile(loading, world.global, path);
 }
 
 /**
- * Adds the variables of a file that may never be read. Its errors are not reported here, only by a task that reads it.
+ * Adds the variables of a file that may never be read, and returns their names. What is wrong in it is only a warning.
  */
-function addFile(loading: Loading, sources: Sources, path: string): void {
-  addVariables(sources, readVariablesFile(loading.unreported(), path, 'include-vars', path));
+function addFile(loading: Loading, sources: Sources, path: string): Iterable<string> {
+  // A name such as "{{ site }}.yml" also matches playbooks.
+  if (loading.ifRead().yaml(path)?.root?.kind === 'sequence') return [];
+  const variables = readVariablesFile(loading.ifRead(), path, 'include-vars', path);
+  addVariables(sources, variables);
+  return variables.keys();
 }
 
 /** Adds the variables of all hosts and groups, because hosts can join groups from here on. */
@@ -143,7 +151,7 @@ function addHost(world: World, task: Task): void {
     if (name === undefined) {
       world.open = true;
       world.openGroups = true;
-    } else if (['name', 'groups', 'group', 'groupname', 'hostname', 'host'].includes(name)) addNames(world, term);
+    } else if (['name', 'groups', 'group', 'groupname', 'hostname', 'host'].includes(name)) addNames(world, task, term);
     else addSource(world.global, name, anything);
   }
 }
@@ -151,16 +159,19 @@ function addHost(world: World, task: Task): void {
 function groupBy(world: World, task: Task): void {
   openInventory(world);
   if (task.args.kind === 'dynamic') world.openGroups = true;
-  else for (const name of ['key', 'parents']) addNames(world, task.args.entries.get(name));
+  else for (const name of ['key', 'parents']) addNames(world, task, task.args.entries.get(name));
 }
 
 /** Records hosts and groups that a later play can use. */
-function addNames(world: World, term: Term | undefined): void {
+function addNames(world: World, task: Task, term: Term | undefined): void {
   if (term === undefined) return;
-  if (term.kind === 'list') return term.items.forEach((item) => addNames(world, item));
+  if (term.kind === 'list') return term.items.forEach((item) => addNames(world, task, item));
   const text = literalOfTerm(term);
   if (text === undefined) world.openGroups = true;
-  else for (const name of text.split(',')) world.addedGroups.add(name.trim());
+  for (const name of text?.split(',') ?? []) {
+    world.addedGroups.add(name.trim());
+    if (task.keywords.when.length === 0 && task.loop === undefined) world.certainGroups.add(name.trim());
+  }
 }
 
 /**
@@ -177,13 +188,18 @@ export function defineVarsFiles(scope: PlayScope): void {
       name === undefined ? [] : [findFile(loading.options, from, 'vars', name)],
     );
     for (const path of literal) {
-      if (path !== undefined) addVariables(sources, readVariablesFile(loading, path, 'vars-file', path));
+      if (path === undefined) continue;
+      const variables = readVariablesFile(loading, path, 'vars-file', path);
+      addVariables(sources, variables);
+      if (candidates.length === 1) scope.files.push(variables);
+      else for (const name of variables.keys()) scope.uncertain.add(name);
     }
     const computed = candidates.filter((_, index) => names[index] === undefined);
     for (const candidate of computed) {
       const paths = possibleFiles(loading, from, 'vars', candidate);
       if (paths === undefined) scope.open = true;
-      for (const path of paths ?? []) addFile(loading, sources, path);
+      if (paths === undefined) reportUnread(loading, candidate, 'variables');
+      for (const path of paths ?? []) for (const name of addFile(loading, sources, path)) scope.uncertain.add(name);
     }
     // None of the files exists, which was already reported. Use the file with the most similar name.
     if (computed.length === 0 && literal.every((path) => path === undefined)) {

@@ -1,34 +1,83 @@
+import { once } from '../../core/memo.ts';
 import { closest } from '../../core/suggest.ts';
+import { expressionsIn } from '../../expr/check/walk.ts';
+import type { Expr } from '../../expr/syntax/ast.ts';
+import { systemFactNames } from '../../host/observe/system.ts';
+import type { Formula } from '../evaluated.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** The facts that gathering sets on Linux, with Ansible's names but without the prefix `ansible_`. */
-const names: ReadonlySet<string> = new Set(
-  words(`
-    all_ipv4_addresses all_ipv6_addresses apparmor architecture bios_date bios_vendor bios_version board_asset_tag
-    board_name board_serial board_vendor board_version chassis_asset_tag chassis_serial chassis_vendor chassis_version
-    cmdline date_time default_ipv4 default_ipv6 device_links devices discovered_interpreter_python distribution
-    distribution_file_parsed distribution_file_path distribution_file_search_string distribution_file_variety
-    distribution_major_version distribution_minor_version distribution_release distribution_version dns domain
-    effective_group_id effective_user_id env facter fibre_channel_wwn fips form_factor fqdn hostname hostnqn interfaces
-    is_chroot iscsi_iqn kernel kernel_version lo loadavg local lsb lvm machine machine_id memfree_mb memory_mb memtotal_mb
-    mounts nodename ohai os_family packages pkg_mgr proc_cmdline processor processor_cores processor_count processor_nproc
-    processor_threads_per_core processor_vcpus product_name product_serial product_uuid product_version python
-    python_version real_group_id real_user_id selinux selinux_python_present service_mgr services
-    ssh_host_key_dsa_public ssh_host_key_dsa_public_keytype ssh_host_key_ecdsa_public ssh_host_key_ecdsa_public_keytype
-    ssh_host_key_ed25519_public ssh_host_key_ed25519_public_keytype ssh_host_key_rsa_public
-    ssh_host_key_rsa_public_keytype swapfree_mb swaptotal_mb system system_capabilities system_capabilities_enforced
-    system_vendor uptime_seconds user_dir user_gecos user_gid user_id user_shell user_uid userspace_architecture
-    userspace_bits virtualization_role virtualization_tech_guest virtualization_tech_host virtualization_type
-  `),
-);
+/** The facts that hlb's modules set, with Ansible's names but without the prefix `ansible_`. */
+const names = once((): ReadonlySet<string> => new Set([...systemFactNames(), 'lo', 'packages', 'services']));
+
+const capabilities = 'Run "capsh --print" with the command module';
+const ethtool = 'Run ethtool with the command module';
+
+/**
+ * The facts of Ansible that hlb does not gather, with what to do instead. `interface.` and `disk.` stand before fields of each
+ * interface and of each entry of `devices`. A test compares the list with what Ansible gathers.
+ */
+export const ungathered: ReadonlyMap<string, string> = new Map([
+  ['discovered_interpreter_python', 'Read ansible_facts.python.executable'],
+  ['facter', 'Run "facter --json" with the command module'],
+  ['lvm', 'Run "lvs --reportformat json", vgs or pvs with the command module'],
+  ['ohai', 'Run ohai with the command module'],
+  ['selinux_python_present', 'hlb needs no Python to read ansible_facts.selinux'],
+  ['system_capabilities', capabilities],
+  ['system_capabilities_enforced', capabilities],
+  ['date_time.tz_dst', 'Read ansible_facts.date_time.tz'],
+  ['disk.host', 'Run lspci with the command module'],
+  ['disk.serial', 'Run "lsblk --json -o NAME,SERIAL" with the command module'],
+  ...words('features hw_timestamp_filters phc_index timestamping').map(
+    (field) => [`interface.${field}`, ethtool] as const,
+  ),
+  ...words('lacp_rate miimon perm_macaddress').map(
+    (field) => [`interface.${field}`, 'Read /sys/class/net with slurp'] as const,
+  ),
+]);
+
+/** A place where a formula reads a fact that hlb does not gather. */
+export interface UngatheredRead {
+  readonly fact: string;
+  readonly help: string;
+  readonly node: Expr;
+}
+
+const lastWords = new RegExp([...ungathered.keys()].map((fact) => fact.replace(/^\w+\./, '\\b')).join('|'));
+
+/** Finds such reads, also through `hostvars` and computed names of disks and interfaces. */
+export function ungatheredReads({ text, syntax }: Formula): readonly UngatheredRead[] {
+  if (!text.includes('ansible_') || !lastWords.test(text)) return [];
+  return expressionsIn(syntax).flatMap((node) => {
+    const fact = factAt(pathOf(node));
+    const help = ungathered.get(fact ?? '');
+    return fact === undefined || help === undefined ? [] : [{ fact, help, node }];
+  });
+}
+
+/** Returns the names along `a.b[c]`. A computed one is empty. */
+function pathOf(node: Expr): readonly string[] {
+  if (node.kind === 'name') return [node.name];
+  if (node.kind === 'attribute') return [...pathOf(node.object), node.name];
+  if (node.kind !== 'item') return [''];
+  return [...pathOf(node.object), node.key.kind === 'const' ? String(node.key.value) : ''];
+}
+
+function factAt(path: readonly string[]): string | undefined {
+  const [first = '', ...rest] = path[0] === 'hostvars' ? path.slice(2) : path;
+  if (!first.startsWith('ansible_')) return undefined;
+  const [fact, ...fields] = first === 'ansible_facts' ? rest : [first.slice('ansible_'.length), ...rest];
+  if (fact === undefined || fields.length === 0) return fact;
+  if (fact === 'devices') return `disk.${fields.slice(1).join('.')}`;
+  return `${fact === '' || isInterface.test(fact) ? 'interface' : fact}.${fields.join('.')}`;
+}
 
 /** Every network interface is a separate fact. */
 const isInterface =
-  /^(bond|br|cali|cilium|cni|docker|dummy|en|eth|flannel|ib|kube|lo|nodelocaldns|tap|team|tun|veth|virbr|vxlan|wg|wl)[a-z0-9_]*$/;
+  /^(bond|br|cali|cilium|cni|docker|dummy|en|eth|flannel|ib|kube|lo(?!cal)|nodelocaldns|tap|team|tun|veth|virbr|vxlan|wg|wl)[a-z0-9_]*$/;
 
 /** Names with the prefix, for suggestions. */
-export const factNames: readonly string[] = [...names].map((name) => `ansible_${name}`);
+export const factNames = once((): readonly string[] => [...names()].map((name) => `ansible_${name}`));
 
 /** Names that have the prefix but are not facts. */
 export const otherNames: readonly string[] = words(`
@@ -41,9 +90,9 @@ export const otherNames: readonly string[] = words(`
  * name, so only names similar to a known one are treated as misspelt.
  */
 export function mayBeFact(name: string): boolean {
-  return names.has(name) || isInterface.test(name) || nearestFact(name) === undefined;
+  return names().has(name) || ungathered.has(name) || isInterface.test(name) || nearestFact(name) === undefined;
 }
 
 export function nearestFact(name: string): string | undefined {
-  return closest(name, [...names, ...otherNames]);
+  return closest(name, [...names(), ...otherNames]);
 }

@@ -1,5 +1,5 @@
 import type { Context } from '../../module/define.ts';
-import type { Need } from '../../module/need.ts';
+import type { Need, TemplateOptions } from '../../module/need.ts';
 import { unknownText } from '../read/cases.ts';
 import { findFile, meant, similarFile } from '../search.ts';
 import type { Task } from '../tree.ts';
@@ -40,6 +40,13 @@ export function checkFiles({ loading, writesHere }: World, task: Task, baseDir: 
     loading.report[severity]('playbook/file-not-found', placeOf(task, need.src), message, meant(similar));
     return [];
   });
+}
+
+/** Returns the options of a template whose name only a run computes; `undefined` if the task reads no such template. */
+export function computedTemplateOf(task: Task): TemplateOptions | undefined {
+  const needs = possibleParams(task).flatMap((params) => needsOf(task, params));
+  const need = needs.find((one) => one.kind === 'template' && one.src.includes(unknownText));
+  return need?.kind === 'template' ? need.options : undefined;
 }
 
 function needsOf(task: Task, params: unknown): readonly Need[] {

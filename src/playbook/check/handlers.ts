@@ -2,7 +2,10 @@ import { closest, didYouMean } from '../../core/suggest.ts';
 import type { Term } from '../../vars/term.ts';
 import { literalOfTerm } from '../read/text.ts';
 import type { Handler, Task } from '../tree.ts';
-import type { HandlerNames, PlayScope } from './world.ts';
+import type { Reach } from './inside.ts';
+import { loadingAt } from './only-if.ts';
+import { reachOf } from './reach.ts';
+import type { HandlerNames, PlayScope, View } from './world.ts';
 
 /** Registers handlers by name and by topic, both also as `role : name`. */
 export function addHandlers(names: HandlerNames, handlers: readonly Handler[]): void {
@@ -35,9 +38,10 @@ function addName(names: HandlerNames, name: Term | undefined, role: string | und
 }
 
 /** Reports a `notify` that matches no handler. */
-export function checkNotify(scope: PlayScope, task: Task): void {
+export function checkNotify(view: View, task: Task): void {
+  const { scope } = view;
   const { names, patterns, open } = scope.handlers;
-  const { report, excusedHandlers, gaps } = scope.world.loading;
+  const { report, excusedHandlers, gaps } = loadingAt(view, task);
   if (open || gaps.size > 0) return;
   for (const term of task.notify) {
     const text = literalOfTerm(term);
@@ -49,4 +53,15 @@ export function checkNotify(scope: PlayScope, task: Task): void {
     const related = at === undefined ? undefined : [{ message: `The handler "${near}"`, at }];
     report.error('playbook/unknown-handler', term.at, `No handler is named "${text}" or listens to it`, help, related);
   }
+}
+
+/** Returns whether a handler runs, provided that the tasks which notify it change something. */
+export function isNotified({ notifying }: PlayScope, handler: Handler): Reach {
+  const names = new Set([literalOfTerm(handler.name) ?? [], handler.listen].flat());
+  const isCertain = ({ view, task }: PlayScope['notifying'][number]): boolean =>
+    // Handlers may notify each other in a circle.
+    view.isLedTo === undefined &&
+    task.notify.some((term) => names.has(literalOfTerm(term) ?? '')) &&
+    reachOf(view, task) === 'certain';
+  return notifying.some(isCertain) ? 'certain' : 'perhaps';
 }

@@ -1,6 +1,6 @@
 import { oneSlipAway } from '../../core/near.ts';
 import type { Location } from '../../core/source.ts';
-import { didYouMean } from '../../core/suggest.ts';
+import { didYouMean, fold } from '../../core/suggest.ts';
 import type { Value } from '../../core/value.ts';
 import { isLocalhost } from '../../inventory/address.ts';
 import type { Inventory } from '../../inventory/model.ts';
@@ -11,18 +11,22 @@ import type { Term } from '../../vars/term.ts';
 import { literalOfTerm } from '../read/text.ts';
 import type { Play, Task } from '../tree.ts';
 import type { Use } from '../evaluated.ts';
-import type { World } from './world.ts';
+import { isEmpty, type World } from './world.ts';
 
-/** Reports parts of `hosts:` that match neither a host nor a group, unless an earlier task may have added it. */
-export function checkHosts(world: World, play: Play): void {
+/**
+ * Reports parts of `hosts:` that match neither a host nor a group, unless an earlier task may have added it. Returns true if
+ * one of them is an error.
+ */
+export function checkHosts(world: World, play: Play): boolean {
   const { inventory } = world.loading.options;
-  if (inventory === undefined || isEmpty(inventory)) return;
+  if (inventory === undefined || isEmpty(inventory)) return false;
   const terms = play.hosts.kind === 'list' ? play.hosts.items : [play.hosts];
-  for (const term of terms) {
+  const wrong = terms.flatMap((term) => {
     const text = literalOfTerm(term) ?? computedOf(world, inventory, play, term);
-    if (text === undefined) continue;
-    for (const part of splitPattern(text)) checkPart(world, inventory, part, partOf(term.at, part));
-  }
+    const parts = text === undefined ? [] : splitPattern(text);
+    return parts.filter((part) => checkPart(world, inventory, part, partOf(term.at, part)));
+  });
+  return wrong.length > 0;
 }
 
 /** Evaluates a pattern that uses only the inventory's groups and plain variables of the play. */
@@ -44,30 +48,30 @@ function computedOf(world: World, inventory: Inventory, play: Play, term: Term):
   return outcome.kind === 'value' && typeof outcome.value === 'string' ? outcome.value : undefined;
 }
 
-/**
- * Returns true if the inventory has only the implicit localhost. The playbook is then being checked without its
- * inventory.
- */
-function isEmpty(inventory: Inventory): boolean {
-  return inventory.hosts.size === 0 && inventory.groups.size <= 2;
-}
-
 /** Returns the location of a part of a pattern, or of the whole pattern if the part is not written literally. */
 function partOf(at: Location, part: string): Location {
   const index = at.source.text.slice(at.start, at.end).indexOf(part);
   return index === -1 ? at : { source: at.source, start: at.start + index, end: at.start + index + part.length };
 }
 
-function checkPart(world: World, inventory: Inventory, part: string, at: Location): void {
+function checkPart(world: World, inventory: Inventory, part: string, at: Location): boolean {
   const isExcluded = part.startsWith('!');
   const name = part.replace(/^[!&]/, '').replace(/\[-?\d+(?:[:-]-?\d*)?\]$/, '');
-  if (name.startsWith('~') || /[*?[\]@]/.test(name) || isKnown(world, inventory, name)) return;
+  if (name.startsWith('~') || /[*?[\]@]/.test(name) || isKnown(world, inventory, name)) return false;
   const message = `No host or group of the inventory is named "${name}"`;
-  const help = didYouMean(name, [...inventory.groups.keys(), ...inventory.hosts.keys()]);
-  const { report } = world.loading;
-  // Excluding an unknown host has no effect, so it is only a warning. A play for an unknown host is a mistake.
-  if (isExcluded) report.warning('playbook/unknown-host-pattern', at, message, help);
-  else report.error('playbook/unknown-host-pattern', at, message, help);
+  const names = [...inventory.groups.keys(), ...inventory.hosts.keys()];
+  const help = didYouMean(name, names);
+  // A play for a group that some inventories lack is skipped, as in Ansible. Excluding an unknown name has no effect.
+  const isTypo = oneSlipAway(name, names, 3) !== undefined || isOtherSpelling(name, names);
+  const isWrong = !isExcluded && (isTypo || world.loading.options.needsHosts === true);
+  const hint = isExcluded || isWrong ? undefined : 'A play without hosts is skipped';
+  world.loading.report[isWrong ? 'error' : 'warning']('playbook/unknown-host-pattern', at, message, help ?? hint);
+  return isWrong;
+}
+
+/** Returns true if a name differs from a known one only in case, or in "-" for "_". */
+function isOtherSpelling(name: string, names: readonly string[]): boolean {
+  return names.some((one) => fold(one) === fold(name));
 }
 
 function isKnown(world: World, inventory: Inventory, name: string): boolean {

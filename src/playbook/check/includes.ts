@@ -1,38 +1,40 @@
-import type { Diagnostic } from '../../core/diagnostic.ts';
-import { type IncludedTasks, tasksOf } from '../load-include.ts';
-import { createLoading } from '../loading.ts';
-import type { Include } from '../tree.ts';
-import { possibleFiles } from './computed-files.ts';
+import { tasksOf } from '../load-include.ts';
+import type { Include, Role, Task } from '../tree.ts';
+import { possibleFiles, reportUnread } from './computed-files.ts';
+import { checkComputedInputs } from './computed-inputs.ts';
 import { define } from './definitions.ts';
+import { checkFiles } from './files.ts';
 import { addHandlers } from './handlers.ts';
 import { type Inside, outside } from './inside.ts';
 import { checkLoop } from './loops.ts';
-import { asReached } from './only-if.ts';
+import { loadingAt, reportFound } from './only-if.ts';
+import { reachOf } from './reach.ts';
 import { addSource, anything } from './sources.ts';
 import { literalTargets } from './targets.ts';
+import type { TemplateFiles } from './templates.ts';
+import type { Tools } from './tools.ts';
 import { readsOfInclude } from '../evaluated.ts';
 import { checkReads, readerOf } from './variables.ts';
-import { type Brought, contentsOf, createExpander, type Expander, tasksBelow, walk } from './walk.ts';
-import { addRole, type PlayScope, type View } from './world.ts';
+import { type Brought, computedFrom, contentsOf, tasksBelow, type Visitor, walk } from './walk.ts';
+import { addRole, type PlayScope, readsModel, type View } from './world.ts';
 
 /** Checks an include and records the variables and handlers it adds. Returns the context for the included tasks. */
 export function enterInclude(
   scope: PlayScope,
-  expander: Expander,
+  tools: Tools,
   include: Include,
   inside: Inside,
   brought: readonly Brought[] | undefined,
 ): Inside {
   const { world } = scope;
+  const { expander } = tools;
   const contents = contentsOf(brought);
   const view: View = { scope, ...inside };
   const reader = readerOf(view, include);
   checkReads(reader, readsOfInclude(include));
-  checkLoop(world.loading, include, reader.own.outsideLoop.ofName);
+  checkLoop(view, include, reader.own.outsideLoop.ofName);
   if (include.register !== undefined) addSource(world.global, include.register, anything);
-  const { report } = world.loading;
-  for (const { target, found } of brought ?? [])
-    report.add(asReached(view, include, found, target.chosenBy !== undefined));
+  for (const { target, found } of brought ?? []) reportFound(view, include, found, target.chosenBy !== undefined);
   const inner: Inside = {
     ...inside,
     locals: new Map([...inside.locals, ...reader.own.loop]),
@@ -40,13 +42,18 @@ export function enterInclude(
   };
   // Handlers are not visited by the walk, so the findings in their includes are reported here.
   const met = (one: Include, more: readonly Brought[]): void =>
-    more.forEach(({ found }) => report.add(asReached({ scope, ...inner }, one, found)));
-  if (contents === undefined) definePossible(scope, include);
+    more.forEach(({ found }) => reportFound({ scope, ...inner }, one, found));
+  // Without `brought` the name is computed. A target that cannot be read was reported, and may define any name.
+  if (brought === undefined || computedFrom(include) !== undefined) readPossible(view, tools, include, new Set());
+  else if (contents === undefined) openNames(scope);
   for (const one of contents ?? []) {
-    for (const role of one.roles) addRole(scope.sources, role);
-    if ('role' in one && mayBePublic(include)) addRole(scope.sources, one.role);
+    for (const role of one.roles) addIncludedRole(scope, role);
+    if ('role' in one && mayBePublic(include)) addIncludedRole(scope, one.role);
     addHandlers(scope.handlers, one.handlers);
-    for (const handler of tasksBelow(one.handlers, expander, met)) define(scope, handler);
+    for (const handler of tasksBelow(one.handlers, expander, met)) {
+      loadingAt({ scope, ...inner, isLedTo: () => 'perhaps' }, handler).report.add(handler.errors ?? []);
+      define(scope, handler);
+    }
     // In a loop, the second iteration sees the variables that the first one set.
     if (include.loop !== undefined) for (const task of tasksBelow(one.entries, expander)) define(scope, task);
   }
@@ -59,58 +66,69 @@ function mayBePublic({ public: term }: Include): boolean {
 }
 
 /**
- * Records the variables of an include with a computed name. If the possible files are known, all their variables count;
- * otherwise any name may be defined from here on.
+ * Reads every file that the computed name of an include can refer to, and records its variables. The files may never run, so
+ * their errors are warnings. If the files are not known, any name may be defined from here on.
  */
-function definePossible(scope: PlayScope, include: Include): void {
+function readPossible(view: View, tools: Tools, include: Include, read: Set<string>): void {
+  const { scope } = view;
   const { world } = scope;
-  const possible = possibleContents(scope, include);
-  if (possible === undefined) {
-    world.open = true;
-    scope.handlers.open = true;
+  const loading = world.loading.ifRead();
+  const from = { file: include.file, role: include.role, baseDir: scope.play.baseDir };
+  const paths = include.what === 'role' ? undefined : possibleFiles(loading, from, 'included', include.target, include);
+  if (paths === undefined) {
+    // hlb's own role includes its operations, which a test reads, and the hooks, which cluster-settings.ts reads.
+    const isOwn = include.role?.name === 'maintenance' && readsModel(scope);
+    if (isOwn) world.hookInclude ??= include;
+    if (!isOwn && reachOf(view, include) !== 'never') {
+      const file = computedFrom(include);
+      reportUnread(loading, file ?? include.target, file === undefined ? include.what : 'tasks');
+    }
+    openNames(scope);
     return;
   }
-  const { report } = world.loading;
-  const enter = (_inner: Include, inside: Inside, brought: readonly Brought[] | undefined): Inside => {
-    if (contentsOf(brought) === undefined) world.open = true;
-    for (const { found } of brought ?? []) report.add(found.map(asWarning));
-    return inside;
-  };
-  const visitor = {
-    task: (task: Parameters<typeof define>[1]) => define(scope, task),
-    targets: literalTargets,
-    include: enter,
-  };
-  for (const { entries, roles, handlers } of possible.contents) {
-    for (const role of roles) addRole(scope.sources, role);
-    addHandlers(scope.handlers, handlers);
-    walk(entries, visitor, possible.expander, outside);
+  for (const path of paths) {
+    if (path === include.file || read.has(path)) continue;
+    read.add(path);
+    const contents = tasksOf(loading, path, include);
+    if (contents === undefined) {
+      openNames(scope);
+      continue;
+    }
+    for (const role of contents.roles) addIncludedRole(scope, role);
+    addHandlers(scope.handlers, contents.handlers);
+    const visitor: Visitor = {
+      task: (task) => {
+        readTemplates(view, task, tools.templates);
+        define(scope, task);
+      },
+      targets: literalTargets,
+      include: (inner, inside, brought) => {
+        for (const { found } of brought ?? []) loading.report.add(found);
+        if (brought === undefined) readPossible(view, tools, inner, read);
+        else if (contentsOf(brought) === undefined) openNames(scope);
+        return inside;
+      },
+    };
+    walk(contents.entries, visitor, tools.expander, outside);
   }
 }
 
-/**
- * Returns the contents of every file that a computed name can refer to. The files may never run, so their errors are
- * reported as warnings.
- */
-function possibleContents(
-  scope: PlayScope,
-  include: Include,
-): { readonly contents: readonly IncludedTasks[]; readonly expander: Expander } | undefined {
-  if (include.what === 'role') return undefined;
-  const { loading } = scope.world;
-  const from = { file: include.file, role: include.role, baseDir: scope.play.baseDir };
-  const paths = possibleFiles(loading, from, 'included', include.target, include.loop)?.filter(
-    (path) => path !== include.file,
-  );
-  const scratch = createLoading(loading.options);
-  const contents = paths?.map((path) => tasksOf(scratch, path, include));
-  const found = contents?.flatMap((one) => one ?? []);
-  loading.report.add(scratch.report.all().map(asWarning));
-  return found === undefined || found.length !== contents?.length
-    ? undefined
-    : { contents: found, expander: createExpander(scratch) };
+function openNames(scope: PlayScope): void {
+  scope.world.open = true;
+  scope.handlers.open = true;
 }
 
-function asWarning(diagnostic: Diagnostic): Diagnostic {
-  return { ...diagnostic, severity: 'warning' };
+function addIncludedRole(scope: PlayScope, role: Role): void {
+  addRole(scope.sources, role);
+  for (const name of [...role.defaults.keys(), ...role.vars.keys()]) scope.uncertain.add(name);
+}
+
+/** Warns about what is wrong in the templates of a task that may never run. */
+function readTemplates(view: View, task: Task, templates: TemplateFiles): void {
+  const { world, play } = view.scope;
+  const loading = world.loading.ifRead();
+  const from = { file: task.file, role: task.role, baseDir: play.baseDir };
+  for (const { need, path } of checkFiles({ ...world, loading }, task, play.baseDir))
+    if (need.kind === 'template') loading.report.add(templates.read(path, need.options, from).found);
+  checkComputedInputs(view, task, templates);
 }

@@ -10,6 +10,11 @@ export interface Inside {
   readonly includes: readonly Include[];
   /** The choices of includes with computed names. The task runs only if each formula has the given value. */
   readonly choices: readonly { readonly include: Include; readonly formula: Formula; readonly value: string }[];
+  /** For a handler or a rescue: returns whether anything leads there. */
+  readonly isLedTo?: () => Reach;
 }
+
+/** The certainty that a run gets to a place: on no host, possibly, or on at least one host for certain. */
+export type Reach = 'never' | 'perhaps' | 'certain';
 
 export const outside: Inside = { locals: new Map(), includes: [], choices: [] };

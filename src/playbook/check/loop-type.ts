@@ -53,6 +53,7 @@ export function itemType(loop: Loop, typeOfName: TypeOfName): Type {
       return text;
     case 'indexed_items':
       return listOf(unionOf([integer, unknown]));
+    case 'filetree':
     case 'subelements':
     case 'nested':
     case 'together':

@@ -1,8 +1,10 @@
 import { integer, type TypeOfName, typeName } from '../../expr/types/type.ts';
-import type { Loading } from '../loading.ts';
+import { formulasOf } from '../evaluated.ts';
 import type { Include, Task } from '../tree.ts';
 import { isNoDict, isNoList, itemType, typeOf } from './loop-type.ts';
 import { anything, type Sources } from './sources.ts';
+import { loadingAt } from './only-if.ts';
+import type { View } from './world.ts';
 
 /** Returns the variables that a loop sets in each iteration. */
 export function loopNames({ loop }: Task | Include, ofName: TypeOfName): Sources {
@@ -21,8 +23,11 @@ export function loopNames({ loop }: Task | Include, ofName: TypeOfName): Sources
 }
 
 /** Reports a loop over a value that cannot be a list. */
-export function checkLoop(loading: Loading, { loop }: Task | Include, ofName: TypeOfName): void {
+export function checkLoop(view: View, entry: Task | Include, ofName: TypeOfName): void {
+  const { loop } = entry;
   if (loop === undefined) return;
+  const [formula] = formulasOf(loop.term);
+  const loading = loadingAt(view, entry, formula === undefined ? undefined : { formula });
   const type = typeOf(loop.term, ofName);
   if (loop.kind === 'dict' && isNoDict(type)) {
     loading.report.error(

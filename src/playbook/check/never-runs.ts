@@ -48,11 +48,15 @@ export function checkBehindEnds(report: Report, entries: readonly Entry[]): void
 const ends = new Set(['end_play', 'end_host', 'end_batch', 'end_role']);
 
 function alwaysEnds(task: Task): boolean {
-  const { keywords, module, args, loop, failedWhen } = task;
+  const { keywords, module, loop, failedWhen } = task;
   if (keywords.when.length > 0 || loop !== undefined || failedWhen !== undefined) return false;
   if (keywords.ignoreErrors !== undefined || keywords.delegateTo !== undefined || keywords.runOnce !== undefined)
     return false;
-  if (module.name === 'fail') return true;
+  return module.name === 'fail' || isEnd(task);
+}
+
+/** Returns true for a `meta` that ends the play or the role for a host. */
+export function isEnd({ module, args }: Task): boolean {
   const action =
     args.kind === 'mapping' && module.freeForm !== undefined ? args.entries.get(module.freeForm) : undefined;
   return module.name === 'meta' && ends.has(literalOfTerm(action) ?? '');

@@ -1,42 +1,54 @@
-import type { Diagnostic } from '../../core/diagnostic.ts';
-import { oneSlipAway } from '../../core/near.ts';
-import { isUnsupported, reasonOf } from '../survey/reason.ts';
+import { type Diagnostic, ifReached, isSlip } from '../../core/diagnostic.ts';
+import type { Loading } from '../loading.ts';
+import { changingErrors } from '../read/report.ts';
 import type { Include, Task } from '../tree.ts';
-import { reachOf } from './reach.ts';
-import type { View } from './world.ts';
+import type { Reach } from './inside.ts';
+import { type Reading, reachOf } from './reach.ts';
+import { type PlayScope, readsModel, type View } from './world.ts';
 
 /**
- * Adjusts findings in a file that an entry reads at run time. An unsupported feature becomes a warning if the entry
- * runs only under a condition. A host that reaches it fails, as in Ansible when a collection is not installed. Other
- * errors stay errors.
+ * Returns an error as it is reported. It stays an error if a host certainly gets there, or if one may and it is a typo.
+ * Otherwise it is a warning, and a host that gets there fails, as in Ansible.
  */
-export function asReached(
-  view: View,
-  entry: Task | Include,
-  found: readonly Diagnostic[],
-  isChosen = false,
-): readonly Diagnostic[] {
-  if (!found.some(isGap) || (!isChosen && isCertain(view, entry))) return found;
-  return found.map((one) => (isGap(one) ? conditional(one, entry) : one));
+export function asReached(scope: PlayScope, reach: Reach, error: Diagnostic, isIncluded: boolean): Diagnostic {
+  if (error.severity !== 'error' || reach === 'certain') return error;
+  if (reach === 'perhaps' && isTypo(error)) return error;
+  if (reach === 'perhaps' && !(isIncluded && ofPlugins.test(error.code))) scope.mayFail.push(error);
+  return ifReached(error);
 }
 
-function isCertain(view: View, entry: Task | Include): boolean {
-  const isAskedFor = [...view.includes, entry].some((one) => one.keywords.tags.includes('never'));
-  return !isAskedFor && reachOf(view, entry, undefined) === 'certain';
+/** Returns a reading that reports its errors `asReached` by an entry, or by one of its formulas. */
+export function loadingAt(view: View, entry: Task | Include, reading?: Reading): Loading {
+  const { scope } = view;
+  const { loading } = scope.world;
+  const change = (error: Diagnostic): Diagnostic =>
+    asReached(scope, reachOf(view, entry, reading), error, view.includes.length > 0);
+  return { ...loading, report: changingErrors(loading.report, change) };
 }
 
-function conditional(diagnostic: Diagnostic, { at }: Task | Include): Diagnostic {
-  const related = [
-    ...(diagnostic.related ?? []),
-    { message: 'Read only where a condition leads here, and fails then', at },
-  ];
-  return { ...diagnostic, severity: 'warning', conditional: true, related };
+/** Reports the findings in a file that an entry reads at run time. `isChosen`: the entry may read another one. */
+export function reportFound(view: View, entry: Task | Include, found: readonly Diagnostic[], isChosen = false): void {
+  const { scope } = view;
+  const reach = found.some(({ severity }) => severity === 'error') ? reachOf(view, entry) : 'never';
+  const note = { message: 'Read only where a condition leads here', at: entry.at };
+  for (const one of found) {
+    const reported = asReached(scope, isChosen && reach === 'certain' ? 'perhaps' : reach, one, true);
+    scope.world.loading.report.add([reported === one ? one : { ...reported, related: [...(one.related ?? []), note] }]);
+  }
 }
 
-/** Returns true for an error about a feature that hlb does not support, unless the name is probably a typo. */
-function isGap(diagnostic: Diagnostic): boolean {
-  if (diagnostic.severity !== 'error' || !isUnsupported(reasonOf(diagnostic).kind)) return false;
-  const [, name] = /"([^"]+)"/.exec(diagnostic.message) ?? [];
-  const [, meant] = /^Did you mean "([^"]+)"/.exec(diagnostic.help ?? '') ?? [];
-  return name === undefined || meant === undefined || oneSlipAway(name, [meant]) === undefined;
+/** A play that works on the cluster must not stop halfway, so a mistake that a host may get to is an error there. */
+export function refuseMistakesOnCluster(scope: PlayScope): void {
+  if (readsModel(scope)) scope.world.loading.report.add(scope.mayFail);
+}
+
+/** Codes of what an included file for another distribution or an option may need, and hlb does not have. */
+const ofPlugins = /^(playbook\/(unknown-module|ungathered-fact)|expr\/unknown-(filter|test|lookup))$/;
+
+/** Codes of text that cannot be read. */
+const ofSyntax =
+  /^(yaml\/|expr\/(?!unknown-|arguments|constant-regex)|playbook\/(unknown-keyword|misplaced-|no-action|not-a-task|several-))/;
+
+function isTypo(error: Diagnostic): boolean {
+  return ofSyntax.test(error.code) || isSlip(error);
 }

@@ -1,190 +1,252 @@
-import { isMapping, type Value } from '../../core/value.ts';
+import { isList, isMapping, type Value } from '../../core/value.ts';
+import type { Environment, Outcome } from '../../expr/api.ts';
+import { globalNames } from '../../expr/globals.ts';
 import { hostLayers } from '../../inventory/layers.ts';
-import type { Inventory } from '../../inventory/model.ts';
 import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
-import { evaluateFormula } from '../../vars/evaluate.ts';
+import { evaluateFormula, evaluateTerm } from '../../vars/evaluate.ts';
 import { createScope } from '../../vars/scope.ts';
-import type { Variables } from '../../vars/term.ts';
-import type { Formula } from '../evaluated.ts';
+import type { Term, Variables } from '../../vars/term.ts';
+import { type Formula, formulasOf } from '../evaluated.ts';
 import { inOrder } from '../precedence.ts';
-import type { Include, Task } from '../tree.ts';
+import type { Include, Loop, Task } from '../tree.ts';
+import type { Reach } from './inside.ts';
 import { isBuiltIn } from './sources.ts';
 import type { View } from './world.ts';
 
-/** The certainty that a task reads a name: on no host, possibly, or on at least one host for certain. */
-export type Reach = 'never' | 'perhaps' | 'certain';
-
 const manyHosts = 500;
 
-/** One read of a name. */
+/** A part of a task that is evaluated. */
 export interface Reading {
-  /** The complete formula whose evaluation reads the name, possibly through other variables. */
+  /** The complete formula. */
   readonly formula: Formula;
-  readonly name: string;
-  /** True if only one branch of the formula, or of a variable it uses, reads the name. */
-  readonly conditional: boolean;
+  /** A name that only one branch of the formula, or of a variable it uses, reads. */
+  readonly branchName?: string;
 }
 
+/** A host of the play; `undefined` stands for any of them. */
+type Host = string | undefined;
+
 /**
- * Determines whether a formula is evaluated and reads a name. Evaluates the enclosing conditions on each host of the
- * play, as far as their variables are known before the run. If only a branch reads the name, the formula is evaluated
- * too. Without a reading, determines whether the task runs at all.
+ * Determines whether a formula is evaluated. Evaluates the enclosing conditions and loops on each host of the play, as far as
+ * their variables are known before the run. Without a reading, determines whether the task runs at all.
  */
-export function reachOf(view: View, entry: Task | Include, reading: Reading | undefined): Reach {
-  const around = [...view.includes, entry].flatMap((one) => one.keywords.when);
-  const own = around.findIndex((condition) => condition === reading?.formula);
-  const conditions = own === -1 ? around : around.slice(0, own);
-  if (conditions.length === 0 && view.choices.length === 0 && reading?.conditional !== true) return 'certain';
-  const { hosts } = view.scope;
-  const { inventory } = view.scope.world.loading.options;
-  if (hosts === undefined || inventory === undefined || hosts.length > manyHosts) return 'perhaps';
+export function reachOf(view: View, entry: Task | Include, reading?: Reading): Reach {
+  const around = [...view.includes, entry];
+  const all = around.flatMap((one) => one.keywords.when);
+  const own = all.findIndex((condition) => condition === reading?.formula);
+  const conditions = own === -1 ? all : all.slice(0, own);
+  const isOfLoop = reading !== undefined && formulasOf(entry.loop?.term).includes(reading.formula);
+  const looping = isOfLoop ? view.includes : around;
+  const onHosts = onSomeHost(view, (host) => {
+    const trial = (formula: Formula): Trial => tryOut(view, entry, host, formula);
+    return allOf([
+      () => chosenOn(view, host),
+      ...looping.map((one) => () => hasItems(view, one, host)),
+      ...conditions.map((condition) => () => holds(trial(condition))),
+      () => (reading?.branchName === undefined ? 'certain' : reads(trial(reading.formula), reading.branchName)),
+    ]);
+  });
+  const isAskedFor = around.some((one) => one.keywords.tags.includes('never'));
+  return allOf([
+    () => onHosts,
+    () => view.isLedTo?.() ?? 'certain',
+    () => (isAskedFor || view.scope.mayHaveNoHosts || view.scope.ends.some((ends) => ends()) ? 'perhaps' : 'certain'),
+  ]);
+}
+
+/** Returns the least certain of the steps, which must all be passed. */
+function allOf(steps: readonly (() => Reach)[]): Reach {
+  let least: Reach = 'certain';
+  for (const step of steps) {
+    const reach = step();
+    if (reach === 'never') return reach;
+    if (reach === 'perhaps') least = reach;
+  }
+  return least;
+}
+
+function onSomeHost(view: View, reachOn: (host: Host) => Reach): Reach {
   let best: Reach = 'never';
-  for (const host of hosts) {
-    const choice = chosenOn(view, inventory, host);
-    if (choice === 'never') continue;
-    const found = reachOn((formula) => tryOut(view, entry, inventory, host, formula), conditions, reading);
-    const reach = found === 'certain' ? choice : found;
+  for (const host of hostsOf(view)) {
+    const reach = reachOn(host);
     if (reach === 'certain') return reach;
     if (reach === 'perhaps') best = reach;
   }
   return best;
 }
 
+function hostsOf({ scope: { hosts } }: View): readonly Host[] {
+  return hosts === undefined || hosts.length > manyHosts ? [undefined] : hosts;
+}
+
 /** Determines whether the enclosing includes choose the file that contains the task. */
-function chosenOn(view: View, inventory: Inventory, host: string): Reach {
-  let reach: Reach = 'certain';
-  for (const { include, formula, value } of view.choices) {
-    const trial = tryOut(view, include, inventory, host, formula);
-    if (!trial.isSure || trial.value === undefined) reach = 'perhaps';
-    else if (trial.value !== value) return 'never';
-  }
-  return reach;
+function chosenOn(view: View, host: Host): Reach {
+  return allOf(
+    view.choices.map(({ include, formula, value }) => () => {
+      const trial = tryOut(view, include, host, formula);
+      return trial.value === undefined ? 'perhaps' : trial.value === value ? 'certain' : 'never';
+    }),
+  );
+}
+
+function holds({ value }: Trial): Reach {
+  if (value === undefined) return 'perhaps';
+  return (isMapping(value) || isList(value) ? !isEmpty(value) : value) ? 'certain' : 'never';
+}
+
+function reads({ asked, isSure, value }: Trial, name: string): Reach {
+  if (asked.has(name)) return isSure ? 'certain' : 'perhaps';
+  return value === undefined ? 'perhaps' : 'never';
+}
+
+/** Loops that search for their items, or take them from inside the values that they are given. */
+const searching: ReadonlySet<Loop['kind']> = new Set([
+  'fileglob',
+  'filetree',
+  'inventory_hostnames',
+  'lines',
+  'nested',
+  'subelements',
+  'varnames',
+]);
+
+function hasItems(view: View, entry: Task | Include, host: Host): Reach {
+  const { loop } = entry;
+  if (loop === undefined) return 'certain';
+  if (searching.has(loop.kind)) return 'perhaps';
+  const flattens = loop.kind !== 'loop' && loop.kind !== 'list';
+  const isItem = (term: Term): boolean => !flattens || (term.kind !== 'template' && term.kind !== 'list');
+  if (loop.term.kind === 'list' && loop.term.items.some(isItem)) return 'certain';
+  const { value } = trialOf(view, entry, host, (scope) => evaluateTerm(loop.term, scope));
+  if (value === undefined) return 'perhaps';
+  return isEmpty(flattens && isList(value) ? value.flat() : value) ? 'never' : 'certain';
+}
+
+function isEmpty(value: Value): boolean {
+  return isMapping(value) ? value.size === 0 : isList(value) && value.length === 0;
 }
 
 /**
  * Returns the distinct values of a formula on the hosts of the play, or `undefined` if they are known only at run time.
  */
 export function valuesOf(view: View, entry: Task | Include, formula: Formula): readonly Value[] | undefined {
-  const { hosts } = view.scope;
-  const { inventory } = view.scope.world.loading.options;
-  if (hosts === undefined || inventory === undefined || hosts.length > manyHosts) return undefined;
-  const trials = hosts.map((host) => tryOut(view, entry, inventory, host, formula));
-  const values = trials.flatMap(({ isSure, value }) => (isSure && value !== undefined ? [value] : []));
-  return values.length === hosts.length ? [...new Set(values)] : undefined;
+  const values = new Set<Value>();
+  for (const host of hostsOf(view)) {
+    const { value } = tryOut(view, entry, host, formula);
+    if (value === undefined) return undefined;
+    values.add(value);
+  }
+  return [...values];
 }
 
-function reachOn(
-  trialOf: (formula: Formula) => Trial,
-  conditions: readonly Formula[],
-  reading: Reading | undefined,
-): Reach {
-  let isSure = true;
-  for (const condition of conditions) {
-    const trial = trialOf(condition);
-    if (trial.isSure && trial.end === 'false') return 'never';
-    isSure &&= trial.isSure && trial.end === 'true';
-  }
-  if (reading?.conditional !== true) return isSure ? 'certain' : 'perhaps';
-  const trial = trialOf(reading.formula);
-  if (trial.asked.has(reading.name)) return isSure && trial.isSure ? 'certain' : 'perhaps';
-  return trial.isSure && trial.end !== 'failed' ? 'never' : 'perhaps';
+/** Returns the definitions of a variable that win on the hosts of the play, as far as they are known before the run. */
+export function termsOf(view: View, entry: Task | Include, name: string): ReadonlySet<Term> {
+  const known = hostsOf(view).filter((host) => !isDynamic(view, entry, host, name));
+  const winners = known.map((host) => layersOf(view, entry, host).findLast((layer) => layer.has(name)));
+  return new Set(winners.flatMap((layer) => layer?.get(name)?.term ?? []));
 }
 
 interface Trial {
   /** True if every value that was read is known before the run. */
   readonly isSure: boolean;
-  readonly end: 'true' | 'false' | 'failed';
+  /** Absent if it is not sure, or if the evaluation fails. */
   readonly value: Value | undefined;
   readonly asked: ReadonlySet<string>;
 }
 
-function tryOut(view: View, entry: Task | Include, inventory: Inventory, host: string, formula: Formula): Trial {
+function tryOut(view: View, entry: Task | Include, host: Host, formula: Formula): Trial {
+  return trialOf(view, entry, host, (scope) => evaluateFormula(formula, scope));
+}
+
+function trialOf(view: View, entry: Task | Include, host: Host, evaluate: (scope: Environment) => Outcome): Trial {
   const asked = new Set<string>();
-  const { names } = formula;
-  let isSure = !names.computed && !names.lookups;
+  const { env } = view.scope.world.loading.options;
+  let isSure = true;
+  let listsNames = false;
+  const unsure = <T>(value: T): T => {
+    isSure = false;
+    return value;
+  };
   const scope = createScope({
-    layers: layersOf(view, entry, inventory, host),
+    layers: layersOf(view, entry, host),
     magic: (name) => {
       asked.add(name);
-      const known = magicOf(view, entry, inventory, host, name);
-      if (known === undefined && isDynamic(view, entry, name)) isSure = false;
-      return known;
+      const known = magicOf(view, entry, host, name);
+      return known === undefined && isDynamic(view, entry, host, name) ? unsure(undefined) : known;
     },
-    answer: () => undefined,
-    now: () => 0,
-    random: () => 0,
+    names: () => {
+      listsNames = true;
+      return [];
+    },
+    answer: (request) => {
+      const text = request.kind === 'env' ? env?.(request.name) : undefined;
+      return text === undefined ? unsure(undefined) : { kind: 'text', text };
+    },
+    now: () => unsure(0),
+    random: () => unsure(0),
   });
-  const outcome = evaluateFormula(formula, scope);
-  const end = outcome.kind === 'value' ? (isTruthy(outcome.value) ? 'true' : 'false') : 'failed';
-  const value = outcome.kind === 'value' ? outcome.value : undefined;
-  return { isSure: isSure && outcome.kind !== 'needs', asked, end, value };
+  const outcome = evaluate(scope);
+  // A failure lists the names too, for its suggestion.
+  return { isSure, asked, value: isSure && !listsNames && outcome.kind === 'value' ? outcome.value : undefined };
 }
 
-function isTruthy(value: Value): boolean {
-  if (isMapping(value)) return value.size > 0;
-  return Array.isArray(value) ? value.length > 0 : Boolean(value);
-}
-
-/** Returns true if the variable may be set during the run. */
-function isDynamic(view: View, entry: Task | Include, name: string): boolean {
+/** Returns true if the variable may be set during the run, or differs between hosts that are not known. */
+function isDynamic(view: View, entry: Task | Include, host: Host, name: string): boolean {
   const { scope, locals } = view;
   const { world, play } = scope;
   const { loop } = entry;
+  const { extraVars, extraVarNames } = world.loading.options;
+  if (extraVarNames.includes(name)) return extraVars?.has(name) !== true;
+  const isOwn = play.vars.has(name) || entry.keywords.vars.some((layer) => layer.has(name));
   return (
     world.open ||
     scope.open ||
     world.global.has(name) ||
     locals.has(name) ||
-    world.loading.options.extraVarNames.includes(name) ||
+    scope.uncertain.has(name) ||
+    (host === undefined && !isOwn && (scope.inventory?.has(name) ?? !globalNames.includes(name))) ||
     play.varsPrompt.some((prompt) => prompt.name === name) ||
-    play.varsFiles.length > 0 ||
     name === loop?.control.loopVar ||
     name === loop?.control.indexVar ||
     name.startsWith('ansible_') ||
-    isBuiltIn(name)
+    (isBuiltIn(name) && !globalNames.includes(name))
   );
 }
 
-/**
- * Returns the layers of variables that are known before the run. Variables of `-e` are left out; `isDynamic` covers
- * them.
- */
-function layersOf(view: View, entry: Task | Include, inventory: Inventory, host: string): readonly Variables[] {
-  const { play } = view.scope;
+/** Returns the layers of variables that are known before the run. */
+function layersOf(view: View, entry: Task | Include, host: Host): readonly Variables[] {
+  const { play, files, world } = view.scope;
+  const { inventory, extraVars } = world.loading.options;
   const none: Variables = new Map();
   return inOrder({
     roles: play.roles,
     role: entry.role,
-    inventory: hostLayers(inventory, host, play.baseDir),
+    inventory: inventory === undefined || host === undefined ? [] : hostLayers(inventory, host, play.baseDir),
     facts: none,
     play,
-    files: [],
+    files,
     own: entry.keywords.vars,
     includeVars: none,
     setFacts: none,
-    extra: none,
+    extra: extraVars ?? none,
   });
 }
 
 /** Returns the value of a variable that hlb sets itself, if it is known before the run. */
-function magicOf(
-  view: View,
-  entry: Task | Include,
-  inventory: Inventory,
-  host: string,
-  name: string,
-): Value | undefined {
+function magicOf(view: View, entry: Task | Include, host: Host, name: string): Value | undefined {
+  const { world, play } = view.scope;
+  const inventory = world.openGroups || world.addedGroups.size > 0 ? undefined : world.loading.options.inventory;
   switch (name) {
     case 'inventory_hostname':
       return host;
     case 'inventory_hostname_short':
-      return host.split('.')[0] ?? host;
+      return host?.split('.')[0];
     case 'group_names':
-      return groupNames(inventory, host);
+      return inventory === undefined || host === undefined ? undefined : groupNames(inventory, host);
     case 'groups':
-      return groupsDictionary(inventory);
+      return inventory === undefined ? undefined : groupsDictionary(inventory);
     case 'playbook_dir':
-      return view.scope.play.baseDir;
+      return play.baseDir;
     case 'role_name':
       return entry.role?.name;
     case 'role_path':

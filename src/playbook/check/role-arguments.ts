@@ -6,6 +6,7 @@ import { constantOf } from '../../vars/constant.ts';
 import type { Term } from '../../vars/term.ts';
 import type { Report } from '../read/report.ts';
 import type { ArgumentOption, ArgumentType, Role, Task } from '../tree.ts';
+import { loadingAt } from './only-if.ts';
 import { reachOf } from './reach.ts';
 import type { Sources } from './sources.ts';
 import { addRole, isOpen, sourcesOf, type View } from './world.ts';
@@ -14,7 +15,7 @@ import { addRole, isOpen, sourcesOf, type View } from './world.ts';
 export function checkRoleArguments(view: View, task: Task, role: Role): void {
   const { argumentSpec } = role;
   if (argumentSpec === undefined) return;
-  const { report, excused } = view.scope.world.loading;
+  const { report, excused } = loadingAt(view, task);
   const own: Sources = new Map();
   addRole(own, role);
   for (const layer of task.keywords.vars)
@@ -22,7 +23,7 @@ export function checkRoleArguments(view: View, task: Task, role: Role): void {
   for (const [name, option] of argumentSpec.options) {
     const sources = sourcesOf(view, [own], name);
     if (sources.length === 0) {
-      if (!option.required || isOpen(view) || excused.has(name) || reachOf(view, task, undefined) === 'never') continue;
+      if (!option.required || isOpen(view) || excused.has(name) || reachOf(view, task) === 'never') continue;
       report.error(
         'args/missing-parameter',
         role.at,

@@ -9,8 +9,8 @@ import type { View } from './world.ts';
  */
 export function targetsOf(view: View, include: Include): readonly Target[] | undefined {
   const literal = literalTargets(include);
-  if (literal !== undefined || include.target.kind !== 'template' || include.loop !== undefined) return literal;
-  if (reachOf(view, include, undefined) === 'never') return undefined;
+  if (literal !== undefined || include.target.kind !== 'template') return literal;
+  if (reachOf(view, include) === 'never') return undefined;
   const { template } = include.target;
   const values = valuesOf(view, include, template);
   const names = values?.flatMap((value) => (typeof value === 'string' ? [value] : []));

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { perObject } from '../../core/memo.ts';
 import { oneSlipAway } from '../../core/near.ts';
-import { closest } from '../../core/suggest.ts';
+import { closest, editDistance, fold } from '../../core/suggest.ts';
 import type { FreeNames } from '../../expr/api.ts';
 import { infer, takesAnything, typesAskedBy } from '../../expr/types/infer.ts';
 import { followPath, type Suspect } from '../../expr/types/path.ts';
@@ -9,14 +9,15 @@ import type { TypeOfName } from '../../expr/types/type.ts';
 import type { Variables } from '../../vars/term.ts';
 import { type Formula, formulasOf, type Moment, type Read, type Use } from '../evaluated.ts';
 import type { Include, Role, Task } from '../tree.ts';
-import { mayBeFact, nearestFact } from './facts.ts';
+import { mayBeFact, nearestFact, ungatheredReads } from './facts.ts';
 import { checkGroupUse } from './hosts.ts';
 import { loopNames } from './loops.ts';
 import { placeOfKey, placeOfRegister } from './name-place.ts';
 import { typeNames } from './name-types.ts';
-import { reachOf } from './reach.ts';
+import { asReached, loadingAt } from './only-if.ts';
+import { reachOf, termsOf } from './reach.ts';
 import { addVariables, type Source, type Sources } from './sources.ts';
-import { addRole, isOpen, knownNames, sourcesOf, type View } from './world.ts';
+import { addRole, isOpen, knownNames, readsModel, sourcesOf, type View } from './world.ts';
 
 /** The variables that are visible at one moment of a task, besides those of its play. */
 export interface Visible {
@@ -92,6 +93,8 @@ export function checkReads(reader: Reader, reads: readonly Read[], self = (): So
     const context: Context = { view, entry, own, layers, ofName, formula, moment, conditional: false, visited };
     checkNames(context, formula.names, undefined);
     checkTypes(context, formula, undefined);
+    checkCalls(context, formula);
+    checkGathered(context, formula);
   }
 }
 
@@ -121,6 +124,7 @@ function checkUse(context: Context, use: Use, through: Use | undefined): void {
   if (sources.length === 0) {
     const setter = view.scope.world.skipped.get(use.name);
     if (setter !== undefined && !isGuarded) skippedVariable(context, use, through, setter);
+    if (isGuarded) noteOptional(context, use.name);
     if (setter !== undefined || isOpen(view)) return;
     if (isGuarded) suspectVariable(context, use);
     else undefinedVariable(context, use, through);
@@ -134,8 +138,20 @@ function checkUse(context: Context, use: Use, through: Use | undefined): void {
   if (isGuarded) return;
   const [only] = sources;
   if (sources.length === 1 && only !== undefined) return checkSource(context, only, use, use.conditional);
+  if (sources.some(({ term }) => formulasOf(term).some(({ badCalls }) => badCalls !== undefined)))
+    for (const term of termsOf(view, context.entry, use.name))
+      for (const formula of formulasOf(partOf(term, use.path)))
+        checkCalls({ ...context, conditional: context.conditional || use.conditional }, formula);
   // Which of several sources applies is not known. What they read is worth a warning only if a task that sets it is skipped.
   if (view.scope.world.skipped.size > 0) for (const source of sources) checkSource(context, source, use, true);
+}
+
+function noteOptional({ view, entry, formula }: Context, name: string): void {
+  const { optional, demanded } = view.scope.world;
+  optional.add(name);
+  if (entry.kind !== 'task' || !['assert', 'fail'].includes(entry.module.name) || formula.kind !== 'expression') return;
+  const isAsked = new RegExp(`\\b${name}\\s+is\\s+(not\\s+)?(un)?defined`).test(formula.text);
+  if (isAsked && reachOf(view, entry, { formula }) !== 'never') demanded.add(name);
 }
 
 /** Checks what a variable reads that `use` reads. */
@@ -144,8 +160,53 @@ function checkSource(context: Context, { term }: Source, use: Use, conditional: 
   const inner = conditional && !context.conditional ? { ...context, conditional: true } : context;
   for (const formula of formulasOf(partOf(term, use.path))) {
     if (!context.visited.has(formula.names)) checkTypes(inner, formula, use);
+    checkCalls(inner, formula);
+    checkGathered(inner, formula);
     checkNames(inner, formula.names, use);
   }
+}
+
+/** Reports the calls that a formula cannot make. Reading it has only warned of them. */
+function checkCalls(context: Context, { badCalls = [] }: Formula): void {
+  for (const { error, conditional } of badCalls) reportAsReached(context, error, conditional);
+}
+
+/** Reports facts that Ansible would have here, and hlb has not. Behind `default` they choose another branch without failing. */
+function checkGathered(context: Context, formula: Formula): void {
+  const { world } = context.view.scope;
+  for (const { fact, help, node } of ungatheredReads(formula)) {
+    const at = formula.place(node.from, node.to);
+    const use = formula.names.variables.find((one) => one.at.start === at.start);
+    if (
+      world.global.has(`ansible_${fact}`) ||
+      reachOf(context.view, context.entry, { formula: context.formula }) === 'never'
+    )
+      continue;
+    const found = {
+      code: 'playbook/ungathered-fact',
+      message: `hlb does not gather the fact "${fact}"`,
+      at,
+      help,
+    } as const;
+    if (use === undefined || use.guarded || context.own.guarded.has(use.name))
+      world.loading.report.add([{ ...found, severity: 'warning' }]);
+    else reportAsReached(context, { ...found, severity: 'error' }, use.conditional);
+  }
+}
+
+/** Reports an error that fails the evaluation of the context's formula. `conditional`: it lies in a branch. */
+function reportAsReached(context: Context, error: Diagnostic, conditional: boolean): void {
+  const { view, entry, formula, moment } = context;
+  const reach = reachOf(view, entry, { formula });
+  const mayBeLeftOut = conditional || context.conditional || moment === 'included' || moment === 'shown';
+  view.scope.world.loading.report.add([
+    asReached(
+      view.scope,
+      reach === 'certain' && mayBeLeftOut ? 'perhaps' : reach,
+      error,
+      view.includes.length > 0 || moment === 'included',
+    ),
+  ]);
 }
 
 /** Returns the part of a term that a path reads, as far as the term is literal. Other parts are not evaluated. */
@@ -169,10 +230,21 @@ function severityOf(context: Context, use: Use, isMisspelt: boolean, isSlip = fa
   const conditional = context.conditional || use.conditional;
   // An included file is read only if its tag is reached, and the position of that tag is not analyzed.
   const isIncluded = moment === 'included';
-  const reach = reachOf(view, entry, isIncluded ? undefined : { formula, name: use.name, conditional });
+  const reach = reachOf(
+    view,
+    entry,
+    isIncluded ? undefined : { formula, ...(conditional && { branchName: use.name }) },
+  );
   if (reach === 'never') return isSlip ? 'warning' : 'none';
   if (moment === 'shown') return 'warning';
-  return (reach === 'certain' && !isIncluded) || isMisspelt ? 'error' : 'warning';
+  const isCertain = reach === 'certain' || (readsModel(view.scope) && isUnconditional(context, use));
+  return (isCertain && !isIncluded) || isMisspelt ? 'error' : 'warning';
+}
+
+/** Returns true if no condition stands between the play and the read. */
+function isUnconditional({ view, entry, conditional, moment }: Context, use: Use): boolean {
+  if (conditional || use.conditional || moment === 'included' || moment === 'shown') return false;
+  return view.choices.length === 0 && [...view.includes, entry].every(({ keywords }) => keywords.when.length === 0);
 }
 
 /** Reports a variable that only a task before `--start-at-task` sets. */
@@ -186,16 +258,28 @@ function skippedVariable(context: Context, use: Use, through: Use | undefined, s
 }
 
 function undefinedVariable(context: Context, use: Use, through: Use | undefined): void {
-  const { report, excused } = context.view.scope.world.loading;
+  const { loading, optional, demanded } = context.view.scope.world;
+  const { report, excused } = loading;
   if (excused.has(use.name)) return;
   const known = knownNames(context.view, context.layers);
   const near = closest(use.name, known);
-  const severity = severityOf(context, use, near !== undefined, oneSlipAway(use.name, known) !== undefined);
+  // The variables of a role share a long prefix, so a similar name alone is no sign of a typo.
+  const isSlip = !optional.has(use.name) && oneSlipAway(use.name, known) !== undefined;
+  const isMisspelt = isSlip || (!optional.has(use.name) && near !== undefined && differsLittle(use.name, near));
+  const reached = severityOf(context, use, isMisspelt, isSlip);
+  const severity = reached === 'error' && demanded.has(use.name) ? 'warning' : reached;
   if (severity === 'none') return;
   const message = `Nothing defines the variable "${use.name}"`;
   const help = near === undefined ? helpFor(use.name) : `Did you mean "${near}"?`;
   const related = [...relatedTo(through), ...placeOf(context, near)];
-  report[severity]('playbook/undefined-variable', use.at, message, help, related);
+  const code = 'playbook/undefined-variable';
+  report[severity](code, use.at, message, help, related);
+  if (reached === 'warning' && isUnconditional(context, use) && context.view.scope.hosts?.length !== 0)
+    context.view.scope.mayFail.push({ code, severity: 'error', at: use.at, message, help, related });
+}
+
+function differsLittle(name: string, near: string): boolean {
+  return editDistance(fold(name), fold(near)) <= 1;
 }
 
 /** Returns the location where the similar name is set. */
@@ -242,13 +326,13 @@ function checkTypes(context: Context, formula: Formula, through: Use | undefined
   for (const problem of infer(formula, ofName).problems) {
     const isOfNames = problem.kind === 'type' && problem.names.size > 0;
     if (isOfNames && isOpen(view)) continue;
-    if (reachOf(view, entry, undefined) === 'never') continue;
-    const isSure =
-      problem.isMisspelt === true ||
-      !(problem.conditional || context.conditional || mayBeAsked(context, problem.names));
+    if (reachOf(view, entry, { formula: context.formula }) === 'never') continue;
     const { report } = view.scope.world.loading;
     const code = problem.kind === 'field' ? 'playbook/unknown-field' : 'playbook/type-mismatch';
-    report[isSure ? 'error' : 'warning'](code, problem.at, problem.message, problem.help, relatedTo(through));
+    const isLeftOut = problem.conditional || context.conditional || mayBeAsked(context, problem.names);
+    const to = problem.isMisspelt === true ? report : loadingAt(view, entry, { formula: context.formula }).report;
+    const severity = isLeftOut && problem.isMisspelt !== true ? 'warning' : 'error';
+    to[severity](code, problem.at, problem.message, problem.help, relatedTo(through));
   }
 }
 
@@ -275,7 +359,7 @@ function relatedTo(through: Use | undefined): NonNullable<Diagnostic['related']>
 function checkFact(context: Context, use: Use): void {
   const [fact] = use.path;
   if (use.name !== 'ansible_facts' || fact === undefined || mayBeFact(fact) || isOpen(context.view)) return;
-  const { report } = context.view.scope.world.loading;
+  const { report } = loadingAt(context.view, context.entry, { formula: context.formula });
   report.error(
     'playbook/unknown-field',
     use.at,

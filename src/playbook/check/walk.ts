@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import type { Term } from '../../vars/term.ts';
 import { type IncludedRole, type IncludedTasks, roleOf, tasksOf } from '../load-include.ts';
 import type { Loading } from '../loading.ts';
 import { createReport } from '../read/report.ts';
@@ -54,11 +55,19 @@ export function createExpander(loading: Loading): Expander {
   return { read: (include, targets) => targets.map((target) => ({ target, ...read(include, target.name) })) };
 }
 
+function fromTerms(include: Include): readonly (Term | undefined)[] {
+  return [include.tasksFrom, include.varsFrom, include.defaultsFrom, include.handlersFrom];
+}
+
+/** Returns `tasks_from` or a similar argument of include_role, if it is computed. */
+export function computedFrom(include: Include): Term | undefined {
+  return fromTerms(include).find((term) => term !== undefined && literalOfTerm(term) === undefined);
+}
+
 function readOne(loading: Loading, include: Include, target: string): Contents | undefined {
   if (include.what === 'tasks') return tasksOf(loading, target, include);
-  const terms = [include.tasksFrom, include.varsFrom, include.defaultsFrom, include.handlersFrom];
-  if (terms.some((term) => term !== undefined && literalOfTerm(term) === undefined)) return undefined;
-  const [tasks, vars, defaults, handlers] = terms.map(literalOfTerm);
+  if (computedFrom(include) !== undefined) return undefined;
+  const [tasks, vars, defaults, handlers] = fromTerms(include).map(literalOfTerm);
   return roleOf(loading, target, include, {
     ...(tasks === undefined ? {} : { tasks }),
     ...(vars === undefined ? {} : { vars }),
@@ -81,7 +90,9 @@ export function walk(
   for (const entry of entries) {
     if (entry.kind === 'task') visitor.task(entry, inside);
     else if (entry.kind === 'block') {
-      for (const list of [entry.entries, entry.rescue, entry.always]) walk(list, visitor, expander, inside, trail);
+      walk(entry.entries, visitor, expander, inside, trail);
+      walk(entry.rescue, visitor, expander, { ...inside, isLedTo: () => 'perhaps' }, trail);
+      walk(entry.always, visitor, expander, inside, trail);
     } else enter(entry, visitor, expander, inside, trail);
   }
 }

@@ -1,5 +1,6 @@
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
+import type { Diagnostic } from '../../core/diagnostic.ts';
 import { perKey } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';
 import type { Inventory } from '../../inventory/model.ts';
@@ -8,7 +9,8 @@ import { isModelName } from '../../vars/names.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
 import { literalOfTerm } from '../read/text.ts';
-import type { Play, Role, Task } from '../tree.ts';
+import type { Include, Play, Role, Task } from '../tree.ts';
+import type { BridgedTasks } from './bridged.ts';
 import { factNames, mayBeFact, otherNames } from './facts.ts';
 import type { Inside } from './inside.ts';
 import {
@@ -37,9 +39,18 @@ export interface World {
   writesHere: boolean;
   /** Groups and hosts that tasks may have added. */
   readonly addedGroups: Set<string>;
+  /** Those among them that a task without a condition or a loop has added. */
+  readonly certainGroups: Set<string>;
   openGroups: boolean;
+  /** An include of hlb's role `maintenance`, in whose place the hooks of the settings are read. */
+  hookInclude?: Include;
+  /** Variables that a condition or a default has tested so far, so that the playbook expects them to be missing. */
+  readonly optional: Set<string>;
+  /** Those among them that `fail` or `assert` has tested: a run without them may stop there with its own message. */
+  readonly demanded: Set<string>;
   /** Variables that tasks before `--start-at-task` would set, with the names of these tasks. */
   readonly skipped: ReadonlyMap<string, string>;
+  readonly bridged: BridgedTasks;
 }
 
 /** The variables and handlers that all tasks of a play see. */
@@ -48,6 +59,8 @@ export interface PlayScope {
   readonly play: Play;
   /** The hosts of the play. Absent if they are known only at run time. */
   readonly hosts: readonly string[] | undefined;
+  /** True if the play has only such hosts as earlier tasks may add. */
+  readonly mayHaveNoHosts: boolean;
   /** Variables of those hosts from the inventory. Absent without an inventory; any name may be defined then. */
   readonly inventory: Sources | undefined;
   readonly sources: Sources;
@@ -64,7 +77,15 @@ export interface PlayScope {
   /** Roles whose arguments were already checked. */
   readonly checkedRoles: Set<Role>;
   /** Tasks that notify handlers. They are checked at the end, because a later include can add the handler. */
-  readonly notifying: Task[];
+  readonly notifying: { readonly view: View; readonly task: Task }[];
+  /** The variables of those vars_files that every host reads. */
+  readonly files: Variables[];
+  /** Variables that some hosts get from other vars_files, or from the roles that includes bring. */
+  readonly uncertain: Set<string>;
+  /** One function for each earlier task that ends the play for a host. It returns false if none gets there. */
+  readonly ends: (() => boolean)[];
+  /** Mistakes that were reported as warnings, although a host may get there. */
+  readonly mayFail: Diagnostic[];
 }
 
 export interface HandlerNames {
@@ -87,25 +108,37 @@ export function createWorld(loading: Loading, skipped: World['skipped'] = new Ma
     open: false,
     facts: false,
     writesHere: false,
+    bridged: { all: [], mayGetPython: false },
     addedGroups: new Set(),
+    certainGroups: new Set(),
     openGroups: false,
+    optional: new Set(),
+    demanded: new Set(),
     skipped,
   };
 }
 
-export function createPlayScope(world: World, play: Play): PlayScope {
+/** `isMisspelt`: the play is meant for other hosts than it names. */
+export function createPlayScope(world: World, play: Play, isMisspelt = false): PlayScope {
   const sources: Sources = new Map();
   addVariables(sources, play.vars);
   for (const prompt of play.varsPrompt) addSource(sources, prompt.name, anything);
   for (const name of world.loading.options.extraVarNames) addSource(sources, name, anything);
   for (const role of play.roles) addRole(sources, role);
   const { inventory } = world.loading.options;
-  const hosts = inventory === undefined ? undefined : hostsOfPlay(world, play, inventory);
+  const matched =
+    inventory === undefined || isEmpty(inventory) || isMisspelt ? undefined : hostsOfPlay(play, inventory);
+  const mayGrow = world.openGroups || world.addedGroups.size > 0;
+  const hosts = mayGrow ? undefined : matched;
   return {
     world,
     play,
     hosts,
-    inventory: inventory === undefined ? undefined : inventorySources(inventory, hosts, play.baseDir),
+    mayHaveNoHosts: mayGrow && matched?.length === 0 && !world.certainGroups.has(literalOfTerm(play.hosts) ?? ''),
+    inventory:
+      inventory === undefined
+        ? undefined
+        : inventorySources(inventory, hosts?.length === 0 ? undefined : hosts, play.baseDir),
     sources,
     mayHaveMoreHosts: world.openGroups || world.addedGroups.has(clusterGroups.controlPlane),
     readNames: new Set(),
@@ -114,17 +147,31 @@ export function createPlayScope(world: World, play: Play): PlayScope {
     handlers: { names: new Map(), patterns: [], open: false },
     checkedRoles: new Set(),
     notifying: [],
+    files: [],
+    uncertain: new Set(),
+    ends: [],
+    mayFail: [],
   };
 }
 
-/** Returns the hosts of a literal pattern. Returns `undefined` if tasks may have added hosts. */
-function hostsOfPlay(world: World, play: Play, inventory: Inventory): readonly string[] | undefined {
-  if (world.openGroups || world.addedGroups.size > 0) return undefined;
+/**
+ * Returns true if the inventory has only the implicit localhost. The playbook is then being checked without its
+ * inventory.
+ */
+export function isEmpty(inventory: Inventory): boolean {
+  return inventory.hosts.size === 0 && inventory.groups.size <= 2;
+}
+
+export function readsModel({ readNames }: PlayScope): boolean {
+  return readNames.has('hlb_cluster') || readNames.has('hlb_node');
+}
+
+/** Returns the hosts of the inventory that a literal pattern matches. */
+function hostsOfPlay(play: Play, inventory: Inventory): readonly string[] | undefined {
   const terms = play.hosts.kind === 'list' ? play.hosts.items : [play.hosts];
   const patterns = terms.flatMap((term) => literalOfTerm(term) ?? []);
   if (patterns.length < terms.length) return undefined;
-  const { hosts } = matchHosts(patterns, inventory);
-  return hosts.length === 0 ? undefined : hosts;
+  return matchHosts(patterns, inventory).hosts;
 }
 
 export function addRole(sources: Sources, role: Role): void {
@@ -176,7 +223,7 @@ function isFact(world: World, name: string): boolean {
 export function knownNames(view: View, layers: readonly Sources[]): readonly string[] {
   const { world } = view.scope;
   const all = [...layers, view.locals, view.scope.sources, world.global, view.scope.inventory];
-  const facts = world.facts ? factNames : [];
+  const facts = world.facts ? factNames() : [];
   // For long lists, `concat` is much faster than `flatMap`.
   return Array.of<string>().concat(...all.map((sources) => [...(sources?.keys() ?? [])]), facts, magic);
 }

@@ -1,3 +1,5 @@
+import type { Diagnostic } from '../../core/diagnostic.ts';
+import { oneSlipAway } from '../../core/near.ts';
 import type { Location } from '../../core/source.ts';
 import { closest } from '../../core/suggest.ts';
 import { aliasesOf, parameterName } from '../../module/arguments.ts';
@@ -7,12 +9,14 @@ import { isKnownElsewhere } from '../../module/known-elsewhere.ts';
 import { unknownModule } from '../../module/unknown-module.ts';
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../yaml/node.ts';
 import { isOpen } from './arguments/validate.ts';
+import { findBridged, isOfAnsible } from './bridged.ts';
 import { asMeant, type Fields, nearestKeyword, unknownKey } from './fields.ts';
 import { part } from '../key-value.ts';
 import { findKeyword, type Holder, keywordsOf } from '../keywords.ts';
 import type { Loading } from '../loading.ts';
 import { isNothing, readTerm } from './text.ts';
 import { kindOf, scalarText } from './values.ts';
+import type { Where } from './where.ts';
 
 /** The module or inclusion of a task, with its arguments as written. */
 export interface Action {
@@ -30,6 +34,8 @@ export interface Action {
   readonly beside: readonly string[];
   /** The name of the module, if a template computes it. */
   readonly computed?: YamlScalar;
+  /** The error that no module has this name. */
+  readonly errors?: readonly Diagnostic[];
 }
 
 export type ModuleAction = Action & { readonly does: Extract<Action['does'], { readonly kind: 'module' }> };
@@ -72,16 +78,18 @@ function keywordsBeside(holder: Holder): ReadonlySet<string> {
  * neither a keyword nor an action. Instead of an unknown module it returns the one that was probably meant, or
  * `unknownModule`, so that one mistake does not hide others in the same task.
  */
-export function readAction(loading: Loading, fields: Fields, holder: 'task' | 'handler'): ReadAction {
+export function readAction(where: Where, fields: Fields, holder: 'task' | 'handler'): ReadAction {
+  const { loading } = where;
   const keywords = holder === 'task' ? keywordsOfTasks : keywordsOfHandlers;
-  const known: Candidate[] = [];
-  const unknown: Candidate[] = [];
+  const native: Candidate[] = [];
   fields.entries.forEach((entry, name) => {
-    if (keywords.has(name) || name.startsWith('with_')) return;
-    const does = meaningOf(loading, name);
-    (does === undefined ? unknown : known).push({ name, entry, does });
+    if (!keywords.has(name) && !name.startsWith('with_')) native.push({ name, entry, does: meaningOf(loading, name) });
   });
   const older = [fields.entries.get('action'), fields.entries.get('local_action')].filter((one) => one !== undefined);
+  const isNative = older.length > 0 || native.some(({ does }) => does !== undefined);
+  const all = isNative ? native : native.map((one) => ({ ...one, does: bridgedMeaningOf(where, fields, one.name) }));
+  const known = all.filter(({ does }) => does !== undefined);
+  const unknown = all.filter(({ does }) => does === undefined);
 
   if (known.length + older.length > 1) reportSeveral(loading, fields, known, older);
   const [only] = known;
@@ -106,10 +114,10 @@ export function readAction(loading: Loading, fields: Fields, holder: 'task' | 'h
     const at = entry.key.at;
     return found({ name, at, does, value: entry.value, local: false, beside: beside.map((one) => one.name) });
   }
-  if (old !== undefined) return found(olderForm(loading, old));
+  if (old !== undefined) return found(olderForm(where, fields, old));
   if (missing !== undefined) {
     const { entry, name } = missing;
-    reportUnknownModule(loading, name, entry.key.at);
+    reportUnknownModule(where, fields, name, entry.key.at);
     return found({ ...meantModule(loading, name, entry.value), at: entry.key.at, value: entry.value, ...plain });
   }
   if (!unknown.some(({ name }) => findKeyword(name)?.where.includes('block'))) reportNoAction(loading, fields, holder);
@@ -146,6 +154,11 @@ function meaningOf(loading: Loading, name: string): Action['does'] | undefined {
   return module === undefined ? undefined : { kind: 'module', module };
 }
 
+function bridgedMeaningOf(where: Where, fields: Fields, name: string): Action['does'] | undefined {
+  const module = findKeyword(name) === undefined ? findBridged(where, fields, name) : undefined;
+  return module === undefined || 'because' in module ? undefined : { kind: 'module', module };
+}
+
 /**
  * Picks the unknown key that was probably meant as the action: a qualified name or one of Ansible's, one similar to a
  * module name, or the only unknown key if it is not similar to a keyword.
@@ -169,14 +182,20 @@ function shortName(name: string): string {
 /** Returns the module or inclusion that a misspelt name probably means. */
 function nearestModule(loading: Loading, name: string): string | undefined {
   const short = shortName(name);
-  return isKnownElsewhere(short) ? undefined : closest(short, moduleNames(loading));
+  if (isKnownElsewhere(short)) return undefined;
+  if (/^(ansible\.(builtin|legacy)\.)?[^.]+$/.test(name)) return closest(short, moduleNames(loading));
+  // Collections have thousands of modules, so only a slip in a full name that hlb has counts.
+  const { registry } = loading.options;
+  const fullNames = registry.names().flatMap((one) => registry.find(one)?.aliases ?? []);
+  return oneSlipAway(name, [...fullNames, ...inclusions.map((one) => `ansible.builtin.${one}`)]);
 }
 
 function moduleNames(loading: Loading): readonly string[] {
   return [...loading.options.registry.names(), ...inclusions];
 }
 
-function reportUnknownModule(loading: Loading, name: string, at: Location): void {
+function reportUnknownModule(where: Where, fields: Fields, name: string, at: Location): void {
+  const { loading } = where;
   if (loading.options.brokenModules?.includes(name) === true) return;
   if (shortName(name) === 'include') {
     loading.report.error(
@@ -188,12 +207,22 @@ function reportUnknownModule(loading: Loading, name: string, at: Location): void
     return;
   }
   const near = nearestModule(loading, name);
-  loading.report.error(
-    'playbook/unknown-module',
-    at,
-    `Unknown module "${name}"`,
-    near === undefined ? 'Use a module that hlb has, or command or shell' : `Did you mean "${near}"?`,
-  );
+  const found = findBridged(where, fields, name);
+  if (found !== undefined && 'because' in found && (found.isUnknown !== true || near === undefined)) {
+    loading.report.error('playbook/unknown-module', at, `The module "${name}" ${found.because}`, found.help);
+    return;
+  }
+  const isOn = loading.options.bridge !== undefined;
+  const otherwise = isOn
+    ? 'Neither hlb nor a library/ or an installed collection has it'
+    : 'Set "ansible_modules: true" in hlb.yml to run the module of Ansible, or use one that hlb has';
+  const help =
+    near === undefined
+      ? otherwise
+      : isOn || !isOfAnsible(where, name)
+        ? `Did you mean "${near}"?`
+        : `Did you mean "${near}"? If not, set "ansible_modules: true" in hlb.yml to run the module of Ansible`;
+  loading.report.error('playbook/unknown-module', at, `Unknown module "${name}"`, help);
 }
 
 function reportSeveral(
@@ -265,7 +294,8 @@ function misplaced(
 }
 
 /** Reads the older forms `action: copy src=a dest=b` and `action: {module: copy, src: a}`. */
-function olderForm(loading: Loading, entry: YamlEntry): Action {
+function olderForm(where: Where, fields: Fields, entry: YamlEntry): Action {
+  const { loading } = where;
   const local = scalarText(entry.key) === 'local_action';
   const found = entry.value.kind === 'mapping' ? fromMapping(loading, entry.value) : fromText(loading, entry.value);
   if (found === undefined) return noAction(entry.key.at);
@@ -273,9 +303,9 @@ function olderForm(loading: Loading, entry: YamlEntry): Action {
     const module = computedModule(loading.options.registry.find);
     return { ...found, does: { kind: 'module', module }, local, beside: [] };
   }
-  const does = meaningOf(loading, found.name);
+  const does = meaningOf(loading, found.name) ?? bridgedMeaningOf(where, fields, found.name);
   if (does === undefined) {
-    reportUnknownModule(loading, found.name, found.at);
+    reportUnknownModule(where, fields, found.name, found.at);
     return { ...found, ...meantModule(loading, found.name, found.value), local, beside: [] };
   }
   return { ...found, does, local, beside: [] };

@@ -15,7 +15,7 @@ export function withoutDelegation(loading: Loading, module: Module, keywords: Ke
     loading.report.error(
       'playbook/refused-keyword',
       delegateTo.at,
-      '"delegate_to" cannot be used with synchronize, whose files always come from the controller',
+      '"delegate_to" cannot be used with synchronize, which copies only between the controller and the host',
       'Within one host use copy with remote_src: true; between two hosts fetch the files first',
     );
   }

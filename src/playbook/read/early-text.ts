@@ -50,7 +50,8 @@ export function earlyText(
   const outcome = evaluateTerm(term, scope);
   if (outcome.kind === 'value') return toText(outcome.value);
   // A variable with an error in its template, which was reported where the variable is set.
-  if (outcome.kind === 'failed' && outcome.error.reason === 'syntax') return undefined;
+  if (outcome.kind === 'failed' && outcome.error.reason === 'syntax' && hasErrors(loading.report.all()))
+    return undefined;
   const why = outcome.kind === 'failed' ? outcome.error.message : 'It asks what is only known then';
   loading.report.error(
     'playbook/computed-keyword',

@@ -14,6 +14,7 @@ export const olderLoops: ReadonlyMap<string, Loop['kind']> = new Map([
   ['with_list', 'list'],
   ['with_dict', 'dict'],
   ['with_fileglob', 'fileglob'],
+  ['with_filetree', 'filetree'],
   ['with_sequence', 'sequence'],
   ['with_subelements', 'subelements'],
   ['with_nested', 'nested'],
@@ -110,7 +111,7 @@ function isNoMapping(node: YamlNode): boolean {
 }
 
 function readControl(loading: Loading, node: YamlNode | undefined): Loop['control'] {
-  const none = { loopVar: 'item', extended: false, allItems: true, breakWhen: [] };
+  const none = { loopVar: 'item', extended: false, allItems: true, parallel: false, breakWhen: [] };
   if (node === undefined || isNothing(node)) return none;
   if (node.kind !== 'mapping') {
     wrongType(loading, node, 'loop_control', 'a mapping');
@@ -136,6 +137,7 @@ function readControl(loading: Loading, node: YamlNode | undefined): Loop['contro
     ...(pause === undefined ? {} : { pause }),
     extended: get('extended', (found) => literalBoolean(loading, found, 'extended')) ?? false,
     allItems: get('extended_allitems', (found) => literalBoolean(loading, found, 'extended_allitems')) ?? true,
+    parallel: get('parallel', (found) => literalBoolean(loading, found, 'parallel')) ?? false,
     breakWhen: get('break_when', (found) => conditions(loading, found, 'break_when')) ?? [],
   };
 }

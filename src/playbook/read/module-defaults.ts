@@ -6,6 +6,7 @@ import type { YamlNode } from '../../yaml/node.ts';
 import { argumentNode, literalOf } from './arguments/argument-node.ts';
 import { unknownParameter } from './arguments/arguments.ts';
 import type { Loading } from '../loading.ts';
+import type { Keywords } from '../tree.ts';
 import { isNothing, isTemplated, readTerm } from './text.ts';
 import { fieldProblems, isOpen } from './arguments/validate.ts';
 import { scalarText, wrongType } from './values.ts';
@@ -22,9 +23,13 @@ export function readModuleDefaults(loading: Loading, node: YamlNode): readonly R
     const found = new Map<string, Term>();
     for (const { key, value } of item.entries) {
       const name = scalarText(key);
-      const module = loading.options.registry.find(name);
+      const module = moduleNamed(loading, name);
       if (module !== undefined) found.set(module.name, defaultsOf(loading, module, value));
-      else if (!name.startsWith('group/')) {
+      else if (name.startsWith('group/')) {
+        // The members are known only from their tasks.
+        if (loading.options.bridge !== undefined)
+          found.set(name.replace('/ansible.builtin.', '/'), readTerm(loading, value));
+      } else {
         loading.report.warning(
           'playbook/unknown-default',
           key.at,
@@ -33,8 +38,50 @@ export function readModuleDefaults(loading: Loading, node: YamlNode): readonly R
         );
       }
     }
+    for (const { key, value } of item.entries) {
+      for (const module of membersOf(loading, scalarText(key)))
+        found.set(module.name, merged(defaultsOf(loading, module, knownTo(module, value)), found.get(module.name)));
+    }
     return [found];
   });
+}
+
+function moduleNamed({ options: { registry, bridge } }: Loading, name: string): Module | undefined {
+  if (name.startsWith('group/')) return undefined;
+  const found = registry.find(name) ?? bridge?.find(name, { collections: [], first: undefined });
+  return found === undefined || 'because' in found ? undefined : found;
+}
+
+/** Makes the defaults of the groups of a bridged module its own. */
+export function withGroupDefaults(module: Module, keywords: Keywords): Keywords {
+  const innermost = (name: string): Term | undefined =>
+    keywords.moduleDefaults.findLast((one) => one.has(name))?.get(name);
+  const ofGroups = module.bridged?.groups.flatMap((group) => innermost(group) ?? []) ?? [];
+  if (ofGroups.length === 0) return keywords;
+  const all = ofGroups.reduceRight<Term | undefined>((own, group) => merged(group, own), innermost(module.name));
+  return all === undefined ? keywords : { ...keywords, moduleDefaults: [new Map([[module.name, all]])] };
+}
+
+function membersOf({ options: { registry } }: Loading, name: string): readonly Module[] {
+  const group = /^group\/(?:(?:kubernetes\.core|community\.kubernetes)\.)?(\w+)$/.exec(name)?.[1];
+  if (group === undefined) return [];
+  return registry
+    .names()
+    .flatMap((one) => registry.find(one) ?? [])
+    .filter((module) => module.actionGroup === group);
+}
+
+/** The defaults of a group may have parameters that only some of its modules take. */
+function knownTo(module: Module, node: YamlNode): YamlNode {
+  if (node.kind !== 'mapping') return node;
+  const entries = node.entries.filter(({ key }) => parameterName(module, scalarText(key)) in module.params.shape);
+  return { ...node, entries };
+}
+
+/** The defaults of a module override those of its group. */
+function merged(group: Term, own: Term | undefined): Term {
+  if (own?.kind !== 'mapping' || group.kind !== 'mapping') return own ?? group;
+  return { ...own, entries: [...group.entries, ...own.entries] };
 }
 
 function defaultsOf(loading: Loading, module: Module, node: YamlNode): Term {

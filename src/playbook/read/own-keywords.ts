@@ -1,6 +1,7 @@
 import { didYouMean } from '../../core/suggest.ts';
 import type { Level, Term, Variables } from '../../vars/term.ts';
 import type { YamlNode } from '../../yaml/node.ts';
+import { collectionsIn } from './bridged.ts';
 import type { Fields } from './fields.ts';
 import type { OwnKeywords } from '../inherit.ts';
 import type { Loading } from '../loading.ts';
@@ -63,6 +64,8 @@ export function ownKeywords(loading: Loading, fields: Fields, level: Level, orig
   if (when !== undefined) own.when = conditions(loading, when, 'when');
   const tags = fields.get('tags');
   if (tags !== undefined) own.tags = literalTexts(loading, tags, 'tags', true).map((tag) => tag.text);
+  const collections = collectionsIn(fields);
+  if (collections.length > 0) own.collections = collections;
   const environment = fields.get('environment');
   if (environment !== undefined) own.environment = environmentTerms(loading, environment);
   const defaults = fields.get('module_defaults');
@@ -83,7 +86,7 @@ function ownVariables(variables: Variables): readonly Variables[] {
 
 const words = [
   ['become_method', ['sudo', 'su', 'doas']],
-  ['connection', ['ssh', 'openssh', 'local', 'smart', 'paramiko', 'auto']],
+  ['connection', ['ssh', 'openssh', 'local', 'smart', 'paramiko', 'paramiko_ssh', 'auto']],
 ] as const;
 
 function checkWords(loading: Loading, fields: Fields): void {

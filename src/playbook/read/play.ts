@@ -29,6 +29,7 @@ export interface PlaySetting {
 
 /** Reads one play. `path` is the file of the playbook, `id` the play's key in the journal. */
 export function readPlay(loading: Loading, node: YamlMapping, path: string, id: string, setting: PlaySetting): Play {
+  loading.options.bridge?.enter(folderOf(path));
   const written = underOwnNames(loading, fieldsOf(node), 'play');
   refuseKeywords(loading, written);
   const fields = checkKeys(loading, written, 'play', ['debugger']);

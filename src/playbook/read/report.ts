@@ -24,11 +24,20 @@ export function createReport(): Report {
     if (!found.has(key) || (diagnostic.severity === 'error' && found.get(key)?.severity === 'warning'))
       found.set(key, diagnostic);
   };
+  return reportTo(add, () => [...found.values()]);
+}
+
+/** Returns a report that changes each error before it passes it on. */
+export function changingErrors(report: Report, change: (error: Diagnostic) => Diagnostic): Report {
+  return reportTo((one) => report.add([one.severity === 'error' ? change(one) : one]), report.all);
+}
+
+function reportTo(add: (diagnostic: Diagnostic) => void, all: Report['all']): Report {
   return {
     error: (...found) => add(diagnosticOf('error', ...found)),
     warning: (...found) => add(diagnosticOf('warning', ...found)),
     add: (diagnostics) => diagnostics.forEach(add),
-    all: () => [...found.values()],
+    all,
   };
 }
 

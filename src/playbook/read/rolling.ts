@@ -9,7 +9,7 @@ import { rawArguments } from './arguments/raw-arguments.ts';
 import { namesOf, rollingKeys } from './structures.ts';
 import { isNothing, isTemplated, readTerm } from './text.ts';
 import type { Rolling } from '../tree.ts';
-import { literalText, literalWord, numberTerm, scalarText, textTerm, wrongType } from './values.ts';
+import { conditions, literalText, literalWord, numberTerm, scalarText, textTerm, wrongType } from './values.ts';
 
 /** Reads `rolling:` of a play, role or block. The result can be spread into the entry that has it. */
 export function readRolling(loading: Loading, node: YamlNode): { readonly rolling?: Rolling } {
@@ -22,13 +22,16 @@ export function readRolling(loading: Loading, node: YamlNode): { readonly rollin
     const found = fields.get(name);
     return found === undefined ? undefined : read(found);
   };
+  const zone = get('zone', (found) => textTerm(loading, found, 'zone'));
   const spread = get('spread', (found) => textTerm(loading, found, 'spread'));
   const maxFailed = get('max_failed', (found) => failuresTerm(loading, found));
   const pause = get('pause', (found) => durationTerm(loading, found));
   return {
     rolling: {
       at: node.at,
+      when: get('when', (found) => conditions(loading, found, 'when')) ?? [],
       batch: readBatch(loading, fields, 'batch'),
+      ...(zone === undefined ? {} : { zone }),
       ...(spread === undefined ? {} : { spread }),
       ...(maxFailed === undefined ? {} : { maxFailed }),
       guards: get('guard', (found) => readGuards(loading, found)) ?? [],

@@ -24,11 +24,14 @@ export const loopControlKeys: readonly Key[] = [
   key('pause', 'number', 'Seconds between two elements.'),
   key('extended', 'literal-boolean', 'Whether ansible_loop has first, last, length and neighbors.'),
   key('extended_allitems', 'literal-boolean', 'Whether ansible_loop then holds the whole list; on by default.'),
+  key('parallel', 'literal-boolean', 'Whether elements that are delegated to different hosts run at the same time.'),
   key('break_when', 'conditions', 'Ends the loop after the element for which this holds.'),
 ];
 
 export const rollingKeys: readonly Key[] = [
+  key('when', 'conditions', 'Hosts for which this is false take no part in the rollout.'),
   key('batch', 'list', 'How many hosts make a batch: a number, a percentage, or a list of them.'),
+  key('zone', 'text', 'The zone of a host: the rollout goes zone by zone, and no batch has hosts of two zones.'),
   key('spread', 'text', 'A variable of which no two hosts of a batch have the same value, such as zone.'),
   key('max_failed', 'percentage', 'How many hosts of the whole rollout may fail; 0 by default.'),
   key('guard', 'list', 'Guards that are asked before each batch.'),

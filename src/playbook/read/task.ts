@@ -1,15 +1,19 @@
+import { type Diagnostic, ifReached, isSlip } from '../../core/diagnostic.ts';
 import { parameterName } from '../../module/arguments.ts';
 import type { Term } from '../../vars/term.ts';
 import type { YamlMapping, YamlScalar } from '../../yaml/node.ts';
 import { unknownModule } from '../../module/unknown-module.ts';
-import { type Action, type ModuleAction, readAction, type ReadAction } from './action.ts';
+import { type Action, isOfModule, type ModuleAction, readAction, type ReadAction } from './action.ts';
 import { readArguments } from './arguments/arguments.ts';
 import { checkBackground } from './background.ts';
 import { withoutDelegation } from './delegation.ts';
 import { type Fields, fieldsOf, refuseKeywords, unknownKey } from './fields.ts';
 import { type Disruption, inherit, type OwnKeywords } from '../inherit.ts';
 import { findKeyword, type Holder } from '../keywords.ts';
+import type { Loading } from '../loading.ts';
+import { changingErrors } from './report.ts';
 import { readLoop } from './loop.ts';
+import { withGroupDefaults } from './module-defaults.ts';
 import { ownKeywords } from './own-keywords.ts';
 import { type RawArguments, rawArguments } from './arguments/raw-arguments.ts';
 import { isNothing, literalOfTerm, readTerm } from './text.ts';
@@ -24,7 +28,32 @@ const disruptions = ['nothing', 'balancer', 'api_server', 'etcd', 'node'] as con
 export function readTaskAction(where: Where, node: YamlMapping, holder: 'task' | 'handler'): ReadAction {
   const fields = fieldsOf(node);
   refuseKeywords(where.loading, fields);
-  return readAction(where.loading, fields, holder);
+  // Ansible too refuses a misspelt module wherever it stands.
+  const { loading, errors } = holdingErrors(
+    where.loading,
+    (one) => one.code === 'playbook/unknown-module' && !isSlip(one),
+  );
+  const read = readAction({ ...where, loading }, fields, holder);
+  if (errors.length === 0) return read;
+  if (!isOfModule(read.action)) where.loading.report.add(errors);
+  return { ...read, action: { ...read.action, errors } };
+}
+
+/**
+ * Returns a reading that reports some errors as warnings, and collects them. They fail only a host that runs the task, and
+ * check/only-if.ts decides whether one does.
+ */
+function holdingErrors(
+  loading: Loading,
+  isHeld: (error: Diagnostic) => boolean,
+): { readonly loading: Loading; readonly errors: readonly Diagnostic[] } {
+  const errors: Diagnostic[] = [];
+  const report = changingErrors(loading.report, (error) => {
+    if (!isHeld(error)) return error;
+    errors.push(error);
+    return ifReached(error);
+  });
+  return { loading: { ...loading, report }, errors };
 }
 
 /** Keywords that imported tasks do not inherit. Ansible accepts them on an import and ignores them. */
@@ -67,12 +96,14 @@ export function readModuleTask(
   const local: Partial<Task['keywords']> = action.local
     ? { delegateTo: { kind: 'constant', value: 'localhost', at: action.at } }
     : {};
-  const keywords = withoutDelegation(loading, module, inherit(inherited.keywords, { ...keywordsHere, ...local }));
+  const held = holdingErrors(loading, () => true);
+  const all = withGroupDefaults(module, inherit(inherited.keywords, { ...keywordsHere, ...local }));
+  const keywords = withoutDelegation(held.loading, module, all);
   const defaulted = new Set([
     ...keywords.moduleDefaults.flatMap((defaults) => defaultedBy(defaults.get(module.name))),
     ...action.beside.map((one) => parameterName(module, one)),
   ]);
-  const own = rawArguments(loading, action.value, fields.get('args'), {
+  const own = rawArguments(held.loading, action.value, fields.get('args'), {
     what: `"${action.name}"`,
     freeForm: module.freeForm,
     isOption: (option) =>
@@ -85,6 +116,13 @@ export function readModuleTask(
   const loop = readLoop(loading, fields);
   const rest = readRest(where, fields);
   checkBackground(where.loading, action.name, module.name, rest.async);
+  const args: Task['args'] =
+    raw === undefined
+      ? { kind: 'mapping', entries: new Map(), at: action.at }
+      : readArguments(held.loading, module, raw, action, defaulted);
+  const errors = [...(action.errors ?? []), ...held.errors];
+  // The engine acts on "meta" itself, and some of its actions ignore conditions.
+  if (module.name === 'meta') loading.report.add(errors);
   return {
     kind: 'task',
     id,
@@ -94,10 +132,8 @@ export function readModuleTask(
     action: action.name,
     // Without its arguments, which were reported, the rest of the task is still checked.
     module: raw === undefined ? unknownModule : module,
-    args:
-      raw === undefined
-        ? { kind: 'mapping', entries: new Map(), at: action.at }
-        : readArguments(loading, module, raw, action, defaulted),
+    args,
+    ...(errors.length === 0 ? {} : { errors }),
     ...(name === undefined ? {} : { name }),
     ...(where.role === undefined ? {} : { role: where.role }),
     ...(loop === undefined ? {} : { loop }),

@@ -12,7 +12,7 @@ export interface Reason {
 
 /**
  * `missing` is a file or role that is not in the tree, such as one that is downloaded before a run. `mistake` is an
- * error that Ansible reports too, possibly only during the run. All other kinds are features that hlb does not support.
+ * error that Ansible reports too, possibly only during the run. `unchecked` is a file that only a run can find. All other kinds are features that hlb does not support.
  */
 export type ReasonKind =
   | 'module'
@@ -28,6 +28,8 @@ export type ReasonKind =
   | 'plugin'
   | 'inventory'
   | 'setting'
+  | 'fact'
+  | 'unchecked'
   | 'missing'
   | 'mistake';
 
@@ -44,6 +46,8 @@ const kinds: Readonly<Record<string, ReasonKind>> = {
   'playbook/unknown-value': 'value',
   'playbook/unknown-role': 'missing',
   'playbook/file-not-found': 'missing',
+  'playbook/unchecked-file': 'unchecked',
+  'playbook/ungathered-fact': 'fact',
   'inventory/plugin': 'inventory',
   'vars/vault-locked': 'missing',
   'inventory/encrypted': 'missing',
@@ -67,7 +71,7 @@ export function reasonOf({ code, message, help, at }: Diagnostic): Reason {
 
 /** Returns true if the reason is a feature that hlb does not support. */
 export function isUnsupported(kind: ReasonKind): boolean {
-  return kind !== 'missing' && kind !== 'mistake';
+  return kind !== 'missing' && kind !== 'mistake' && kind !== 'unchecked';
 }
 
 /** A reason with all its locations. */

@@ -5,7 +5,7 @@ import { folderOf, resolvePath } from '../files.ts';
 import { loadPlaybooks } from '../load.ts';
 import type { LoadOptions } from '../loading.ts';
 import { isImportPlaybook } from '../read/playbook.ts';
-import { type Reason, type ReasonKind, reasonOf } from './reason.ts';
+import { type Reason, reasonOf } from './reason.ts';
 
 /** A part of a tree that runs by itself or is used by others. */
 export interface Unit {
@@ -13,15 +13,14 @@ export interface Unit {
   readonly path: string;
   /**
    * `conditional`: unsupported features are only behind a condition, and a host that reaches them fails. `incomplete`:
-   * the only problems are files and roles that are not in the tree.
+   * the only problems are files and roles that are not in the tree. `unchecked`: nothing was found, but a file could
+   * not be read.
    */
-  readonly verdict: 'unchanged' | 'conditional' | 'incomplete' | 'refused';
+  readonly verdict: 'unchanged' | 'unchecked' | 'conditional' | 'incomplete' | 'refused';
   readonly reasons: readonly Reason[];
   /** The files that were read to check the unit. */
   readonly files: ReadonlySet<string>;
 }
-
-const lacking: ReadonlySet<ReasonKind> = new Set(['module', 'filter', 'test', 'lookup', 'function', 'loop', 'keyword']);
 
 export function unitOf(
   kind: Unit['kind'],
@@ -31,16 +30,15 @@ export function unitOf(
 ): Unit {
   const found = diagnostics
     .map((diagnostic) => ({ diagnostic, reason: reasonOf(diagnostic) }))
-    // In a file that is included by a computed name or a condition, an unsupported feature is only a warning before the
-    // run.
     .filter(
       ({ diagnostic: { severity, conditional }, reason }) =>
-        severity === 'error' || conditional === true || lacking.has(reason.kind),
+        severity === 'error' || conditional === true || reason.kind === 'unchecked' || reason.kind === 'fact',
     );
   const certain = found.filter(({ diagnostic }) => diagnostic.severity === 'error');
   const isMissing = certain.every(({ reason }) => reason.kind === 'missing');
-  const verdict =
-    certain.length > 0 ? (isMissing ? 'incomplete' : 'refused') : found.length > 0 ? 'conditional' : 'unchanged';
+  const isUnchecked = found.every(({ reason }) => reason.kind === 'unchecked');
+  const passed = found.length === 0 ? 'unchanged' : isUnchecked ? 'unchecked' : 'conditional';
+  const verdict = certain.length === 0 ? passed : isMissing ? 'incomplete' : 'refused';
   return { kind, path, verdict, reasons: found.map(({ reason }) => reason), files };
 }
 

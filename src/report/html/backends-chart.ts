@@ -1,5 +1,5 @@
 import type { Event, NodeBackends } from '../../core/events.ts';
-import { createBackends } from '../backends.ts';
+import { createBackends, lowestMarginText } from '../backends.ts';
 import { counted, inOrder } from '../counted.ts';
 import { durationText } from '../duration.ts';
 import { html, type Markup } from './markup.ts';
@@ -63,7 +63,7 @@ export function createBackendsChart(): BackendsChart {
       const margin =
         lowest === undefined
           ? html``
-          : html`<p><strong>Lowest margin: ${counted(lowest.live, 'live API backend')} on ${lowest.node}</strong>, ${durationText(lowest.at - startedAt)} after the start.</p>`;
+          : html`<p><strong>${lowestMarginText(lowest)}</strong>, ${durationText(lowest.at - startedAt)} after the start.</p>`;
       return html`${margin}<div class="rows">${rows}</div>${others}`;
     },
   };

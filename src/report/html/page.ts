@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
-import type { Event, RunEnd, RunStart } from '../../core/events.ts';
+import type { ApiFigures, Event, RunEnd, RunStart } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { printable } from '../../core/printable.ts';
 import { placeText } from '../../core/source.ts';
+import { requestDetails, requestsText } from '../api-requests.ts';
 import { counted, inOrder, someNames } from '../counted.ts';
 import { durationText } from '../duration.ts';
 import { createFailures } from '../failures.ts';
@@ -49,6 +50,7 @@ export function createPage(): Page {
   const sections: Section[] = [];
   let start: RunStart | undefined;
   let end: RunEnd | undefined;
+  let requests: ApiFigures | undefined;
   let lastAt = 0;
 
   const add = (part: Markup): void => {
@@ -63,6 +65,7 @@ export function createPage(): Page {
       for (const row of rows.emit(event)) add(taskMarkup(row));
       if (event.type === 'run-start') start = event;
       else if (event.type === 'run-end') end = event;
+      else if (event.type === 'api-requests') requests = event;
       else if (event.type === 'warning') add(preformatted(warningText(event, markStyles)));
       else if (event.type === 'batch-start')
         add(html`<h4>${batchHeading(event, plain)}</h4>
@@ -84,6 +87,11 @@ export function createPage(): Page {
       const title = `${start?.playbooks.map((path) => path.replace(/^.*\//, '')).join(', ') ?? 'hlb'}: ${verdictOf(end, open)}`;
       const body = [
         headerMarkup(title, start, end, recap),
+        requests === undefined ? html`` : requestsMarkup(requests),
+        backends === undefined
+          ? html``
+          : html`<section><h2>Live API backends of each node</h2>${backends}</section>
+`,
         end === undefined ? unfinishedMarkup(unfinished, open, startedAt, endedAt) : html``,
         groups.length === 0
           ? html``
@@ -91,10 +99,6 @@ export function createPage(): Page {
 ${groups.map((group) => preformatted(failureGroupText(group, markStyles)))}</section>
 `,
         end === undefined ? html`` : handlersMarkup(recap.recap(end).handlersNotRun),
-        backends === undefined
-          ? html``
-          : html`<section><h2>Live API backends of each node</h2>${backends}</section>
-`,
         html`<section><h2>Tasks</h2>
 <div class="bar" hidden><input type="search" aria-label="Filter tasks" placeholder="Filter tasks by name, host or text"><output aria-live="polite"></output><span class="faint"><kbd>/</kbd> filter <kbd>j</kbd> <kbd>k</kbd> next, previous</span></div>
 ${sections.map(
@@ -109,7 +113,7 @@ ${sections.map(
   };
 }
 
-function documentOf(title: string, body: readonly Markup[]): string {
+export function documentOf(title: string, body: readonly Markup[]): string {
   const sum = createHash('sha256').update(script).digest('base64');
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${sum}'`;
   const head = html`<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
@@ -151,6 +155,12 @@ ${
     : html`<p>${check ? 'Would change' : 'Changed'}: ${changedTasks.join(', ')}</p>
 `
 }</header>
+`;
+}
+
+function requestsMarkup(figures: ApiFigures): Markup {
+  const details = requestDetails(figures).map((line) => html`<p>${line}</p>`);
+  return html`<section><h2>${requestsText(figures)}</h2>${details}</section>
 `;
 }
 

@@ -1,4 +1,5 @@
-import type { Story } from '../story.ts';
+import type { LoneStory, Story } from '../story.ts';
+import { adoption } from './adoption.ts';
 import { essentials } from './essentials.ts';
 import { maintenance } from './maintenance.ts';
 import { membership } from './membership.ts';
@@ -9,3 +10,5 @@ export const stories: readonly Story[] = [
   ...maintenance,
   ...membership,
 ];
+
+export const loneStories: readonly LoneStory[] = [adoption];

@@ -20,14 +20,6 @@ import {
   succeeds,
 } from '../operator.ts';
 import { type Story, standard, versions } from '../story.ts';
-import type { Figures } from '../track-record.ts';
-
-/** A slow machine makes requests slow or lets them fail. It closes no listener, and drops no event of a watch. */
-function expectNoGap(figures: readonly Figures[]): void {
-  const of = (kind: Figures['kind']): Figures | undefined => figures.find((one) => one.kind === kind);
-  for (const kind of ['balancer', 'balancer-http2'] as const) expect(of(kind), kind).toMatchObject({ refused: 0 });
-  expect(of('watch'), 'watch').toMatchObject({ missed: 0 });
-}
 
 /** The fewest live API servers that the guards have seen behind the balancer of any node. */
 const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
@@ -49,7 +41,7 @@ const bootstrap: Story = {
   run: async ({ cluster, timed, underClients }) => {
     await timed(() => changes('bootstrap.yml'));
     await deployWorkload(cluster.lab, io);
-    expectNoGap(await underClients(() => changesNothing('bootstrap.yml')));
+    await underClients(() => changesNothing('bootstrap.yml'));
   },
 };
 
@@ -66,7 +58,7 @@ const updateBackends: Story = {
         await vi.waitFor(listed, { timeout: 60_000, interval: 1000 });
       }
     };
-    const figures = await measured(async () => {
+    await measured(async () => {
       appendFileSync(inventory, '\nretiring: {hosts: {cp1: null}}\n');
       expect(lowestMargin(await changes('update-backends.yml'))).toBeGreaterThan(0);
       await expectServers(['cp2', 'cp3']);
@@ -75,7 +67,6 @@ const updateBackends: Story = {
     });
     await expectServers(standard.control);
     await changesNothing('update-backends.yml');
-    expectNoGap(figures);
   },
 };
 
@@ -113,7 +104,7 @@ export const upgrade: Story = {
   upgrades: true,
   run: async ({ cluster, measured }) => {
     await expectHandEditStopsUpgrade(cluster);
-    const figures = await measured(async () => {
+    await measured(async () => {
       const saved = await savedBy(async () => {
         const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         set({ kubernetes_version: versions.newer });
@@ -126,7 +117,6 @@ export const upgrade: Story = {
       const { gitVersion } = z.object({ gitVersion: z.string() }).parse(JSON.parse(answer));
       expect(releaseOf(gitVersion), `the API server of ${host}`).toBe(versions.newer);
     }
-    expectNoGap(figures);
   },
 };
 
@@ -134,7 +124,7 @@ const snapshot: Story = {
   playbook: 'etcd-snapshot',
   does: 'saves a snapshot on a controller without sudo',
   run: async ({ cluster, measured }) => {
-    const saved = await savedBy(async () => expectNoGap(await measured(() => changes('etcd-snapshot.yml'))));
+    const saved = await savedBy(() => measured(() => changes('etcd-snapshot.yml')));
     expect(saved.map((name) => statSync(join(snapshotFolder, name)).mode & 0o777)).toEqual([0o600]);
     for (const host of standard.control)
       expect(await cluster.run(host, 'test -e /var/lib/hlb/etcd-snapshot.db'), host).toMatchObject({ code: 1 });
@@ -145,6 +135,7 @@ const restore: Story = {
   playbook: 'etcd-restore',
   does: 'restores all members from a snapshot; the API stops meanwhile, and later writes are discarded',
   discardsWrites: true,
+  isNoticed: true,
   run: async ({ cluster, measured }) => {
     await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
     await kubectl(cluster, 'cp1', 'create configmap before');

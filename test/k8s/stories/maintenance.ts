@@ -1,10 +1,12 @@
 import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
 import type { Ran } from '../../rig/hlb.ts';
+import { offerUpdate } from '../../rig/lab-repository.ts';
 import { expectCluster, namesOf } from '../final-state.ts';
 import { expectKubeconfigWorks } from '../kubeconfig.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
-import { changes, changesNothing, hlb, inventory, set, settings } from '../operator.ts';
+import { changes, changesNothing, hlb, inventory, log, set, settings } from '../operator.ts';
+import { plainRestart } from '../plain-restart.ts';
 import { edition, writeSettings } from '../settings.ts';
 import { type Story, standard } from '../story.ts';
 
@@ -89,13 +91,22 @@ const drain: Story = {
 
 const restart: Story = {
   playbook: 'restart-control-plane',
-  does: 'restarts every component of all three control planes',
-  run: async ({ cluster, measured }) => {
+  does: 'restarts every component of all three control planes, after a plain script has done the same',
+  run: async ({ cluster, measured, underClients }) => {
     const parts = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
     const running = async (): Promise<readonly string[]> =>
       (await Promise.all(standard.control.map((host) => containersOf(cluster, host, parts)))).flat();
+    const seconds = { script: 0, hlb: 0 };
+    await underClients(async () => (seconds.script = await plainRestart(cluster, standard)));
     const before = await running();
-    await measured(() => changes('restart-control-plane.yml', '-e', 'restart_all=true'));
+    await measured(async () => {
+      const began = Date.now();
+      await changes('restart-control-plane.yml', '-e', 'restart_all=true');
+      seconds.hlb = (Date.now() - began) / 1000;
+    });
+    log(`the plain script took ${seconds.script} s, and hlb ${seconds.hlb} s`);
+    // The goal of 1.3 is not met: docs/benchmarks.md has 1.7, and the reasons. This limit only catches a regression.
+    expect.soft(seconds.hlb / seconds.script).toBeLessThanOrEqual(2.2);
     expect((await running()).filter((id) => before.includes(id))).toEqual([]);
   },
 };
@@ -127,7 +138,9 @@ const configure: Story = {
       Promise.all(['cp2', 'cp3'].map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
     const before = await others();
     const wrong = { kubeadm_config: { apiServer: { extraArgs: { 'audit-log-maxaeg': 7 } } } };
+    const began = Date.now();
     const failed = await hlb(['apply', '--yes', '-e', JSON.stringify(wrong)]);
+    expect(Date.now() - began, 'the crash is noticed before the time limit').toBeLessThan(280_000);
     expect(failed.code, textOf(failed)).toBe(2);
     expect(textOf(failed)).toMatch(
       /runs with its old ones again\. It reported: Error: unknown flag: --audit-log-maxaeg/,
@@ -170,7 +183,8 @@ const rotate: Story = {
 
 const migrate: Story = {
   playbook: 'migrate-balancers',
-  does: 'replaces the image of every balancer',
+  does: 'replaces the image of every balancer, which ends its open connections',
+  isNoticed: true,
   run: async ({ cluster, measured }) => {
     // A kept lab has the image of the last run.
     const image = `docker.io/library/haproxy:${settings().lb_image?.endsWith(':3.0') === true ? 'lts' : '3.0'}`;
@@ -198,6 +212,21 @@ const reboot: Story = {
   },
 };
 
+const patch: Story = {
+  playbook: 'patch-nodes',
+  does: 'updates a package on cp1, and one that requires a reboot on the worker',
+  run: async ({ cluster, measured }) => {
+    await cluster.ok('cp1', offerUpdate('ethtool'));
+    await cluster.ok('w1', offerUpdate('ethtool', 'touch /run/reboot-required'));
+    for (const host of namesOf(standard)) await cluster.ok(host, 'touch /run/same-boot');
+    await measured(() => changes('patch-nodes.yml'), ['cp2', 'cp3']);
+    const state = `dpkg-query -W ethtool | grep -q '+1$' && echo patched; test -e /run/same-boot || echo rebooted`;
+    const states = await Promise.all(namesOf(standard).map((host) => cluster.ok(host, state)));
+    expect(states).toEqual(['patched\n', '', '', 'patched\nrebooted\n']);
+    await changesNothing('patch-nodes.yml');
+  },
+};
+
 /** Each starts from the standard cluster and leaves it. */
 export const maintenance: readonly Story[] = [
   doctor,
@@ -210,4 +239,5 @@ export const maintenance: readonly Story[] = [
   rotate,
   migrate,
   reboot,
+  patch,
 ];

@@ -69,6 +69,7 @@ const replaceControlPlane: Story = {
   playbook: 'replace-control-plane',
   does: 'replaces cp1, whose machine is dead',
   to: replaced,
+  isNoticed: true,
   run: async ({ cluster, measured }) => {
     try {
       await cluster.ok('cp1', `ip link set host0 down\n${reinstall}`);

@@ -72,7 +72,7 @@ export function looks(stage: Stage, placement: 'static_pod' | 'service' | 'exter
     const before = await stage.rig.loaded();
     const text = await stage.rig.look('plan', inventory);
     expect(text, text.stderr).toMatchObject({ code: 0 });
-    expect(text.stdout).toMatch(/^batch 1: cp1$/m);
+    expect(text.stdout).toContain(`\nbatch 1: ${balancers[0]}\n`);
     expect(text.stdout).toMatch(/^Each of these failures would stop it:$/m);
 
     const json = await stage.rig.look('plan', inventory, ['--json']);
@@ -84,7 +84,7 @@ export function looks(stage: Stage, placement: 'static_pod' | 'service' | 'exter
       [expand, [...lists.new, ...lists.old]],
       [contract, lists[other[stage.listed]]],
     ] as const) {
-      expect(roll?.batches.flatMap((batch) => batch.hosts)).toEqual(stage.rig.hosts);
+      expect(roll?.batches.flatMap((batch) => batch.hosts)).toEqual(balancers);
       const loads = roll?.batches.flatMap((batch) => batch.work).filter((work) => work.lists.length > 0);
       expect(loads?.map((work) => work.host)).toEqual(balancers);
       for (const work of loads ?? []) expect(work.lists[0]?.toSorted()).toEqual(list);

@@ -328,12 +328,12 @@
       - "setup: h1 ok"
       - "setup: h2 ok"
       - "r : include_tasks: h1 ok"
-      - "r : include_tasks: h1 failed"
       - "r : include_tasks: h2 skipped"
+      - "r : acme.network.ufw: h1 failed"
       - "r : debug: h1 ok"
       - "r : include_tasks: h1 ok"
-      - "r : include_tasks: h1 failed"
       - "r : include_tasks: h2 skipped"
+      - "r : acme.network.ufw: h1 failed"
       - "r : debug: h2 ok"
   files:
     roles/r/tasks/main.yml: |

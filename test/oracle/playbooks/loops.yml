@@ -420,3 +420,26 @@
             no_log: true
             register: passwords
           - debug: msg="{{ passwords.results | map(attribute='stdout') | unique | length }}"
+- name: with_filetree lists folders, files and links, and with_items keeps null
+  files:
+    files/site/a.txt: a
+    files/site/sub/b.txt: bb
+    files/more/a.txt: hidden by the first folder
+    files/more/c.txt: c
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        vars:
+          nothing: null
+        tasks:
+          - set_fact:
+              seen: "{{ seen | default([]) + [[item.path, item.state, item.root | basename, item.src | default('') | basename] | join(' ')] }}"
+            with_filetree: [site, more, absent]
+            no_log: true
+          - debug: { msg: "{{ seen | sort }}" }
+          - debug:
+              msg: "{{ query('community.general.filetree', 'site') | selectattr('path', 'eq', 'sub/b.txt') | map(attribute='size') | list }}"
+          - debug: { msg: "{{ item is none }}" }
+            with_items: [a, null]
+          - debug: { msg: "{{ item is none }}" }
+            with_items: "{{ nothing }}"

@@ -219,3 +219,19 @@
             loop: [1]
             loop_control: { loop_var: try }
             when: return.rc == 0 and try == 1
+- name: merge_variables reads the hosts of groups, and changed_when reads what set_fact sets
+  inventory: |
+    [one]
+    h1 own_ports="[1]"
+    [two]
+    h2 own_ports="[2]" more_ports="[3]"
+    h3 own_ports="[4]"
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - debug: { msg: "{{ lookup('community.general.merge_variables', '_ports$') }}" }
+          - debug: { msg: "{{ lookup('community.general.merge_variables', '_ports$', groups=['two']) }}" }
+          - set_fact: { is_due: true }
+            changed_when: is_due

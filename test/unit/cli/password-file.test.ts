@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createPasswords } from '../../../src/cli/play/password-file.ts';
 
-const asked = { length: 12, alphabet: 'ab', salted: false, write: true };
+const asked = { length: 12, alphabet: 'ab', write: true };
 
 function folder(): string {
   const dir = mkdtempSync(join(tmpdir(), 'hlb-password-'));

@@ -20,6 +20,7 @@ describe('the migration of a balancer', () => {
 
   it('moves a pod to a service, and removes only the files of the pod', () => {
     expect(balancerMigration(pod, service)).toEqual({
+      due: true,
       from: 'static_pod',
       moves: true,
       replaces: true,
@@ -31,6 +32,7 @@ describe('the migration of a balancer', () => {
 
   it('moves a service to a pod, and removes only the files of the service', () => {
     expect(balancerMigration(service, pod)).toEqual({
+      due: true,
       from: 'service',
       moves: true,
       replaces: true,

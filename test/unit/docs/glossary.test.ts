@@ -4,11 +4,11 @@ import { transformSync } from 'esbuild';
 import { describe, expect, it } from 'vitest';
 import { project } from './pages.ts';
 
-/** The words of the last column of the glossary, as whole words, with their plural. "Roll back" is another verb. */
+/** The words of the last column of the glossary, as whole words, with their plural. "Roll back" and "roll out" are other verbs. */
 const rejected = [...readFileSync(join(project, 'CONTRIBUTING.md'), 'utf8').matchAll(/^\|.*\| ([^|]+) \|$/gm)]
   .flatMap(([, words = '']) => words.split(', '))
   .filter((word) => /^[a-z ]+$/.test(word) && word !== 'not')
-  .map((word) => ({ word, pattern: new RegExp(`\\b${word}s?\\b(?! back)`, 'i') }));
+  .map((word) => ({ word, pattern: new RegExp(`\\b${word}s?\\b(?! back| out)`, 'i') }));
 
 function filesBelow(folder: string, ending: string): readonly string[] {
   return readdirSync(join(project, folder), { recursive: true, encoding: 'utf8' })

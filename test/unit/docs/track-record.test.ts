@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { stories } from '../../k8s/stories/all.ts';
+import { loneStories, stories } from '../../k8s/stories/all.ts';
 import { standard } from '../../k8s/story.ts';
 import { type Row, readRows, saveRows, shippedPlaybooks, trackRecordPage } from '../../k8s/track-record.ts';
 import { project } from './pages.ts';
@@ -11,7 +11,7 @@ const playbooks = shippedPlaybooks(project);
 
 describe('The stories on real Kubernetes', () => {
   it('run every shipped playbook once', () => {
-    expect(stories.map(({ playbook }) => `${playbook}.yml`).toSorted()).toEqual(playbooks);
+    expect([...stories, ...loneStories].map(({ playbook }) => `${playbook}.yml`).toSorted()).toEqual(playbooks);
   });
 
   it('each start from the cluster that the one before leaves', () => {

@@ -35,8 +35,7 @@ export function failureOf(outcome: Outcome): string {
 /** What is wrong with a template, with the text that is marked. */
 export function problemsOf(text: string, options: TemplateOptions = {}): readonly string[] {
   const compiled = compileTemplate(text, placeIn(text), options);
-  if (compiled.ok) return [];
-  return compiled.diagnostics.map(
+  return (compiled.ok ? compiled.warnings : compiled.diagnostics).map(
     ({ code, message, at, help }) =>
       `${code} [${at === undefined ? '' : text.slice(at.start, at.end)}] ${message}${help === undefined ? '' : ` (${help})`}`,
   );

@@ -27,6 +27,18 @@ describe('api_backends', () => {
     );
   });
 
+  it('lets the only API server restart if downtime is accepted, and if every node will find it again', () => {
+    const single: World = { ready: { cp1: 200 }, loaded: { cp1: ['cp1'], w1: ['cp1'] } };
+    const work = { cp1: { disrupts: ['api_server'] } } as const;
+    const accepted = { accept_downtime: true };
+    expect(ask(guard, {}, single, work).help).toContain('"-e accept_downtime=true"');
+    expect(said(single, work, accepted)).toBe('pass: while cp1 is away: the API is down, as accepted');
+    expect(ask(guard, accepted, single, work).downtime).toBe(true);
+    expect(ask(guard, accepted, healthy, work).downtime).toBeUndefined();
+    expect(said({ ...single, unreachable: ['w1'] }, work, accepted)).toContain('refuse: node w1 cannot be asked');
+    expect(said({ ...healthy, ready: { cp1: 200, cp2: 0, cp3: 0 } }, work, accepted)).toContain('refuse');
+  });
+
   it('counts the live API servers behind every balancer; a node that cannot be asked has no number', () => {
     const loaded = { ...healthy.loaded, w1: ['cp1', 'cp2-', 'cp3'] };
     const world = { ready: { cp1: 200, cp2: 200, cp3: 0 }, loaded, unreachable: ['w2'] };

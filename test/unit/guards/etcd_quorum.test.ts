@@ -43,7 +43,22 @@ describe('etcd_quorum', () => {
 
   it('disrupts the only member only if that is explicitly allowed', () => {
     expect(said({ cp1: true }, ['cp1'])).toContain('refuse');
-    expect(said({ cp1: true }, ['cp1'], { allow_single: true })).toContain('pass');
+    expect(said({ cp1: true }, ['cp1'], { accept_downtime: true })).toContain('pass');
+  });
+
+  it('accepts downtime for one of two members, but never because another member is down', () => {
+    const accepted = { accept_downtime: true };
+    expect(said({ cp1: true, cp2: true }, ['cp1'], accepted)).toContain('pass: the API is down meanwhile');
+    expect(said({ cp1: true, cp2: true }, ['cp1', 'cp2'], accepted)).toContain('refuse');
+    expect(said({ cp1: true, cp2: false }, ['cp1'], accepted)).toContain('refuse');
+    expect(said({ ...three, cp3: false }, ['cp1'], accepted)).toContain('refuse');
+  });
+
+  it('announces downtime only for a batch that needs it', () => {
+    const downtimeOf = (etcd: Parameters<typeof worldOf>[0]): true | undefined =>
+      ask(guard, { accept_downtime: true }, worldOf(etcd), { cp1: { disrupts: ['etcd'] } }).downtime;
+    expect(downtimeOf({ cp1: true, cp2: true })).toBe(true);
+    expect(downtimeOf(three)).toBeUndefined();
   });
 
   it('counts members alone: neither an API server nor a worker costs etcd anything', () => {
@@ -63,7 +78,7 @@ describe('etcd_quorum', () => {
       expect(said(dead, [], {}, 'node', moment)).toContain('refuse: etcd keeps 0 of 3 voting members, quorum is 2');
       expect(said(dead, ['w1'], {}, 'node', moment)).toContain('refuse: etcd keeps 0 of 3 voting members');
     }
-    expect(said({ cp1: false }, ['cp1'], { allow_single: true })).toContain('pass');
+    expect(said({ cp1: false }, ['cp1'], { accept_downtime: true })).toContain('pass');
   });
 
   it('counts the member of a host that is to leave, and of one that etcd calls by another name', () => {

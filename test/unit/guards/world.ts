@@ -16,6 +16,15 @@ import type {
   Snapshot,
 } from '../../../src/module/guard.ts';
 
+/** The endpoint in a node's kubeconfig, the address to which it resolves, and the control planes that answer there. */
+export interface Used {
+  readonly endpoint: string;
+  readonly address: string;
+  readonly answers: readonly string[];
+  /** What else the node says of the address, such as "holds". */
+  readonly also?: readonly string[];
+}
+
 /** Control planes cp1, cp2, … and workers w1, w2, … of a cluster, as they would answer. */
 export interface World {
   /** By control plane: what its API server answers to /readyz; 0 for nothing. */
@@ -26,6 +35,8 @@ export interface World {
   readonly sockets?: boolean;
   /** By node: the text of its balancer's configuration, which is what is served too. */
   readonly configs?: Readonly<Record<string, string>>;
+  /** By node. The others use their balancer. */
+  readonly used?: Readonly<Record<string, Used>>;
   readonly unreachable?: readonly string[];
   /** Nodes without a kubelet.conf. */
   readonly apart?: readonly string[];
@@ -165,6 +176,16 @@ function containersOf({ announcers = [] }: World, host: string, pod: string | un
   return [{ ...ids, name: 'kube-vip', pod: `kube-vip-${host}`, attempt: 0, state: 'running', image }];
 }
 
+function usedFact(used: Used | undefined, script: string): AnyFact | undefined {
+  if (used === undefined) return undefined;
+  const { endpoint, address, answers, also = [] } = used;
+  const found = answers.length === 0 ? ['failed 7'] : answers.map((name) => `server ${addressOf(name)}:6443`);
+  const lines = script.startsWith('# hlb-endpoint')
+    ? [`https://${endpoint}`, `${address}  STREAM name`]
+    : [...found, ...also].map((line) => `${address} ${line}`);
+  return { code: 0, stdout: `${lines.join('\n')}\n`, stderr: '' };
+}
+
 function factOf(world: World, host: string, asked: Observation): AnyFact | undefined {
   if (world.told !== undefined) return world.told[host];
   if (asked.kind === 'file') {
@@ -176,7 +197,8 @@ function factOf(world: World, host: string, asked: Observation): AnyFact | undef
   if (asked.kind === 'containers') return { sandboxes: [], containers: containersOf(world, host, asked.pod) };
   if (asked.kind === 'haproxy') return socketFact(world, host);
   if (asked.kind === 'http') return httpFact(world, host, asked.url);
-  return asked.kind === 'command' ? etcdFact(world, host) : undefined;
+  if (asked.kind !== 'command') return undefined;
+  return asked.argv[2]?.startsWith('# hlb-') ? usedFact(world.used?.[host], asked.argv[2]) : etcdFact(world, host);
 }
 
 export interface Work {
@@ -221,6 +243,18 @@ export function ask(
 ): GuardVerdict {
   const params = guard.params.parse(args);
   return guard.verdict(params, { ...lookAt(guard, params, world), disruptions: takenOf(work), moment });
+}
+
+/** The hosts that a guard wants to ask about this work. */
+export function askConcerns(
+  guard: Guard,
+  args: Readonly<Record<string, unknown>>,
+  world: World,
+  work: Readonly<Record<string, Work>>,
+): string {
+  const params = guard.params.parse(args);
+  const names = guard.concerns?.(params, { ...lookAt(guard, params, world), disruptions: takenOf(work) }) ?? 'all';
+  return names === 'all' ? names : [...new Set(names)].join(' ');
 }
 
 /** What a guard says of a host that gets back what it had in the world before. */

@@ -32,15 +32,16 @@ describe('the questions to a host', () => {
   const balancer = ['file', 'containers', 'http', 'http', 'haproxy'];
 
   it('cover the programs on the host, and are known in advance', () => {
-    expect(kinds('cp1')).toEqual([...balancer, 'http', 'file', 'command']);
-    expect(kinds('cp2')).toEqual(['http', 'file', 'command']);
-    expect(kinds('w1')).toEqual(balancer);
+    expect(kinds('cp1')).toEqual([...balancer, 'http', 'file', 'command', 'command']);
+    expect(kinds('cp2')).toEqual(['http', 'file', 'command', 'command']);
+    expect(kinds('w1')).toEqual([...balancer, 'command']);
     expect(kinds('cp1', { ...cluster, vip: '10.0.0.9' })).toEqual([
       ...balancer,
       'http',
       'file',
       'command',
       'containers',
+      'command',
       'command',
     ]);
   });

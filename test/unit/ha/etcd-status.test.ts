@@ -49,6 +49,24 @@ describe('the members of etcd', () => {
     expect(Number.isSafeInteger(Number.parseInt('beb3babe9bdff15e', 16))).toBe(false);
   });
 
+  it('of an external etcd come from its JSON gateway, with decimal ids', () => {
+    const urls = (n: number) => ({
+      peerURLs: [`https://10.77.0.${n}:2380`],
+      clientURLs: [`https://10.77.0.${n}:2379`],
+    });
+    const members = [
+      { ID: '13741532203233243486', name: 'a', ...urls(31) },
+      { ID: '17', name: 'b', ...urls(32) },
+    ];
+    const health = 'https://10.77.0.31:2379 is healthy: yes\nhttps://10.77.0.32:2379 is unhealthy: curl: (7) Failed';
+    expect(etcdStatus(answered(0, `${JSON.stringify({ members })}\n\n${health}\n`))).toMatchObject({
+      members: [
+        { id: 'beb3babbab4ef15e', name: 'a', healthy: true, addresses: ['10.77.0.31'] },
+        { id: '11', healthy: false, problem: 'curl: (7) Failed' },
+      ],
+    });
+  });
+
   it('may be learners, which answer no health check', () => {
     expect(shown(learner, learnerHealth).at(-1)).toEqual([
       'f698eb2dd9eb0ab9',
@@ -57,7 +75,7 @@ describe('the members of etcd', () => {
       'etcdserver: rpc not supported for learner',
     ]);
     const members = parseMembers(learner, learnerHealth);
-    expect(quorumOf(members, new Set(['cp1']), { allowSingle: false })).toMatchObject({
+    expect(quorumOf(members, new Set(['cp1']), { acceptDowntime: false })).toMatchObject({
       safe: false,
       message: 'etcd is taking a member in (cp3): not now',
     });

@@ -147,6 +147,7 @@ describe('the network', () => {
     };
     expect(networkFacts(from)).toEqual({
       interfaces: ['eth0', 'br-0', 'eth0_1', 'ppp0'],
+      locally_reachable_ips: { ipv4: [], ipv6: [] },
       eth0: {
         device: 'eth0',
         macaddress: '02:00:00:00:00:01',
@@ -231,6 +232,7 @@ describe('the hardware', () => {
         options: 'rw,relatime',
         dump: 0,
         passno: 1,
+        uuid: 'N/A',
         block_size: 4096,
         block_total: 100,
         block_available: 30,
@@ -241,7 +243,7 @@ describe('the hardware', () => {
         inode_available: 20,
         inode_used: 30,
       },
-      { device: 'srv:/x', mount: '/nfs', fstype: 'nfs4', options: 'rw', dump: 0, passno: 0 },
+      { device: 'srv:/x', mount: '/nfs', fstype: 'nfs4', options: 'rw', dump: 0, passno: 0, uuid: 'N/A' },
     ]);
     expect(facts['devices']).toMatchObject({
       sda: { size: '1.00 GB', partitions: { sda1: { size: '1.00 MB', start: '34' } } },
@@ -288,18 +290,57 @@ describe('the platform', () => {
   it('reports the kind of virtualization', () => {
     const of = (files: Readonly<Record<string, string>>, sections = {}) =>
       virtualizationFacts(gathered(files, sections));
-    expect(of({ '/run/systemd/container': 'systemd-nspawn' })).toEqual({
+    expect(of({ '/run/systemd/container': 'systemd-nspawn' })).toMatchObject({
       virtualization_type: 'systemd-nspawn',
+      virtualization_tech_guest: ['container', 'systemd-nspawn'],
       virtualization_role: 'guest',
     });
-    expect(of({ '/sys/class/dmi/id/sys_vendor': 'QEMU' })).toEqual({
+    expect(of({ '/sys/class/dmi/id/sys_vendor': 'QEMU' })).toMatchObject({
       virtualization_type: 'kvm',
       virtualization_role: 'guest',
     });
-    expect(of({}, { markers: '/sys/module/kvm\n' })).toEqual({
+    expect(of({}, { markers: '/sys/module/kvm\n' })).toMatchObject({
       virtualization_type: 'kvm',
       virtualization_role: 'host',
     });
-    expect(of({})).toEqual({ virtualization_type: 'NA', virtualization_role: 'NA' });
+    expect(of({})).toMatchObject({ virtualization_type: 'NA', virtualization_role: 'NA' });
+  });
+});
+
+describe('the users of disks', () => {
+  const link = (path: string, target: string): string => `lrwxrwxrwx 1 0 0 10 Jan  1 00:00 ${path} -> ${target}`;
+  const facts = hardwareFacts(
+    gathered(
+      {
+        '/sys/block/sda/size': '4096',
+        '/sys/block/sda/sda2/start': '2048',
+        '/sys/block/dm-0/size': '1024',
+        '/sys/block/dm-0/dm/name': 'vg-root',
+        '/proc/mounts': '/dev/mapper/vg-root / ext4 rw 0 0',
+      },
+      {
+        links: [
+          link('/dev/disk/by-id/wwn-0x5000', '../../sda'),
+          link('/dev/disk/by-uuid/1234-abcd', '../../dm-0'),
+          link('/dev/mapper/vg-root', '../dm-0'),
+          link('/sys/block/sda/sda2/holders/dm-0', '../../../../virtual/block/dm-0'),
+        ].join('\n'),
+      },
+    ),
+    'x86_64',
+  );
+
+  it('are found through links, so that a playbook can tell an unused disk', () => {
+    expect(facts).toMatchObject({
+      devices: {
+        sda: {
+          wwn: '0x5000',
+          holders: [],
+          partitions: { sda2: { holders: ['vg-root'], links: { masters: ['dm-0'] }, uuid: null } },
+        },
+      },
+      device_links: { uuids: { 'dm-0': ['1234-abcd'] } },
+      mounts: [{ mount: '/', uuid: '1234-abcd' }],
+    });
   });
 });

@@ -101,6 +101,13 @@ describe('the clients of the API', () => {
     expect(lost((await against(handle)).totals)).toEqual(both(counter));
   });
 
+  it('quote the cause that the API server gives for an error', async () => {
+    const answer = JSON.stringify({ kind: 'Status', message: 'etcdserver: leader changed' });
+    const { totals } = await against((_, response) => void response.writeHead(500).end(answer));
+    const quoted = [expect.stringContaining('failed: status 500 (etcdserver: leader changed)')];
+    expect(totals.map((one) => one.examples)).toEqual([quoted, quoted]);
+  });
+
   it('count a request without an answer as failed, and do not send it again', async () => {
     const { totals, seen } = await against(() => undefined, { limitMs: 1000 });
     expect(lost(totals)).toEqual(both('failed'));

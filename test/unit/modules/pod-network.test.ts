@@ -3,11 +3,17 @@ import type { ClusterNode } from '../../../src/modules/lib/kube-nodes.ts';
 import type { NodeNetwork } from '../../../src/modules/lib/node-network.ts';
 import { chosenNodes, type Pod } from '../../../src/modules/kubernetes/network_proof/pods.ts';
 import { probeProblem } from '../../../src/modules/kubernetes/network_proof/probes.ts';
-import { decide, type NetworkSpec, type RunningNetwork } from '../../../src/modules/kubernetes/pod_network/decide.ts';
+import {
+  decideBridge,
+  type NetworkSpec,
+  type RunningNetwork,
+} from '../../../src/modules/kubernetes/pod_network/decide.ts';
 
 const host = (name: string, address: string, more: Partial<NodeNetwork> = {}): NodeNetwork => ({
   node_name: name,
   joined: false,
+  interface: 'eth0',
+  vip_interface: '',
   node_ips: address,
   addresses: address.split(','),
   networks: ['192.0.2.0/24', '2001:db8::/64'],
@@ -22,7 +28,6 @@ const node = (name: string, address: string, more: Partial<ClusterNode> = {}): C
   ...more,
 });
 const spec = (hosts: readonly NodeNetwork[], more: Partial<NetworkSpec> = {}): NetworkSpec => ({
-  plugin: 'bridge',
   podSubnet: '10.244.0.0/16',
   kubeProxy: true,
   hosts,
@@ -53,7 +58,7 @@ describe('the choice of a pod network', () => {
     ['a node that was reinstalled at another address', spec([w1]), running({ nodes: [node('w1', '10.1.1.1')] })],
     ['a cluster that was restored to a time before the bridge', spec([bridged]), running({ hasBridge: false })],
   ])('gives the bridge to %s', (_name, given, cluster) => {
-    expect(decide(given, cluster).kind).toBe('bridge');
+    expect(decideBridge(given, cluster).kind).toBe('bridge');
   });
 
   it.each<Row>([
@@ -61,7 +66,7 @@ describe('the choice of a pod network', () => {
     ['its file', spec([{ ...cp1, joined: true, cni_files: ['10-flannel.conflist'] }]), running(notReady)],
     ['a DaemonSet that has not started', spec([w1]), running({ ...notReady, installers: ['kube-system/cilium'] })],
   ])('keeps another plugin, known by %s', (_name, given, cluster) => {
-    expect(decide(given, cluster).kind).toBe('other');
+    expect(decideBridge(given, cluster).kind).toBe('other');
   });
 
   it.each<Row>([
@@ -74,15 +79,8 @@ describe('the choice of a pod network', () => {
     ['"kube_proxy" or "kubeadm_skip_phases" leaves it out', spec([cp1], { kubeProxy: false }), undefined],
     ['the cluster was created without it', spec([w1]), running({ ...notReady, hasKubeProxy: false })],
     ['has another one in /etc/cni/net.d: 05-old.conf', spec([{ ...w1, cni_files: ['05-old.conf'] }]), running()],
-    ['cp1 runs the pod network "bridge"', spec([bridged], { plugin: 'calico.yaml' }), undefined],
   ])('refuses with: %s', (message, given, cluster) => {
-    expect(decide(given, cluster)).toMatchObject({ kind: 'refused', message: expect.stringContaining(message) });
-  });
-
-  it('asks nothing of the nodes for another plugin or for none', () => {
-    const apart = [cp1, host('w2', '198.51.100.7')];
-    const kinds = ['calico.yaml', 'none', ''].map((plugin) => decide(spec(apart, { plugin }), undefined).kind);
-    expect(kinds).toEqual(['manifest', 'none', 'none']);
+    expect(decideBridge(given, cluster)).toMatchObject({ kind: 'refused', message: expect.stringContaining(message) });
   });
 });
 

@@ -124,8 +124,9 @@ describe('A home directory', () => {
       request.setEncoding('utf8').on('data', (text: string) => bodies.push(text));
       request.on('end', () => response.end());
     });
-    const { story } = await play([{ uri: { url, method: 'POST', src: '~/body' }, environment }], (at) =>
-      writeFileSync(join(at, 'body'), 'sent'),
+    const { story } = await play(
+      [{ uri: { url, method: 'POST', src: '~/body', remote_src: true }, environment }],
+      (at) => writeFileSync(join(at, 'body'), 'sent'),
     );
     close();
     expect(story).toEqual(['uri: h1 ok']);

@@ -49,7 +49,7 @@ describe('hlb check refuses', () => {
     ['lb_placement: servce', 'found "servce". Did you mean "service"?'],
     ['kubelet_config: [a]', 'Expected a mapping in "kubelet_config", found ["a"]'],
     ['node_taints: [{key: a}]', '1:15 error cluster/bad-value: Expected one of "NoSchedule"'],
-    ['maintenance_eviction: {timout: 3}', '"maintenance_eviction" has no field "timout"'],
+    ['lb_servers: [{name: a, address: b, prot: 3}]', 'has no field "prot"'],
     ['kubelet_flags: {--v: 2}', 'found "--v". Write it without dashes, and its value after a colon: "v: VALUE"'],
     ['kubelet_flags: {v: {a: 1}}', 'Expected a text in "kubelet_flags", found {"a":1}'],
     [
@@ -62,7 +62,8 @@ describe('hlb check refuses', () => {
       '1:31 error cluster/owned-field: The inventory must not set "kubeadm_config.networking.podSubnet". Use the setting "pod_subnet"',
     ],
     ['kubeadm_config: {apiServer: {extraArgs: [{name: secure-port, value: "1"}]}}', '1:42 error cluster/owned-field'],
-    ['kubeadm_config: {etcd: {external: {}}}', 'hlb manages only an etcd that runs on the control planes'],
+    ['kubeadm_config: {etcd: {external: {}}}', 'Expected a list in "kubeadm_config.etcd.external.endpoints"'],
+    ['kubeadm_config: {etcd: {local: {}, external: {endpoints: ["https://a:2379"]}}}', 'both "local" and "external"'],
     ['kubelet_config: {cgroupDriver: systemd}', 'Use the setting "cgroup_driver"'],
     ['kubelet_flags: {node-ip: 10.0.0.1}', 'Use the setting "node_ips"'],
     [
@@ -73,6 +74,7 @@ describe('hlb check refuses', () => {
       'encrypt_secrets: true\nkubeadm_config: {apiServer: {extraArgs: {encryption-provider-config: /a}}}',
       '2:70 error cluster/conflict',
     ],
+    ['control_plane_endpoint: "cp1.example.org:6443"', 'no node would use it'],
     ['lb_placement: external', '1:15 error cluster/missing-hosts'],
     ['kubeadm_config: {apiServer: {extraArgs: {anonymous-auth: false}}}', '1:58 error cluster/blind-health-checks'],
     [

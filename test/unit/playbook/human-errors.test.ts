@@ -75,7 +75,7 @@ describe('One typo gives one error, at its place', () => {
       register: found
 `;
     expect(said(text, { inventory })).toEqual([
-      'site.yml:3:7 playbook/unknown-module: Unknown module "docker_container_info" (Use a module that hlb has, or command or shell)',
+      'site.yml:3:7 playbook/unknown-module: Unknown module "docker_container_info" (Set "ansible_modules: true" in hlb.yml to run the module of Ansible, or use one that hlb has)',
     ]);
   });
 

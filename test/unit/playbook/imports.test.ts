@@ -13,7 +13,7 @@ describe('An import', () => {
 
 describe('The name of an import', () => {
   it('is not reported if the variable in it has an error, which is reported there', () => {
-    const text = '- hosts: all\n  vars: {f: "{{ \'b.yml\' | nofilter }}"}\n  tasks:\n    - import_tasks: "{{ f }}"\n';
+    const text = '- hosts: all\n  vars: {f: "{{ \'b.yml\' | uper }}"}\n  tasks:\n    - import_tasks: "{{ f }}"\n';
     expect(said(text).map((line) => line.split(':').slice(0, 3).join(':'))).toEqual([
       'site.yml:2:27 expr/unknown-filter',
     ]);

@@ -24,15 +24,15 @@ describe('Arguments as operators write them', () => {
     ]);
   });
 
-  it('have synchronize bring files of the controller alone', () => {
+  it('have synchronize copy only between the controller and the host', () => {
     const files = { 'files/site/a': 'a' };
     const task = '- synchronize: {src: site, dest: /srv, rsync_opts: [-az, --no-motd]}';
     expect(saidOf(`${task}\n  delegate_to: localhost`, files)).toEqual([]);
     expect(saidOf('- local_action: synchronize src=site dest=/srv', files)).toEqual([]);
     expect(saidOf(`${task}\n  delegate_to: "{{ inventory_hostname }}"`, files)).toEqual([
-      'site.yml:5:20 playbook/refused-keyword: "delegate_to" cannot be used with synchronize, whose files always come from the controller (Within one host use copy with remote_src: true; between two hosts fetch the files first)',
+      'site.yml:5:20 playbook/refused-keyword: "delegate_to" cannot be used with synchronize, which copies only between the controller and the host (Within one host use copy with remote_src: true; between two hosts fetch the files first)',
     ]);
-    expect(saidOf('- synchronize: {src: /etc/app, dest: backup, mode: pull}')[0]).toContain('use the fetch module');
+    expect(saidOf('- synchronize: {src: /etc/app, dest: backup, mode: pull}')).toEqual([]);
   });
 
   it('are not checked against the placeholder of a computed value', () => {
@@ -65,8 +65,8 @@ describe('Arguments that Ansible converts', () => {
   });
 
   it('that hlb does not take are refused with the reason', () => {
-    expect(saidOf('- file: {path: /x, attributes: +i}')).toEqual([
-      `site.yml:4:24 args/unknown-parameter: "file" has no parameter "attributes" (hlb does not set a file system's own attributes; use chattr with the command module)`,
+    expect(saidOf('- uri: {url: "http://a", attributes: +i}')).toEqual([
+      'site.yml:4:30 args/unknown-parameter: "uri" has no parameter "attributes" (Set them in a task of the file module after this one)',
     ]);
     expect(saidOf('- ansible.builtin.user: {name: x, profile: y}')[0]).toContain('systems that hlb does not manage');
   });

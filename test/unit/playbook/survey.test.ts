@@ -84,7 +84,7 @@ describe('A survey of an Ansible tree', () => {
     });
     expect(verdicts(survey)).toEqual([
       'playbook site.yml conditional',
-      'playbook static.yml refused',
+      'playbook static.yml conditional',
       'playbook always.yml refused',
       'playbook broken.yml refused',
       'role roles/web conditional',

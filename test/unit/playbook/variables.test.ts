@@ -57,10 +57,6 @@ describe('A name is defined', () => {
       'by one of the files that a computed include may bring',
       `- include_tasks: "os_{{ ansible_os_family }}.yml"\n${debug('found_by_os.rc')}`,
     ],
-    [
-      'by a role whose name is computed',
-      `- include_role: {name: "{{ ansible_os_family }}", public: true}\n${debug('whatever')}`,
-    ],
     ['by set_fact with a computed name', `- set_fact: {"{{ site }}": 1}\n${debug('whatever')}`],
     ['in the loop of an include, from the second round on', '- include_tasks: again.yml\n  loop: [1, 2]\n'],
   ])('%s', (_, text) => {
@@ -72,6 +68,12 @@ describe('A name is defined', () => {
       'again.yml': '- debug: {msg: "{{ later.rc }} {{ item }}"}\n- command: /bin/a\n  register: later\n',
     };
     expect(of(text, { files })).toEqual([]);
+  });
+
+  it('by a role whose name is computed, which is named as unchecked', () => {
+    expect(of(`- include_role: {name: "{{ ansible_os_family }}", public: true}\n${debug('whatever')}`)).toEqual([
+      expect.stringContaining('warning playbook/unchecked-file: The role "{{ ansible_os_family }}" was not checked'),
+    ]);
   });
 
   it('by the play: vars, files, prompts, roles and -e', () => {

@@ -82,7 +82,7 @@ function readTree(texts: Texts): Tree {
   return {
     errors: loading.report
       .all()
-      .filter((one) => one.severity === 'error')
+      .filter((one) => one.severity === 'error' || one.conditional === true)
       .map(({ at, message }) => `${at === undefined ? '' : placeText(at)}: ${message}`),
     tasks: entries.filter((entry) => entry.kind === 'task'),
     definitions,

@@ -1,4 +1,5 @@
 import type {
+  ApiFigures,
   Event,
   HostCounts,
   HostResult,
@@ -124,3 +125,8 @@ export const runEnd = (hosts: Readonly<Record<string, HostCounts>>, exitCode = 0
   hosts,
   exitCode,
 });
+
+export function apiRequests(figures: Partial<ApiFigures> = {}): Event {
+  const none = { failed: 0, failedInDowntime: 0, failedAsBefore: 0, repeated: 0, failures: [], withoutApi: [] };
+  return { type: 'api-requests', at: 0, playId: 'p1', requests: 12_480, slowestMs: 412, ...none, ...figures };
+}

@@ -4,6 +4,7 @@ import type { Failure } from '../../../src/core/failure.ts';
 import { createLinesView } from '../../../src/report/lines.ts';
 import type { CommandText } from '../../../src/report/recap-text.ts';
 import {
+  apiRequests,
   commandFailure,
   counts,
   hostResult,
@@ -222,6 +223,25 @@ describe('the folded log', () => {
     });
     const lines = shown([playStart(), backends(3, 3), backends(3, 2), backends(3, 3), runEnd({})]);
     expect(lines).toContain('Lowest margin: 2 live API backends on w2');
+  });
+
+  it.each([
+    [{}, '12,480, none failed, slowest 0.4 s'],
+    [{ failed: 3 }, '12,480, 3 failed, slowest 0.4 s'],
+    [{ failedInDowntime: 1200 }, '12,480, 1,200 failed during accepted downtime, slowest 0.4 s'],
+    [{ requests: 9, failedAsBefore: 7, failed: 2 }, '9, 7 failed as before the first change, 2 more failed'],
+  ])('ends with the last figures of the probe: %o', (figures, text) => {
+    const lines = shown([playStart(), apiRequests({ requests: 1 }), apiRequests(figures), runEnd({})]);
+    expect(lines.at(-1)).toBe(`API requests during the run: ${text}`);
+  });
+
+  it('gives no healthy margin if the probe found a node without an API', () => {
+    const healthy: Event = { type: 'api-backends', at: 0, playId: 'p1', nodes: [{ node: 'w1', live: 2 }] };
+    const failures = [{ node: 'w1', server: 'https://10.96.0.1:443', reason: 'no connection', count: 4 }];
+    const probed = apiRequests({ failed: 4, failures, withoutApi: ['w1'] });
+    const lines = shown([playStart(), healthy, probed, healthy, runEnd({})]);
+    expect(lines).toContain('Lowest margin: 0, since API requests from w1 failed');
+    expect(lines).toContain('Failed from w1 to https://10.96.0.1:443: 4 (no connection)');
   });
 
   it('says after a check how to make the changes', () => {

@@ -2,7 +2,17 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../src/core/events.ts';
 import { createPage } from '../../../src/report/html/page.ts';
-import { commandFailure, counts, hostResult, placeOf, playStart, runEnd, runStart, taskStart } from './events.ts';
+import {
+  apiRequests,
+  commandFailure,
+  counts,
+  hostResult,
+  placeOf,
+  playStart,
+  runEnd,
+  runStart,
+  taskStart,
+} from './events.ts';
 
 function pageOf(events: readonly Event[]): string {
   const page = createPage();
@@ -60,6 +70,15 @@ describe('the page of a run', () => {
       'Configure',
     ]);
     expect(page).toContain('<dt class="ok">ok</dt><dd>w1, w2</dd>');
+  });
+
+  it('opens with the figure of the probe and the chart of backends, also before failures', () => {
+    const page = pageOf([...failedRun.slice(0, -1), backends(0, 3), apiRequests(), ...failedRun.slice(-1)]);
+    expect([...page.matchAll(/<h2>([^<]+)/g)].map(([, heading]) => heading).slice(0, 3)).toEqual([
+      'API requests during the run: 12,480, none failed, slowest 0.4 s',
+      'Live API backends of each node',
+      'Failures',
+    ]);
   });
 
   it('marks the lowest margin of a rollout in the row of its node', () => {

@@ -8,6 +8,7 @@ import { readEvents } from '../../../src/runs/read-events.ts';
 import type { Event } from '../../../src/core/events.ts';
 import { createPage } from '../../../src/report/html/page.ts';
 import {
+  apiRequests,
   commandFailure,
   counts,
   hostResult,
@@ -28,6 +29,7 @@ const events: readonly Event[] = [
   { type: 'guard-verdict', at: 1, playId: 'p1', guard: 'url', verdict: 'pass', message: 'it answers' },
   { type: 'api-backends', at: 1, playId: 'p1', nodes: [{ node: 'w1', live: 3 }] },
   { type: 'api-backends', at: 2, playId: 'p1', nodes: [{ node: 'w1', live: 'unknown' }] },
+  apiRequests({ failures: [{ node: 'w1', server: 'https://a', reason: 'status 500', count: 1 }], withoutApi: ['w1'] }),
   taskStart('t1', 'Say it', { module: 'debug', place: placeOf('name: Configure') }),
   { type: 'intent', at: 2, taskId: 't1', host: 'w1', changes: ['say it'] },
   itemResult('t1', 'w1', 'a', { result: { msg: 'said' } }),

@@ -14,3 +14,7 @@ balancer_replace: false
 balancer_migrates: false
 # Whether to write the configuration. A migration may have loaded it already.
 balancer_configures: true
+# For config.yml: "compared" only reports whether a change is due.
+balancer_state: loaded
+# For clean.yml: the files of a balancer that has stopped.
+balancer_leftovers: []

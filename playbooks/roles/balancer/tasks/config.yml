@@ -1,5 +1,6 @@
 - name: Load the API servers into the balancer
   haproxy_config:
+    state: "{{ balancer_state }}"
     placement: "{{ balancer_placement }}"
     servers: "{{ hlb_cluster.api_servers }}"
     bind: "{{ hlb_node.balancer_address }}"

@@ -33,6 +33,7 @@
 - name: Start the balancer with a kubelet that has no cluster
   kubelet_standalone:
     state: up
+    node_name: "{{ hlb_node.node_name }}"
     port: "{{ hlb_cluster.lb_port }}"
     cgroup_driver: "{{ hlb_cluster.cgroup_driver }}"
     local_storage_isolation: "{{ hlb_node.kubelet_config.localStorageCapacityIsolation | default(true) }}"

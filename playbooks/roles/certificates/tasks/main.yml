@@ -12,3 +12,5 @@
     maintenance_due: "{{ certificates_plan.due }}"
     maintenance_operation: ../certificates/tasks/operation.yml
     maintenance_evicts: false
+    # Only the renewal shows whether etcd restarts.
+    maintenance_stops_etcd: false

@@ -3,10 +3,19 @@
     renew_within: "{{ hlb_cluster.renew_within }}"
   when: certificates_renew
 
+- name: Check which components are older than their certificates
+  node_operation:
+    operation: restart
+    all: "{{ restart_all }}"
+  register: certificates_outdated
+
+- name: Move the leadership of etcd to another member
+  import_role:
+    name: maintenance
+    tasks_from: move-leadership
+  when: "'etcd' in certificates_outdated.components"
+
 - name: Restart the components of the control plane
   apiserver_restart:
-    component: "{{ item.component }}"
-    if_older_than: "{{ item.if_older_than }}"
-  loop: "{{ certificates_plan.restarts }}"
-  loop_control:
-    label: "{{ item.component }}"
+    component: "{{ certificates_outdated.components }}"
+    timeout: "{{ hlb_cluster.return_seconds }}"

@@ -2,6 +2,18 @@
 - name: Ping every host
   ping:
 
+- name: Look for the files of Kubespray
+  stat:
+    path: /etc/kubernetes/kubelet.env
+    get_checksum: false
+  register: confirm_kubespray
+
+- name: Check that hlb may change the host
+  assert:
+    that: not confirm_kubespray.stat.exists
+    fail_msg: Kubespray has made this cluster, and hlb changes no such cluster. See docs/guide/from-kubespray.md
+    quiet: true
+
 - name: Compare the confirmation with the name of the cluster
   assert:
     that: confirm == hlb_cluster.cluster_name

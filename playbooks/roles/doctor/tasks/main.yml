@@ -1,4 +1,4 @@
-# Reports what the hosts lack. The rules are in src/cluster/rules/doctor.ts.
+# Reports what the hosts lack. The rules are in src/cluster/rules/machine/rules.ts.
 - name: Connect and read the name of the user
   command: id -un
   register: doctor_login
@@ -31,21 +31,13 @@
   meta: end_host
   when: doctor_login is unreachable or doctor_login is failed or doctor_login.stdout != 'root'
 
-- name: Read the state of the machine
-  machine_info: {}
-  register: doctor_machine
+- name: Check the machines
+  import_role:
+    name: preflight
+  vars:
+    preflight_before: doctor
 
-- name: Record the answer of the host
-  set_fact:
-    doctor_host: {node: "{{ hlb_node }}", state: "{{ doctor_machine }}"}
-
-- name: Apply the rules
-  machine_findings:
-    hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'doctor_host') | list }}"
-  run_once: true
-  register: doctor_found
-
-- name: Report what the rules have found
+- name: Report what the machines lack
   due:
-    findings: "{{ doctor_found.findings }}"
+    findings: "{{ preflight_found.findings }}"
   run_once: true

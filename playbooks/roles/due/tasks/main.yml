@@ -48,6 +48,17 @@
   meta: end_host
   when: inventory_hostname not in due_found.working
 
+- name: Check the machines
+  import_role:
+    name: preflight
+  vars:
+    preflight_before: plan
+
+- name: Report what the machines lack
+  due:
+    findings: "{{ preflight_found.findings }}"
+  run_once: true
+
 - name: List the pending requests of kubelets for serving certificates
   kubelet_certificates:
     nodes: "{{ (groups['control_plane'] + hlb_cluster.workers) | map('extract', hostvars, 'hlb_node') | list }}"
@@ -64,58 +75,40 @@
   run_once: true
   when: due_contact != ''
 
-- name: Compare the encryption of Secrets with the inventory
-  when: hlb_cluster.encrypt_secrets and hlb_node.is_control_plane
-  block:
-    - name: Read the encryption configuration
-      encryption_info:
-        path: "{{ hlb_cluster.encryption_file }}"
-      register: due_encryption
-
-    - name: Report Secrets that are not encrypted yet
-      due:
-        findings: "{{ due_encryption.findings }}"
-
-- name: Compare the settings with the inventory
-  import_role:
-    name: settings
-    tasks_from: report
-  vars:
-    settings_contact: "{{ due_contact }}"
+- name: Ask kubelet for its configuration
+  kubelet_info:
+    node_name: "{{ hlb_node.node_name }}"
+  delegate_to: "{{ due_contact }}"
+  register: due_kubelet
   when: due_contact != '' and hlb_node.is_node
 
-# These checks must be the last ones: they simulate a change of the balancer, after which the state of the host is uncertain.
-- name: Compare the balancer with the inventory
-  when: due_found.working[inventory_hostname].compare_balancer
-  block:
-    - name: Compare its configuration
-      import_role:
-        name: balancer
-        tasks_from: config
-      vars:
-        balancer_min_up: "{{ 1 if due_node.joined else 0 }}"
+- name: Compare the host with the inventory
+  import_tasks: compare.yml
 
-    - name: Report a balancer that differs from the inventory
-      due:
-        playbook: update-backends.yml
-        reason: its balancer has other API servers than the inventory, or other settings
-      when: balancer_config is changed
+- name: Compare the settings that the cluster stores with the inventory
+  cluster_config:
+    state: compared
+    node: "{{ hostvars[due_contact].hlb_node }}"
+  delegate_to: "{{ due_contact }}"
+  run_once: true
+  register: due_stored
+  when: due_contact != ''
 
-    - name: Find API servers that are drained in the balancer
-      haproxy_server:
-        server: "{{ item.name }}"
-        state: ready
-        placement: "{{ hlb_cluster.lb_placement }}"
-      loop: "{{ hlb_cluster.api_servers | selectattr('name', 'in', due_found.ready) | list }}"
-      register: due_drained
-      when: balancer_config is not changed
+- name: Report the differences of the cluster
+  due:
+    findings: "{{ due_stored.findings }}"
+  run_once: true
+  when: due_contact != ''
 
-    - name: Report API servers that an interrupted run left drained
-      due:
-        playbook: return-to-service.yml
-        reason: its balancer sends nothing to an API server that is ready, see "hlb status"
-      when: due_drained is changed
+- name: Compare the network plugin with the inventory
+  import_role:
+    name: network
+    tasks_from: report
+  vars:
+    network_contact: "{{ due_contact }}"
+  when: due_contact != ''
 
+# This check must be the last one: it simulates a change, after which the state of the host is uncertain.
 - name: Compare kube-vip with the inventory
   when: due_found.working[inventory_hostname].compare_kube_vip
   block:
@@ -125,6 +118,6 @@
 
     - name: Report a kube-vip that differs from the inventory
       due:
-        playbook: bootstrap.yml
+        playbook: configure.yml
         reason: its kube-vip has other settings than the inventory, or was written by another version of hlb
-      when: kube_vip_pod is changed
+      when: not kube_vip_pod.same_content

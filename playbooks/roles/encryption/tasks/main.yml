@@ -12,6 +12,7 @@
 - name: Check that the API server is ready
   uri:
     url: "https://{{ hlb_node.node_address | ansible.utils.ipwrap }}:{{ hlb_cluster.api_port }}/readyz"
+    use_proxy: false
     ca_path: /etc/kubernetes/pki/ca.crt
 
 - name: Read the encryption configuration

@@ -2,7 +2,7 @@
 - name: Check that the cluster exists
   assert:
     that: membership.exists
-    fail_msg: "There is no cluster yet: run bootstrap.yml"
+    fail_msg: 'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml'
   run_once: true
 
 - name: Mark the hosts that join

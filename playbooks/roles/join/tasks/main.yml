@@ -1,15 +1,22 @@
-- name: Resolve the shared name to the shared address
-  lineinfile:
-    path: /etc/hosts
-    regexp: '\s{{ hlb_cluster.vip_name | regex_escape }}$'
-    line: "{{ hlb_cluster.vip_address }} {{ hlb_cluster.vip_name }}"
-  when: hlb_cluster.lb_placement == 'kube_vip' and hlb_cluster.vip_name | length > 0
+- name: Resolve the name of the shared address
+  import_role:
+    name: kube_vip
+    tasks_from: name
 
 - name: Write the files and patches that the other nodes have
   import_role:
     name: settings
     tasks_from: stage
   when: not membership_node.joined
+
+# kubeadm writes the manifests from what the cluster stores, which lacks imported hand edits such as the flag for encryption.
+- name: Store the settings of an adopted cluster
+  cluster_config:
+    state: applied
+    overwrite_edits: "{{ overwrite_edits | default(false) }}"
+    node: "{{ hostvars[membership.contact].hlb_node }}"
+  delegate_to: "{{ membership.contact }}"
+  when: join_as_control_plane and not membership_node.joined and settings_stored.offered is defined
 
 - name: Remove an earlier installation of the host from the cluster
   include_tasks: forget.yml
@@ -57,4 +64,5 @@
 - name: Announce the shared address from every control plane
   import_role:
     name: kube_vip
+    tasks_from: start
   when: hlb_cluster.lb_placement == 'kube_vip' and join_as_control_plane

@@ -3,3 +3,5 @@
 kube_vip_kubeconfig: /etc/kubernetes/admin.conf
 # Whether a control plane that gives up the shared address will announce it again later.
 kube_vip_returns: true
+# The address that remove_address.yml removes.
+kube_vip_shared: "{{ hlb_cluster.vip_address }}"

@@ -1,7 +1,7 @@
 # "kubeadm reset" kills kube-vip before it can remove the address. In the next cluster, this host would send requests for the
 # address to itself.
 - name: Look for the shared address on this host
-  command: ip -o address show to {{ hlb_cluster.vip_address }}
+  command: ip -o address show to {{ kube_vip_shared }}
   register: kube_vip_address
   changed_when: false
   check_mode: false

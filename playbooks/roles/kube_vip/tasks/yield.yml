@@ -1,9 +1,12 @@
+- name: Detect the interface of the shared address
+  import_tasks: interface.yml
+
 # kube-vip keeps the shared address for as long as it runs, even while the API server on its host is down.
 - name: Stop kube-vip, so that another control plane announces the shared address
   static_pod:
     name: kube-vip
     state: absent
-    if_interrupted: "{{ lookup('template', 'kube-vip.yaml.j2') if kube_vip_returns else omit }}"
+    if_interrupted: "{{ lookup('template', kube_vip_template) if kube_vip_returns else omit }}"
   register: kube_vip_yielded
 
 - name: Wait until the shared address has left this host
@@ -18,6 +21,7 @@
 - name: Wait until an API server answers at the shared address
   uri:
     url: "https://{{ hlb_cluster.endpoint }}/readyz"
+    use_proxy: false
     ca_path: /etc/kubernetes/pki/ca.crt
   register: kube_vip_answer
   until: kube_vip_answer is success

@@ -8,3 +8,5 @@ maintenance_due: true
 maintenance_evicts: false
 # Whether guards have checked that the other control planes are ready. If not, the role looks for one that is.
 maintenance_guarded: true
+# Whether the operation stops the node or its etcd. If so, another member of etcd leads meanwhile.
+maintenance_stops_etcd: true

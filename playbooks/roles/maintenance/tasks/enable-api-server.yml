@@ -4,9 +4,12 @@
     state: ready
     placement: "{{ hlb_cluster.lb_placement }}"
   delegate_to: "{{ item }}"
-  loop: "{{ hlb_cluster.balancer_hosts }}"
+  loop: "{{ maintenance_balancers }}"
+  loop_control:
+    parallel: true
   # An unreachable node must not keep the API server out of the other balancers.
   ignore_unreachable: true
+  register: maintenance_enabled
 
 - name: Look for kube-vip
   stat:

@@ -9,13 +9,22 @@
 - name: Choose a control plane for requests to the cluster
   import_tasks: contact.yml
 
-- name: Take the node out of service and run the operation
-  include_tasks: work.yml
+- name: Check that the cluster can do without the node
+  include_tasks: check.yml
   when: maintenance_is_due
 
-# Also if nothing is due, since an interrupted run may have left the node out of service.
-- name: Put the node back into service
-  include_tasks: return.yml
+- name: Work on the node
+  block:
+    - name: Take the node out of service and run the operation
+      include_tasks: work.yml
+      when: maintenance_is_due
+
+    # Also if nothing is due, since an interrupted run may have left the node out of service.
+    - name: Put the node back into service
+      include_tasks: return.yml
+  rescue:
+    - name: Put back into service what works, and stop
+      include_tasks: failed.yml
 
 - name: Run the tasks of "after_node"
   include_tasks: "{{ hlb_node.after_node }}"

@@ -2,5 +2,6 @@
   etcd_member:
     member: "{{ hlb_node.node_name }}"
     leader: false
+    successor: "{{ maintenance_previous_member }}"
   delegate_to: "{{ maintenance_contact }}"
-  when: hlb_node.is_control_plane and maintenance_cluster.etcd.value.voting > 1
+  when: hlb_node.runs_etcd and maintenance_cluster.etcd.value.voting > 1

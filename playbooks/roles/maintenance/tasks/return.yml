@@ -17,6 +17,9 @@
     quiet: true
   when: not maintenance_is_due
 
+- name: Start the components of the control plane that are stopped
+  import_tasks: start-control-plane.yml
+
 - name: Wait until the node is healthy
   node_wait:
     node: "{{ hlb_node }}"
@@ -34,9 +37,18 @@
   delegate_to: "{{ maintenance_contact }}"
   when: maintenance_is_due and maintenance_node_before.ready
 
+# Work that leaves the pods on the node, such as the renewal of certificates, goes on after a failure.
+- name: Read back the prerequisites of the node, and its own way to the API
+  node_prerequisites:
+    state: verified
+    timeout: "{{ hlb_cluster.return_seconds }}"
+  register: maintenance_prerequisites
+  ignore_errors: "{{ maintenance_guarded and not maintenance_evicts }}"
+
 - name: Uncordon the node if hlb cordoned it
   kube_node:
     name: "{{ hlb_node.node_name }}"
     state: uncordoned
     only_own: true
   delegate_to: "{{ maintenance_contact }}"
+  when: maintenance_prerequisites is not failed

@@ -1,29 +1,3 @@
-- name: Read the members of etcd
-  cluster_info:
-    gather: [etcd]
-  delegate_to: "{{ maintenance_contact }}"
-  register: maintenance_cluster
-  when: hlb_node.is_control_plane
-
-- name: Check the clock, the other members of etcd and the certificate authorities
-  cluster_check:
-    before: maintenance
-    api: "{{ maintenance_cluster if hlb_node.is_control_plane else omit }}"
-
-- name: Check that every other API server is ready
-  uri:
-    url: "https://{{ item.address | ansible.utils.ipwrap }}:{{ item.port }}/readyz"
-    ca_path: /etc/kubernetes/pki/ca.crt
-  loop: "{{ hlb_node.other_api_servers }}"
-  loop_control:
-    label: "{{ item.name }}"
-
-- name: Read the state of the Node
-  kube_node:
-    name: "{{ hlb_node.node_name }}"
-  delegate_to: "{{ maintenance_contact }}"
-  register: maintenance_node_before
-
 - name: Run the tasks of "before_node"
   include_tasks: "{{ hlb_node.before_node }}"
   when: hlb_node.before_node | length > 0
@@ -34,6 +8,7 @@
 
 - name: Move the leadership of etcd to another member
   import_tasks: move-leadership.yml
+  when: maintenance_stops_etcd
 
 # Without another server, the balancer would refuse all requests, including those of kubeadm.
 - name: Send requests to the other API servers
@@ -46,8 +21,11 @@
         placement: "{{ hlb_cluster.lb_placement }}"
         timeout: 0
       delegate_to: "{{ item }}"
-      loop: "{{ hlb_cluster.balancer_hosts }}"
-      register: maintenance_drained
+      loop: "{{ maintenance_balancers }}"
+      loop_control:
+        parallel: true
+      # A node that was lost just now must not leave this one drained everywhere else. The guards stop the rollout afterwards.
+      ignore_unreachable: true
 
     - name: Move the shared address to another control plane
       import_role:
@@ -55,19 +33,28 @@
         tasks_from: yield
       when: hlb_cluster.lb_placement == 'kube_vip'
 
-    - name: Wait for the requests of the API server to end
-      pause:
-        seconds: "{{ hlb_cluster.drain_seconds }}"
-      when: maintenance_drained is changed or kube_vip_yielded is changed
+- name: Begin with all workers of the batch
+  when: maintenance_evicts and not hlb_node.is_control_plane
+  delegate_to: "{{ maintenance_contact }}"
+  block:
+    - name: Cordon the node before any pod of the batch moves
+      kube_node:
+        name: "{{ hlb_node.node_name }}"
+        state: cordoned
+
+    # The drains take turns on one control plane, so each would otherwise wait for the pods of all nodes before it.
+    - name: Request the evictions
+      kube_node:
+        name: "{{ hlb_node.node_name }}"
+        state: drained
+        wait: false
+        delete_emptydir_data: "{{ hlb_node.drain_delete_emptydir_data }}"
+        force: "{{ hlb_node.drain_force }}"
+        disable_eviction: "{{ hlb_node.drain_ignore_budgets }}"
 
 - name: Evict the pods of the node
   import_tasks: evict.yml
   when: maintenance_evicts
 
-- name: Work on the node
-  block:
-    - name: Run the operation
-      include_tasks: "{{ maintenance_operation }}"
-  rescue:
-    - name: Stop after the failed operation
-      import_tasks: failed.yml
+- name: Run the operation
+  include_tasks: "{{ maintenance_operation }}"

@@ -1,3 +1,10 @@
-maintenance_other_control_planes: "{{ hlb_cluster.control_planes | rejectattr('retiring') | map(attribute='name') | difference([hlb_node.name]) }}"
+maintenance_other_control_planes: >-
+  {{ hlb_cluster.control_planes | rejectattr('retiring') | map(attribute='name') | difference([hlb_node.name] + hlb_cluster.skipped_hosts) }}
 # A control plane in the group "retiring" has an API server that no balancer lists.
 maintenance_serves_api: "{{ hlb_node.api_server is not none }}"
+# A task skips its items one by one, so a list of all nodes would cost every worker time in proportion to the cluster.
+maintenance_balancers: "{{ hlb_cluster.balancer_hosts if maintenance_serves_api else [] }}"
+# The rollout has already visited this member, unless the node is the first, so the leadership moves at most twice.
+maintenance_previous_member: "{{ hlb_cluster.control_planes[maintenance_position - 1].node_name }}"
+maintenance_position: "{{ (hlb_cluster.control_planes | map(attribute='name') | list).index(hlb_node.name) }}"
+maintenance_components: "{{ (['etcd'] if hlb_node.runs_etcd else []) + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"

@@ -1,5 +1,5 @@
 # Gives every host of the play:
-#   membership_node   what node_info found on the host itself: joined, control_plane, node_name, version, ...
+#   membership_node   what node_info found on the host itself: joined, unfinished, control_plane, node_name, version, ...
 #   membership        exists: whether there is a cluster; contact: a ready control plane for requests; ready: all such hosts
 # It stops the play before the first change if it is uncertain whether a cluster exists, because a second one would receive some
 # requests of every balancer. It also stops if the inventory differs from the running cluster in settings that only another
@@ -9,6 +9,11 @@
     before: changes
   check_mode: false
   # The other hosts depend on this one.
+  any_errors_fatal: true
+
+- name: Wait for a kubeadm that an interrupted run has left at work
+  kubeadm_attempt:
+    state: ended
   any_errors_fatal: true
 
 - name: Read the state of the host

@@ -1,6 +1,9 @@
 - name: Allow the nodes to list each other
-  kube_apply:
+  k8s:
     src: read-nodes.yaml
+    apply: true
+    server_side_apply: {field_manager: hlb}
+    kubeconfig: /etc/kubernetes/admin.conf
   delegate_to: "{{ membership.contact }}"
   run_once: true
   when: membership.exists or not ansible_check_mode
@@ -10,7 +13,6 @@
     src: hlb-pod-network
     dest: /usr/local/sbin/hlb-pod-network
     mode: "0755"
-  register: network_script
 
 - name: Write the service of the pod network
   systemd_unit:
@@ -26,13 +28,12 @@
         RuntimeDirectory: hlb-pod-network
       Install:
         WantedBy: multi-user.target
-  register: network_unit
 
-# Routes and rules stay while it restarts. A handler would run only after the test of the network.
+# bootstrap.yml restarts nothing on a running node, so a newer script takes effect at the next boot.
 - name: Start and enable the service of the pod network
   systemd:
     name: hlb-pod-network
-    state: "{{ 'restarted' if network_script is changed or network_unit is changed else 'started' }}"
+    state: started
     enabled: true
 
 - name: Wait until hlb-pod-network has configured the bridge

@@ -1,7 +1,7 @@
 # Stops the play before the first change if the pod network cannot work. Needs the role "membership".
 # Gives every host of the play:
 #   network_host     node_ips: the addresses with which it joins
-#   network_choice   install: bridge, manifest or none
+#   network_choice   install: bridge, plugin or none, and the steps of plugin.yml
 - name: Read the addresses and routes of the host
   node_network:
     node_name: "{{ hlb_node.node_name }}"
@@ -11,11 +11,11 @@
 
 - name: Check that the pod network can work on the nodes
   pod_network:
-    plugin: "{{ hlb_cluster.network_plugin }}"
+    before: "{{ network_before }}"
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'network_host') | list }}"
     cluster_exists: "{{ membership.exists }}"
-    pod_subnet: "{{ hlb_cluster.pod_subnet }}"
-    kube_proxy: "{{ hlb_cluster.kube_proxy and 'addon/kube-proxy' not in hlb_cluster.kubeadm_skip_phases }}"
+    overwrite_edits: "{{ overwrite_edits }}"
+  environment: "{{ hlb_cluster.proxy_environment }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true
   register: network_choice

@@ -2,19 +2,15 @@
 - name: Prepare the node for the pod network
   import_tasks: node.yml
 
-- name: Apply the manifest of the network plugin
-  kube_apply:
-    url: "{{ hlb_cluster.network_plugin if network_is_url else omit }}"
-    src: "{{ omit if network_is_url else [hlb_cluster.inventory_dir, hlb_cluster.network_plugin] | path_join }}"
+- name: Install the chart or the manifest of the network plugin
+  import_tasks: plugin.yml
   vars:
-    network_is_url: "{{ '://' in hlb_cluster.network_plugin }}"
-  delegate_to: "{{ membership.contact }}"
-  run_once: true
-  when: network_choice.install == 'manifest' and (membership.exists or not ansible_check_mode)
+    network_contact: "{{ membership.contact }}"
+  when: network_choice.install == 'plugin' and (membership.exists or not ansible_check_mode)
 
 - name: Wait until the plugin has made the node ready
   import_tasks: ready.yml
-  when: network_choice.install == 'manifest'
+  when: network_choice.install == 'plugin'
 
 - name: Test that pods start, reach each other and the API, and resolve names
   network_proof:

@@ -20,6 +20,16 @@
   loop_control:
     label: "{{ item.dest }}"
 
+- name: Give the Node the annotations that the network plugin reads
+  k8s:
+    state: patched
+    kind: Node
+    name: "{{ hlb_node.node_name }}"
+    definition: {metadata: {annotations: "{{ network_choice.annotations[hlb_node.node_name] }}"}}
+    kubeconfig: /etc/kubernetes/admin.conf
+  delegate_to: "{{ membership.contact }}"
+  when: hlb_node.node_name in network_choice.annotations and (membership.exists or not ansible_check_mode)
+
 - name: Install the pod network "bridge"
   import_tasks: bridge.yml
   when: network_choice.install == 'bridge'

@@ -4,51 +4,52 @@
     path: /etc/kubernetes/kubelet.conf
   register: node_kubeconfig
 
-- name: Install required packages
-  apt:
-    name: "{{ hlb_node.node_packages }}"
-    state: present
-    cache_valid_time: 3600
-  when: hlb_node.node_packages | length > 0
+- name: Send the files of the offline folder
+  import_role:
+    name: offline
+    tasks_from: files
 
-- name: Load the kernel modules
-  modprobe:
-    name: "{{ item }}"
-    persistent: present
-  loop: "{{ hlb_node.node_kernel_modules }}"
+- name: Adapt the system
+  import_role:
+    name: system
+
+- name: Install required packages
+  host_packages:
+    names: "{{ hlb_node.node_packages }}"
+  when: hlb_node.node_packages | length > 0
 
 - name: Keep a default route from router advertisements
   include_tasks: router-advertisements.yml
   when: hlb_cluster.ipv6 or ':' in hlb_node.node_address
 
-- name: Set the kernel parameters
-  sysctl:
-    name: "{{ item.key }}"
-    value: "{{ item.value }}"
-    sysctl_file: /etc/sysctl.d/90-kubernetes.conf
-  loop: "{{ hlb_node.node_sysctls | dict2items }}"
-  loop_control:
-    label: "{{ item.key }}"
+- name: Load the kernel modules and set the kernel parameters, now and at boot
+  node_prerequisites: {}
+  register: node_prepared
 
 - name: Disable swap
   swap:
     state: absent
+  when: not node_prepared.keeps_swap
 
-- name: Configure containerd
-  include_tasks: containerd.yml
+# A node that has joined keeps its versions: all kubelets would be upgraded at the same time.
+- name: Install and hold kubelet, kubeadm and kubectl
+  import_role:
+    name: packages
+  vars:
+    packages_names: "{{ [] if node_kubeconfig.stat.exists else ['kubelet', 'kubeadm', 'kubectl'] }}"
 
-# Not on nodes that have joined: all kubelets would be upgraded at the same time.
-- name: Install Kubernetes
+- name: Enable kubelet
+  systemd:
+    name: kubelet
+    enabled: true
   when: hlb_cluster.kubernetes_packages and not node_kubeconfig.stat.exists
-  block:
-    - name: Install kubelet, kubeadm, kubectl and crictl
-      include_role:
-        name: packages
-      vars:
-        packages_names: [kubelet, kubeadm, kubectl]
-        packages_extra: [cri-tools]
 
-    - name: Enable kubelet
-      systemd:
-        name: kubelet
-        enabled: true
+# After the packages, since crictl reads back its configuration.
+- name: Install and configure containerd
+  include_role:
+    name: containerd
+
+- name: Import the images of the offline folder
+  import_role:
+    name: offline
+    tasks_from: images

@@ -18,5 +18,5 @@
     # In the name of a kernel parameter, the dot of an interface such as eth0.100 is a slash.
     name: "net.ipv6.conf.{{ item | replace('.', '/') }}.accept_ra"
     value: "2"
-    sysctl_file: /etc/sysctl.d/90-kubernetes.conf
+    sysctl_file: /etc/sysctl.d/zz-hlb-interfaces.conf
   loop: "{{ node_accepts.results | selectattr('stdout', 'equalto', '1') | map(attribute='item') | list }}"

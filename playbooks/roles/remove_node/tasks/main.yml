@@ -1,4 +1,16 @@
 # Takes a host out of the cluster. The steps on the cluster run on the control plane that "living_control_plane" has found.
+- name: Read the Nodes of the cluster
+  cluster_info:
+    gather: [nodes]
+  delegate_to: "{{ remove_node_contact }}"
+  register: remove_node_cluster
+
+- name: Find the Node of a host that is gone or was reset
+  node_identity:
+    source: api
+    api: "{{ remove_node_cluster }}"
+  delegate_to: "{{ remove_node_contact }}"
+
 - name: Look up the Node of the host
   kube_node:
     name: "{{ hlb_node.node_name }}"
@@ -12,8 +24,11 @@
   kube_node:
     name: "{{ hlb_node.node_name }}"
     state: drained
+    timeout: "{{ hlb_node.drain_timeout }}"
+    # The reset of the host would delete that data anyway.
     delete_emptydir_data: true
-    force: "{{ hlb_cluster.drain_force }}"
+    force: "{{ hlb_node.drain_force }}"
+    disable_eviction: "{{ hlb_node.drain_ignore_budgets }}"
   delegate_to: "{{ remove_node_contact }}"
   when: remove_node_object.exists and not remove_node_is_gone
 
@@ -25,6 +40,13 @@
   vars:
     kube_vip_returns: false
   when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not remove_node_is_gone
+
+# It leaves the Service "kubernetes" as it ends, which it cannot do without its member of etcd.
+- name: Stop the API server
+  static_pod:
+    name: kube-apiserver
+    state: absent
+  when: hlb_node.is_control_plane and not remove_node_is_gone
 
 - name: Remove the member of the host from etcd
   etcd_member:

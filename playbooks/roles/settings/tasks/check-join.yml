@@ -7,12 +7,44 @@
   delegate_to: "{{ membership.contact }}"
   run_once: true
   any_errors_fatal: true
+  register: settings_stored
   when: membership.exists
 
+- name: Check that an adopted cluster can store its settings for a new control plane
+  cluster_config:
+    state: compared
+    before: configure
+    overwrite_edits: "{{ overwrite_edits | default(false) }}"
+    node: "{{ hostvars[membership.contact].hlb_node }}"
+  delegate_to: "{{ membership.contact }}"
+  any_errors_fatal: true
+  when: hlb_node.is_control_plane and not membership_node.joined and settings_stored.offered is defined
+
+- name: Look for the files that the flags name and that the inventory does not ship
+  stat:
+    path: "{{ item }}"
+    follow: true
+    get_checksum: false
+  loop: "{{ settings_stored.needed_files | default([]) if hlb_node.is_control_plane and not membership_node.joined else [] }}"
+  register: settings_needed
+
+- name: Check that a new control plane has these files
+  assert:
+    that: settings_missing | length == 0
+    fail_msg: >-
+      The control plane of this cluster needs {{ settings_missing | join(', ') }}, and {{ inventory_hostname }} would join etcd and have no API server.
+      Copy what is missing from {{ membership.contact }}, or list it in "control_plane_files"
+    quiet: true
+  vars:
+    settings_missing: "{{ settings_needed.results | default([]) | rejectattr('stat.exists') | map(attribute='item') | list }}"
+  any_errors_fatal: true
+  when: hlb_node.is_control_plane and not membership_node.joined
+
 # A host without kubeadm passes here. Its settings are validated once the packages are installed.
+# The files of an unfinished kubeadm cannot be compared, so stage.yml validates the settings of such a host.
 - name: Validate the settings of a new node
   kubeadm_config:
     state: compared
     before: join
   any_errors_fatal: true
-  when: not membership_node.joined
+  when: not membership_node.joined and membership_node.unfinished == ''

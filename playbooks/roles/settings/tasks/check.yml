@@ -1,8 +1,11 @@
 # Stops a play before its first change if kubeadm rejects the settings, or if the playbook would erase a hand edit.
+- name: Find the Node of the host
+  node_identity: {}
+
 - name: Choose a control plane for requests to the cluster
   import_role:
     name: maintenance
-    tasks_from: contact
+    tasks_from: choose-contact
   vars:
     maintenance_guarded: false
   run_once: true
@@ -14,7 +17,7 @@
 - name: Check the settings that the cluster stores
   cluster_config:
     state: compared
-    before: "{{ settings_before }}"
+    before: configure
     overwrite_edits: "{{ overwrite_edits }}"
     node: "{{ hostvars[settings_contact].hlb_node }}"
   delegate_to: "{{ settings_contact }}"
@@ -23,5 +26,6 @@
 - name: Check the settings of the node
   kubeadm_config:
     state: compared
-    before: "{{ settings_before }}"
+    before: configure
     overwrite_edits: "{{ overwrite_edits }}"
+  register: settings_node

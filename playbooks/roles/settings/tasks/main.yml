@@ -13,6 +13,7 @@
     maintenance_due: "{{ 'etcd' in settings_node.due or 'kube-apiserver' in settings_node.due or settings_node.evicts }}"
     maintenance_operation: ../settings/tasks/apply.yml
     maintenance_evicts: "{{ settings_node.evicts }}"
+    maintenance_stops_etcd: "{{ 'etcd' in settings_node.due }}"
   when: settings_node.joined
 
 - name: Otherwise apply the settings while the node is in service

@@ -1,8 +1,73 @@
-- name: Read the version, the nodes and etcd of the cluster
-  cluster_info: {}
-  register: upgrade_cluster_before
+# Stops the upgrade before its first change, with all obstacles of all nodes and all steps. Run it after the role "survey".
+# No check fails by itself: the role "rollout_check" lists their messages together.
+- name: Choose the versions of the steps
+  upgrade_steps:
+    nodes: "{{ ansible_play_hosts | map('extract', hostvars, 'hlb_node') | list }}"
+    api: "{{ survey_cluster if survey_cluster is reachable else omit }}"
+  delegate_to: "{{ maintenance_contact }}"
+  run_once: true
+  register: upgrade_route
 
-- name: Check that the upgrade can begin
-  cluster_check:
+- name: Check the settings that the cluster stores
+  cluster_config:
+    state: compared
     before: upgrade
-    api: "{{ upgrade_cluster_before }}"
+    overwrite_edits: "{{ overwrite_edits | default(false) }}"
+    node: "{{ hostvars[maintenance_contact].hlb_node }}"
+  delegate_to: "{{ maintenance_contact }}"
+  run_once: true
+  failed_when: false
+  register: upgrade_stored
+
+- name: Check the nodes that the upgrade visits
+  when: survey_visit and survey_service is reachable
+  block:
+    - name: Read the version, the nodes and etcd of the cluster
+      cluster_info: {}
+      register: upgrade_cluster_before
+      when: hlb_node.is_control_plane
+
+    - name: Check versions, etcd, nodes and certificate authorities
+      cluster_check:
+        before: upgrade
+        api: "{{ upgrade_cluster_before }}"
+        cluster: "{{ hlb_cluster | combine({'kubernetes_version': upgrade_route.steps[0]}) }}"
+      failed_when: false
+      register: upgrade_skew
+      when: hlb_node.is_control_plane
+
+    - name: Look for hand edits, and for changes of the inventory that are not applied
+      kubeadm_config:
+        state: compared
+        before: upgrade
+        overwrite_edits: "{{ overwrite_edits | default(false) }}"
+      failed_when: false
+      register: upgrade_settings
+
+    - name: Check that the repository has the packages of each step
+      kube_packages:
+        state: available
+        cluster: "{{ hlb_cluster | combine({'kubernetes_version': item}) }}"
+      loop: "{{ upgrade_route.steps if hlb_cluster.kubernetes_packages and not upgrade_is_offline else [] }}"
+      failed_when: false
+      register: upgrade_packages
+
+    - name: Check that the registry has the images
+      container_image:
+        names: "{{ upgrade_known_images }}"
+        state: available
+      failed_when: false
+      register: upgrade_registry
+      when: upgrade_known_images | length > 0
+
+- name: List all obstacles, or say what the upgrade will do
+  import_role:
+    name: rollout_check
+  vars:
+    rollout_check_machines: upgrade
+    rollout_check_drains: "{{ survey_plan.due | default(false) }}"
+    rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
+    rollout_check_steps: "{{ upgrade_route.steps }}"
+    rollout_check_continues: "{{ upgrade_has_stepped | default(false) }}"
+    rollout_check_obstacles: "{{ upgrade_route.obstacles + ([upgrade_stored.msg] if 'msg' in upgrade_stored else []) }}"
+    rollout_check_results: "{{ [upgrade_skew, upgrade_settings, upgrade_registry] + upgrade_packages.results | default([]) }}"

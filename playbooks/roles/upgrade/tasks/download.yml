@@ -1,14 +1,16 @@
+- name: Send the packages and images of the offline folder
+  import_role:
+    name: offline
+
 - name: Install kubeadm
   import_role:
     name: packages
   vars:
     packages_names: [kubeadm]
-    packages_folder: "{{ hlb_cluster.package_folder }}"
-    packages_change_held: true
 
 # "kubeadm config images pull" asks the registry for all images, also for those that were loaded from files.
 - name: Get the images of the control plane
-  when: hlb_node.is_control_plane
+  when: hlb_node.is_control_plane and hlb_cluster.offline_folder | length == 0
   block:
     - name: List the images of the new version
       command: >-

@@ -1,4 +1,4 @@
-# Upgrades one node to the version in the inventory. upgrade.yml runs reachable.yml, check.yml and download.yml on all nodes first.
+# Upgrades one node to the version in the inventory. upgrade.yml runs check.yml, begin.yml and download.yml on all nodes first.
 - name: Choose a control plane for requests to the cluster
   import_role:
     name: maintenance
@@ -26,3 +26,5 @@
     maintenance_preparation: ../upgrade/tasks/preparation.yml
     maintenance_operation: ../upgrade/tasks/operation.yml
     maintenance_evicts: true
+    # etcd.yml moves the leadership at the last moment.
+    maintenance_stops_etcd: false

@@ -3,6 +3,11 @@
     # "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: "{{ upgrade_plan.command }}"
     version: "{{ hlb_cluster.kubernetes_version }}"
+    # kubeadm would replace etcd under the running API server, whose requests then hang.
+    etcd_upgrade: false
+    # Nothing on the node shows whether an earlier kubeadm has reached its last phases, such as the add-ons.
+    force: true
+    ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
 
 - name: Record the settings as the new kubeadm has written them
   import_role:
@@ -10,29 +15,16 @@
     tasks_from: record
   when: not ansible_check_mode
 
+# While the API server still runs, so that a slow mirror does not keep it down. The installation restarts nothing.
 - name: Install kubelet and kubectl
   import_role:
     name: packages
-    tasks_from: install
   vars:
     packages_names: [kubelet, kubectl]
-    packages_folder: "{{ hlb_cluster.package_folder }}"
-    packages_change_held: true
 
-- name: Hold the Kubernetes packages
-  dpkg_selections:
-    name: "{{ item }}"
-    selection: hold
-  loop: [kubeadm, kubelet, kubectl]
-  when: hlb_cluster.kubernetes_packages or hlb_cluster.package_folder | length > 0
-
-# kubeadm has restarted etcd, which may lead again by now, and the new kubelet restarts it once more.
-- name: Move the leadership of etcd to another member
-  import_role:
-    name: maintenance
-    tasks_from: move-leadership
+- name: Upgrade etcd
+  import_tasks: etcd.yml
+  when: hlb_node.runs_etcd
 
 - name: Start the new kubelet
   import_tasks: kubelet.yml
-  vars:
-    upgrade_replaces_balancer: "{{ hlb_cluster.lb_placement == 'static_pod' and upgrade_plan.changes_minor_version }}"

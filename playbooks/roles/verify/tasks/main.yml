@@ -29,22 +29,27 @@
     fail_msg: The balancer's container was replaced while the node joined
   when: hlb_cluster.lb_placement == 'static_pod' and balancer_container is defined
 
-- name: Check that the node reaches the API
-  uri:
-    url: "https://{{ hlb_cluster.endpoint }}/readyz"
-    ca_path: /etc/kubernetes/pki/ca.crt
-    status_code: 200
-  register: verify_api
-  until: verify_api is success
-  retries: 30
-  delay: 1
+- name: Check the endpoint
+  import_tasks: endpoint.yml
 
 - name: Check that the node's own API server is ready
   uri:
     url: "https://{{ hlb_node.node_address | ansible.utils.ipwrap }}:{{ hlb_cluster.api_port }}/readyz"
+    use_proxy: false
     ca_path: /etc/kubernetes/pki/ca.crt
   register: verify_own_api
   until: verify_own_api is success
   retries: 30
   delay: 1
   when: hlb_node.is_control_plane
+
+- name: Check that a new Node has the address of the inventory
+  kube_node:
+    name: "{{ hlb_node.node_name }}"
+    addresses: "{{ network_host.addresses }}"
+    kubeconfig: /etc/kubernetes/kubelet.conf
+  register: verify_node
+  until: verify_node is success
+  retries: 30
+  delay: 1
+  when: network_host.node_ips != '' and not network_host.joined and not ansible_check_mode

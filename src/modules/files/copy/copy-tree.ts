@@ -15,7 +15,7 @@ import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { targetQuery } from '../../lib/destination.ts';
 import type { TreeInput } from '../../../module/need.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { type FileSpec, fileChange, setAttributes } from '../../lib/put-file.ts';
+import { checksumFields, type FileSpec, fileChange, setAttributes } from '../../lib/put-file.ts';
 
 /** A directory of the controller and its destination on the host. */
 export interface TreeSpec {
@@ -114,5 +114,5 @@ export function treeFields(spec: TreeSpec, dest: string): JsonObject {
   const [only, ...others] = placesOf(spec).files;
   if (only === undefined || others.length > 0)
     return { dest: `${dest.replace(/\/$/, '')}/`, src: spec.tree.path, state: 'directory' };
-  return { dest: only.path, checksum: only.source.sha1, state: 'file' };
+  return { dest: only.path, ...checksumFields({ sha1: only.source.sha1 }), state: 'file' };
 }

@@ -4,7 +4,6 @@ import type { Attributes, Change, Content } from '../../../host/change.ts';
 import type { DirectoryQuery, FileFact, FileQuery, Observation } from '../../../host/observation.ts';
 import { removePath } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
-import { resolveMode } from '../../../module/mode.ts';
 import type { Origin, TreeInput } from '../../../module/need.ts';
 import { leftOutBy, type TreeFilter } from '../../../module/tree-filter.ts';
 import {
@@ -15,7 +14,7 @@ import {
   newDirectoryMode,
 } from '../../lib/attributes.ts';
 import { fileChange, setAttributes } from '../../lib/put-file.ts';
-import type { Mirroring } from './options.ts';
+import { chmodded, type Mirroring } from './options.ts';
 
 /** A part of the source and its place on the host. */
 interface Part {
@@ -103,9 +102,7 @@ export function mirrorQueries(spec: MirrorSpec): readonly Observation[] {
 /** Returns the attributes that a part must have. Only root can give files to others. */
 function attributesOf(part: Part, fact: FileFact, { how }: MirrorSpec, seen: Seen): AttributeParams {
   const isDirectory = part.is === 'directory';
-  const bits = how.chmod
-    .filter(({ of }) => of === 'all' || (of === 'directories') === isDirectory)
-    .reduce((mode, rule) => resolveMode(rule.mode, mode, isDirectory), part.mode);
+  const bits = chmodded(how, part.mode, isDirectory);
   const keeps = fact.exists && (fact.type === 'directory') === isDirectory && fact.type !== 'link';
   const mode = how.perms ? bits : keeps ? undefined : bits & newDirectoryMode(seen);
   const isRoot = seen(identity()).uid === 0;

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../core/result.ts';
-import { type ModeSpec, modeProblem, parseMode } from '../../../module/mode.ts';
+import { type ModeSpec, modeProblem, parseMode, resolveMode } from '../../../module/mode.ts';
 import type { TreeRule } from '../../../module/tree-filter.ts';
 import { wordsOf } from '../../../python/shell-words.ts';
 import { filterRule } from './filter-rule.ts';
@@ -38,6 +38,13 @@ interface Switches {
 interface ChmodRule {
   readonly of: 'directories' | 'files' | 'all';
   readonly mode: ModeSpec;
+}
+
+/** Returns the permission bits of a source after the rules of `--chmod`. */
+export function chmodded({ chmod }: Mirroring, mode: number, isDirectory: boolean): number {
+  return chmod
+    .filter(({ of }) => of === 'all' || (of === 'directories') === isDirectory)
+    .reduce((bits, rule) => resolveMode(rule.mode, bits, isDirectory), mode);
 }
 
 const archive = { recursive: true, links: true, perms: true, times: true, owner: true, group: true } as const;

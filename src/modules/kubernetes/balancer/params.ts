@@ -12,6 +12,7 @@ const server = z.strictObject({
 /** The parameters of `haproxy_config`. */
 export const params = z
   .strictObject({
+    state: withDefault(choice(['loaded', 'compared']), 'loaded', '`compared` only reports whether a change is `due`'),
     placement: withDefault(
       choice(['static_pod', 'service', 'external']),
       'static_pod',

@@ -1,8 +1,8 @@
-import { X509Certificate } from 'node:crypto';
+import { withAdopted } from '../../../cluster/kubeadm-config/adopted.ts';
 import type { Comparison, NodeTarget } from '../../../cluster/kubeadm-config/comparison.ts';
 import { kubeadmInput, rejection, type Situation } from '../../../cluster/kubeadm-config/documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../../cluster/kubeadm-config/fields.ts';
-import { type Component, components, hlbDirectory, patchesDirectory } from '../../../cluster/kubeadm-config/files.ts';
+import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../../cluster/kubeadm-config/files.ts';
 import {
   compareNode,
   type Documents,
@@ -10,22 +10,24 @@ import {
   kubeletFlagsIn,
   namedCertificates,
   nodeFields,
+  runningKubeletFlags,
   wantedCertificateNames,
   wantedKubeletFlags,
 } from '../../../cluster/kubeadm-config/node.ts';
 import type { Compared } from '../../../cluster/rules/settings.ts';
+import { configuredEndpoint } from '../../../cluster/topology.ts';
 import { versionIn, versionText } from '../../../cluster/versions.ts';
 import { err, ok, type Result } from '../../../core/result.ts';
 import type { JsonObject } from '../../../core/value.ts';
+import { certificateNames } from '../../../ha/certificate.ts';
 import { command, directory, file } from '../../../host/ask.ts';
 import { contentOf } from '../../../host/content.ts';
 import type { CommandQuery, FileQuery, Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
-import { kubeletConfig, kubeletKubeconfig } from '../../../module/kubernetes.ts';
+import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../module/kubernetes.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../lib/control-plane.ts';
 import { kubeadmVersion, rejected, renderQuery, type SettingsParams, type Sources } from '../../lib/kubeadm-render.ts';
 
-export const kubeletFlagsFile = '/var/lib/kubelet/kubeadm-flags.env';
 export const recordPath = (target: NodeTarget): string => `${hlbDirectory}/applied/${target}.json`;
 
 const withText = (path: string): FileQuery => file(path, { follow: true, contentLimit: 256 * 1024 });
@@ -37,7 +39,7 @@ const kubeletVersion = command(['kubelet', '--version'], {
   answers: [{ code: 0, says: String.raw`^Kubernetes v1\.\d+\.\d+` }],
 });
 /** One word per line below a heading; none if kubelet does not run. */
-const kubeletCommandLine = command(
+export const kubeletCommandLine = command(
   [
     'sh',
     '-c',
@@ -46,7 +48,8 @@ const kubeletCommandLine = command(
   { answers: [{ code: 0, says: '^words:$' }] },
 );
 
-const componentsOf = (p: SettingsParams): readonly Component[] => (p.node.is_control_plane ? components : []);
+const componentsOf = (p: SettingsParams): readonly Component[] =>
+  p.node.is_control_plane ? componentsIn(p.cluster) : [];
 const targetsOf = (p: SettingsParams): readonly NodeTarget[] => [...componentsOf(p), 'kubelet', 'files'];
 
 function textAt(seen: Seen, path: string): string | undefined {
@@ -93,17 +96,6 @@ export function liveQueries(p: SettingsParams): readonly Observation[] {
   ];
 }
 
-function namesIn(pem: string | undefined): readonly string[] {
-  try {
-    return (new X509Certificate(pem ?? '').subjectAltName ?? '')
-      .split(', ')
-      .flatMap((one) => /^(?:DNS|IP Address):(.+)/.exec(one)?.[1] ?? []);
-  } catch {
-    // The rule about certificates reports a damaged one.
-    return [];
-  }
-}
-
 export function liveDocuments(p: SettingsParams, sources: Sources, seen: Seen): Documents {
   return {
     manifests: new Map(componentsOf(p).map((one) => [one, manifestText(one, seen) ?? ''])),
@@ -111,7 +103,7 @@ export function liveDocuments(p: SettingsParams, sources: Sources, seen: Seen): 
     kubeletFlags: kubeletFlagsIn(textAt(seen, kubeletFlagsFile) ?? ''),
     certificateNames: new Map(
       p.node.is_control_plane
-        ? namedCertificates.map(({ phase, base }) => [phase, namesIn(textAt(seen, `${base}.crt`))])
+        ? namedCertificates.map(({ phase, base }) => [phase, certificateNames(textAt(seen, `${base}.crt`))])
         : [],
     ),
     hashes: liveHashes(sources, seen),
@@ -123,18 +115,22 @@ function versionsOf(p: SettingsParams, seen: Seen): Pick<Compared, 'versions' | 
   const ofPods = componentsOf(p).flatMap((one) =>
     one === 'etcd' ? [] : (versionIn(imageIn(manifestText(one, seen) ?? '') ?? '') ?? []),
   );
-  const running = ofPods[0] ?? versionIn(seen(kubeletVersion).stdout);
+  const kubelet = versionIn(seen(kubeletVersion).stdout);
+  const running = ofPods[0] ?? kubelet;
   const text = (version: typeof running): string => (version === undefined ? 'missing' : versionText(version));
   return {
     versions: { kubeadm: text(kubeadm), running: text(running), wanted: p.cluster.kubernetes_version },
-    isBetweenVersions: kubeadm?.minor !== running?.minor || ofPods.some((one) => text(one) !== text(running)),
+    // An upgrade replaces etcd before it installs kubelet.
+    isBetweenVersions:
+      [kubeadm, kubelet].some((one) => one?.minor !== running?.minor) ||
+      ofPods.some((one) => text(one) !== text(running)),
   };
 }
 
 /** The situation of a cluster that does not exist yet. */
 export const newSituation = ({ cluster }: SettingsParams, { files }: Sources, seen: Seen): Situation => ({
   version: cluster.kubernetes_version,
-  endpoint: cluster.endpoint,
+  endpoint: configuredEndpoint(cluster),
   files,
   hasEncryptionFile: seen(file(cluster.encryption_file)).exists,
 });
@@ -145,11 +141,14 @@ export const newSituation = ({ cluster }: SettingsParams, { files }: Sources, se
  */
 const noCertificates = `${hlbDirectory}/no-pki`;
 
+/** In the state `upgraded`, kubeadm chooses the version of etcd. In all others, etcd keeps its version. */
+type Rendering = SettingsParams & { readonly state: string };
+
 /** Returns kubeadm's input for a node that has joined. Between two versions, it is the one of the upgrade. */
-export function inputOf(p: SettingsParams, sources: Sources, seen: Seen): string {
+export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
   const { versions, isBetweenVersions } = versionsOf(p, seen);
-  const pod = p.node.is_control_plane ? podIn(manifestText('etcd', seen) ?? '') : undefined;
-  const imageTag = /:([^:/]+)$/.exec(pod?.spec.containers[0].image ?? '')?.[1] ?? '';
+  const pod = componentsOf(p).includes('etcd') ? podIn(manifestText('etcd', seen) ?? '') : undefined;
+  const imageTag = p.state === 'upgraded' ? undefined : /:([^:/]+)$/.exec(pod?.spec.containers[0].image ?? '')?.[1];
   const situation = {
     ...newSituation(p, sources, seen),
     version: isBetweenVersions ? versions.kubeadm : versions.running,
@@ -160,7 +159,7 @@ export function inputOf(p: SettingsParams, sources: Sources, seen: Seen): string
 }
 
 /** On a host that has not joined, kubeadm only validates, since the host may lack what its phases need. */
-export function renderQueryOf(p: SettingsParams, sources: Sources, seen: Seen): CommandQuery {
+export function renderQueryOf(p: Rendering, sources: Sources, seen: Seen): CommandQuery {
   if (!seen(joined).exists) {
     const situation = { ...newSituation(p, sources, seen), version: seen(kubeadmVersion).stdout.trim() };
     return renderQuery(
@@ -170,14 +169,18 @@ export function renderQueryOf(p: SettingsParams, sources: Sources, seen: Seen): 
       '^$',
     );
   }
-  const phases = [...(p.node.is_control_plane ? ['control-plane all', 'etcd local'] : []), 'kubelet-start'];
+  const phases = [
+    ...(p.node.is_control_plane ? ['control-plane all'] : []),
+    ...(componentsOf(p).includes('etcd') ? ['etcd local'] : []),
+    'kubelet-start',
+  ];
   const body = `${phases.map((one) => `phase ${one} --dry-run >/dev/null\n`).join('')}\
 for name in config ${componentsOf(p).join(' ')}; do printf '%s ' $name; base64 <out/$name.yaml | tr -d '\\n'; echo; done`;
   return renderQuery(inputOf(p, sources, seen), sources.patches, body, '^[a-z-]+ [A-Za-z0-9+/=]+$');
 }
 
 /** Returns why kubeadm rejects the settings; undefined if it accepts them or is not installed. */
-export function rejectionOf(p: SettingsParams, sources: Sources, seen: Seen): string | undefined {
+export function rejectionOf(p: Rendering, sources: Sources, seen: Seen): string | undefined {
   if (sources.tooLarge !== undefined) return `Expected patches of at most 64 KiB, found the larger ${sources.tooLarge}`;
   if (seen(kubeadmVersion).code !== 0) return undefined;
   const { code, stderr } = seen(renderQueryOf(p, sources, seen));
@@ -194,7 +197,7 @@ export const unreadable = (what: string): string =>
 
 /** Compares a node that has joined, and whose kubeadm has accepted the settings. */
 export function comparedNode(
-  p: SettingsParams & { readonly effective_kubelet?: JsonObject | undefined },
+  p: Rendering & { readonly effective_kubelet?: JsonObject | undefined },
   sources: Sources,
   seen: Seen,
 ): Result<ComparedNode, string> {
@@ -203,10 +206,18 @@ export function comparedNode(
   const rendered = (name: string): string =>
     Buffer.from(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length + 1) ?? '', 'base64').toString();
   const live = liveDocuments(p, sources, seen);
+  const recorded = new Map(targetsOf(p).map((target) => [target, recordIn(textAt(seen, recordPath(target)))]));
+  const commandLine = seen(kubeletCommandLine).stdout.trimEnd().split('\n');
+  // A flag that was in kubeadm's file when kubelet started is still in the record.
+  const elsewhere = runningKubeletFlags(commandLine).filter(
+    ({ name }) =>
+      !live.kubeletFlags.some((one) => one.name === name) &&
+      recorded.get('kubelet')?.has(JSON.stringify(['flag', name])) !== true,
+  );
   const wanted: Documents = {
     manifests: new Map(componentsOf(p).map((one) => [one, rendered(one)])),
     kubeletConfig: rendered('config').replaceAll(noCertificates, '/etc/kubernetes/pki'),
-    kubeletFlags: wantedKubeletFlags(p.node, live.kubeletFlags),
+    kubeletFlags: wantedKubeletFlags(p.node, live.kubeletFlags, elsewhere),
     certificateNames: wantedCertificateNames(p.cluster),
     hashes: new Map([...wantedFiles(sources)].map(([path, { sha256 }]) => [path, sha256])),
   };
@@ -214,11 +225,11 @@ export function comparedNode(
   const [ofLive, ofWanted] = [nodeFields(subject, live), nodeFields(subject, wanted)];
   if (!ofLive.ok) return err(unreadable(ofLive.error));
   if (!ofWanted.ok) return err(`kubeadm did not render ${ofWanted.error}`);
-  const applied = new Map(targetsOf(p).map((target) => [target, recordIn(textAt(seen, recordPath(target)))]));
-  const commandLine = seen(kubeletCommandLine).stdout.trimEnd().split('\n');
+  const { offered, ...fields } = withAdopted(p.cluster, { live: ofLive.value, wanted: ofWanted.value, recorded });
   return ok({
     of: p.node.is_control_plane ? 'control plane' : 'worker',
-    comparisons: compareNode({ live: ofLive.value, wanted: ofWanted.value, applied }),
+    comparisons: compareNode(fields),
+    offered,
     places: { ...p.cluster.places, ...p.node.places },
     ...versionsOf(p, seen),
     kubelet: {

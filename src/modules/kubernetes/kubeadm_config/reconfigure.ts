@@ -5,7 +5,15 @@ import type { Condition } from '../../../host/condition.ts';
 import { contentOf } from '../../../host/content.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
-import { healthOf, healthy, manifestQueryOf, stopped, stoppedQueryOf } from '../../lib/control-plane.ts';
+import {
+  cleanedUp,
+  healthOf,
+  healthy,
+  manifestQueryOf,
+  starting,
+  stoppedQueryOf,
+  stopping,
+} from '../../lib/control-plane.ts';
 import { reported } from '../../lib/kubeadm-render.ts';
 
 // Each program gets its new configuration in one script on the host, which goes on if the connection is lost. The script first
@@ -74,15 +82,25 @@ function withSaved(program: Program, parts: Pick<Transaction, 'do' | 'undo'>): T
   };
 }
 
+/** The components that must not run while another one is away, with the texts of their manifests. */
+export type Dependents = ReadonlyMap<Component, string>;
+
 /** `former` is the text of the saved manifest. */
-export function componentRestored(component: Component, former: string, seconds: number): readonly Change[] {
+export function componentRestored(
+  component: Component,
+  {
+    former,
+    dependents,
+    seconds,
+  }: { readonly former: string; readonly dependents: Dependents; readonly seconds: number },
+): readonly Change[] {
   return [
-    removePath(manifestQueryOf(component).path),
-    stopped(component, seconds),
+    ...stopping([component, ...dependents.keys()], seconds),
     restore(component),
     removePath(stoppedQueryOf(component).path),
     removePath(savedPath(component)),
     healthy(component, former, seconds),
+    ...starting(dependents, seconds),
   ];
 }
 
@@ -91,6 +109,7 @@ export function componentReconfigured(
   next: {
     readonly former: string;
     readonly manifest: string;
+    readonly dependents: Dependents;
     readonly files: ReadonlyMap<string, Content>;
     /** Certificates to replace, without the extension, and the change that creates the missing ones. */
     readonly certificates: { readonly bases: readonly string[]; readonly create: Change };
@@ -101,26 +120,34 @@ export function componentReconfigured(
 ): Transaction {
   const [path, away] = [manifestQueryOf(component).path, stoppedQueryOf(component).path];
   const keys = next.certificates.bases.flatMap((base) => [`${base}.crt`, `${base}.key`]);
-  const newest = `id=$(crictl ps -a -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
+  const newest = (filter: string): string =>
+    `id=$(crictl ps ${filter} -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
+  // kubelet restarts a crashed container at once, so the newest one may be running again. It keeps the one before.
+  const exited = `${newest('--state exited')}; [ -n "$id" ]`;
   const scripts = {
-    exited: `${newest}; [ -n "$id" ] && crictl inspect "$id" | grep -q CONTAINER_EXITED`,
+    exited,
     // Without a container, only kubelet knows the reason, such as a missing volume.
-    error: `${newest}
+    error: `${exited} || { ${newest('-a')}; }
 { if [ -n "$id" ]; then crictl logs --tail 1 "$id"; crictl logs "$id" 2>&1 | grep -E ${quote(fatal)}
 else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '^E'; fi; } 2>&1 | tail -n 1`,
   };
+  const answers = healthy(component, next.manifest, next.seconds);
+  // With new settings, a component may answer and crash a moment later.
+  const stays = { kind: 'container', pod: component, container: component, stableMs: 1000 } as const;
+  const lasting: WaitUntil = { ...answers, until: { kind: 'all', of: [stays, answers.until] } };
   return withSaved(component, {
     do: [
       save(component, [...next.files.keys(), ...keys, path]),
-      { kind: 'rename', from: path, to: away },
-      stopped(component, next.seconds),
+      ...stopping([component, ...next.dependents.keys()], next.seconds),
       ...[...next.files].flatMap(([one, content]) => written(one, content)),
       ...(keys.length === 0 ? [] : [...keys.map(removePath), next.certificates.create]),
+      cleanedUp(component),
       writeFile(path, contentOf(next.manifest), { mode: 0o600 }),
       removePath(away),
-      ...started(healthy(component, next.manifest, next.seconds), healthOf(component, next.manifest), scripts),
+      ...started(lasting, healthOf(component, next.manifest), scripts),
+      ...starting(next.dependents, next.seconds),
     ],
-    undo: componentRestored(component, next.former, next.seconds),
+    undo: componentRestored(component, next),
   });
 }
 

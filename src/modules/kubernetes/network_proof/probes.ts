@@ -40,7 +40,10 @@ export function probeScript(pods: readonly Pod[], kubeconfig: string, seconds: n
   const lines = pods.map((pod) => {
     const others = pods.filter((one) => one !== pod);
     const exec = ['exec', `--namespace=${namespace}`, pod.name, '--', 'sh', '-c', podScript(others, seconds)];
-    return `${quoteAll(kubectlWords(kubeconfig, exec))} 2>&1 | sed ${quote(`s/^/${pod.name} /`)} &`;
+    // A busy API server sometimes drops the connection to a kubelet before the command has begun.
+    return `for try in 1 2 3; do said=$(${quoteAll(kubectlWords(kubeconfig, exec))} 2>&1)
+printf '%s\\n' "$said" | sed ${quote(`s/^/${pod.name} /`)}
+! printf '%s\\n' "$said" | grep -qE '^(passed$|failed )' || break; done &`;
   });
   return `${lines.join('\n')}\nwait`;
 }

@@ -14,36 +14,31 @@ export interface RunningNetwork {
 }
 
 export interface NetworkSpec {
-  readonly plugin: string;
   readonly podSubnet: string;
   readonly kubeProxy: boolean;
   readonly hosts: readonly NodeNetwork[];
 }
 
-interface Refused {
+export interface Refused {
   readonly kind: 'refused';
   readonly message: string;
   readonly help: string;
 }
 export type Decision =
   | { readonly kind: 'bridge'; readonly podSubnet: string }
-  | { readonly kind: 'manifest' | 'none' }
   /** The cluster has another plugin, which stays. */
   | { readonly kind: 'other'; readonly evidence: string }
   | Refused;
 
 /** Written by playbooks/roles/network/files/hlb-pod-network. */
 const bridgeFile = '10-hlb-bridge.conflist';
-const guide = 'docs/guide/network.md';
+export const guide = 'docs/guide/network.md';
 const orAnother = `or name another plugin in "network_plugin": ${guide}`;
-const refused = (message: string, help: string): Refused => ({ kind: 'refused', message, help });
+export const refused = (message: string, help: string): Refused => ({ kind: 'refused', message, help });
 const hasBridge = (host: NodeNetwork): boolean => host.cni_files.includes(bridgeFile);
 
-/** Decides which pod network the playbooks install. `running` is undefined if there is no cluster yet. */
-export function decide(spec: NetworkSpec, running: RunningNetwork | undefined): Decision {
-  // "" was the default of earlier versions.
-  if (spec.plugin === 'none' || spec.plugin === '') return { kind: 'none' };
-  if (spec.plugin !== 'bridge') return manifestDecision(spec);
+/** Decides whether the cluster gets the bridge. `running` is undefined if there is no cluster yet. */
+export function decideBridge(spec: NetworkSpec, running: RunningNetwork | undefined): Decision {
   const evidence = running === undefined || running.hasBridge ? undefined : otherPlugin(spec.hosts, running);
   if (evidence !== undefined) return { kind: 'other', evidence };
   const podSubnet = running?.podSubnet ?? spec.podSubnet;
@@ -56,16 +51,20 @@ export function decide(spec: NetworkSpec, running: RunningNetwork | undefined): 
   );
 }
 
-function manifestDecision({ plugin, hosts }: NetworkSpec): Decision {
-  const bridged = hosts.find((one) => one.joined && hasBridge(one));
-  if (bridged === undefined) return { kind: 'manifest' };
+export function bridgeProblem(
+  plugin: string,
+  hosts: readonly NodeNetwork[],
+  running: RunningNetwork | undefined,
+): Refused | undefined {
+  const bridged = hosts.find((one) => one.joined && hasBridge(one))?.node_name;
+  if (bridged === undefined && running?.hasBridge !== true) return undefined;
   return refused(
-    `"network_plugin" is ${plugin}, but ${bridged.node_name} runs the pod network "bridge", and a node can have only one`,
+    `"network_plugin" is ${plugin}, but ${bridged ?? 'the cluster'} runs the pod network "bridge", and a node can have only one`,
     `Set "network_plugin: bridge", or remove the bridge first: ${guide}#change-the-plugin`,
   );
 }
 
-function otherPlugin(hosts: readonly NodeNetwork[], running: RunningNetwork): string | undefined {
+export function otherPlugin(hosts: readonly NodeNetwork[], running: RunningNetwork): string | undefined {
   const [installer] = running.installers;
   if (installer !== undefined) return `the DaemonSet ${installer} installs it`;
   // The restore of an older snapshot removes the bridge from the cluster's objects, but not from the nodes.
@@ -101,7 +100,7 @@ function leftoverProblem(hosts: readonly NodeNetwork[]): Refused | undefined {
 type Addressed = Pick<ClusterNode, 'name' | 'addresses'>;
 
 /** Returns the Nodes after all hosts have joined. A reinstalled host replaces its former Node. */
-function futureNodes(hosts: readonly NodeNetwork[], nodes: readonly ClusterNode[]): readonly Addressed[] {
+export function futureNodes(hosts: readonly NodeNetwork[], nodes: readonly ClusterNode[]): readonly Addressed[] {
   const joining = hosts.filter((one) => !one.joined).map((one) => ({ name: one.node_name, addresses: one.addresses }));
   return [...nodes.filter((node) => !joining.some((one) => one.name === node.name)), ...joining];
 }
@@ -134,6 +133,12 @@ function rangeProblem(podSubnet: string, nodes: readonly Addressed[]): Refused |
         'Set "node_address" to an IP address of the host; with IPv4 and IPv6, name both in "node_ips"',
       );
     }
+  }
+  return overlapProblem(podSubnet, nodes);
+}
+
+export function overlapProblem(podSubnet: string, nodes: readonly Addressed[]): Refused | undefined {
+  for (const range of podSubnet.split(',')) {
     const inside = nodes.find((node) => node.addresses.some((one) => contains(range, one)));
     if (inside !== undefined) {
       return refused(

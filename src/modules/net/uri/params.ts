@@ -36,8 +36,8 @@ export const uriParams = z
       'raw',
       'How `body` is written; "json" and "form-urlencoded" also set the content type',
     ),
-    src: optional(path(), 'File on the host to send, instead of `body`'),
-    remote_src: withDefault(bool(), true, 'Whether `src` is on the host; hlb supports only files of the host'),
+    src: optional(path(), 'File to send, instead of `body`'),
+    remote_src: withDefault(bool(), false, 'Whether `src` is on the host; otherwise it is on the controller'),
     status_code: withDefault(
       list(int({ min: -1, max: 599 })),
       [200],
@@ -74,8 +74,7 @@ export const uriParams = z
     const issue = (message: string, field: string): void =>
       context.addIssue({ code: 'custom', message, path: [field] });
     if (p.body !== undefined && p.src !== undefined) issue('Only one of "body" and "src" can be given', 'src');
-    if (p.src !== undefined && !p.remote_src)
-      issue('Put the file on the host with copy, and send it from there', 'remote_src');
+    if (p.src !== undefined && p.dest !== undefined) issue('Only one of "src" and "dest" can be given', 'dest');
     if (p.dest !== undefined && p.method !== 'GET') issue('"dest" needs method GET', 'dest');
     if (p.dest === undefined && (p.mode ?? p.owner ?? p.group) !== undefined)
       issue('"mode", "owner" and "group" need "dest"', 'mode');

@@ -19,24 +19,24 @@ const collectors: ReadonlyMap<string, Collector> = new Map(
     apparmor: {},
     caps: { ids: ['system_capabilities', 'system_capabilities_enforced'], facts: none },
     chroot: { ids: ['is_chroot'], facts: /^is_chroot$/ },
-    cmdline: {},
+    cmdline: { facts: /^(proc_)?cmdline$/ },
     date_time: {},
     distribution: {
       ids: ['distribution_major_version', 'distribution_release', 'distribution_version', 'os_family'],
-      facts: /^(distribution|distribution_(version|(major|minor)_version|release)|os_family)$/,
+      facts: /^(distribution|distribution_(version|(major|minor)_version|release|file_[a-z_]+)|os_family)$/,
     },
     dns: {},
     env: {},
     facter: { facts: none },
-    fibre_channel_wwn: { facts: none },
+    fibre_channel_wwn: {},
     fips: {},
     hardware: {
       ids: ['devices', 'mounts', 'processor', 'processor_cores', 'processor_count'],
       needs: ['platform'],
       facts:
-        /^((bios|board|chassis|product)_[a-z_]+|processor(_[a-z_]+)?|(mem|swap)(total|free)_mb|memory_mb|system_vendor|devices|mounts|uptime_seconds)$/,
+        /^((bios|board|chassis|product)_[a-z_]+|processor(_[a-z_]+)?|(mem|swap)(total|free)_mb|memory_mb|system_vendor|form_factor|flags|devices|device_links|mounts|uptime_seconds)$/,
     },
-    iscsi: { facts: none },
+    iscsi: { facts: /^iscsi_iqn$/ },
     loadavg: {},
     local: {},
     lsb: {},
@@ -46,21 +46,22 @@ const collectors: ReadonlyMap<string, Collector> = new Map(
       // Each interface is a fact of its own name, so these are all facts that no other collector has.
       facts: none,
     },
-    nvme: { facts: none },
+    nvme: { facts: /^hostnqn$/ },
     ohai: { facts: none },
     pkg_mgr: { needs: ['distribution'] },
     platform: {
       ids: ['architecture', 'kernel', 'kernel_version', 'machine', 'machine_id', 'python_version', 'system'],
-      facts: /^(architecture|domain|fqdn|hostname|kernel|kernel_version|machine|machine_id|nodename|system)$/,
+      facts:
+        /^(architecture|domain|fqdn|hostname|kernel|kernel_version|machine|machine_id|nodename|python_version|system|userspace_[a-z]+)$/,
     },
-    python: { facts: none },
+    python: {},
     selinux: {},
     service_mgr: { needs: ['distribution', 'platform'] },
     ssh_pub_keys: {
       ids: [...['dsa', 'ecdsa', 'ed25519', 'rsa'].map((kind) => `ssh_host_key_${kind}_public`), 'ssh_host_pub_keys'],
       facts: /^ssh_host_key_/,
     },
-    systemd: { facts: none },
+    systemd: {},
     user: {
       ids: words(
         'effective_group_ids effective_user_id real_user_id user_dir user_gecos user_gid user_id user_shell user_uid',

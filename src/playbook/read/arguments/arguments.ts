@@ -45,7 +45,8 @@ export function readArguments(
       continue;
     }
     const parameter = meant ?? own;
-    const schema = shape[parameter];
+    // Without documentation, `yes` and `0644` still mean to a module of Ansible what they mean there.
+    const schema = shape[parameter] ?? ('bridged' in module ? module.params.def.catchall : undefined);
     const before = given.get(parameter);
     if (before !== undefined) {
       sound = false;

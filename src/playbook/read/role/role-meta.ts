@@ -1,4 +1,5 @@
 import type { YamlNode } from '../../../yaml/node.ts';
+import { collectionsIn } from '../bridged.ts';
 import { checkNames, fieldsOf } from '../fields.ts';
 import type { Loading } from '../../loading.ts';
 import { roleFile } from './role-files.ts';
@@ -12,6 +13,7 @@ export interface RoleMeta {
   /** Argument specifications by entry point. `undefined` if the role has none. */
   readonly argumentSpecs: YamlNode | undefined;
   readonly varsSchema: YamlNode | undefined;
+  readonly collections?: readonly string[];
 }
 
 const known = [
@@ -46,6 +48,7 @@ export function readRoleMeta(loading: Loading, path: string): RoleMeta {
     dependencies: dependenciesOf(loading, fields.get('dependencies')),
     argumentSpecs: specs ?? fields.get('argument_specs'),
     varsSchema,
+    collections: collectionsIn(fields),
   };
 }
 

@@ -49,6 +49,7 @@ export function readRole(where: Where, request: RoleRequest, read: Readers): Rol
     loading.report.error('playbook/role-cycle', use.at, `The role "${use.name}" depends on itself: ${circle}`);
     return undefined;
   }
+  loading.options.bridge?.enter(path);
   const meta = readRoleMeta(loading, path);
   const parent = where.role;
   const ownDefaults = roleVariables(loading, use.name, path, 'defaults', from.defaults);
@@ -65,6 +66,7 @@ export function readRole(where: Where, request: RoleRequest, read: Readers): Rol
     defaults: ownDefaults,
     vars: ownVars,
     includers,
+    collections: meta.collections ?? [],
     varsSchema: readVarsSchema(loading, meta.varsSchema),
   };
   const asParent = roleOf(own, [], [], meta.allowDuplicates);
@@ -101,11 +103,12 @@ interface Own {
   readonly defaults: Variables;
   readonly vars: Variables;
   readonly includers: readonly Role[];
+  readonly collections: readonly string[];
   readonly varsSchema: VarsSchema | undefined;
 }
 
 function roleOf(
-  { use, parent, defaults, vars, includers, varsSchema }: Own,
+  { use, parent, defaults, vars, includers, collections, varsSchema }: Own,
   dependencies: readonly Role[],
   handlers: readonly Handler[],
   allowDuplicates: boolean,
@@ -116,6 +119,7 @@ function roleOf(
   return {
     name: use.name,
     ...(use.collection === undefined ? {} : { collection: use.collection }),
+    ...(collections.length === 0 ? {} : { collections }),
     key: use.key,
     path: use.path,
     at: use.at,

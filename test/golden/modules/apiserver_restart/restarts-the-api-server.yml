@@ -8,9 +8,9 @@ changes:
   - kind: transaction
     summary: restart kube-apiserver
     do:
-      - kind: rename
-        from: /etc/kubernetes/manifests/kube-apiserver.yaml
-        to: /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml
+      - kind: run
+        shell: "[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml || exit"
+        summary: stop kube-apiserver
       - kind: wait-until
         until:
           kind: command
@@ -29,22 +29,17 @@ changes:
           - ps
           - --name
           - kube-apiserver
-      - kind: rename
-        from: /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml
-        to: /etc/kubernetes/manifests/kube-apiserver.yaml
-    verify: []
-    undo:
       - kind: run
-        shell: "[ ! -e '/etc/kubernetes/.hlb-stopped-kube-apiserver.yaml' ] || mv -f '/etc/kubernetes/.hlb-stopped-kube-apiserver.yaml' '/etc/kubernetes/manifests/kube-apiserver.yaml'"
-  - kind: wait-until
-    until:
-      kind: all
-      of:
-        - kind: container
-          pod: kube-apiserver
-          container: kube-apiserver
-          stableMs: 1000
-        - kind: successive
+        shell: ids=$(crictl ps -a -q --name '^(kube-apiserver)$'); [ -z "$ids" ] || crictl rm $ids
+        summary: remove the ended containers of kube-apiserver
+        allowed: any
+        quiet: true
+      - kind: run
+        shell: "[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit"
+        summary: start kube-apiserver
+      - kind: wait-until
+        until:
+          kind: successive
           times: 2
           of:
             kind: http
@@ -52,20 +47,24 @@ changes:
             statuses:
               - 200
             verifyTls: true
+            timeoutMs: 3000
             caFile: /etc/kubernetes/pki/ca.crt
             serverName: kubernetes
-            timeoutMs: 3000
-    timeoutMs: 300000
-    intervalMs: 500
-    summary: wait until kube-apiserver runs and https://192.0.2.11:6443/readyz answers 200
-    onTimeout:
-      - sh
-      - -c
-      - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
-      - sh
-      - kube-apiserver
+        timeoutMs: 300000
+        intervalMs: 500
+        summary: wait until kube-apiserver runs and https://192.0.2.11:6443/readyz answers 200
+        onTimeout:
+          - sh
+          - -c
+          - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
+          - sh
+          - kube-apiserver
+    verify: []
+    undo:
+      - kind: run
+        shell: "[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit"
+        summary: start kube-apiserver
 disrupts: [api_server]
 done:
   - {}
   - { stdout: "container bbb2 has run for 1 s\n" }
-result: { id: bbb2, previous_id: aaa1 }

@@ -8,9 +8,9 @@ changes:
   - kind: transaction
     summary: stop kube-scheduler
     do:
-      - kind: rename
-        from: /etc/kubernetes/manifests/kube-scheduler.yaml
-        to: /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml
+      - kind: run
+        shell: "[ ! -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv -f /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml || exit"
+        summary: stop kube-scheduler
       - kind: wait-until
         until:
           kind: command
@@ -29,10 +29,15 @@ changes:
           - ps
           - --name
           - kube-scheduler
+      - kind: run
+        shell: ids=$(crictl ps -a -q --name '^(kube-scheduler)$'); [ -z "$ids" ] || crictl rm $ids
+        summary: remove the ended containers of kube-scheduler
+        allowed: any
+        quiet: true
     verify: []
     undo:
       - kind: run
-        shell: "[ ! -e '/etc/kubernetes/.hlb-stopped-kube-scheduler.yaml' ] || mv -f '/etc/kubernetes/.hlb-stopped-kube-scheduler.yaml' '/etc/kubernetes/manifests/kube-scheduler.yaml'"
+        shell: "[ -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml /etc/kubernetes/manifests/kube-scheduler.yaml || exit"
+        summary: start kube-scheduler
 disrupts: [nothing]
 done: [{}]
-result: { id: "", previous_id: aaa1 }

@@ -2,5 +2,5 @@ params: { name: haproxy, lock_timeout: 5, dpkg_options: "" }
 host:
   - { ask: { kind: package, name: haproxy }, fact: { installed: false, candidate: "2.8" } }
 changes:
-  - { kind: run, argv: [apt-get, -y, -o, "DPkg::Lock::Timeout=5", install, haproxy], env: { DEBIAN_FRONTEND: noninteractive, DEBIAN_PRIORITY: critical, APT_LISTCHANGES_FRONTEND: none }, detach: true, summary: apt-get install haproxy }
+  - { kind: run, argv: [apt-get, -y, -o, "DPkg::Lock::Timeout=5", install, haproxy], env: { DEBIAN_FRONTEND: noninteractive, DEBIAN_PRIORITY: critical, APT_LISTCHANGES_FRONTEND: none, NEEDRESTART_SUSPEND: "1" }, detach: true, lockSeconds: 5, summary: apt-get install haproxy }
 disrupts: []

@@ -7,4 +7,6 @@ inputs:
   - { need: { kind: template, src: pod.j2 }, input: { content: "pod\n" } }
 host:
   - { ask: { kind: file, path: /etc/kubernetes/manifests/haproxy-apiserver-lb.yaml }, fact: { exists: true, content: "pod\n" } }
-refuse: can move only to static_pod or service
+  - { ask: { kind: file }, fact: { exists: false } }
+  - { ask: { kind: unit }, fact: { activeState: inactive } }
+refuse: replaces only balancers that run as static_pod or service

@@ -16,7 +16,7 @@ host:
           hard-stop-after 10m
           stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
           server-state-file /etc/haproxy-apiserver-lb/servers.state
-          lua-load /etc/haproxy-apiserver-lb/sessions-f39466dc39e8.lua
+          lua-load /etc/haproxy-apiserver-lb/sessions-ab7c370846df.lua
         defaults
           log global
           mode tcp
@@ -33,7 +33,7 @@ host:
           timeout client 10s
           monitor-uri /healthz
           monitor fail if { nbsrv(apiservers) lt 1 }
-          http-request return status 200 content-type text/plain string "476c991639700e30cf8d99d9e1ebb2e9603f99d295118fcd0d45b9b1f2f90cbf" if { path /hlb-config }
+          http-request return status 200 content-type text/plain string "1cf20e605a5ddddfa15e81752922ce9ab57631bef0588ed8c967fd46131a5f44" if { path /hlb-config }
           http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
         frontend api
           bind 127.0.0.1:16443
@@ -42,6 +42,7 @@ host:
           balance leastconn
           option httpchk
           http-check send meth GET uri /readyz
+          http-check expect error-status L7RSP ! string [-]shutdown
           http-check expect status 200
           default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check check-ssl verify none
           server cp1 192.0.2.11:6443

@@ -5,12 +5,17 @@ host:
   - { ask: { kind: http }, fact: { status: 0 } }
   - { ask: { kind: file }, fact: { exists: false, parentMissing: true } }
 changes:
-  - { kind: make-directory, path: /etc/haproxy-apiserver-lb, parents: true }
-  - { kind: write-file, path: /etc/haproxy-apiserver-lb/servers.state, mode: "0644", quiet: true, content: "1\n" }
+  - kind: make-directory
+    path: /etc/haproxy-apiserver-lb
+    parents: true
   - kind: write-file
-    path: /etc/haproxy-apiserver-lb/sessions-f39466dc39e8.lua
+    path: /etc/haproxy-apiserver-lb/servers.state
+    content: |
+      1
     mode: "0644"
     quiet: true
+  - kind: write-file
+    path: /etc/haproxy-apiserver-lb/sessions-ab7c370846df.lua
     content: |
       -- Written by hlb: ends the sessions of a server that stays down while another one is up.
       local down = {}
@@ -18,13 +23,14 @@ changes:
         while true do
           core.msleep(500)
           local servers = core.backends["apiservers"].servers
-          local status, is_any_up = {}, false
+          local stats, is_any_up = {}, false
           for name, server in pairs(servers) do
-            status[name] = server:get_stats()["status"]
-            if string.find(status[name], "^UP") then is_any_up = true end
+            stats[name] = server:get_stats()
+            if string.find(stats[name].status, "^UP") then is_any_up = true end
           end
           for name, server in pairs(servers) do
-            if is_any_up and string.find(status[name], "^DOWN") then
+            local is_shutting_down = string.find(stats[name].check_status or "", "L7RSP")
+            if is_any_up and string.find(stats[name].status, "^DOWN") and not is_shutting_down then
               down[name] = (down[name] or 0) + 1
               if down[name] == 10 then server:shut_sess() end
             else
@@ -33,9 +39,10 @@ changes:
           end
         end
       end)
+    mode: "0644"
+    quiet: true
   - kind: write-file
     path: /etc/haproxy-apiserver-lb/haproxy.cfg
-    mode: "0644"
     content: |
       # Written by hlb. Changes by hand are seen as a difference and replaced.
       global
@@ -45,7 +52,7 @@ changes:
         hard-stop-after 10m
         stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
         server-state-file /etc/haproxy-apiserver-lb/servers.state
-        lua-load /etc/haproxy-apiserver-lb/sessions-f39466dc39e8.lua
+        lua-load /etc/haproxy-apiserver-lb/sessions-ab7c370846df.lua
       defaults
         log global
         mode tcp
@@ -62,7 +69,7 @@ changes:
         timeout client 10s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "bfbeab1428d1bf1db47f80ca874c2d17030097cea0c526a99a01a151336fd3cf" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "86c8345413c8b3b45a144b8f5a72455368125943133efe1cd937a80bb787fed0" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
@@ -72,6 +79,8 @@ changes:
         balance leastconn
         option httpchk
         http-check send meth GET uri /readyz
+        http-check expect error-status L7RSP ! string [-]shutdown
         http-check expect status 200
         default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check check-ssl verify none
         server cp1 192.0.2.11:6443
+    mode: "0644"

@@ -2,7 +2,13 @@ params: { config: /etc/kubernetes/kubeadm-config.yaml, advertise_address: 192.0.
 host:
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
 changes:
-  - { kind: run, argv: [kubeadm, init, --config, /etc/kubernetes/kubeadm-config.yaml, --upload-certs, --skip-phases=addon/kube-proxy], detach: true, timeoutMs: 600000 }
+  - { kind: make-directory, path: /var/lib/kubelet, parents: true, quiet: true }
+  - { kind: write-file, path: /var/lib/kubelet/hlb-kubeadm-unfinished, mode: "0644", content: "init\n", quiet: true }
+  - kind: run
+    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--upload-certs' '--skip-phases=addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
+    detach: true
+    timeoutMs: 600000
+    summary: kubeadm init --config /etc/kubernetes/kubeadm-config.yaml
   - kind: wait-until
     until: { kind: successive, times: 2, of: { kind: http, url: "https://192.0.2.11:6443/readyz", statuses: [200], verifyTls: true, caFile: /etc/kubernetes/pki/ca.crt, serverName: kubernetes, timeoutMs: 3000 } }
     timeoutMs: 120000

@@ -13,6 +13,8 @@ params:
 host:
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
 changes:
+  - { kind: make-directory, path: /var/lib/kubelet, parents: true, quiet: true }
+  - { kind: write-file, path: /var/lib/kubelet/hlb-kubeadm-unfinished, mode: "0644", content: "join\n", quiet: true }
   - { kind: make-directory, path: /etc/kubernetes, parents: true }
   - kind: write-file
     path: /etc/kubernetes/.hlb-join.yaml
@@ -42,7 +44,7 @@ changes:
           advertiseAddress: fd00::12
           bindPort: 6443
   - kind: run
-    shell: "'kubeadm' 'join' '--config' '/etc/kubernetes/.hlb-join.yaml'; code=$?; rm -f /etc/kubernetes/.hlb-join.yaml; exit $code"
+    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'join' '--config' '/etc/kubernetes/.hlb-join.yaml' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished; code=$?; rm -f /etc/kubernetes/.hlb-join.yaml; exit $code"
     detach: true
     timeoutMs: 600000
     summary: kubeadm join [fd00::10]:6443 as a control plane

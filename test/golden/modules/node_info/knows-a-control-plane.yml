@@ -2,9 +2,11 @@ why: "asking changes nothing"
 rounds: 2
 params:
   cluster: { endpoint: "127.0.0.1:16443" }
-  node: { node_address: "192.0.2.11", is_control_plane: true }
+  node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_control_plane: true }
   gather: [certificates, versions]
 host:
+  - { ask: { kind: file, path: /etc/kubernetes/kubelet.env }, fact: { exists: false } }
+  - { ask: { kind: command, about: reboot }, fact: { stdout: "required\n" } }
   - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1700000000\n" } }
   - { ask: { kind: command, argv: [kubeadm, certs, check-expiration, "-o", json] }, fact: { stdout: "{\"certificates\": [{\"name\": \"apiserver\", \"expirationDate\": \"2024-09-09T22:13:20Z\"}, {\"name\": \"etcd-server\", \"missing\": true}], \"certificateAuthorities\": [{\"name\": \"ca\", \"expirationDate\": \"2033-11-11T22:13:20Z\"}]}" } }
   - { ask: { kind: containers }, fact: { containers: [{ name: kube-apiserver, createdAt: 1700000005000 }] } }

@@ -1,9 +1,10 @@
 why: "asking changes nothing"
 params:
   cluster: { endpoint: "127.0.0.1:16443" }
-  node: { node_address: "192.0.2.11", is_control_plane: true }
+  node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_control_plane: true }
   gather: [certificates, versions]
 host:
+  - { ask: { kind: command, about: reboot }, fact: { stdout: "not-required\n" } }
   - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1699999900\n" } }
   - { ask: { kind: file }, fact: { exists: false } }
   - { ask: { kind: hostname }, fact: { current: "CP1" } }

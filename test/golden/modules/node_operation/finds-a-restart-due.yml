@@ -10,5 +10,3 @@ host:
 result:
   due: true
   components: [kube-apiserver]
-  restarts:
-    - { component: kube-apiserver, if_older_than: [/etc/kubernetes/pki/apiserver.crt] }

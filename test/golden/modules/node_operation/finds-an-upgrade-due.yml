@@ -14,4 +14,3 @@ result:
   command: apply
   cluster_version: v1.33.4
   kubelet_version: v1.33.4
-  changes_minor_version: true

@@ -1,7 +1,6 @@
 params:
-  plugin: bridge
+  cluster: { control_planes: [], workers: [], endpoint: "127.0.0.1:16443", inventory_dir: /inventory, pod_subnet: 10.99.0.0/16, service_subnet: 10.96.0.0/16 }
   cluster_exists: true
-  pod_subnet: 10.99.0.0/16
   hosts: [{ node_name: w1, joined: false, node_ips: "", addresses: [192.0.2.21], networks: [192.0.2.0/24], cni_files: [] }]
 host:
   - { ask: { kind: command }, fact: { code: 1, stderr: connection refused } }

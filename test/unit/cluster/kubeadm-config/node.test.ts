@@ -73,13 +73,15 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
 
   it('saves the manifest and the certificate before it replaces them, and writes the record last', async () => {
     const { changes, disrupts } = await on({ wanted: 'flagAndName' }, { state: 'applied', part: 'kube-apiserver' });
-    expect(stepsOf(changes[0]?.['do']).slice(0, 7)).toEqual([
+    expect(stepsOf(changes[0]?.['do']).slice(0, 9)).toEqual([
       'save the configuration of kube-apiserver',
-      'rename',
+      'stop kube-apiserver',
       'wait until kube-apiserver has stopped',
+      'remove the ended containers of kube-apiserver',
       'remove /etc/kubernetes/pki/apiserver.crt',
       'remove /etc/kubernetes/pki/apiserver.key',
       'create certificates with the new names',
+      'wait until kubelet has removed the old pod of kube-apiserver',
       'write-file /etc/kubernetes/manifests/kube-apiserver.yaml',
     ]);
     expect(changes[0]?.['do']).toContainEqual(
@@ -87,6 +89,20 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
     );
     expect(stepsOf(changes).at(-1)).toBe('write-file /etc/kubernetes/hlb/applied/kube-apiserver.json');
     expect(disrupts).toEqual(['api_server']);
+  });
+
+  it('restarts etcd only while its API server is stopped, also in a rollback', async () => {
+    const { changes } = await on({ wanted: 'tuned' }, { state: 'applied', part: 'etcd' });
+    for (const steps of [stepsOf(changes[0]?.['do']), stepsOf(changes[0]?.['undo'])]) {
+      expect(steps.filter((step) => /^(stop|start) |has stopped|^wait until etcd runs/.test(step))).toEqual([
+        'stop kube-apiserver',
+        'wait until kube-apiserver has stopped',
+        'stop etcd',
+        'wait until etcd has stopped',
+        ...steps.filter((step) => step.startsWith('wait until etcd runs')),
+        'start kube-apiserver',
+      ]);
+    }
   });
 
   it.each([

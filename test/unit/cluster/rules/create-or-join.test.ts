@@ -3,6 +3,8 @@ import { type MemberState, membershipOf } from '../../../../src/cluster/rules/cr
 
 const fresh: MemberState = {
   belongs: false,
+  joined: false,
+  unfinished: '',
   api_ready: false,
   problem: 'it runs no API server',
   ca: [],
@@ -64,5 +66,33 @@ describe('whether a cluster is created or joined', () => {
     });
     const both = { ...living(), ca: ['a', 'b'] };
     expect(among({ cp1: both, cp2: living('a'), cp3: living('b') })).toMatchObject({ kind: 'existing' });
+  });
+});
+
+describe('a host on which kubeadm has not finished', () => {
+  const begun: MemberState = { ...living(), unfinished: 'init' };
+
+  it('completes its init, although it is not the first control plane or its API server is down', () => {
+    expect(among({ cp1: fresh, cp2: begun, cp3: fresh })).toEqual({ kind: 'new', contact: 'cp2' });
+    expect(among({ cp1: { ...dead(), unfinished: 'init' }, cp2: fresh, cp3: fresh }).kind).toBe('new');
+  });
+
+  it('is left alone if another node has joined its cluster, or may have one', () => {
+    expect(among({ cp1: begun, cp2: fresh, cp3: fresh, w1: { ...dead(), joined: true } })).toMatchObject({
+      message: expect.stringContaining('w1 joined its cluster, which may be in use'),
+    });
+    expect(among({ cp1: begun, cp2: fresh }).kind).toBe('refused');
+  });
+
+  it('joins the cluster of the others if its init has left nothing', () => {
+    expect(among({ cp1: { ...fresh, unfinished: 'init' }, cp2: living(), cp3: fresh })).toMatchObject({
+      contact: 'cp2',
+    });
+  });
+
+  it('is not the control plane through which others join', () => {
+    expect(among({ cp1: { ...living(), unfinished: 'join' }, cp2: living(), cp3: fresh })).toMatchObject({
+      ready: ['cp2'],
+    });
   });
 });

@@ -17,9 +17,16 @@ describe('the first play of a playbook that joins hosts', () => {
     expect(await decided(fresh, {}, groups)).toBe('API servers need an IP address, not a name: cp2.example');
   });
 
-  it('refuses new hosts with other names than the inventory says', async () => {
-    expect(await decided((name) => fresh(name === 'w1' ? 'debian' : name))).toMatch(/after them: w1: debian$/);
-    expect(await decided(() => healthy('cp1'))).toBe('existing');
+  it('accepts new hosts with other host names than their Nodes will have', async () => {
+    expect(await decided(() => fresh('debian'))).toBe('new');
+  });
+
+  it.each([
+    [healthy, 'other', /^w1: its Node has the name "w1", and "node_name" is "other"/],
+    [fresh, 'w_1', /^w1: expected lower-case letters.* found "w_1"$/],
+    [fresh, 'cp2', /^cp2, w1: these hosts would share the Node "cp2"$/],
+  ])('refuses a name that the Node cannot have (%#)', async (state, name, text) => {
+    expect(await decided(state, {}, `named: {hosts: {w1: {node_name: ${name}}}}`)).toMatch(text);
   });
 
   it('refuses to create a cluster whose first ranges are of another family than its addresses', async () => {
@@ -39,6 +46,12 @@ describe('the first play of a playbook that joins hosts', () => {
       new RegExp(`^The cluster runs with other settings.*${name}`),
     );
     expect(await decided(fresh, { [name]: value })).toBe('new');
+  });
+
+  it('refuses to join while the endpoint moves', async () => {
+    expect(await decided((name) => ({ ...healthy(name), moving: true }))).toMatch(
+      /^The move of the endpoint has not ended/,
+    );
   });
 
   it('accepts workers that are older than the control planes', async () => {

@@ -81,12 +81,6 @@ describe('what is broken', () => {
     ]);
   });
 
-  it('names an endpoint that no migration can change', async () => {
-    const vars = { lb_placement: 'kube_vip', vip_address: '192.0.2.100' };
-    const reason = 'it reaches the cluster at 127.0.0.1:16443, and the inventory says 192.0.2.100:6443';
-    expect(await found({ vars })).toEqual(hosts.map((name) => starting(`broken ${name} -: ${reason}`)));
-  });
-
   it.each([
     [
       'a restart',
@@ -173,11 +167,23 @@ describe('what is due', () => {
   });
 
   it.each([
-    [{ endpoint: '127.0.0.1:17443' }, 'at 127.0.0.1:17443, and the inventory says 127.0.0.1:16443 (lb_port)'],
-    [{ balancer: 'service' }, 'as service, and the inventory says static_pod (lb_placement)'],
-  ])('migrates a balancer with %o, and does not compare it', async (w1, text) => {
-    expect(await found({ states: { w1 } })).toEqual([`due w1 migrate-balancers.yml: its balancer runs ${text}`]);
+    [
+      { endpoint: '192.0.2.11:6443', balancer: '' },
+      'move-endpoint.yml: it reaches the API at 192.0.2.11:6443, and the inventory says 127.0.0.1:16443',
+    ],
+    [{ moving: true }, 'move-endpoint.yml: the move to 127.0.0.1:16443 has not ended'],
+    [
+      { balancer: 'service' },
+      'migrate-balancers.yml: its balancer runs as service, and the inventory says static_pod (lb_placement)',
+    ],
+  ])('moves a node with %o, and does not compare its balancer', async (w1, text) => {
+    expect(await found({ states: { w1 } })).toEqual([`due w1 ${text}`]);
     expect((await judged({ states: { w1 } })).working['w1']).toMatchObject({ compare_balancer: false });
+  });
+
+  it('moves the endpoint to kube-vip, and does not miss kube-vip until then', async () => {
+    const vars = { lb_placement: 'kube_vip', vip_address: '192.0.2.100' };
+    expect(await found({ vars })).toEqual(hosts.map((name) => starting(`due ${name} move-endpoint.yml`)));
   });
 
   it('returns to service what a run has left out of it', async () => {
@@ -280,10 +286,6 @@ describe('hlb plan and the playbook of an operation', () => {
       value: {
         due: true,
         components: ['kube-apiserver'],
-        restarts: [
-          { component: 'etcd', if_older_than: ['/etcd.crt'] },
-          { component: 'kube-apiserver', if_older_than: ['/apiserver.crt'] },
-        ],
       },
     });
   });
@@ -294,7 +296,6 @@ describe('hlb plan and the playbook of an operation', () => {
       value: {
         due: true,
         components: ['etcd', 'kube-apiserver'],
-        restarts: [{ if_older_than: [] }, { if_older_than: [] }],
       },
     });
   });
@@ -303,10 +304,10 @@ describe('hlb plan and the playbook of an operation', () => {
     const old = { versions: versions('v1.33.4', 'v1.33.4') };
     const running = nodes({ cp1: { version: 'v1.33.4' } });
     expect(await decided('upgrade', 'cp1', old, { version: answered('v1.33.4'), nodes: running })).toMatchObject({
-      value: { command: 'apply', changes_minor_version: true },
+      value: { command: 'apply' },
     });
     expect(await decided('upgrade', 'cp1', old)).toMatchObject({
-      value: { command: 'node', changes_minor_version: false },
+      value: { command: 'node' },
     });
   });
 
@@ -319,5 +320,30 @@ describe('hlb plan and the playbook of an operation', () => {
     expect(await decided('restart', 'cp1', { components: components({ manifest: 'absent' }) })).toMatchObject({
       ok: false,
     });
+  });
+});
+
+describe('a node that is not what the inventory says', () => {
+  it.each([
+    ['w1', 'add-worker.yml'],
+    ['cp2', 'add-control-plane.yml'],
+  ])('has one finding if its join has not finished: %s', async (host, playbook) => {
+    expect(await found({ states: { [host]: { joined: false, unfinished: 'join' } } })).toEqual([
+      starting(`due ${host} ${playbook}: "kubeadm join" has begun`),
+    ]);
+  });
+
+  it('is broken if the inventory states another name', async () => {
+    expect(await found({ groups: 'named: {hosts: {w1: {node_name: other}}}' })).toEqual([
+      starting('broken w1 -: its Node has the name "w1"'),
+    ]);
+  });
+
+  it('has drifted if its Node has another address than node_address, but not if only SSH uses another', async () => {
+    const moved = { nodes: nodes({ w1: { addresses: ['10.0.2.15'] } }) };
+    expect(await found({ api: moved })).toEqual([]);
+    expect(await found({ api: moved, groups: 'named: {hosts: {w1: {node_address: 192.0.2.11}}}' })).toEqual([
+      starting('drift w1 -: its Node has the address 10.0.2.15, and the inventory says 192.0.2.11'),
+    ]);
   });
 });

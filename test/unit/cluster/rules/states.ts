@@ -28,6 +28,7 @@ ${groups}
 export const fresh = (name: string): NodeState => ({
   belongs: false,
   joined: false,
+  unfinished: '',
   control_plane: false,
   api_ready: false,
   problem: 'it runs no API server',
@@ -40,6 +41,7 @@ export const fresh = (name: string): NodeState => ({
   cgroup_driver: '',
   balancer: '',
   kube_vip: false,
+  moving: false,
   kubelet_healthy: false,
   reboot_required: false,
   clock_offset: 0,
@@ -116,7 +118,15 @@ export function etcd(numbers: readonly number[], down: readonly number[] = []): 
 
 /** The Nodes of all hosts; null deletes one. */
 export function nodes(changes: Readonly<Record<string, Partial<KubeNode> | null>> = {}): ClusterState['nodes'] {
-  const usual: KubeNode = { ready: true, version, cordoned_by_hlb: false, labels: {}, annotations: {}, taints: [] };
+  const usual: KubeNode = {
+    ready: true,
+    version,
+    addresses: [],
+    cordoned_by_hlb: false,
+    labels: {},
+    annotations: {},
+    taints: [],
+  };
   const taints = [{ key: 'node-role.kubernetes.io/control-plane', value: '', effect: 'NoSchedule' }];
   const of = (name: string): KubeNode => ({ ...usual, ...(name.startsWith('cp') ? { taints } : {}), ...changes[name] });
   const kept = hosts.filter((name) => changes[name] !== null);

@@ -1,0 +1,364 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Moves the nodes of a running cluster to the endpoint of the inventory: another "lb_placement", "lb_port", "vip_address",
+# "vip_name" or "control_plane_endpoint". The cluster may have had no endpoint, or one that hlb does not manage.
+#
+#   hlb play move-endpoint.yml -i inventory
+#   hlb play move-endpoint.yml -i inventory -e keep_old_endpoint=true      leaves out step 5
+#
+# 1. Every API server gets the new name into its certificate, and loads it without a restart.
+# 2. The new endpoint starts beside the old one, and every node must reach the API through it.
+# 3. The nodes switch in batches. kubelet restarts, and its containers keep running.
+# 4. kube-proxy, kubeadm's ConfigMaps and the network plugin switch.
+# 5. When nothing uses the old endpoint, hlb removes what it had installed for it. What others have installed stays.
+#
+# Hosts that have not joined are left alone. After an interrupted run, run it again, or set the old values and run it.
+
+- name: Check that the endpoint can move
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Leave out the hosts of "allow_unknown"
+      meta: end_host
+      when: hlb_node.skipped
+
+    - name: Read the state of the host
+      import_role:
+        name: membership
+        tasks_from: node
+
+    - name: Mark the hosts that take part
+      group_by:
+        key: moving
+      changed_when: false
+      when: membership_node.joined or (hlb_node.runs_balancer and not hlb_node.is_node)
+
+    - name: Check that the cluster exists
+      assert:
+        that: groups['moving'] | default([]) | intersect(groups['control_plane']) | length > 0
+        fail_msg: No control plane of this run belongs to a cluster. Run without --limit, or create the cluster with bootstrap.yml
+        quiet: true
+      run_once: true
+
+    - name: Compare the host with the inventory
+      node_endpoint:
+        state: "{{ membership_node }}"
+        announced: "{{ ansible_play_hosts | map('extract', hostvars, ['membership_node', 'kube_vip']) is any }}"
+      register: move
+      when: "'moving' in group_names"
+
+    - name: Check that an old endpoint that stays keeps its name in the certificates
+      assert:
+        that: move.unlisted_names | length == 0
+        fail_msg: >-
+          With "keep_old_endpoint", clients go on using {{ move.unlisted_names | join(', ') }}, which configure.yml would take out of the certificates.
+          Add it to "kubeadm_config.apiServer.certSANs"
+        quiet: true
+      when: keep_old_endpoint | default(false) | bool and 'moving' in group_names
+
+    - name: Record the old endpoints, and a control plane for requests to the cluster
+      set_fact:
+        move_former: "{{ groups['moving'] | map('extract', hostvars, ['move', 'former']) | flatten | unique }}"
+        move_contact: "{{ groups['control_plane'] | select('in', groups['moving']) | first }}"
+      run_once: true
+
+    - name: Check that the move reaches every Node
+      cluster_endpoint:
+        state: compared
+        nodes: "{{ groups['moving'] | map('extract', hostvars, ['hlb_node', 'node_name']) | list }}"
+        former: "{{ move_former }}"
+        node: "{{ hostvars[move_contact].hlb_node }}"
+      delegate_to: "{{ move_contact }}"
+      run_once: true
+      register: move_cluster
+
+    - name: Check that the certificate of the API server can get the new name
+      apiserver_names: {}
+      check_mode: true
+      changed_when: false
+      when: hlb_node.is_control_plane and membership_node.joined
+
+    - name: Check that the network plugin can get the new endpoint
+      pod_network:
+        cluster_exists: true
+        overwrite_edits: "{{ overwrite_edits | default(false) }}"
+      when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0 and inventory_hostname == move_contact
+
+- name: Fetch the images of the new endpoint
+  hosts: moving
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Send every host what it lacks of the offline folder
+      import_role:
+        name: offline
+        tasks_from: maintenance
+
+    - name: Pull and test the image of the balancer
+      import_role:
+        name: balancer
+        tasks_from: image
+      when: move.installs_balancer and hlb_cluster.lb_placement == 'static_pod'
+
+    - name: Pull the image of kube-vip
+      container_image:
+        names: "{{ hlb_cluster.kube_vip_image }}"
+      when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not membership_node.kube_vip
+
+- name: Give the API servers the name of the new endpoint
+  hosts: moving:&control_plane
+  gather_facts: false
+  serial: 1
+  max_fail_percentage: 0
+  tasks:
+    - name: Add the name to the certificate
+      apiserver_names: {}
+
+# No node uses it yet, so this needs no guard.
+- name: Start the new endpoint
+  hosts: moving
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Create the directory of hlb
+      file:
+        path: "{{ move.note.path | dirname }}"
+        state: directory
+      when: move.former | length > 0
+
+    - name: Note the endpoints of the move for a later run
+      copy:
+        dest: "{{ move.note.path }}"
+        content: "{{ move.note.content }}"
+        mode: "0644"
+      when: move.former | length > 0
+
+    - name: Read the cluster's CA for hosts that run only a balancer
+      slurp:
+        src: /etc/kubernetes/pki/ca.crt
+      delegate_to: "{{ move_contact }}"
+      run_once: true
+      register: move_ca
+      when: hlb_cluster.lb_placement == 'external'
+
+    - name: Install the balancer
+      import_role:
+        name: balancer
+        tasks_from: install
+      vars:
+        balancer_keep_loaded: true
+        balancer_ca: "{{ move_ca.content | b64decode if hlb_cluster.lb_placement == 'external' else '' }}"
+      when: move.installs_balancer
+
+    - name: Announce the shared address from every control plane
+      import_role:
+        name: kube_vip
+        tasks_from: start
+      when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane
+
+- name: Open the new port in the running balancers
+  hosts: moving
+  gather_facts: false
+  rolling:
+    when: move.opens_port
+    batch: [1, "25%"]
+    guard:
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
+  tasks:
+    - name: Listen on the old and the new port
+      import_role:
+        name: balancer
+        tasks_from: config
+      vars:
+        balancer_keep_loaded: true
+
+- name: Test the new endpoint from every node
+  hosts: "{{ hlb_cluster.patterns.nodes }}:&moving"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Resolve the shared name to the shared address
+      import_role:
+        name: kube_vip
+        tasks_from: name
+
+    - name: Check that the node reaches the API there, with a valid certificate
+      import_role:
+        name: verify
+        tasks_from: endpoint
+      when: not ansible_check_mode
+
+- name: Switch the nodes to the new endpoint
+  hosts: moving
+  gather_facts: false
+  rolling:
+    # In check mode, the new endpoint has not started, so the guard would refuse.
+    when: move.kubeconfigs | length > 0 and not ansible_check_mode
+    batch: [1, "25%"]
+    # api_backends would also count the old endpoint, and this may be its repair.
+    guard:
+      - url:
+          url: "https://{{ hlb_cluster.endpoint }}/readyz"
+          from: "{{ hlb_cluster.patterns.nodes }}:&moving"
+          ca_path: /etc/kubernetes/pki/ca.crt
+          use_proxy: false
+    on_failure: rollback
+  tasks:
+    - name: Set the new endpoint in the kubeconfigs
+      replace:
+        path: "{{ item }}"
+        regexp: '^( *server: ).*$'
+        replace: '\g<1>https://{{ hlb_cluster.endpoint }}'
+      loop: "{{ move.kubeconfigs }}"
+      # They hold private keys.
+      diff: false
+      notify: Restart what reads the kubeconfigs
+  handlers:
+    - name: Restart kubelet
+      listen: Restart what reads the kubeconfigs
+      systemd:
+        name: kubelet
+        state: restarted
+      when: move.restarts_kubelet
+
+    - name: Wait until kubelet is healthy
+      listen: Restart what reads the kubeconfigs
+      uri:
+        url: http://127.0.0.1:10248/healthz
+        use_proxy: false
+      register: kubelet_health
+      until: kubelet_health is success
+      retries: 60
+      delay: 1
+
+    - name: Restart the controller manager and the scheduler, unless they use their own API server
+      listen: Restart what reads the kubeconfigs
+      apiserver_restart:
+        component: "{{ move.restarts }}"
+      disrupts: nothing
+      when: move.restarts | length > 0
+
+- name: Switch kube-proxy, the ConfigMaps and the network plugin
+  hosts: moving:&control_plane
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Set the new endpoint in kubeadm's ConfigMaps, and restart kube-proxy
+      cluster_endpoint:
+        state: applied
+      when: inventory_hostname == move_contact
+
+    - name: Set the new endpoint in the network plugin
+      import_role:
+        name: network
+        tasks_from: endpoint
+      vars:
+        network_contact: "{{ move_contact }}"
+      when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0
+
+- name: Wait until nothing uses the old endpoint
+  hosts: moving
+  gather_facts: false
+  any_errors_fatal: true
+  vars_schema:
+    keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
+  tasks:
+    # kube-vip also announces Services, and a node that was left out may need it when it returns.
+    - name: Decide what to remove
+      set_fact:
+        move_ends: "{{ move_former | length > 0 and not keep_old_endpoint | default(false) | bool and not ansible_check_mode }}"
+        move_ends_kube_vip: "{{ move_has_kube_vip and not move_cluster.load_balancers and not hlb_cluster.skipped_hosts }}"
+      vars:
+        move_has_kube_vip: "{{ groups['moving'] | map('extract', hostvars, ['move', 'old_shared_address']) is any }}"
+      run_once: true
+
+    # An operator, such as Calico's, passes the new endpoint on to its pods within seconds.
+    - name: Look for other copies of the old endpoint in the cluster
+      cluster_endpoint:
+        state: unused
+        former: "{{ move_former }}"
+      register: move_copies
+      until: move_copies is success
+      retries: 6
+      delay: 5
+      when: move_ends and inventory_hostname == move_contact
+
+    - name: Look for connections to the old endpoint
+      endpoint_users:
+        endpoints: "{{ move_former }}"
+        closing: "{{ move.closes_port or move_ends_kube_vip }}"
+      register: move_users
+      until: move_users is success
+      retries: 40
+      delay: 3
+      when: move_ends
+
+- name: Close the old port of the balancers that stay
+  hosts: moving
+  gather_facts: false
+  rolling:
+    when: move_ends and move.keeps_balancer
+    batch: [1, "25%"]
+    guard:
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
+  tasks:
+    - name: Listen only on the new port
+      import_role:
+        name: balancer
+        tasks_from: config
+
+- name: Remove the old endpoint
+  hosts: moving
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Remove the balancer of the node
+      import_role:
+        name: balancer
+        tasks_from: stop
+      vars:
+        balancer_placement: "{{ move.old_balancer }}"
+      when: move_ends
+
+    - name: Remove the files of that balancer
+      import_role:
+        name: balancer
+        tasks_from: clean
+      vars:
+        balancer_leftovers: "{{ move.leftovers }}"
+      when: move_ends and move.leftovers | length > 0
+
+    - name: Remove kube-vip
+      when: move_ends and move_ends_kube_vip and move.old_shared_address != ''
+      block:
+        - name: Stop kube-vip
+          static_pod:
+            name: kube-vip
+            state: absent
+
+        - name: Remove the shared address
+          import_role:
+            name: kube_vip
+            tasks_from: remove_address
+          vars:
+            kube_vip_shared: "{{ move.old_shared_address }}"
+
+    - name: Note that the move has ended
+      file:
+        path: "{{ move.note.path }}"
+        state: absent
+
+    - name: Show the next step
+      debug:
+        msg: >-
+          The nodes use {{ hlb_cluster.endpoint }}. Kubeconfigs outside /etc/kubernetes may still name {{ move_former | join(' or ') }}:
+          "hlb kubeconfig" writes a new one. Then switch off what is left of the old endpoint
+      run_once: true
+      when: move_former | length > 0 and not ansible_check_mode
+
+    - name: Show how to keep the old name
+      debug:
+        msg: >-
+          configure.yml will take {{ move.unlisted_names | join(', ') }} out of the certificates.
+          If a client still needs it, add it to "kubeadm_config.apiServer.certSANs" first
+      when: inventory_hostname == move_contact and move.unlisted_names | length > 0

@@ -1,0 +1,62 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Installs the updates of the system's packages: the control planes one after another, then the workers in batches. It reboots
+# the nodes that then need it, and leaves nodes without updates in service.
+# Kubernetes and packages on hold keep their versions.
+#
+#   hlb play patch-nodes.yml -i inventory
+#   hlb play patch-nodes.yml -i inventory --limit workers
+
+- name: Find the updates of every node
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Update the index and list the updates
+      package_updates:
+        update_cache: true
+      register: updates
+
+- name: Find the nodes to patch
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  check_mode: true
+  roles:
+    - role: survey
+      survey_due: "{{ updates.due | default(true) }}"
+
+- name: Check that nothing would stop the rollout
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: rollout_check
+      rollout_check_machines: maintenance
+      rollout_check_drains: "{{ updates.due }}"
+      rollout_check_stops_etcd: "{{ updates.due }}"
+    - role: packages
+      packages_names: []
+
+- name: Patch the control planes
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  rolling:
+    when: survey_visit
+    batch: 1
+    guard:
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+  roles:
+    - patch
+
+- name: Patch the workers
+  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
+  gather_facts: false
+  rolling:
+    when: survey_visit
+    batch: [1, "{{ hlb_cluster.worker_batch }}"]
+    zone: "{{ survey_zone }}"
+    guard:
+      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
+      - etcd_quorum
+  roles:
+    - patch

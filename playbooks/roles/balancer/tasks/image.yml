@@ -1,0 +1,8 @@
+- name: Pull the image if it is missing
+  container_image:
+    names: "{{ hlb_cluster.lb_image }}"
+
+- name: Test that haproxy of the image starts
+  command:
+    argv: [ctr, --namespace, k8s.io, run, --rm, "{{ hlb_cluster.lb_image }}", hlb-image-test, haproxy, -v]
+  changed_when: false

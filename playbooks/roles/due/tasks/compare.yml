@@ -1,0 +1,49 @@
+# No question reads the answer to another, so they all share their round trips.
+- name: Read the encryption configuration
+  encryption_info:
+    path: "{{ hlb_cluster.encryption_file }}"
+  register: due_encryption
+  when: hlb_cluster.encrypt_secrets and hlb_node.is_control_plane
+
+- name: Read the version and the configuration of containerd
+  containerd:
+    state: compared
+  register: due_containerd
+  when: hlb_node.is_node
+
+- name: Compare the settings of the node
+  kubeadm_config:
+    state: compared
+    effective_kubelet: "{{ due_kubelet.config }}"
+  register: due_settings
+  when: due_contact != '' and hlb_node.is_node
+
+- name: Compare the configuration of the balancer
+  import_role:
+    name: balancer
+    tasks_from: config
+  vars:
+    balancer_state: compared
+    balancer_min_up: "{{ 1 if due_node.joined else 0 }}"
+  when: due_found.working[inventory_hostname].compare_balancer
+
+- name: Find API servers that are drained in the balancer
+  node_service: {}
+  register: due_service
+  when: due_found.working[inventory_hostname].compare_balancer
+
+- name: Report the differences of encryption, containerd and the settings
+  due:
+    findings: "{{ [due_encryption, due_containerd, due_settings] | reject('skipped') | map(attribute='findings') | flatten }}"
+
+- name: Report a balancer that differs from the inventory
+  due:
+    playbook: update-backends.yml
+    reason: its balancer has other API servers than the inventory, or other settings
+  when: balancer_config is not skipped and balancer_config.due
+
+- name: Report API servers that an interrupted run left drained
+  due:
+    playbook: return-to-service.yml
+    reason: its balancer sends nothing to an API server that is ready, see "hlb status"
+  when: balancer_config is not skipped and not balancer_config.due and due_service.drained | default([], true) | intersect(due_found.ready) | length > 0

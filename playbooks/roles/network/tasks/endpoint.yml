@@ -1,0 +1,11 @@
+# Gives a chart that names the endpoint of the API the new one. "network_contact" is a control plane whose API server is ready.
+- name: Compare the network plugin with the inventory
+  pod_network:
+    cluster_exists: true
+    overwrite_edits: "{{ overwrite_edits }}"
+  delegate_to: "{{ network_contact }}"
+  run_once: true
+  register: network_choice
+
+- name: Update the network plugin
+  import_tasks: plugin.yml

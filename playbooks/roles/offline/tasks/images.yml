@@ -1,0 +1,7 @@
+# Needs files.yml, and a containerd that runs.
+- name: Import the images of the offline folder
+  offline_images:
+    folder: "{{ hlb_cluster.offline_folder }}"
+    selection: "{{ preflight_machine.offline }}"
+  diff: false
+  when: hlb_cluster.offline_folder | length > 0

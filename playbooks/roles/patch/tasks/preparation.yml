@@ -1,0 +1,3 @@
+- name: Download the updates
+  package_updates:
+    state: downloaded

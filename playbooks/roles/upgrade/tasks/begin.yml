@@ -1,0 +1,39 @@
+# A registry may list an image and still not deliver it.
+- name: Pull the images of all steps before anything else changes
+  container_image:
+    names: "{{ upgrade_known_images }}"
+  register: upgrade_pulled_early
+  until: upgrade_pulled_early is success
+  retries: 5
+  delay: 5
+  when: survey_visit and upgrade_known_images | length > 0
+
+# kubeadm upgrades from what the cluster stores and from the patches, and so would erase imported hand edits. Nothing restarts.
+- name: Write the patches of an adopted node
+  kubeadm_config:
+    state: applied
+    part: files
+    overwrite_edits: "{{ overwrite_edits | default(false) }}"
+  diff: false
+  when: upgrade_settings.offered is defined
+
+- name: Store the settings of an adopted cluster
+  cluster_config:
+    state: applied
+    overwrite_edits: "{{ overwrite_edits | default(false) }}"
+    node: "{{ hostvars[maintenance_contact].hlb_node }}"
+  delegate_to: "{{ maintenance_contact }}"
+  run_once: true
+  when: upgrade_stored.offered is defined
+
+- name: Begin the first of several steps
+  run_once: true
+  when: upgrade_route.steps | length > 1
+  block:
+    - name: Upgrade to {{ upgrade_route.steps[0] }} first, and then run the playbook again
+      upgrade_step:
+        version: "{{ upgrade_route.steps[0] }}"
+
+    - name: Record that pods will have moved before the next check
+      set_fact:
+        upgrade_has_stepped: true

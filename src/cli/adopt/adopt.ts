@@ -1,0 +1,136 @@
+import { basename, join, resolve } from 'node:path';
+import { reasonsAgainst } from '../../cluster/adoption/recognize.ts';
+import { settings } from '../../cluster/settings.ts';
+import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { painter } from '../../core/paint.ts';
+import { createRedactor } from '../../core/redact.ts';
+import { err, ok, type Result } from '../../core/result.ts';
+import { type JsonObject, toJson } from '../../core/value.ts';
+import { loadInventory } from '../../inventory/load.ts';
+import { shellQuote } from '../../python/shell-quote.ts';
+import { localFiles } from '../../system/files.ts';
+import { runProgram } from '../../system/run-program.ts';
+import type { System } from '../../system/system.ts';
+import { written } from '../../vars/written.ts';
+import { writeDiagnostics } from '../diagnostics.ts';
+import { findDue } from '../due/find.ts';
+import { dueText } from '../due/text.ts';
+import { readExtraVars } from '../input/extra-vars.ts';
+import { problem } from '../problem.ts';
+import { type Nodes, withNodes } from './find-nodes.ts';
+import { healthOf } from './health.ts';
+import { importCluster } from './import.ts';
+import { type Hints, loginIn, loginNames, loginOfOptions, loginsIn } from './logins.ts';
+import type { AdoptOptions } from './options.ts';
+import { inventoryFile, occupied, pageFile, type Written, writeFiles, writeProject } from './project.ts';
+import type { Around } from './reach.ts';
+import { clusterReport, importReport, type Section, unreachedReport } from './report.ts';
+import { reportLines, reportPage } from './report-text.ts';
+
+/** Runs `hlb adopt`, which reads a running cluster, reports on it, and writes a project. It changes no host. */
+export async function adopt(contact: string, folder: string, options: AdoptOptions, system: System): Promise<number> {
+  const around = { options, system, redactor: createRedactor() };
+  const taken = occupied(folder);
+  if (taken !== undefined) return refuse([taken], around);
+  const hints = await hintsOf(contact, options);
+  if (!hints.ok) return refuse(hints.error, around);
+  return withNodes(hints.value, around, (nodes) => adoptNodes(nodes, folder, around));
+}
+
+function refuse(diagnostics: readonly Diagnostic[], { options, system, redactor }: Around): number {
+  const color = options.color && system.err.color;
+  writeDiagnostics(diagnostics, { output: system.err, format: options.format, color, redactor });
+  return exitCodes.badInput;
+}
+
+async function hintsOf(contact: string, options: AdoptOptions): Promise<Result<Hints, readonly Diagnostic[]>> {
+  const wrong = (expected: string, found: string, example: string) =>
+    err([problem('cli/login', `Expected ${expected}, found "${found}"`, `Such as ${example}`)]);
+  const login = loginIn(contact);
+  if (login === undefined) return wrong('a control plane as [user@]host[:port]', contact, 'hlb adopt admin@192.0.2.11');
+  const given = new Map<string, JsonObject>();
+  for (const text of options.node ?? []) {
+    const [, name = '', rest = ''] = /^([^=]+)=(.*)$/.exec(text) ?? [];
+    const own = loginIn(rest);
+    if (own === undefined) return wrong('--node as NAME=[user@]host[:port]', text, '--node w1=admin@192.0.2.21');
+    given.set(name, own);
+  }
+  const sources = options.from === undefined ? [] : [options.from];
+  const { inventory, diagnostics } = await loadInventory({ sources, playbookDirs: [], runProgram });
+  if (hasErrors(diagnostics)) return err(diagnostics);
+  const known = loginsIn(inventory);
+  const { ansible_host: host, ...stated } = login;
+  const ofInventory = typeof host === 'string' ? known.get(host) : undefined;
+  return ok({ contact: { ...login, ...ofInventory, ...loginOfOptions(options), ...stated }, given, known });
+}
+
+function extraOf({ extraVars = [] }: AdoptOptions): JsonObject {
+  const kept = [...readExtraVars(extraVars, localFiles.readFile).variables].filter(
+    ([name]) => settings.has(name) || loginNames.includes(name),
+  );
+  return Object.fromEntries(kept.map(([name, { term }]) => [name, toJson(written(term))]));
+}
+
+function printer({ options, system: { out }, redactor }: Around) {
+  const paint = painter(options.color && out.color, { ...out, redact: redactor.text });
+  return { paint, print: (lines: readonly string[]): void => out.write(`${redactor.text(lines.join('\n'))}\n`) };
+}
+
+async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise<number> {
+  const { found, hosts, unreached, signal } = nodes;
+  const { system, redactor } = around;
+  const { paint, print } = printer(around);
+  const now = (): number => system.clock.now() / 1000;
+  const against = reasonsAgainst(found);
+  const result = against.length === 0 ? await importCluster(found, hosts) : undefined;
+  const imported = result?.ok === true ? result.value : undefined;
+  const extra = extraOf(around.options);
+  const health = await healthOf(found, { imported: imported?.draft, extra }, hosts, now);
+  if (signal.aborted) return exitCodes.interrupted;
+
+  const reasons = result?.ok === false ? [`hlb cannot compare the cluster with a project. ${result.error}`] : against;
+  const refusal: Section = {
+    title: 'hlb does not change this cluster',
+    items: reasons.map((text) => ({ tone: 'bad', text })),
+  };
+  const sections = [
+    ...clusterReport(found, health, imported, now()),
+    ...unreachedReport(unreached, imported !== undefined),
+    imported === undefined ? refusal : importReport(found, imported),
+  ];
+  print(reportLines(sections, paint));
+  const clusterName = found.stored.clusterName === 'kubernetes' ? basename(resolve(folder)) : found.stored.clusterName;
+  const day = new Date(system.clock.now()).toISOString().slice(0, 10);
+  const page = redactor.text(reportPage(`The cluster ${clusterName}`, day, sections));
+  if (imported === undefined) {
+    const failed = writeFiles(folder, [{ path: pageFile, content: page }]);
+    if (failed !== undefined) return refuse([failed], around);
+    print([`Wrote ${join(folder, pageFile)}, and no project. No host was changed.`]);
+    return exitCodes.refused;
+  }
+  const names = unreached.map(({ name }) => name);
+  const project = { ...imported, clusterName, logins: nodes.logins, unreached: names, extra };
+  const files = await writeProject(folder, { ...project, page }, around);
+  if (!files.ok) return refuse([files.error], around);
+  const { paths, newPassword } = files.value;
+  print([
+    `Wrote ${paths.join(', ')}${folder === '.' ? '' : ` in ${folder}`}. No host was changed.`,
+    ...(newPassword === undefined
+      ? []
+      : [`${newPassword} opens the secrets of the project. git ignores it, so keep a copy.`]),
+  ]);
+  return unreached.length > 0 ? exitCodes.unreachable : showPlan(nodes, folder, files.value, around);
+}
+
+/** Reads the project back from its files, and lets the rules of `hlb plan` judge it. */
+async function showPlan({ passwords }: Nodes, folder: string, files: Written, around: Around): Promise<number> {
+  const { paint, print } = printer(around);
+  const password = files.newPassword === undefined ? {} : { vaultPasswordFile: [join(folder, files.newPassword)] };
+  const options = { ...around.options, ...password, inventory: [join(folder, inventoryFile)] };
+  const due = await findDue('due.yml', options, around.system, passwords);
+  if (typeof due === 'number') return due;
+  const into = folder === '.' ? '' : `, after "cd ${shellQuote(folder)}"`;
+  print(['', paint('bold', `What "hlb plan" says${into}`), ...dueText(due.work, '', paint).map(due.redactor.text)]);
+  return exitCodes.ok;
+}

@@ -1,0 +1,39 @@
+import type { Failure } from '../../core/failure.ts';
+import { err, ok, type Result } from '../../core/result.ts';
+import type { Shell } from '../../engine/connection/shell.ts';
+import { observeStage } from '../../engine/task/observe.ts';
+import type { Observation } from '../../host/observation.ts';
+import { withoutProxy } from '../../host/proxy.ts';
+import type { Module, Seen } from '../../module/define.ts';
+import { plan } from '../../module/plan.ts';
+import { seenIn } from '../../module/seen.ts';
+
+/** Questions to a host, and what their answers mean. `observe` is called again while it names new ones. */
+export interface Questions<T> {
+  readonly observe: (seen: Seen) => readonly Observation[];
+  readonly read: (seen: Seen) => T;
+}
+
+export type NoAnswer = Pick<Failure, 'message' | 'help'> & { readonly reason?: Failure['reason'] };
+
+/** "hlb adopt" sends a host nothing but observations, so it cannot change one. */
+export async function ask<T>(shell: Shell, { observe, read }: Questions<T>): Promise<Result<T, NoAnswer>> {
+  const observed = await observeStage({ observe, plan: () => plan([]) }, new Map(), shell, withoutProxy);
+  if (!observed.ok) return observed;
+  const { facts, problem } = observed.value;
+  return problem === undefined ? ok(read(seenIn(facts))) : err(problem);
+}
+
+function noInputs(): never {
+  throw new Error('A module asked for a file of the controller before there is a project');
+}
+
+/** The questions of a module that only reads, with its result. */
+export function questionsOf(module: Module, given: object, host: string, now: number): Questions<unknown> {
+  const params = module.params.parse(given);
+  const context = { host, check: true, diff: false, verbosity: 0, now };
+  return {
+    observe: (seen) => module.observe(params, seen, noInputs, context),
+    read: (seen) => module.result(params, seen, plan([]), [], noInputs, context),
+  };
+}

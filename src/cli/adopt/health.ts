@@ -1,0 +1,153 @@
+import { firstDraft, type Draft, modelsOf, withEntries } from '../../cluster/adoption/draft.ts';
+import type { FoundCluster } from '../../cluster/adoption/found.ts';
+import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
+import { MachineState } from '../../cluster/machine/state.ts';
+import type { ApiServer } from '../../cluster/model.ts';
+import { findingTexts, judgeMachines } from '../../cluster/rules/machine/judge.ts';
+import { judgeRollout } from '../../cluster/rules/rollout.ts';
+import { type Answer, type Certificates, ClusterState, NodeState, unanswered } from '../../cluster/state.ts';
+import { releases, versionIn } from '../../cluster/versions.ts';
+import type { JsonObject } from '../../core/value.ts';
+import {
+  type Endpoint,
+  endpointIn,
+  endpointQuery,
+  routesQuery,
+  serversThrough,
+  usedEndpoint,
+  waysOf,
+} from '../../ha/used-endpoint.ts';
+import clusterInfo from '../../modules/kubernetes/cluster_info.ts';
+import machineInfo from '../../modules/kubernetes/machine_info.ts';
+import nodeInfo from '../../modules/kubernetes/node_info.ts';
+import { requestedOf, requestedQuery } from '../../modules/kubernetes/rollout_check/api-servers.ts';
+import { workloadOf, workloadQueries } from '../../modules/kubernetes/rollout_check/workload.ts';
+import { ask, type Questions, questionsOf } from './ask.ts';
+import type { Hosts } from './import.ts';
+import { etcdSize } from './installation.ts';
+
+/** What the modules and rules of the playbooks say about a cluster that has no project yet. */
+export interface Health {
+  readonly etcd: ClusterState['etcd'];
+  readonly etcdBytes: number | undefined;
+  /** By control plane. */
+  readonly certificates: ReadonlyMap<string, Answer<Certificates>>;
+  /** The control planes whose API server is not ready, with the reason. */
+  readonly down: ReadonlyMap<string, string>;
+  /** The control planes that answered requests to the endpoint, by its text. */
+  readonly answering: ReadonlyMap<string, readonly string[]>;
+  /** The next minor version, or the running one if hlb knows no newer. */
+  readonly next: string;
+  /** What would stop upgrade.yml on the way there. Packages and images are not tried. */
+  readonly obstacles: readonly string[];
+}
+
+/** Sends requests through the endpoint of a control plane, as the guards do. */
+function serversBehind(apiServers: readonly ApiServer[]): Questions<Health['answering']> {
+  const where = endpointQuery(true);
+  const routes = (endpoint: Endpoint) => routesQuery(true, endpoint, apiServers.length);
+  return {
+    observe: (seen) => {
+      const fact = seen.maybe(where);
+      const endpoint = fact && endpointIn(fact);
+      return endpoint === undefined ? [where] : [where, routes(endpoint)];
+    },
+    read: (seen) => {
+      const endpoint = endpointIn(seen(where));
+      if (endpoint === undefined) return new Map();
+      const used = new Map([['', usedEndpoint(endpoint, seen(routes(endpoint)))]]);
+      const way = waysOf({ apiServers, failsOver: false }, used).get('');
+      return new Map([[endpoint.text, way === undefined ? [] : [...serversThrough(way)]]]);
+    },
+  };
+}
+
+/** The checks would read files of the project for these. */
+const needFiles = ['offline_folder', 'registries'];
+
+/** `extra` are the variables of `-e`, and `now` returns seconds since the epoch. */
+export async function healthOf(
+  found: FoundCluster,
+  { imported, extra }: { readonly imported: Draft | undefined; readonly extra: JsonObject },
+  { shells, limit }: Hosts,
+  now: () => number,
+): Promise<Health> {
+  const draft = imported ?? firstDraft(found);
+  const running = found.stored.kubernetesVersion;
+  const next = releases.find(({ minor }) => minor > (versionIn(running)?.minor ?? 0))?.patch ?? running;
+  const given = Object.entries({ ...extra, kubernetes_version: next })
+    .filter(([name]) => !needFiles.includes(name))
+    .map(([name, value]): Entry => [[name], value]);
+  const { cluster, nodes } = modelsOf({
+    ...draft,
+    entries: withEntries(draft.entries, given),
+    hosts: draft.hosts.map((host) => ({ ...host, entries: withEntries(host.entries, given) })),
+  });
+  const hosts = [...shells].flatMap(([name, shell]) => [nodes.get(name) ?? []].flat().map((node) => ({ node, shell })));
+  const [contact] = hosts;
+  if (contact === undefined) throw new Error('hlb adopt has no control plane to ask');
+
+  const certificates = new Map<string, Answer<Certificates>>();
+  const down = new Map<string, string>();
+  const unchecked: string[] = [];
+  const machines = await Promise.all(
+    hosts.map(({ node, shell }) =>
+      limit(async () => {
+        const { name } = node;
+        if (node.is_control_plane) {
+          const given = { cluster, node, gather: ['certificates'], timeout: 1 };
+          const answer = await ask(shell, questionsOf(nodeInfo, given, name, now()));
+          const state = answer.ok ? NodeState.parse(answer.value) : undefined;
+          certificates.set(name, state?.certificates ?? unanswered(answer.ok ? '' : answer.error.message));
+          if (state?.api_ready === false) down.set(name, state.problem);
+        }
+        const answer = await ask(shell, questionsOf(machineInfo, { cluster, node, before: 'upgrade' }, name, now()));
+        if (answer.ok) return [{ node, state: MachineState.parse(answer.value) }];
+        unchecked.push(`${name}: hlb could not check the machine: ${answer.error.message}`);
+        return [];
+      }),
+    ),
+  );
+
+  const ofApi = await ask(contact.shell, questionsOf(clusterInfo, {}, contact.node.name, now()));
+  const silent = unanswered(ofApi.ok ? '' : ofApi.error.message);
+  const api = ofApi.ok ? ClusterState.parse(ofApi.value) : { version: silent, nodes: silent, etcd: silent };
+  const rollout = await ask(contact.shell, {
+    observe: () => [...workloadQueries, ...cluster.api_servers.map(requestedQuery)],
+    read: (seen) =>
+      judgeRollout({
+        cluster,
+        hosts: [...nodes.values()].map((node) => ({
+          node,
+          drains: true,
+          stops_api: true,
+          stops_etcd: true,
+          results: [],
+        })),
+        api,
+        steps: [next],
+        hasBegun: false,
+        workload: workloadOf(seen),
+        requested: new Map(cluster.api_servers.map((server) => [server.name, requestedOf(server, seen)])),
+        abrupt: [],
+      }).obstacles,
+  });
+  const answering = await ask(contact.shell, serversBehind(cluster.api_servers));
+  const size = await ask(contact.shell, etcdSize);
+  const refusals = judgeMachines(cluster, machines.flat(), 'upgrade', now()).filter(({ refuses }) => refuses);
+  return {
+    etcd: api.etcd,
+    etcdBytes: size.ok ? size.value : undefined,
+    certificates: new Map(
+      hosts.flatMap(({ node: { name } }) => [certificates.get(name) ?? []].flat().map((one) => [name, one] as const)),
+    ),
+    down,
+    answering: answering.ok ? answering.value : new Map(),
+    next,
+    obstacles: [
+      ...findingTexts(refusals),
+      ...(rollout.ok ? rollout.value : [`hlb could not check the workloads: ${rollout.error.message}`]),
+      ...unchecked,
+    ],
+  };
+}

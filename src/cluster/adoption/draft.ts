@@ -1,0 +1,177 @@
+import { isDeepStrictEqual } from 'node:util';
+import { sameAddress } from '../../core/address.ts';
+import { bytesOf } from '../../core/bytes.ts';
+import { isJsonObject, type JsonObject } from '../../core/value.ts';
+import { documentOf, type Entry } from '../kubeadm-config/fields.ts';
+import type { ClusterModel, NodeModel } from '../model.ts';
+import { parseSettings } from '../parse-settings.ts';
+import { settingConflicts } from '../setting-conflicts.ts';
+import type { SettingProblem } from '../setting-problem.ts';
+import { ClusterSettings, HostSettings, settings } from '../settings.ts';
+import { clusterGroups, clusterModel, type DescribedHost, nodeModel } from '../topology.ts';
+import { endpointSettings, kubeVipFile } from './endpoint.ts';
+import {
+  addressesOf,
+  addressOf,
+  apiPortOf,
+  type FoundCluster,
+  type FoundNode,
+  flagOf,
+  isControlPlane,
+  kubeletOf,
+  reachedOf,
+} from './found.ts';
+import { hasPodsOnControlPlanes, labelsAndTaints } from './labels.ts';
+
+export interface ProjectFile {
+  /** From the folder of the inventory. */
+  readonly path: string;
+  readonly bytes: Uint8Array;
+  readonly isSecret: boolean;
+}
+
+interface DraftHost {
+  readonly name: string;
+  readonly isControlPlane: boolean;
+  readonly entries: readonly Entry[];
+}
+
+/** The project that "hlb adopt" is about to write. Settings are lists of paths and values, so that steps can add to them. */
+export interface Draft {
+  readonly entries: readonly Entry[];
+  readonly hosts: readonly DraftHost[];
+  readonly files: readonly ProjectFile[];
+}
+
+/** Adds entries, each of which replaces an earlier one with its path. */
+export const withEntries = (entries: readonly Entry[], more: readonly Entry[]): readonly Entry[] => [
+  ...new Map([...entries, ...more].map((entry) => [JSON.stringify(entry[0]), entry])).values(),
+];
+
+export function valuesOf(entries: readonly Entry[]): JsonObject {
+  const document = documentOf(entries);
+  return isJsonObject(document) ? document : {};
+}
+
+export interface Models {
+  readonly cluster: ClusterModel;
+  readonly nodes: ReadonlyMap<string, NodeModel>;
+  /** What `hlb check` would reject in the settings of the cluster. */
+  readonly problems: readonly SettingProblem[];
+}
+
+/** Returns `hlb_cluster` and each `hlb_node` as they will be read from the project. */
+export function modelsOf(draft: Draft): Models {
+  const hosts = draft.hosts.map(
+    (host): DescribedHost => ({
+      name: host.name,
+      groups: [host.isControlPlane ? clusterGroups.controlPlane : clusterGroups.workers],
+      ansibleHost: undefined,
+      settings: parseSettings(HostSettings, valuesOf(host.entries)).value,
+      places: {},
+    }),
+  );
+  const parsed = parseSettings(ClusterSettings, valuesOf(draft.entries));
+  const cluster = clusterModel({
+    settings: parsed.value,
+    places: {},
+    inventoryFile: '/inventory.yml',
+    controlPlanes: hosts.filter(({ groups }) => groups.includes(clusterGroups.controlPlane)),
+    workers: hosts.filter(({ groups }) => groups.includes(clusterGroups.workers)),
+    balancers: [],
+  });
+  return {
+    cluster,
+    nodes: new Map(hosts.map((host) => [host.name, nodeModel(cluster, host)])),
+    problems: [...parsed.problems, ...settingConflicts(cluster)],
+  };
+}
+
+/** The default version stays the same while the cluster moves on, and the placement is the first thing that one looks for. */
+const alwaysStated = ['kubernetes_version', 'lb_placement'];
+
+const withoutDefaults = (values: JsonObject): readonly Entry[] =>
+  Object.entries(values)
+    .filter(
+      ([name, value]) =>
+        alwaysStated.includes(name) || !isDeepStrictEqual(settings.get(name)?.schema.safeParse(undefined).data, value),
+    )
+    .map(([name, value]) => [[name], value]);
+
+/** Returns the manifests of kube-vip as templates: one file, or one for each control plane if they differ. */
+function kubeVipFiles({ nodes }: FoundCluster): ReadonlyMap<string, ProjectFile> {
+  const texts = reachedOf(nodes.filter(isControlPlane)).map(({ name, host }) => ({
+    name,
+    text: host.manifests[kubeVipFile] ?? '',
+  }));
+  const areEqual = new Set(texts.map(({ text }) => text)).size === 1;
+  return new Map(
+    texts.map(({ name, text }) => [
+      name,
+      {
+        path: areEqual ? kubeVipFile : `kube-vip/${name}.yaml`,
+        bytes: bytesOf(text.replaceAll(/\{[{%#]+/g, (signs) => `{{ '${signs}' }}`)),
+        isSecret: /bgp_peer(pass|s)\b/.test(text),
+      },
+    ]),
+  );
+}
+
+function addressSettings(node: FoundNode): JsonObject {
+  const address = addressOf(node);
+  if (address === undefined) return {};
+  const own = addressesOf(node.api, 'InternalIP');
+  // A kubelet without --node-ip takes the address of the default route, which need not be that of its API server.
+  const isOther = own.length > 0 && !own.some((one) => sameAddress(one, address));
+  return { node_address: address, ...(isOther ? { node_ips: own.join(',') } : {}) };
+}
+
+/** Returns the settings without which kubeadm would render another cluster. What runs wins over what the cluster stores. */
+export function firstDraft(found: FoundCluster): Draft {
+  const { nodes, stored } = found;
+  const [first] = nodes;
+  const hosts = reachedOf(nodes).map(({ host }) => host);
+  const endpoint = endpointSettings(found);
+  const manifests = endpoint['lb_placement'] === 'kube_vip' ? kubeVipFiles(found) : new Map<string, ProjectFile>();
+  const podsOnControlPlanes = hasPodsOnControlPlanes(nodes);
+  const subnets = {
+    pod_subnet: flagOf(first, 'kube-controller-manager', 'cluster-cidr') ?? stored.networking.podSubnet,
+    service_subnet: flagOf(first, 'kube-apiserver', 'service-cluster-ip-range') ?? stored.networking.serviceSubnet,
+  };
+  const entries = withoutDefaults({
+    kubernetes_version: stored.kubernetesVersion,
+    ...endpoint,
+    api_port: apiPortOf(found),
+    ...subnets,
+    network_plugin: hosts.some(({ cniFiles }) => cniFiles.includes('10-hlb-bridge.conflist')) ? 'bridge' : 'none',
+    cgroup_driver: hosts[0] === undefined ? 'systemd' : kubeletOf(hosts[0]).cgroupDriver,
+    kubernetes_packages: hosts.every(({ isPackaged }) => isPackaged),
+    pods_on_control_planes: podsOnControlPlanes,
+  });
+  const { external } = stored.etcd;
+  const draft: Draft = {
+    entries: [
+      ...entries,
+      ...(external === undefined ? [] : [[['kubeadm_config', 'etcd', 'external'], external] as const]),
+    ],
+    hosts: nodes.map((node) => ({
+      name: node.name,
+      isControlPlane: isControlPlane(node),
+      entries: [
+        ...withoutDefaults({
+          ...addressSettings(node),
+          ...labelsAndTaints(node, podsOnControlPlanes),
+          kube_vip_manifest: manifests.get(node.name)?.path ?? '',
+        }),
+        // hlb turns swap off unless the inventory says this.
+        ...(node.host?.swaps === true ? [[['kubelet_config', 'failSwapOn'], false] as const] : []),
+      ],
+    })),
+    files: [...new Map([...manifests.values()].map((file) => [file.path, file])).values()],
+  };
+  // The defaults of the subnets depend on the addresses of the control planes.
+  const isSubnet = ([[name = '']]: Entry): boolean => name in subnets;
+  const { cluster } = modelsOf({ ...draft, entries: draft.entries.filter((one) => !isSubnet(one)) });
+  const defaults: JsonObject = { pod_subnet: cluster.pod_subnet, service_subnet: cluster.service_subnet };
+  return { ...draft, entries: draft.entries.filter((one) => !isSubnet(one) || defaults[one[0][0] ?? ''] !== one[1]) };
+}

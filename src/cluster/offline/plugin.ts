@@ -1,0 +1,38 @@
+import { hashOf } from '../../host/content.ts';
+import { type Chart, isUrl, type NetworkCluster, pluginDownloads, pluginSource } from '../network/source.ts';
+import type { ClusterModel } from '../model.ts';
+import type { NeededFile, ImageList } from './parts.ts';
+
+export type PluginCluster = NetworkCluster & Pick<ClusterModel, 'network_plugin_images'>;
+
+/** Returns the name under which the folder keeps a chart of the plugin's repository. */
+export const chartArchive = ({ repository, version }: Chart, name: string): string =>
+  `${repository}/${name}-${version}.tgz`;
+
+/** Returns the charts that come from a repository. */
+export const pulledCharts = (chart: Chart): readonly string[] =>
+  chart.location === '' ? [chart.name, ...(chart.crdChart === undefined ? [] : [chart.crdChart])] : [];
+
+/** Returns the path of a manifest or a chart that lies on the controller. */
+export function pluginFile(cluster: NetworkCluster): string | undefined {
+  const source = pluginSource(cluster);
+  return 'location' in source && source.location !== '' && !isUrl(source.location) ? source.location : undefined;
+}
+
+/** `checksum` is that of `pluginFile`. There is no list if the operator brings the images. */
+export function pluginList(cluster: PluginCluster, checksum: string | undefined): ImageList | undefined {
+  const source = pluginSource(cluster);
+  if (!('location' in source) || cluster.network_plugin_images.length > 0) return undefined;
+  const ofChart = source.kind === 'chart' ? [source.repository, source.name, source.version, source.values] : [];
+  // The path of a file differs between the controller and the machine that collects.
+  const key = hashOf('sha256', JSON.stringify([checksum ?? source.location, ...ofChart]));
+  return { key, title: `the network plugin ${cluster.network_plugin}`, wants: () => true };
+}
+
+/** Returns what a control plane needs to install the plugin. */
+export function pluginFiles(cluster: NetworkCluster, architecture: string): readonly NeededFile[] {
+  const source = pluginSource(cluster);
+  const charts =
+    source.kind === 'chart' ? pulledCharts(source).map((name) => ({ source: chartArchive(source, name) })) : [];
+  return [...pluginDownloads(cluster, architecture).map(({ url, ...rest }) => ({ source: url, ...rest })), ...charts];
+}

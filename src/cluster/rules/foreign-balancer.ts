@@ -1,0 +1,13 @@
+import type { NodeView, Rule } from './rule.ts';
+
+export const hasForeignBalancer = ({ node, state }: NodeView): boolean =>
+  node.runs_balancer && state.foreign_balancer === true;
+
+/** hlb can neither drain an API server in such a balancer nor change its list. */
+export const foreignBalancer: Rule = (view) =>
+  hasForeignBalancer(view)
+    ? {
+        playbook: 'migrate-balancers.yml',
+        reason: 'hlb has not taken over its balancer yet. The port stays open meanwhile',
+      }
+    : undefined;

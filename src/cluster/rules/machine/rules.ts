@@ -1,0 +1,68 @@
+import { driftingClock } from '../wrong-clock.ts';
+import { fullDisk, noRoomForUpgrade, noSystemd, smallControlPlane, unresolvedRegistry } from './basics.ts';
+import { lostAtBoot, otherKernelParameters, prerequisitesOff, renamedAtBoot, unloadableModules } from './boot.ts';
+import { containerdIntrusions, unusableContainerd } from './containerd.ts';
+import { unlessAllowed } from './intrusions.ts';
+import { foreignEtcdData, foreignFiles, otherSharedAddress, portsInUse, replacedHostsLine } from './occupants.ts';
+import { foreignAddress, missingInterface, proxyOnlyForCommands, sharedHostName } from './network.ts';
+import { expiringKey, otherKubernetesPackages, packagesNotHeld, unguardedRestarts } from './packages.ts';
+import { unusableFolder } from './offline.ts';
+import type { IntrusionRule, MachineRule } from './rule.ts';
+import {
+  cloudSetup,
+  firewalldReload,
+  labelledContainers,
+  noPackageManager,
+  unavailableModules,
+  unknownArchitecture,
+  unknownSystem,
+} from './system.ts';
+import { cgroupVersion, containerdVersion, endedVersion, etcdVersion, removedNames } from './versions.ts';
+
+/** What playbooks would remove, stop or replace of the operator's. */
+const intrusionRules: readonly IntrusionRule[] = [
+  foreignFiles,
+  replacedHostsLine,
+  containerdIntrusions,
+  otherKubernetesPackages,
+  firewalldReload,
+];
+
+/** The rules of `hlb doctor`, of the role `preflight`, and of `hlb plan` for machines. */
+export const machineRules: readonly MachineRule[] = [
+  noSystemd,
+  unknownSystem,
+  unknownArchitecture,
+  noPackageManager,
+  unavailableModules,
+  labelledContainers,
+  cloudSetup,
+  endedVersion,
+  cgroupVersion,
+  containerdVersion,
+  etcdVersion,
+  removedNames,
+  packagesNotHeld,
+  expiringKey,
+  unguardedRestarts,
+  driftingClock,
+  fullDisk,
+  noRoomForUpgrade,
+  unresolvedRegistry,
+  unusableFolder,
+  portsInUse,
+  foreignEtcdData,
+  otherSharedAddress,
+  prerequisitesOff,
+  lostAtBoot,
+  renamedAtBoot,
+  otherKernelParameters,
+  unloadableModules,
+  smallControlPlane,
+  foreignAddress,
+  missingInterface,
+  proxyOnlyForCommands,
+  sharedHostName,
+  unusableContainerd,
+  unlessAllowed(...intrusionRules),
+];

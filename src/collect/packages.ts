@@ -1,0 +1,125 @@
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ClusterModel } from '../cluster/model.ts';
+import { setOf } from '../cluster/offline/select.ts';
+import { parseTarget } from '../cluster/offline/system.ts';
+import { heldPackages, kubernetesRepository } from '../cluster/package-repository.ts';
+import { armored, publicKeysIn } from '../modules/lib/openpgp.ts';
+import type { Folder } from './folder.ts';
+import { type Target, toolOf } from './job.ts';
+import type { PackageRequest } from './package-tool.ts';
+import { failure } from './problem.ts';
+import { download, newDirectory, type Tools } from './tools.ts';
+import { withoutLogin } from '../core/address.ts';
+
+/** Downloads the key of the Kubernetes packages, and checks it by its fingerprint, as a node does. */
+async function trustedRepository(tools: Tools, cluster: ClusterModel, { system }: Target) {
+  const { url, keyUrl, laterKeyUrls, fingerprints } = kubernetesRepository(
+    cluster,
+    system.family === 'rhel' ? 'rpm' : 'deb',
+  );
+  const key = join(newDirectory(tools), 'kubernetes.asc');
+  const keysAt = (from: string) => download(tools, from, key).then(() => publicKeysIn(readFileSync(key)));
+  const first = await keysAt(keyUrl);
+  if (first?.fingerprints.every((one) => fingerprints.includes(one)) !== true)
+    throw failure(
+      `Expected the signing key ${fingerprints.join(' or ')} at ${withoutLogin(keyUrl)}, found ${first?.fingerprints.join(' and ') ?? 'no OpenPGP key'}`,
+      'If the owner of the repository has announced another key, add it to "kubernetes_key_fingerprints"',
+    );
+  let best = first;
+  for (const later of laterKeyUrls) {
+    if (best.expires * 1000 > tools.now) break;
+    // That version may not exist yet.
+    const copy = await keysAt(later).catch(() => undefined);
+    if (copy?.fingerprints.join() === best.fingerprints.join() && copy.expires > best.expires) best = copy;
+  }
+  writeFileSync(key, armored(best));
+  return { url, key };
+}
+
+async function requestOf(
+  tools: Tools,
+  cluster: ClusterModel,
+  target: Target,
+  names: readonly string[],
+  ofKubernetes: readonly string[],
+): Promise<PackageRequest> {
+  if (ofKubernetes.length === 0) return { ...target, names, kubernetes: undefined };
+  const repository = await trustedRepository(tools, cluster, target);
+  return { ...target, names, kubernetes: { version: cluster.kubernetes_version, names: ofKubernetes, repository } };
+}
+
+/** Collects a repository with these packages, those of Kubernetes unless `kubernetes` is empty, and all dependencies. */
+export async function collectPackages(
+  tools: Tools,
+  folder: Folder,
+  {
+    cluster,
+    target,
+    kubernetes,
+    names: wanted,
+  }: {
+    readonly cluster: ClusterModel;
+    readonly target: Target;
+    readonly kubernetes: string;
+    readonly names: readonly string[];
+  },
+): Promise<void> {
+  const { system } = target;
+  const known = setOf(folder.contents(), system.name, kubernetes);
+  if (known !== undefined && wanted.every((name) => known.names.includes(name)) && (await folder.isIntact(known.files)))
+    return;
+  tools.say(
+    kubernetes === '' ? `packages for ${system.name}` : `packages for ${system.name} with Kubernetes ${kubernetes}`,
+  );
+  const names = [...new Set([...(known?.names ?? []), ...wanted])].sort();
+  const request = await (kubernetes === ''
+    ? requestOf(tools, cluster, target, names, [])
+    : requestOf(tools, cluster, target, [...names, 'cri-tools'], heldPackages));
+  const place = `packages/${system.name}/${kubernetes || 'distribution'}`;
+  await folder.withPartial(async (directory) => {
+    const repository = join(directory, 'packages');
+    mkdirSync(repository);
+    await toolOf(system).download(tools, request, repository);
+    await toolOf(system).index(tools, repository);
+    folder.move(repository, place);
+  });
+  const paths = readdirSync(join(folder.path, place), { recursive: true, encoding: 'utf8' }).map(
+    (name) => `${place}/${name}`,
+  );
+  const files = [];
+  for (const path of paths.sort())
+    if (statSync(join(folder.path, path)).isFile()) files.push(await folder.stored(path));
+  const others = folder.contents().packages.filter((set) => set !== known);
+  folder.record({ packages: [...others, { system: system.name, kubernetes, names, folder: place, files }] });
+}
+
+/** Returns a kubeadm of the cluster's version that runs on this machine: from the folder, or else from the repository. */
+export async function localKubeadm(
+  tools: Tools,
+  folder: Folder,
+  cluster: ClusterModel,
+  target: Target,
+): Promise<string> {
+  const { distribution, version, family } = target.system;
+  const own = parseTarget(`${distribution}-${version}-${tools.architecture}`);
+  if (own === undefined)
+    throw failure(
+      `Expected a machine with amd64 or arm64, on which kubeadm can run, found ${tools.architecture}`,
+      'Collect on another machine',
+    );
+  const system = { ...own, family };
+  const set = setOf(folder.contents(), system.name, cluster.kubernetes_version);
+  const isCollected = set !== undefined && (await folder.isIntact(set.files));
+  const directory = isCollected ? join(folder.path, set.folder) : newDirectory(tools);
+  if (!isCollected)
+    await toolOf(system).download(
+      tools,
+      await requestOf(tools, cluster, { ...target, system }, [], ['kubeadm']),
+      directory,
+    );
+  const unpacked = newDirectory(tools);
+  const name = readdirSync(directory).find((one) => /^kubeadm[_-]\d/.test(one)) ?? 'kubeadm';
+  await toolOf(system).unpack(tools, join(directory, name), unpacked);
+  return join(unpacked, 'usr/bin/kubeadm');
+}

@@ -1,0 +1,36 @@
+import type { Module } from '../../module/define.ts';
+import type { Unavailable } from '../../module/registry.ts';
+import { resolvePath } from '../files.ts';
+import type { Fields } from './fields.ts';
+import type { Where } from './where.ts';
+
+/** Returns the names below `collections:`. */
+export function collectionsIn(fields: Fields): readonly string[] {
+  const node = fields.get('collections');
+  const items = node === undefined ? [] : node.kind === 'sequence' ? node.items : [node];
+  return items.flatMap((item) => (item.kind === 'scalar' && typeof item.value === 'string' ? [item.value] : []));
+}
+
+/** Finds a module of Ansible for the task with these fields. Finds none without `ansible_modules`. */
+export function findBridged(
+  { loading, role, inherited }: Where,
+  fields: Fields,
+  name: string,
+): Module | Unavailable | undefined {
+  const collections = [
+    ...collectionsIn(fields),
+    ...(role?.collection === undefined ? [] : [role.collection]),
+    ...(role?.collections ?? []),
+    ...(inherited.keywords.collections ?? []),
+  ];
+  return loading.options.bridge?.find(name, { collections, first: role?.path });
+}
+
+/** Returns whether a name is certainly not a misspelt module of hlb: it names a collection, or a file of `library/`. */
+export function isOfAnsible({ loading, role, baseDir }: Where, name: string): boolean {
+  if (/^(?!ansible\.(builtin|legacy)\.)\w+\.\w+\./.test(name)) return true;
+  const files = [baseDir, role?.path ?? baseDir].flatMap((folder) =>
+    loading.options.list(resolvePath(folder, 'library')),
+  );
+  return files.some((file) => file.replace(/\.\w+$/, '') === name);
+}

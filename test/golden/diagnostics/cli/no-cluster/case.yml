@@ -1,0 +1,2 @@
+commands:
+  - ["adopt", "admin@127.0.0.1:1"]

@@ -1,0 +1,119 @@
+params: { component: etcd }
+host:
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/etcd.yaml }, fact: { exists: true, content: "- --listen-metrics-urls=http://127.0.0.1:2381\n" } }
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-apiserver.yaml }, fact: { exists: true, content: "- --advertise-address=192.0.2.11\n" } }
+  - { ask: { kind: file }, fact: { exists: false } }
+  - { ask: { kind: unit }, fact: { activeState: active } }
+disrupts: [etcd, api_server]
+result: { components: [etcd, kube-apiserver] }
+changes:
+  - kind: transaction
+    summary: restart etcd, kube-apiserver
+    do:
+      - kind: run
+        shell: "[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml || exit"
+        summary: stop kube-apiserver
+      - kind: wait-until
+        until:
+          kind: command
+          argv:
+            - sh
+            - -c
+            - c=$(crictl ps -q --name "^$1\$") && [ -z "$c" ]
+            - sh
+            - kube-apiserver
+          code: 0
+        timeoutMs: 300000
+        intervalMs: 200
+        summary: wait until kube-apiserver has stopped
+        onTimeout:
+          - crictl
+          - ps
+          - --name
+          - kube-apiserver
+      - kind: run
+        shell: ids=$(crictl ps -a -q --name '^(kube-apiserver)$'); [ -z "$ids" ] || crictl rm $ids
+        summary: remove the ended containers of kube-apiserver
+        allowed: any
+        quiet: true
+      - kind: run
+        shell: "[ ! -e /etc/kubernetes/manifests/etcd.yaml ] || mv -f /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/.hlb-stopped-etcd.yaml || exit"
+        summary: stop etcd
+      - kind: wait-until
+        until:
+          kind: command
+          argv:
+            - sh
+            - -c
+            - c=$(crictl ps -q --name "^$1\$") && [ -z "$c" ]
+            - sh
+            - etcd
+          code: 0
+        timeoutMs: 300000
+        intervalMs: 200
+        summary: wait until etcd has stopped
+        onTimeout:
+          - crictl
+          - ps
+          - --name
+          - etcd
+      - kind: run
+        shell: ids=$(crictl ps -a -q --name '^(etcd)$'); [ -z "$ids" ] || crictl rm $ids
+        summary: remove the ended containers of etcd
+        allowed: any
+        quiet: true
+      - kind: run
+        shell: "[ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit"
+        summary: start etcd
+      - kind: wait-until
+        until:
+          kind: successive
+          times: 2
+          of:
+            kind: http
+            url: http://127.0.0.1:2381/health
+            statuses:
+              - 200
+            verifyTls: false
+            timeoutMs: 3000
+        timeoutMs: 300000
+        intervalMs: 500
+        summary: wait until etcd runs and http://127.0.0.1:2381/health answers 200
+        onTimeout:
+          - sh
+          - -c
+          - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
+          - sh
+          - etcd
+      - kind: run
+        shell: "[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit"
+        summary: start kube-apiserver
+      - kind: wait-until
+        until:
+          kind: successive
+          times: 2
+          of:
+            kind: http
+            url: https://192.0.2.11:6443/readyz
+            statuses:
+              - 200
+            verifyTls: true
+            timeoutMs: 3000
+            caFile: /etc/kubernetes/pki/ca.crt
+            serverName: kubernetes
+        timeoutMs: 300000
+        intervalMs: 500
+        summary: wait until kube-apiserver runs and https://192.0.2.11:6443/readyz answers 200
+        onTimeout:
+          - sh
+          - -c
+          - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
+          - sh
+          - kube-apiserver
+    verify: []
+    undo:
+      - kind: run
+        shell: |-
+          [ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit
+          [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit
+        summary: start etcd, kube-apiserver

@@ -1,0 +1,2 @@
+params: {src: /a, definition: x}
+invalid: '"resource_definition" and "src" exclude each other'

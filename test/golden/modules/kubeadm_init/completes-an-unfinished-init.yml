@@ -1,0 +1,18 @@
+params: { config: /etc/kubernetes/kubeadm-config.yaml, advertise_address: 192.0.2.11, skip_phases: [addon/kube-proxy] }
+host:
+  - { ask: { kind: file, path: /var/lib/kubelet/hlb-kubeadm-unfinished }, fact: { exists: true, content: "init\n" } }
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/etcd.yaml }, fact: { exists: true } }
+  - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
+changes:
+  - kind: run
+    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--upload-certs' '--skip-phases=preflight,addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
+    detach: true
+    timeoutMs: 600000
+    summary: kubeadm init --config /etc/kubernetes/kubeadm-config.yaml
+  - kind: wait-until
+    until: { kind: successive, times: 2, of: { kind: http, url: "https://192.0.2.11:6443/readyz", statuses: [200], verifyTls: true, caFile: /etc/kubernetes/pki/ca.crt, serverName: kubernetes, timeoutMs: 3000 } }
+    timeoutMs: 120000
+    intervalMs: 500
+    summary: wait until the API server 192.0.2.11:6443 answers 200 at /readyz
+    onTimeout: [crictl, ps, -a]
+disrupts: [node]

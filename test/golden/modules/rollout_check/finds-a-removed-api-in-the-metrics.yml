@@ -1,0 +1,16 @@
+params:
+  hosts: [{ node: { name: cp1, node_name: cp1, is_control_plane: true }, stops_api: true }]
+  steps: [v1.32.1]
+  api: { version: { answered: true, value: v1.31.4 }, nodes: { answered: true, value: {} }, etcd: { answered: false, reason: not asked } }
+  cluster: { control_planes: [], api_servers: [{ name: cp1, address: 192.0.2.11, port: 6443 }, { name: cp2, address: 192.0.2.12, port: 6443 }] }
+host:
+  - ask: { kind: command }
+    fact:
+      stdout: |
+        apiserver_requested_deprecated_apis{group="",removed_release="",resource="endpoints",subresource="",version="v1"} 1
+        apiserver_requested_deprecated_apis{group="flowcontrol.apiserver.k8s.io",removed_release="1.32",resource="flowschemas",subresource="",version="v1beta3"} 1
+refuse: |-
+  The playbook cannot begin, because of this obstacle:
+  1. Since the API servers started, clients have used APIs that the upgrade removes: flowschemas.v1beta3.flowcontrol.apiserver.k8s.io (removed in v1.32)
+     The audit log marks these requests with "k8s.io/removed-release". Move the clients to the newer APIs.
+     The API servers remember the requests until they restart, so then add "-e allow_unsupported=apis"

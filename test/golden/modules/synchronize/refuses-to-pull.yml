@@ -1,2 +1,0 @@
-params: { src: /etc/app, dest: backup, mode: pull }
-invalid: use the fetch module

@@ -1,0 +1,171 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { startClients } from '../../src/lab/clients/steady.ts';
+import { labGone, noKubernetesReason } from '../rig/lab.ts';
+import { unchanged } from '../rig/unchanged.ts';
+import { expectOwnSettings, type HandMade, madeByHand } from './by-hand/cluster.ts';
+import { apiName, type kinds, pointName, runBalancer, vipOf } from './by-hand/kinds.ts';
+import { nodesOf } from './objects.ts';
+import { versions } from './story.ts';
+
+// Each kind of cluster that hlb did not make is adopted, and upgraded as it is. "-t KIND" runs one row. With HLB_KEEP_LAB set,
+// its lab stays, and the next run goes on after the last step that has passed.
+
+const reason = noKubernetesReason();
+if (reason !== undefined) process.stderr.write(`skipped: clusters that hlb did not make: ${reason}\n`);
+
+/** Runs hlb, expects one of these exit codes, and returns its output in one line. */
+async function said({ hlb }: HandMade, codes: readonly number[], ...words: readonly string[]): Promise<string> {
+  const ran = await hlb(words);
+  expect(codes, ran.stdout + ran.stderr).toContain(ran.code);
+  return `${ran.stdout}${ran.stderr}`.replaceAll(/\s+/g, ' ');
+}
+
+const downtime = ['-e', 'accept_downtime=true'];
+const upgrade = ['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`, ...downtime];
+const namesOf = ({ hosts }: HandMade): readonly string[] => [...hosts.control, ...hosts.workers];
+
+async function takesOverBalancers(made: HandMade): Promise<void> {
+  const plan = await said(made, [0], 'plan');
+  expect(plan).toContain('hlb has not taken over its balancer yet');
+  expect(plan).not.toContain('cannot be known in advance');
+  const requests = { url: 'https://127.0.0.1:16443/readyz', perSecond: 10, tlsEvery: 5 };
+  const clients = startClients(made.cluster.lab, namesOf(made), requests, { say: () => {}, env: process.env });
+  const moved = await made.hlb(['play', 'migrate-balancers.yml']);
+  const saw = await clients.stop();
+  expect(moved.code, moved.stdout + moved.stderr).toBe(0);
+  expect(saw.flatMap(({ lost }) => lost)).toEqual([]);
+  for (const host of namesOf(made))
+    await made.cluster.ok(
+      host,
+      'curl -sf http://127.0.0.1:16444/hlb-config && ! iptables -t nat -S OUTPUT | grep 16446',
+    );
+}
+
+async function judgesTheUsedEndpoint(made: HandMade): Promise<void> {
+  const { cluster, hosts } = made;
+  const refusal = `${apiName}:6443 leads only to cp1`;
+  const refuses = (...words: readonly string[]) =>
+    unchanged(cluster.lab, async () => {
+      const text = await said(made, [2, 3], ...words);
+      expect(text).toContain(refusal);
+      expect(text).toContain('move-endpoint.yml');
+    });
+  await pointName(cluster, namesOf(made), cluster.address('cp1'));
+  await refuses(...upgrade);
+  expect(await said(made, [5], 'status', '-e', 'lb_placement=static_pod')).toContain('no node would use it');
+
+  // Only the guard sees this, since cp2 is the control plane that the first play asks.
+  await pointName(cluster, ['cp2'], cluster.address('lb1'));
+  await refuses('play', 'restart-control-plane.yml', '-e', 'restart_all=true', ...downtime);
+
+  await pointName(cluster, namesOf(made), cluster.address('lb1'));
+  await runBalancer(cluster, ['cp1']);
+  await refuses(...upgrade);
+  await cluster.ok('lb1', 'systemctl stop haproxy');
+  expect(await said(made, [3], 'status')).toContain('leads to no API server: no connection');
+  await runBalancer(cluster, hosts.control);
+  expect(await said(made, [0], 'status')).toContain('leads to cp1, cp2');
+}
+
+async function removesOnlyWhatNoNodeNeeds(made: HandMade): Promise<void> {
+  const { cluster } = made;
+  const removal = ['play', 'remove-control-plane.yml', '-e', `node=cp2 kubernetes_version=${versions.newer}`];
+  await pointName(cluster, ['cp1'], cluster.address('cp2'));
+  expect(await unchanged(cluster.lab, () => said(made, [3], ...removal))).toContain('move-endpoint.yml');
+  await pointName(cluster, ['cp1'], cluster.address('lb1'));
+  await said(made, [0], ...removal);
+  expect(await nodesOf(cluster, 'cp1')).toMatchObject([{ name: 'cp1' }]);
+}
+
+async function usesExternalEtcd(made: HandMade): Promise<void> {
+  const { cluster, project } = made;
+  expect(await said(made, [0], 'status')).toContain('3 of 3 voting members healthy, quorum 2, 1 may be away');
+  await said(made, [0], 'play', 'etcd-snapshot.yml', '-e', `snapshots=${join(project, 'saved')}`);
+  const [file = ''] = readdirSync(join(project, 'saved'));
+  expect(readFileSync(join(project, 'saved', file), 'latin1')).toContain('/registry/minions/cp1');
+
+  await cluster.ok('lb1', 'systemctl stop etcd');
+  expect(await said(made, [0], 'status')).toContain('2 of 3 voting members healthy');
+  expect(await said(made, [2, 3], ...upgrade)).toContain('the etcd member etcd-lb1 does not vote');
+  await cluster.ok('lb1', 'systemctl start etcd');
+
+  await unchanged(cluster.lab, async () => {
+    for (const playbook of [
+      'etcd-restore',
+      'rotate-encryption-key',
+      'remove-control-plane',
+      'add-control-plane',
+      'reset',
+    ])
+      expect(await said(made, [2], 'play', `${playbook}.yml`, '-e', 'confirm=any node=cp1')).toContain(
+        'because this cluster has an external etcd',
+      );
+  });
+}
+
+async function comparesKubeVip(made: HandMade): Promise<void> {
+  expect(await said(made, [0], 'plan')).not.toContain('its kube-vip has other settings');
+}
+
+async function keepsKubeVip({ cluster, hosts }: HandMade): Promise<void> {
+  for (const host of hosts.control)
+    await cluster.ok(host, 'grep prometheus_server /etc/kubernetes/manifests/kube-vip.yaml');
+  expect(await cluster.ok('cp1', `getent hosts ${apiName}`)).toContain(vipOf(cluster));
+}
+
+interface Row {
+  readonly kind: keyof typeof kinds;
+  readonly size: Parameters<typeof madeByHand>[2];
+  /** What only this kind shows, before and after the upgrade. */
+  readonly before?: (made: HandMade) => Promise<void>;
+  readonly after?: (made: HandMade) => Promise<void>;
+}
+
+const rows: readonly Row[] = [
+  { kind: 'single', size: { controlPlanes: 1, workers: 1 } },
+  { kind: 'haproxy', size: { controlPlanes: 1, workers: 1 }, before: takesOverBalancers },
+  { kind: 'kube-vip', size: { controlPlanes: 2, workers: 0 }, before: comparesKubeVip, after: keepsKubeVip },
+  {
+    kind: 'balancer',
+    size: { controlPlanes: 2, workers: 0 },
+    before: judgesTheUsedEndpoint,
+    after: removesOnlyWhatNoNodeNeeds,
+  },
+  { kind: 'external-etcd', size: { controlPlanes: 1, workers: 0 }, before: usesExternalEtcd },
+];
+
+for (const { kind, size, before, after } of rows) {
+  describe.skipIf(reason !== undefined)(`the kind ${kind}:`, () => {
+    const lab = `kinds-${kind}`;
+    afterAll(async () => {
+      if (process.env['HLB_KEEP_LAB'] === undefined) await labGone(lab);
+    });
+
+    it('is adopted without a change, has no drift, and keeps its settings in an upgrade', async () => {
+      const made = await madeByHand(lab, kind, size);
+      const { cluster, hosts, labVars, once } = made;
+      await once('adopted', async () => {
+        await expectOwnSettings(cluster, hosts);
+        const words = ['adopt', `ops@${cluster.address('cp1')}`, '.', '-e', `@${labVars}`];
+        await unchanged(cluster.lab, () => said(made, [0], ...words));
+      });
+      await once('planned', () => expectNoDrift(made));
+      await once('before', async () => before?.(made));
+      await once('upgraded', () => said(made, [0], ...upgrade));
+      const nodes = await nodesOf(cluster, 'cp1');
+      expect(nodes).toMatchObject(namesOf(made).map((name) => ({ name, version: versions.newer, cordoned: false })));
+      await expectOwnSettings(cluster, hosts);
+      await expectNoDrift(made, '-e', `kubernetes_version=${versions.newer}`);
+      await said(made, [0], 'status');
+      await after?.(made);
+    });
+  });
+}
+
+async function expectNoDrift({ hlb }: HandMade, ...words: readonly string[]): Promise<void> {
+  const { stdout, stderr } = await hlb(['plan', '--json', ...words]);
+  expect(stdout, stderr).toContain('"due"');
+  expect(stdout).not.toMatch(/"kind": ?"(drift|broken)"/);
+}

@@ -1,0 +1,185 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { stringify } from 'yaml';
+import { type Cluster, clusterOn, giveNetwork } from '../../rig/cluster.ts';
+import { ranHlb, setupHlb } from '../../rig/hlb.ts';
+import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
+import { unchanged } from '../../rig/unchanged.ts';
+
+const reason = noKubernetesReason();
+if (reason !== undefined) process.stderr.write(`skipped: the checks before an upgrade, because ${reason}\n`);
+
+const shape = { controlPlanes: 1, workers: 1, balancers: 0 };
+
+/** Runs hlb, expects its exit code, and returns its output in one line. */
+async function hlbOn(cluster: Cluster, code: number, words: readonly string[]): Promise<string> {
+  const ran = await ranHlb([...words, '-i', dirname(cluster.lab.inventory)]);
+  expect(ran.code, ran.stdout + ran.stderr).toBe(code);
+  return `${ran.stdout}${ran.stderr}`.replaceAll(/\s+/g, ' ');
+}
+
+/** Returns the options that a refusal tells the operator to add. */
+const remediesIn = (text: string): readonly string[] =>
+  [...new Set(text.match(/(?<=add "-e )[^"]+/g))].flatMap((setting) => ['-e', setting]);
+
+const kubeletsOf = async (cluster: Cluster) =>
+  (await cluster.kubectl('get nodes --no-headers')).stdout
+    .match(/ Ready .* v\d+\.\d+\.\d+/g)
+    ?.map((one) => /v1\..*/.exec(one)?.[0]);
+
+const podOn = (node: string, more: object = {}) => ({
+  nodeSelector: { 'kubernetes.io/hostname': node },
+  tolerations: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }],
+  terminationGracePeriodSeconds: 1,
+  containers: [{ name: 'c', image: 'docker.io/library/busybox:1.37', command: ['sleep', '99999'] }],
+  ...more,
+});
+const deployment = (name: string, spec: object) => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name },
+  spec: { selector: { matchLabels: { app: name } }, template: { metadata: { labels: { app: name } }, spec } },
+});
+const blockers = [
+  deployment('scratch', podOn('cp1', { volumes: [{ name: 't', emptyDir: {} }] })),
+  deployment('single', podOn('w1')),
+  { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare' }, spec: podOn('w1') },
+  {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'strict' },
+    spec: { minAvailable: 1, selector: { matchLabels: { app: 'single' } } },
+  },
+];
+
+describe.skipIf(reason !== undefined)('a real cluster with all three kinds of blocking pods', () => {
+  const name = 'blockers';
+  let cluster: Cluster;
+  let snapshots: string;
+  let remedies: readonly string[];
+  const upgrade = () => ['upgrade.yml', '-e', `kubernetes_version=v1.34.3 snapshots=${snapshots}`];
+
+  beforeAll(async () => {
+    cluster = clusterOn(await labFor(name, { shape, k8sVersions: ['1.33.4', '1.34.3'], fresh: true }));
+    snapshots = join(mkdtempSync(join(tmpdir(), 'hlb-blockers-')), 'snapshots');
+    await hlbOn(cluster, 0, ['play', 'bootstrap.yml']);
+    await cluster.write('cp1', '/root/blockers.yaml', blockers.map((one) => stringify(one)).join('---\n'));
+    await cluster.ok(
+      'cp1',
+      `export KUBECONFIG=/etc/kubernetes/admin.conf; kubectl apply -f /root/blockers.yaml &&
+kubectl wait --timeout=100s --for=condition=Available deployment --all && kubectl wait --for=condition=Ready pod/bare`,
+    );
+  });
+  afterAll(async () => {
+    await labGone(name);
+    rmSync(dirname(snapshots), { recursive: true });
+  });
+
+  it('is not upgraded: the run, check mode and the plan name all three and the downtime, and no host changes', async () => {
+    await unchanged(cluster.lab, async () => {
+      for (const [code, ...words] of [[2, 'play'] as const, [2, 'play', '--check'] as const, [3, 'plan'] as const]) {
+        const text = await hlbOn(cluster, code, [...words, ...upgrade()]);
+        expect(text).toContain('because of these 4 obstacles');
+        expect(text).toContain('without a controller for good: default/bare on w1');
+        expect(text).toMatch(/with an emptyDir: default\/scratch-\S+ on cp1/);
+        expect(text).toMatch(/default\/strict allows no eviction.* default\/single-\S+ on w1/);
+        expect(text).toContain('The API will be down while cp1, its only server, restarts');
+        remedies = remediesIn(text);
+      }
+    });
+    expect(existsSync(snapshots)).toBe(false);
+  });
+
+  it('names the pods of only those nodes that a reboot would drain', async () => {
+    const words = ['play', 'reboot-nodes.yml', '--limit', 'w1', '-e', 'reboot_all=true'];
+    const text = await unchanged(cluster.lab, () => hlbOn(cluster, 2, words));
+    expect(text).toContain('because of these 2 obstacles');
+    expect(text).toContain('default/bare on w1');
+  });
+
+  it('lists a version without packages and images together with the pods', async () => {
+    const words = ['plan', 'upgrade.yml', '-e', 'kubernetes_version=v1.34.2'];
+    const text = await unchanged(cluster.lab, () => hlbOn(cluster, 3, words));
+    expect(text).toMatch(/cp1, w1: Expected kube\w+ 1.34.2 in the repository/);
+    expect(text).toContain('w1: containerd cannot get registry.k8s.io/kube-proxy:v1.34.2');
+    expect(text).toContain('default/bare on w1');
+  });
+
+  it('gets a short preview once the remedies are typed', async () => {
+    await unchanged(cluster.lab, async () => {
+      const checked = await hlbOn(cluster, 0, ['play', '--check', ...upgrade(), ...remedies]);
+      expect(checked).not.toMatch(/unknown=[1-9]/);
+      for (const text of [checked, await hlbOn(cluster, 0, ['plan', ...upgrade(), ...remedies])]) {
+        expect(text).toContain('Upgrade from v1.33.4 to v1.34.3');
+        expect(text).toContain('Downtime, as accepted');
+      }
+    });
+  });
+
+  it('is upgraded with these remedies, by one kubeadm although the first run is killed while it works', async () => {
+    const list = "pgrep -f '^(/usr/bin/)?kubeadm upgrade apply'";
+    await cluster.ok('cp1', `systemd-run sh -c "while sleep 0.5; do ${list} >>/root/kubeadms; done"`);
+    const kubeadms = async () => new Set((await cluster.run('cp1', 'cat /root/kubeadms')).stdout.match(/\d+/g)).size;
+    const first = (await setupHlb()).start(['play', ...upgrade(), ...remedies, '-i', dirname(cluster.lab.inventory)]);
+    await vi.waitFor(async () => expect(await kubeadms()).toBe(1), { timeout: 300_000, interval: 2000 });
+    first.child.kill('SIGKILL');
+    await hlbOn(cluster, 0, ['play', ...upgrade(), ...remedies]);
+    expect(await kubeadms()).toBe(1);
+    expect(await kubeletsOf(cluster)).toEqual(['v1.34.3', 'v1.34.3']);
+    await hlbOn(cluster, 0, ['play', ...upgrade()]);
+  });
+});
+
+describe.skipIf(reason !== undefined)('doubles with two control planes that are two minor versions behind', () => {
+  const name = 'steps';
+  let cluster: Cluster;
+
+  beforeAll(async () => {
+    cluster = clusterOn(await labFor(name, { shape: { ...shape, controlPlanes: 2 }, fresh: true }));
+    await cluster.quicken(0.05);
+    await giveNetwork(cluster);
+    await hlbOn(cluster, 0, ['play', 'bootstrap.yml']);
+  });
+  afterAll(() => labGone(name));
+
+  it('renew their certificates only after the downtime is accepted', async () => {
+    const renew = ['play', 'renew-certificates.yml', '-e', 'renew_within=400'];
+    const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 2, renew));
+    expect(refused).toContain('one member of two has no quorum');
+    const renewed = await hlbOn(cluster, 0, [...renew, ...remediesIn(refused)]);
+    expect(renewed).toContain('Restart the components of the control plane cp2 changed');
+  });
+
+  it('are checked for both steps first, and then get each version on all nodes in turn', async () => {
+    // The doubles read their version from this file.
+    const { dir } = await setupHlb({
+      'install.yml': `- copy: {dest: /etc/hlb-lab/version, content: "{{ hlb_cluster.kubernetes_version }}\\n"}
+- shell: echo {{ inventory_hostname }} $(cat /etc/hlb-lab/version) {{ hlb_cluster.kubernetes_version }} >> /root/order
+  delegate_to: cp1
+  disrupts: nothing
+`,
+    });
+    const settings = `kubernetes_version=v1.36.1 accept_downtime=true before_node=${dir}/install.yml snapshots=${dir}/snapshots`;
+    const upgrade = ['play', 'upgrade.yml', '-e', settings];
+    const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 2, upgrade));
+    expect(refused).toContain('cp1, cp2: containerd cannot get registry.k8s.io/kube-apiserver:v1.36.1');
+    expect(refused).toContain('in 2 steps through all nodes: v1.35.1, then v1.36.1');
+    for (const host of ['cp1', 'cp2'])
+      await cluster.ok(
+        host,
+        'for one in apiserver controller-manager scheduler proxy; do ctr -n k8s.io images tag registry.k8s.io/kube-$one:v1.35.1 registry.k8s.io/kube-$one:v1.36.1; done',
+      );
+    await hlbOn(cluster, 0, upgrade);
+    expect((await cluster.ok('cp1', 'cat /root/order')).trim().split('\n')).toEqual([
+      'cp1 v1.35.1 v1.35.1',
+      'cp2 v1.35.1 v1.35.1',
+      'w1 v1.35.1 v1.35.1',
+      'cp1 v1.36.1 v1.36.1',
+      'cp2 v1.36.1 v1.36.1',
+      'w1 v1.36.1 v1.36.1',
+    ]);
+    expect(await kubeletsOf(cluster)).toEqual(['v1.36.1', 'v1.36.1', 'v1.36.1']);
+  });
+});

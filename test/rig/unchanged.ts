@@ -1,0 +1,41 @@
+import { expect } from 'vitest';
+import type { TestLab } from './lab.ts';
+
+/** Prints one line for each thing that a playbook could change. A host may lack any of these programs. */
+const inventory = String.raw`exec 2>/dev/null
+places='/etc /opt /usr/local /var/lib/hlb /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env'
+# Every run takes the lock of the host.
+find $places -xdev ! -path /var/lib/hlb ! -path '/var/lib/hlb/lock*' -printf 'path %p %y %m %U:%G %l\n'
+find $places -xdev ! -path '/var/lib/hlb/lock*' -type f -exec md5sum {} +
+dpkg-query --show --showformat='package ${'$'}{Package} ${'$'}{Version} ${'$'}{Status}\n'
+rpm --query --all
+systemctl list-unit-files --no-legend --state=enabled,masked
+systemctl list-units --no-legend --plain --type=service --state=running | cut -d' ' -f1 | grep -vE '^(user@|systemd-|dbus|polkit)' |
+  while read -r unit; do echo "unit $unit $(systemctl show --property=InvocationID --value "$unit")"; done
+[ ! -S /run/containerd/containerd.sock ] || ctr --namespace k8s.io tasks list | grep RUNNING
+grep -H . /proc/sys/net/ipv4/ip_forward
+true`;
+
+async function stateOf(lab: TestLab, hosts: readonly string[]): Promise<ReadonlySet<string>> {
+  const answers = await Promise.all(hosts.map(async (host) => ({ host, ...(await lab.sh(host, inventory)) })));
+  for (const { stdout } of answers) expect(stdout).toContain('path /etc/passwd');
+  return new Set(answers.flatMap(({ host, stdout }) => stdout.split('\n').map((line) => `${host}: ${line}`)));
+}
+
+/**
+ * Runs `work`, and expects that the hosts have the same files in /etc, /opt and /usr/local, and the same packages, holds,
+ * units, running services and containers as before. Returns the result of `work`.
+ */
+export async function unchanged<T>(
+  lab: TestLab,
+  work: () => Promise<T>,
+  hosts: readonly string[] = lab.hosts.map(({ name }) => name),
+): Promise<T> {
+  const before = await stateOf(lab, hosts);
+  const result = await work();
+  const after = await stateOf(lab, hosts);
+  const gone = [...before].filter((line) => !after.has(line));
+  const added = [...after].filter((line) => !before.has(line));
+  expect({ gone, added }).toEqual({ gone: [], added: [] });
+  return result;
+}

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { firewalldWork, policyFile, runtimeOnly } from '../../../src/cluster/firewalld.ts';
+import type { Firewalld, Zone } from '../../../src/cluster/machine/firewalld.ts';
+import { judged } from './rules/machine/machines.ts';
+import { inventory } from './rules/states.ts';
+
+const zone = (name: string, more: Partial<Zone> = {}): Zone => ({
+  name,
+  interfaces: [],
+  sources: [],
+  services: [],
+  openings: [],
+  ...more,
+});
+
+const fresh: Firewalld = {
+  running: true,
+  default_zone: 'public',
+  interface: 'eth1',
+  permanent: [zone('public'), zone('internal'), zone('trusted')],
+  runtime: [zone('public'), zone('internal'), zone('trusted')],
+  open_ports: [],
+  files: {},
+};
+
+async function workOn(changes: Partial<Firewalld>, vars: object = {}) {
+  const { cluster, node } = await inventory(vars);
+  const work = firewalldWork(cluster, node('w1'), { ...fresh, ...changes });
+  return { ...work, commands: work.commands.map((words) => words.join(' ')) };
+}
+
+describe('firewalld', () => {
+  it('gets the service of hlb in its default zone, and trusts both subnets', async () => {
+    expect(await workOn({})).toMatchObject({
+      commands: [
+        '--zone=public --add-service=hlb',
+        '--zone=trusted --add-source=10.244.0.0/16',
+        '--zone=trusted --add-source=10.96.0.0/12',
+        '--zone=public --add-interface=eth1',
+      ],
+      reloads: true,
+    });
+  });
+
+  it("opens only the zone that NetworkManager gave the node's interface", async () => {
+    const runtime = [zone('public', { interfaces: ['eth0'] }), zone('internal', { interfaces: ['eth1'] })];
+    const work = await workOn({ runtime });
+    expect(work.commands[0]).toBe('--zone=internal --add-service=hlb');
+    expect(JSON.stringify(work)).not.toContain('public');
+  });
+
+  it('also opens a zone whose sources contain the nodes', async () => {
+    const permanent = [
+      zone('work', { sources: ['ipset:nodes', '0.0.0.0/0'] }),
+      zone('home', { sources: ['fd00::/8'] }),
+    ];
+    expect((await workOn({ permanent })).commands.filter((one) => one.endsWith('=hlb'))).toEqual([
+      '--zone=public --add-service=hlb',
+      '--zone=work --add-service=hlb',
+    ]);
+  });
+
+  it('leaves a subnet in the zone that the operator chose', async () => {
+    const { commands } = await workOn({ permanent: [zone('pods', { sources: ['10.244.0.0/16'] })] });
+    expect(commands.join()).not.toContain('10.244');
+  });
+
+  it('forwards to the pods of both address families', async () => {
+    const { files } = await workOn({}, { pod_subnet: '10.244.0.0/16,fd00:10::/56' });
+    expect(files.find(({ path }) => path === policyFile)?.text).toContain(
+      '<rule family="ipv6"><destination address="fd00:10::/56"/><accept/></rule>',
+    );
+  });
+
+  it('is configured but not started if it only starts at the next boot', async () => {
+    expect(await workOn({ running: false, runtime: [] })).toMatchObject({ files: { length: 2 }, reloads: false });
+  });
+
+  it('is not reloaded without permission if that would drop rules', async () => {
+    const firewalld = { ...fresh, runtime: [zone('public', { openings: ['port 2222/tcp'] })] };
+    expect(runtimeOnly(firewalld)).toEqual(['port 2222/tcp in the zone public']);
+    expect(await judged({ w1: { firewalld } }, {}, 'join')).toMatchObject([{ host: 'w1', refuses: true }]);
+    expect(await judged({ w1: { firewalld } }, { allow_changes: ['firewalld.service'] }, 'join')).toEqual([]);
+  });
+});

@@ -1,0 +1,200 @@
+import { describe, expect, it } from 'vitest';
+import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
+import { ClusterSettings } from '../../../../../src/cluster/settings.ts';
+import { releaseOf, releases, versionIn, versionOfNewClusters } from '../../../../../src/cluster/versions.ts';
+import { inventoryText } from '../../../../../src/inventory/new-inventory.ts';
+import { debian, judged } from './machines.ts';
+
+const withSystem = (system: Partial<MachineState['system']>, joined = false): Partial<MachineState> => ({
+  joined,
+  system: { ...debian, ...system },
+});
+
+/** Returns the findings of cp1 as "refuses: reason" or "warning: reason". */
+const verdicts = async (...given: Parameters<typeof judged>): Promise<readonly string[]> =>
+  (await judged(...given))
+    .filter(({ host }) => host === 'cp1')
+    .map(({ refuses, kind, reason }) => `${refuses ? 'refuses' : kind}: ${reason}`);
+
+describe('the version of an inventory', () => {
+  it('is v1.34.9 for ever if the inventory names none', () => {
+    expect(ClusterSettings.parse({}).kubernetes_version).toBe('v1.34.9');
+  });
+
+  it('is the newest of the table if hlb init has written it', () => {
+    const text = inventoryText('prod', { controlPlanes: [{ name: 'cp1' }], workers: [], connection: {} });
+    expect(text).toContain(`\n    kubernetes_version: ${versionOfNewClusters}\n`);
+    expect(versionIn(versionOfNewClusters)?.minor).toBe(releases.at(-1)?.minor);
+    expect(releaseOf(versionOfNewClusters).endOfLife > '2026-12-26').toBe(true);
+  });
+
+  it.each([
+    ['v1.34.3', '2026-10-27', []],
+    ['v1.34.3', '2026-10-28', ['warning: Kubernetes v1.34 ended on 2026-10-27, and gets no security fixes']],
+    ['v1.35.1', '2026-12-26', []],
+    ['v1.29.0', '2026-12-26', ['warning: Kubernetes v1.29 has ended, and gets no security fixes']],
+    ['v1.38.0', '2026-12-26', [expect.stringMatching(/^warning: Kubernetes v1.38 is newer than v1.37/)]],
+  ])('%s gets these warnings from hlb plan on %s', async (kubernetes_version, today, expected) => {
+    expect(await verdicts({ cp1: { joined: true } }, { kubernetes_version }, 'plan', today)).toEqual(expected);
+  });
+});
+
+describe('cgroup v1', () => {
+  const fresh = { cp1: withSystem({ cgroup_version: 1 }) };
+  const joined = { cp1: withSystem({ cgroup_version: 1 }, true) };
+  const kubernetes_version = 'v1.35.1';
+
+  it('stops a join and an upgrade from v1.35 on', async () => {
+    const refused = [expect.stringMatching(/^refuses: it has cgroup v1/)];
+    expect(await verdicts(fresh, { kubernetes_version }, 'join')).toEqual(refused);
+    expect(await verdicts(joined, { kubernetes_version }, 'upgrade')).toEqual(refused);
+    expect(await verdicts(joined, { kubernetes_version: 'v1.34.3' }, 'upgrade')).toEqual([]);
+  });
+
+  it('is a warning in hlb plan, and does not stop a reboot', async () => {
+    expect(await verdicts(joined, { kubernetes_version }, 'plan')).toEqual([expect.stringMatching(/^warning: /)]);
+    expect(await verdicts(joined, { kubernetes_version }, 'maintenance')).toEqual([]);
+  });
+
+  it('is accepted if both kubelet and kubeadm are told so, or with its own name in allow_unsupported', async () => {
+    const ofKubelet = { kubernetes_version, kubelet_config: { failCgroupV1: false } };
+    expect(await verdicts(fresh, ofKubelet, 'join')).toEqual([expect.stringMatching(/^refuses: .*SystemVerification/)]);
+    expect(await verdicts(fresh, { ...ofKubelet, ignore_preflight_errors: 'SystemVerification' }, 'join')).toEqual([]);
+    expect(await verdicts(fresh, { kubernetes_version, allow_unsupported: 'etcd,cgroup' }, 'join')).toEqual([]);
+    expect(await verdicts(fresh, { kubernetes_version, allow_unsupported: ['etcd'] }, 'join')).toHaveLength(1);
+  });
+});
+
+describe('containerd', () => {
+  const untested = [expect.stringMatching(/^warning: containerd [\d.]+ is not tested with Kubernetes/)];
+
+  it.each([
+    ['1.6.20', 'v1.34.3', untested],
+    ['1.7.28', 'v1.34.3', []],
+    ['2.0.7', 'v1.35.1', untested],
+    ['2.3.4', 'v1.35.1', []],
+    ['1.7.30', 'v1.37.4', untested],
+    ['', 'v1.37.4', []],
+  ])('%s with %s', async (wanted, kubernetes_version, expected) => {
+    const containerd = { installed: '', wanted, problem: '', intrusions: [] };
+    expect(await verdicts({ cp1: { containerd } }, { kubernetes_version }, 'join')).toEqual(expected);
+  });
+
+  it('stops the upgrade to v1.38 until configure.yml has installed version 2, or that is allowed', async () => {
+    const cp1 = { joined: true, containerd: { installed: '1.7.30', wanted: '2.3.4', problem: '', intrusions: [] } };
+    const refusal = 'refuses: it has containerd 1.7.30, and the kubelet of v1.38 needs 2.0.0 or later';
+    const kubernetes_version = 'v1.38.0';
+    expect(await verdicts({ cp1 }, { kubernetes_version }, 'upgrade')).toContain(refusal);
+    expect(await verdicts({ cp1 }, { kubernetes_version, allow_unsupported: ['containerd'] }, 'upgrade')).toHaveLength(
+      1,
+    );
+  });
+
+  it('is refused if it labels containers while SELinux enforces', async () => {
+    expect(await verdicts({ cp1: withSystem({ confines_containers: true }) }, {}, 'join')).toEqual([
+      expect.stringMatching(/^refuses: SELinux enforces/),
+    ]);
+  });
+});
+
+describe('etcd before an upgrade', () => {
+  it.each([
+    ['3.5.21-0', 'v1.34.3', undefined, [expect.stringMatching(/^refuses: its etcd is 3.5.21-0, .* from 3.5.26 on$/)]],
+    ['3.5.26-0', 'v1.34.3', undefined, []],
+    ['3.5.9-0', 'v1.33.4', undefined, []],
+    ['3.6.5-0', 'v1.35.1', undefined, []],
+    ['3.6.8-0', 'v1.37.4', undefined, [expect.stringMatching(/^refuses: .* from 3.6.11 on$/)]],
+    ['3.5.21-0', 'v1.33.4', '3.6.5-0', [expect.stringMatching(/^refuses: /)]],
+    ['3.5.21-0', 'v1.34.3', '3.5.21-0', [expect.stringMatching(/^warning: .* tested with etcd 3.6$/)]],
+  ])('%s for %s with the tag %s', async (etcd, kubernetes_version, imageTag, expected) => {
+    const kubeadm_config = imageTag === undefined ? {} : { etcd: { local: { imageTag } } };
+    const changes = { cp1: withSystem({ etcd }, true) };
+    expect(await verdicts(changes, { kubernetes_version, kubeadm_config }, 'upgrade')).toEqual(expected);
+  });
+});
+
+describe('names that Kubernetes has removed', () => {
+  const vars = {
+    kubelet_flags: { containerd: '/run/containerd/containerd.sock', 'storage-driver-db': 'x' },
+    kubelet_config: { featureGates: { MemoryManager: true } },
+    kubeadm_config: {
+      apiServer: { extraArgs: { 'runtime-config': 'api/all=true,scheduling.k8s.io/v1alpha2=true' } },
+      scheduler: { extraArgs: { 'feature-gates': 'AllBeta=true, ComponentSLIs=true' } },
+      etcd: { local: { extraArgs: { 'experimental-compact-hash-check-enabled': true } } },
+    },
+  };
+  const kubelet_arguments = [{ file: '/etc/sysconfig/kubelet', name: 'pod-infra-container-image', value: 'pause' }];
+  const changes = { cp1: withSystem({ kubelet_arguments }, true) };
+
+  it('stop an upgrade, each with its place', async () => {
+    expect(await verdicts(changes, { ...vars, kubernetes_version: 'v1.37.4' }, 'upgrade')).toEqual([
+      'refuses: /etc/sysconfig/kubelet has the flag pod-infra-container-image, which kubelet rejects from Kubernetes v1.35 on',
+      'refuses: kubeadm_config.scheduler.extraArgs has the feature gate ComponentSLIs, which Kubernetes v1.35 has removed',
+      'refuses: kubelet_config has the feature gate MemoryManager, which Kubernetes v1.36 has removed',
+      expect.stringContaining('kubelet_flags has the flag containerd,'),
+      expect.stringContaining('kubelet_flags has the flag storage-driver-db,'),
+      expect.stringContaining('which etcd rejects from Kubernetes v1.37 on'),
+      expect.stringContaining('names the API scheduling.k8s.io/v1alpha2'),
+    ]);
+  });
+
+  it('are accepted by the versions before', async () => {
+    expect(await verdicts(changes, { ...vars, kubernetes_version: 'v1.34.3' }, 'upgrade')).toEqual([]);
+  });
+});
+
+describe('the system of a host', () => {
+  it.each([
+    ['Debian', '12.11'],
+    ['Ubuntu', '26.04'],
+    ['Rocky', '9.6'],
+    ['AlmaLinux', '10.0'],
+    ['RedHat', '10'],
+  ])('may be %s %s on arm64', async (distribution, version) => {
+    expect(await verdicts({ cp1: withSystem({ distribution, version, architecture: 'arm64' }) }, {}, 'join')).toEqual(
+      [],
+    );
+  });
+
+  it.each([
+    ['Rocky', '8.10'],
+    ['Ubuntu', '24.10'],
+    ['Debian', 'NA'],
+    ['Fedora', '10'],
+  ])('is refused if it is %s %s, unless that is allowed', async (distribution, version) => {
+    const changes = { cp1: withSystem({ distribution, version }) };
+    expect(await verdicts(changes, {}, 'join')).toEqual([expect.stringContaining(`refuses: it runs ${distribution}`)]);
+    expect(await verdicts(changes, { allow_unsupported: ['system'] }, 'join')).toEqual([]);
+  });
+
+  it('is refused on another architecture', async () => {
+    expect(await verdicts({ cp1: withSystem({ architecture: 'riscv64' }) }, {}, 'join')).toEqual([
+      'refuses: its architecture is riscv64, and hlb knows only amd64 and arm64',
+    ]);
+  });
+
+  it('is refused if no repository has the modules of its kernel, but not if the repositories did not answer', async () => {
+    const lacking = (offered: boolean | null) => ({
+      cp1: withSystem({ module_package: { name: 'kernel-modules-extra-6.12', missing: ['br_netfilter'], offered } }),
+    });
+    expect(await verdicts(lacking(false), {}, 'join')).toEqual([
+      'refuses: its kernel lacks the modules br_netfilter, and no repository has kernel-modules-extra-6.12',
+    ]);
+    expect(await verdicts(lacking(null), {}, 'join')).toEqual([]);
+  });
+});
+
+describe('an upgrade', () => {
+  it('over two series of etcd is judged by the first of them', async () => {
+    const from = (etcd: string) =>
+      verdicts({ cp1: withSystem({ etcd }, true) }, { kubernetes_version: 'v1.37.4' }, 'upgrade');
+    expect(await from('3.5.21')).toEqual([expect.stringContaining('to etcd 3.6 is safe only from 3.5.26 on')]);
+    expect(await from('3.5.26')).toEqual([]);
+  });
+
+  it('is refused on a disk without room for its packages and images, and other maintenance is not', async () => {
+    const full = { cp1: { joined: true, tightest_disk: { path: '/var', free_mb: 900 } } };
+    expect(await verdicts(full, {}, 'upgrade')).toEqual([expect.stringContaining('refuses: /var has 900 MB free')]);
+    expect(await verdicts(full, {}, 'maintenance')).toEqual([]);
+  });
+});
