@@ -67,12 +67,16 @@ export default defineGuard({
   backends: (p, cluster, snapshot) => {
     const observed = observedCluster(cluster, snapshot);
     if (!observed.ok) return [];
-    // The endpoint that a node really uses comes after its balancer.
-    const used = new Map(countedNodes(p, { cluster }, observed.value).map((node) => [node.name, node]));
-    return [...used.values()].map((node) => {
+    // A balancer counts only if the node uses it, and of several endpoints the weakest counts.
+    const nodes = countedNodes(p, { cluster }, observed.value);
+    const elsewhere = new Set(nodes.flatMap(({ name, through }) => (through && !through.client ? [name] : [])));
+    const least = new Map<string, number | 'unknown'>();
+    for (const node of nodes.filter(({ name, through }) => through !== undefined || !elsewhere.has(name))) {
       const { keeps, listed } = nodeMargin(node, observed.value.view.healthy, new Set());
-      return { node: node.name, live: listed === 'unknown' ? listed : keeps.length };
-    });
+      const other = least.get(node.name) ?? keeps.length;
+      least.set(node.name, listed === 'unknown' || other === 'unknown' ? 'unknown' : Math.min(other, keeps.length));
+    }
+    return [...least].map(([node, live]) => ({ node, live }));
   },
   undo: (p, { cluster, snapshot, disruptions }, before) => {
     const [now, then] = [observedCluster(cluster, snapshot), observedCluster(cluster, before)];

@@ -30,11 +30,13 @@ export interface NodeStatus {
 
 export interface EndpointStatus {
   readonly endpoint: string;
+  /** The only program that uses it, if these nodes have another endpoint otherwise. */
+  readonly client: string | undefined;
   readonly nodes: readonly string[];
   /** The API servers that these nodes reach there. */
   readonly servers: readonly string[];
   /** Why they reach none. */
-  readonly problem?: string;
+  readonly problem: string | undefined;
 }
 
 export interface ApiServerStatus {
@@ -159,10 +161,10 @@ function endpoints({ nodes }: ClusterView): readonly EndpointStatus[] {
   const found = new Map<string, EndpointStatus & { readonly nodes: string[] }>();
   for (const { name, through, loaded } of nodes) {
     if (through === undefined) continue;
-    const { endpoint, problem } = through;
+    const { endpoint, client, problem } = through;
     const servers = loaded === 'unknown' ? [] : [...loaded];
-    const key = JSON.stringify([endpoint, servers, problem]);
-    const same = found.get(key) ?? { endpoint, nodes: [], servers, ...(problem === undefined ? {} : { problem }) };
+    const key = JSON.stringify([endpoint, client, servers, problem]);
+    const same = found.get(key) ?? { endpoint, client, nodes: [], servers, problem };
     same.nodes.push(name);
     found.set(key, same);
   }

@@ -11,8 +11,8 @@ import type { LoadedBackend } from './loaded-backends.ts';
 import type { NodeView } from './margin.ts';
 import {
   type Endpoint,
-  endpointIn,
-  endpointQuery,
+  endpointsIn,
+  endpointsQuery,
   routesQuery,
   serverAt,
   serversThrough,
@@ -29,8 +29,8 @@ export interface HostStatus {
   readonly ready?: ReadyStatus;
   readonly etcd?: EtcdStatus;
   readonly vip?: VipStatus;
-  /** The endpoint of a node that does not use hlb's balancers. */
-  readonly used?: UsedEndpoint;
+  /** The endpoints of the node that are none of hlb's balancers. */
+  readonly used?: readonly UsedEndpoint[];
   /** The fingerprints of the cluster's CA on a control plane. */
   readonly ca?: readonly string[];
 }
@@ -75,29 +75,24 @@ function sharedQueries(cluster: Cluster, host: string): readonly Observation[] {
   return serverOn(cluster, host) === undefined || cluster.vip === undefined ? [] : vipQueries(cluster.vip);
 }
 
-/** Returns the endpoint in a node's kubeconfig, unless it leads to the balancers or the shared address of the inventory. */
-function otherEndpoint(cluster: Cluster, host: string, facts: Facts): Endpoint | undefined {
-  const fact = factOf(facts, endpointQuery(serverOn(cluster, host) !== undefined));
-  const endpoint = fact && endpointIn(fact);
-  if (endpoint === undefined) return undefined;
-  const { text, port, addresses } = endpoint;
+/** Returns the endpoints in a node's kubeconfigs, other than the balancers or the shared address of the inventory. */
+function otherEndpoints(cluster: Cluster, host: string, facts: Facts): readonly Endpoint[] {
+  const fact = factOf(facts, endpointsQuery);
   const [place, vip] = [cluster.balancers.get(host), cluster.vip];
-  const isOwn = (address: string): boolean => {
+  const isOwn = ({ text, port }: Endpoint, address: string): boolean => {
     if (vip !== undefined) return sameAddress(address, vip);
     if (cluster.balancedEndpoint === undefined)
       return place !== undefined && isLoopback(address) && listensOn(place, facts, port);
     return text === cluster.balancedEndpoint.toLowerCase() && serverAt(cluster.apiServers, address, port) === undefined;
   };
-  return addresses.length > 0 && addresses.every(isOwn) ? undefined : endpoint;
+  return (fact === undefined ? [] : endpointsIn(fact)).filter(
+    (one) => one.addresses.length === 0 || !one.addresses.every((address) => isOwn(one, address)),
+  );
 }
 
-const routesQueryOn = (cluster: Cluster, host: string, endpoint: Endpoint) =>
-  routesQuery(serverOn(cluster, host) !== undefined, endpoint, cluster.apiServers.length);
-
 function usedQueries(cluster: Cluster, host: string, facts: Facts): readonly Observation[] {
-  const other = otherEndpoint(cluster, host, facts);
-  const first = endpointQuery(serverOn(cluster, host) !== undefined);
-  return other === undefined ? [first] : [first, routesQueryOn(cluster, host, other)];
+  const routes = otherEndpoints(cluster, host, facts).map((one) => routesQuery(one, cluster.apiServers.length));
+  return [endpointsQuery, ...routes];
 }
 
 export function hostStatus(cluster: Cluster, host: string, facts: Facts): HostStatus {
@@ -106,9 +101,11 @@ export function hostStatus(cluster: Cluster, host: string, facts: Facts): HostSt
   const ready = server === undefined ? undefined : readyStatus(server, facts);
   const etcd = server === undefined ? undefined : etcdStatus(facts);
   const ca = certificateFingerprints(caText(factOf(facts, clusterCaQuery)));
-  const other = otherEndpoint(cluster, host, facts);
+  const used = otherEndpoints(cluster, host, facts).map((one) =>
+    usedEndpoint(one, factOf(facts, routesQuery(one, cluster.apiServers.length))),
+  );
   return {
-    ...(other && { used: usedEndpoint(other, factOf(facts, routesQueryOn(cluster, host, other))) }),
+    ...(used.length === 0 ? {} : { used }),
     ...(place === undefined ? {} : { balancer: balancerStatus(place, facts) }),
     ...(ready === undefined ? {} : { ready }),
     ...(etcd === undefined ? {} : { etcd }),
@@ -223,18 +220,21 @@ function nodesOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): re
   return cluster.vip === undefined ? nodes : [...nodes, sharedAddress(cluster, cluster.vip, answers)];
 }
 
-/** Returns the nodes that use another endpoint than hlb's. A balancer that they have but do not use cannot make up for it. */
+/** Returns a view for each use of another endpoint than hlb's. A balancer that the node has cannot make up for it. */
 function otherWays(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly NodeView[] {
   const used = new Map(
     [...answers].flatMap(([host, answer]) =>
       answer.kind === 'answered' && answer.status.used !== undefined ? [[host, answer.status.used] as const] : [],
     ),
   );
-  const ways = waysOf({ apiServers: cluster.apiServers, failsOver: cluster.failsOver === true }, used);
+  const wayOf = waysOf({ apiServers: cluster.apiServers, failsOver: cluster.failsOver === true }, used);
   return cluster.hosts.flatMap((name): readonly NodeView[] => {
-    const through = ways.get(name);
-    if (through === undefined) return cluster.hasNoBalancer ? [{ name, loaded: 'unknown' }] : [];
-    return [{ name, through, loaded: used.get(name)?.samples === undefined ? 'unknown' : serversThrough(through) }];
+    const endpoints = used.get(name);
+    if (endpoints === undefined) return cluster.hasNoBalancer ? [{ name, loaded: 'unknown' }] : [];
+    return endpoints.map((one) => {
+      const through = wayOf(name, one);
+      return { name, through, loaded: one.samples === undefined ? 'unknown' : serversThrough(through) };
+    });
   });
 }
 

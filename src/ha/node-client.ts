@@ -1,15 +1,12 @@
-/** Returns the kubeconfig, in /etc/kubernetes, that names a node's endpoint. The kubelet of a control plane may use its own API server. */
-export const kubeconfigOf = (isControlPlane: boolean): string => (isControlPlane ? 'admin.conf' : 'kubelet.conf');
-
 /**
- * Begins a script that asks about the API as a node. It sets `endpoint` from the file `$kubeconfig`, and ends the script
- * on a host that has not joined. A control plane that is retiring is no API server of the inventory, but still has its scheduler.conf.
+ * Begins a script that asks about the API as a node. It sets `endpoint`, and ends the script on a host that has not joined.
+ * The kubelet of a control plane may use its own API server, so admin.conf counts there. scheduler.conf marks such a host,
+ * also one that is retiring and no API server of the inventory.
  */
 export const readEndpoint = String.raw`cd /etc/kubernetes 2>/dev/null && [ -e kubelet.conf ] || exit 0
 [ -r kubelet.conf ] || { echo unreadable; exit 0; }
 field() { sed -n "s/^[ -]*$1: *[\"']\{0,1\}\([^\"' ]*\).*/\1/p" "$2" | sed 1q; }
-[ ! -e scheduler.conf ] || kubeconfig=admin.conf
-[ -r "$kubeconfig" ] || kubeconfig=kubelet.conf
+if [ -e scheduler.conf ] && [ -r admin.conf ]; then kubeconfig=admin.conf; else kubeconfig=kubelet.conf; fi
 endpoint=$(field server "$kubeconfig")
 [ -n "$endpoint" ] || exit 0`;
 

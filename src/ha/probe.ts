@@ -1,14 +1,13 @@
 import { z } from 'zod';
 import { command } from '../host/ask.ts';
 import type { CommandQuery } from '../host/observation.ts';
-import { curlError, defineRequest, kubeconfigOf, limitSeconds, obstacleIn, readEndpoint } from './node-client.ts';
+import { curlError, defineRequest, limitSeconds, obstacleIn, readEndpoint } from './node-client.ts';
 
 /** The ways in which the clients on a node reach the API: the endpoint in its kubeconfig, and the Service `kubernetes`. */
 export const probePaths = ['endpoint', 'service'] as const;
 export type ProbePath = (typeof probePaths)[number];
 
 export interface ProbeSpec {
-  readonly isControlPlane: boolean;
   readonly paths: readonly ProbePath[];
   /** The URL of the Service `kubernetes`. */
   readonly service: string;
@@ -41,7 +40,7 @@ const expand = (parameter: string): string => `\${${parameter}}`;
 
 /** Every node may read Services, and a GET without a resourceVersion is a quorum read in etcd. */
 const script = String.raw`# hlb-probe
-kubeconfig=$1 service=$2 requests=$3 pause=$4; shift 4
+service=$1 requests=$2 pause=$3; shift 3
 ${readEndpoint}
 ${defineRequest}
 get() { request -o /dev/null -D - -w '\n=%{http_code} %{time_total}' "$1/api/v1/namespaces/default/services/kubernetes"; }
@@ -64,9 +63,8 @@ done
 wait`;
 
 /** Sends requests from a node, on all paths at once. The program ends by itself, also if nobody waits for it. */
-export function probeQuery({ isControlPlane, paths, service, requests, pauseSeconds }: ProbeSpec): CommandQuery {
-  const kubeconfig = kubeconfigOf(isControlPlane);
-  return command(['sh', '-c', script, 'sh', kubeconfig, service, String(requests), String(pauseSeconds), ...paths], {
+export function probeQuery({ paths, service, requests, pauseSeconds }: ProbeSpec): CommandQuery {
+  return command(['sh', '-c', script, 'sh', service, String(requests), String(pauseSeconds), ...paths], {
     // Older versions of curl print times with the decimal comma of the locale.
     env: { LC_ALL: 'C' },
     timeoutMs: (requests + 2 * mostRepeats) * (limitSeconds + 1) * 1000,

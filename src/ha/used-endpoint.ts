@@ -1,51 +1,68 @@
 import { isIP } from 'node:net';
 import { endpointText, hostOfEndpoint, isLoopback, plainAddress, sameAddress } from '../core/address.ts';
+import { addTo } from '../core/lists-by-key.ts';
 import { command } from '../host/ask.ts';
 import type { CommandFact, CommandQuery } from '../host/observation.ts';
 import type { Server } from './config.ts';
-import { curlError, defineRequest, kubeconfigOf, limitSeconds, obstacleIn, readEndpoint } from './node-client.ts';
+import { curlError, defineRequest, limitSeconds, obstacleIn, readEndpoint } from './node-client.ts';
 
 // The endpoint that a node really uses, and the API servers that answer there. hlb cannot read the list of a balancer that it
 // does not manage, so it sends requests through it.
 
-/** The endpoint in a node's kubeconfig, with the addresses to which the node resolves it. */
+/** An endpoint in a kubeconfig of a node, with the addresses to which the node resolves it. */
 export interface Endpoint {
   readonly text: string;
   readonly port: number;
   readonly addresses: readonly string[];
+  /** The only program that uses it, if the node has another endpoint otherwise. */
+  readonly client?: string;
 }
 
+/**
+ * A move by hand often forgets kube-proxy, whose ConfigMap kubelet mounts on each node, or the kubelet of a control plane. That
+ * one may share the endpoint of the scheduler, which is its own API server.
+ */
 const endpointScript = `# hlb-endpoint
-kubeconfig=$1
 ${readEndpoint}
-echo "$endpoint"
-host=\${endpoint#*://}; host=\${host%%[:/]*}
-case $host in *[a-zA-Z]*) getent ahosts "$host" | grep STREAM;; esac
+show() { echo "$*"
+host=\${1#*://}; host=\${host%%[:/]*}
+case $host in *[a-zA-Z]*) getent ahosts "$host" | grep STREAM;; esac; }
+also() { [ -r "$2" ] || return; other=$(field server "$2")
+case $other in ''|"$endpoint"|"$3") ;; *) show "$other" "$1";; esac; }
+show "$endpoint"
+[ $kubeconfig = kubelet.conf ] || also kubelet kubelet.conf "$(field server scheduler.conf)"
+for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~configmap/kube-proxy/kubeconfig.conf; do also kube-proxy "$file"; done
 exit 0`;
 
-export const endpointQuery = (isControlPlane: boolean): CommandQuery =>
-  command(['sh', '-c', endpointScript, 'sh', kubeconfigOf(isControlPlane)], { timeoutMs: 20_000 });
+export const endpointsQuery = command(['sh', '-c', endpointScript], { timeoutMs: 20_000 });
 
-/** Returns undefined for a host that has not joined, or whose kubeconfig cannot be read. */
-export function endpointIn({ stdout }: CommandFact): Endpoint | undefined {
-  const [first = '', ...resolved] = stdout.split('\n');
-  if (!first.startsWith('https://') || !URL.canParse(first)) return undefined;
-  const { hostname, port } = new URL(first);
-  const text = `${hostname}:${port || 443}`;
-  const found = [hostOfEndpoint(text), ...resolved.map((line) => line.split(' ')[0] ?? '')];
-  const addresses = found.filter((one) => isIP(one) !== 0 && !one.includes('%')).map(plainAddress);
-  return { text, port: Number(port || 443), addresses: [...new Set(addresses)] };
+/** The endpoint of the node comes first. Empty for a host that has not joined, or whose kubeconfig cannot be read. */
+export function endpointsIn({ stdout }: CommandFact): readonly Endpoint[] {
+  const all = stdout.split(/^(?=https:\/\/)/m).flatMap((block): readonly Endpoint[] => {
+    const [[url = '', client] = [], ...resolved] = block.split('\n').map((line) => line.split(' '));
+    if (!url.startsWith('https://') || !URL.canParse(url)) return [];
+    const { hostname, port } = new URL(url);
+    const text = `${hostname}:${port || 443}`;
+    const found = [hostOfEndpoint(text), ...resolved.map(([address = '']) => address)];
+    const addresses = found.filter((one) => isIP(one) !== 0 && !one.includes('%')).map(plainAddress);
+    return [{ text, port: Number(port || 443), addresses: [...new Set(addresses)], ...(client && { client }) }];
+  });
+  return all.filter(({ text }, at) => all.findIndex((one) => one.text === text) === at);
 }
+
+/** Prints the address of each kube-vip that runs on the host, also in a DaemonSet: https://kube-vip.io/docs/installation/flags/ */
+export const kubeVipAddresses = String.raw`for name in $(grep -lsx kube-vip /proc/[0-9]*/comm); do
+tr '\0' '\n' <"$(dirname "$name")/environ"; done 2>/dev/null | sed -En 's/^(vip_)?address=//p'`;
 
 /**
  * An API server names its own address in /api. The requests of a round overlap, so that a balancer that prefers the server
  * with the fewest connections shows the others too.
  */
 const routesScript = String.raw`# hlb-routes
-kubeconfig=$1 servers=$2; shift 2
+url=$1 servers=$2; shift 2
 ${readEndpoint}
 ${defineRequest}
-one() { out=$(request --connect-to "::$1:" "$(echo "$endpoint" | sed 's,/$,,')/api") || { echo "failed $?"; return; }
+one() { out=$(request --connect-to "::$1:" "$url") || { echo "failed $?"; return; }
 echo "$out" | sed -n 's/.*"serverAddress": *"\([^"]*\)".*/server \1/p'; }
 ask() { address=$(echo "$1" | tr -d '][') seen=
 for round in 1 2 3 4; do
@@ -56,14 +73,15 @@ done
 [ -z "$(ip -o addr show to "$address" 2>/dev/null)" ] || echo holds
 if grep -qsx keepalived /proc/[0-9]*/comm && grep -rqswF -- "$address" /etc/keepalived; then
 echo standby; ! grep -rqsE '^[^#!]*track_(script|process)' /etc/keepalived || echo tracks
+elif ${kubeVipAddresses} | grep -qxF -- "$address"; then echo standby; echo tracks
 fi; } | while read -r line; do echo "$address $line"; done; }
 for place; do ask "$place" & done
 wait`;
 
 /** Sends requests to each address of the endpoint, until all `servers` have answered or the rounds are over. */
-export function routesQuery(isControlPlane: boolean, { addresses }: Endpoint, servers: number): CommandQuery {
+export function routesQuery({ text, addresses }: Endpoint, servers: number): CommandQuery {
   const places = addresses.map((one) => (one.includes(':') ? `[${one}]` : one));
-  return command(['sh', '-c', routesScript, 'sh', kubeconfigOf(isControlPlane), String(servers), ...places], {
+  return command(['sh', '-c', routesScript, 'sh', `https://${text}/api`, String(servers), ...places], {
     timeoutMs: (4 * limitSeconds + 10) * 1000,
   });
 }
@@ -75,7 +93,7 @@ interface Sample {
   readonly answered: readonly string[];
   /** Whether the node itself has the address. */
   readonly holds: boolean;
-  /** Whether its keepalived has the address in its configuration, and whether that gives it up when a check fails. */
+  /** Whether its keepalived or kube-vip can take the address, and whether that gives it up when a check fails. */
   readonly standby: boolean;
   readonly tracks: boolean;
 }
@@ -113,6 +131,7 @@ export interface Route {
 /** The way of a node to the API that is none of hlb's balancers. */
 export interface Through {
   readonly endpoint: string;
+  readonly client?: string;
   readonly routes: readonly Route[];
   readonly problem?: string;
 }
@@ -126,31 +145,29 @@ export interface Behind {
 export const serverAt = (servers: readonly Server[], address: string, port: number): Server | undefined =>
   servers.find((one) => sameAddress(one.address, address) && one.port === port);
 
-/** Returns the way of each node that could send requests. What any node found at an address counts for all that reach it. */
-export function waysOf(behind: Behind, nodes: ReadonlyMap<string, UsedEndpoint>): ReadonlyMap<string, Through> {
+/** Returns the way to each endpoint of each node. What any node found at an address counts for all that reach it. */
+export function waysOf(
+  behind: Behind,
+  nodes: ReadonlyMap<string, readonly UsedEndpoint[]>,
+): (node: string, used: UsedEndpoint) => Through {
   const placeOf = (node: string, address: string, port: number): string =>
     `${isLoopback(address) ? node : ''} ${endpointText(address, port)}`;
   const found = new Map<string, (Sample & { readonly node: string })[]>();
-  for (const [node, { endpoint, samples = [] }] of nodes)
-    for (const sample of samples) {
-      const place = placeOf(node, sample.address, endpoint.port);
-      found.set(place, found.get(place) ?? []);
-      found.get(place)?.push({ ...sample, node });
-    }
+  for (const [node, used] of nodes)
+    for (const { endpoint, samples = [] } of used)
+      for (const sample of samples) addTo(found, placeOf(node, sample.address, endpoint.port), { ...sample, node });
   const known = new Map<string, Route>();
-  return new Map(
-    [...nodes].map(([node, { endpoint, samples = [], problem }]) => {
-      const routes = samples
-        .filter(({ answered }) => answered.length > 0)
-        .map(({ address }) => {
-          const place = placeOf(node, address, endpoint.port);
-          const route = known.get(place) ?? routeOf(behind, address, endpoint.port, found.get(place) ?? []);
-          known.set(place, route);
-          return route;
-        });
-      return [node, { endpoint: endpoint.text, routes, ...(problem === undefined ? {} : { problem }) }];
-    }),
-  );
+  return (node, { endpoint: { text, port, client }, samples = [], problem }) => {
+    const routes = samples
+      .filter(({ answered }) => answered.length > 0)
+      .map(({ address }) => {
+        const place = placeOf(node, address, port);
+        const route = known.get(place) ?? routeOf(behind, address, port, found.get(place) ?? []);
+        known.set(place, route);
+        return route;
+      });
+    return { endpoint: text, routes, ...(client && { client }), ...(problem === undefined ? {} : { problem }) };
+  };
 }
 
 function routeOf(
@@ -190,3 +207,6 @@ export const serversThrough = ({ routes }: Through, isDown: (host: string) => bo
 /** The remedy for an endpoint that depends on a host that is to stop. */
 export const moveHelp =
   'Move the endpoint to hlb\'s balancers: set "lb_placement: static_pod", remove "control_plane_endpoint", and run move-endpoint.yml. If it is a balancer or a shared address that fails over by itself, say so with "endpoint_fails_over: true"';
+
+/** The remedy for one program that has kept a former endpoint. */
+export const leftBehindHelp = 'Run move-endpoint.yml, which gives every kubeconfig the endpoint of the inventory';

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { parseDocument } from 'yaml';
 import { startClients } from '../../src/lab/clients/steady.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { unchanged } from '../rig/unchanged.ts';
@@ -15,6 +16,8 @@ import { versions } from './story.ts';
 const reason = noKubernetesReason();
 if (reason !== undefined) process.stderr.write(`skipped: clusters that hlb did not make: ${reason}\n`);
 
+type Step = (made: HandMade) => Promise<void>;
+
 /** Runs hlb, expects one of these exit codes, and returns its output in one line. */
 async function said({ hlb }: HandMade, codes: readonly number[], ...words: readonly string[]): Promise<string> {
   const ran = await hlb(words);
@@ -24,6 +27,7 @@ async function said({ hlb }: HandMade, codes: readonly number[], ...words: reado
 
 const downtime = ['-e', 'accept_downtime=true'];
 const upgrade = ['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`, ...downtime];
+const endpointSettings = ['control_plane_endpoint', 'vip_address', 'vip_name', 'kube_vip_manifest', 'kube_vip_image'];
 const namesOf = ({ hosts }: HandMade): readonly string[] => [...hosts.control, ...hosts.workers];
 
 async function takesOverBalancers(made: HandMade): Promise<void> {
@@ -67,6 +71,47 @@ async function judgesTheUsedEndpoint(made: HandMade): Promise<void> {
   expect(await said(made, [3], 'status')).toContain('leads to no API server: no connection');
   await runBalancer(cluster, hosts.control);
   expect(await said(made, [0], 'status')).toContain('leads to cp1, cp2');
+}
+
+/** kube-proxy keeps the address of cp1, as after a move by hand. */
+async function movesWhatWasLeftBehind(made: HandMade): Promise<void> {
+  const { cluster } = made;
+  const old = `${cluster.address('cp1')}:6443`;
+  const system = 'kubectl --kubeconfig=/etc/kubernetes/admin.conf --namespace=kube-system';
+  await cluster.ok(
+    'cp1',
+    `${system} get configmap kube-proxy -o yaml | sed 's/${apiName}:6443/${old}/' | ${system} replace -f -
+${system} delete pods --selector=k8s-app=kube-proxy; ${system} rollout status daemonset/kube-proxy --timeout=50s`,
+  );
+  expect(await said(made, [0], 'status')).toContain(`${old}, used by kube-proxy on cp1, cp2, leads only to cp1`);
+  expect(await said(made, [0], 'plan')).toContain(`kube-proxy reaches the API at ${old}`);
+  expect(await said(made, [2, 3], ...upgrade)).toContain('Run move-endpoint.yml');
+  await said(made, [0], 'play', 'move-endpoint.yml');
+  expect(await said(made, [0], 'status')).not.toContain('kube-proxy');
+}
+
+/** Changes the endpoint in the inventory, runs the move that "hlb plan" then offers, and checks that it restarts no API server. */
+async function movesTo(made: HandMade, endpoint: string, settings: object): Promise<void> {
+  const path = join(made.project, 'inventory.yml');
+  const inventory = parseDocument(readFileSync(path, 'utf8'));
+  for (const name of endpointSettings) inventory.deleteIn(['all', 'vars', name]);
+  for (const [name, value] of Object.entries({ ...settings, kubernetes_version: versions.newer }))
+    inventory.setIn(['all', 'vars', name], value);
+  writeFileSync(path, String(inventory));
+  expect(await said(made, [0], 'plan')).toContain('move-endpoint.yml');
+  const servers = () => Promise.all(made.hosts.control.map((host) => made.cluster.ok(host, 'pgrep -x kube-apiserver')));
+  const before = await servers();
+  await said(made, [0], 'play', 'move-endpoint.yml', '--check');
+  expect(await said(made, [0], 'play', 'move-endpoint.yml')).toMatch(
+    /API requests during the run: [\d,]+, none failed/,
+  );
+  expect(await servers()).toEqual(before);
+  for (const host of namesOf(made))
+    expect(
+      await made.cluster.ok(host, 'cd /etc/kubernetes; grep -s server: admin.conf || grep server: kubelet.conf'),
+    ).toContain(endpoint);
+  expect(await said(made, [0], 'plan')).not.toContain('move-endpoint.yml');
+  await said(made, [0], 'status');
 }
 
 async function removesOnlyWhatNoNodeNeeds(made: HandMade): Promise<void> {
@@ -115,28 +160,42 @@ async function keepsKubeVip({ cluster, hosts }: HandMade): Promise<void> {
   expect(await cluster.ok('cp1', `getent hosts ${apiName}`)).toContain(vipOf(cluster));
 }
 
+const movesToBalancers: Step = (made) => movesTo(made, '127.0.0.1:16443', { lb_placement: 'static_pod' });
+const movesToAnotherPort: Step = (made) => movesTo(made, '127.0.0.1:17443', { lb_port: 17443 });
+const movesToServices: Step = (made) => movesTo(made, '127.0.0.1:16443', { lb_placement: 'service' });
+
 interface Row {
   readonly kind: keyof typeof kinds;
   readonly size: Parameters<typeof madeByHand>[2];
   /** What only this kind shows, before and after the upgrade. */
-  readonly before?: (made: HandMade) => Promise<void>;
-  readonly after?: (made: HandMade) => Promise<void>;
+  readonly before?: readonly Step[];
+  readonly after?: readonly Step[];
 }
 
 const rows: readonly Row[] = [
-  { kind: 'single', size: { controlPlanes: 1, workers: 1 } },
-  { kind: 'haproxy', size: { controlPlanes: 1, workers: 1 }, before: takesOverBalancers },
-  { kind: 'kube-vip', size: { controlPlanes: 2, workers: 0 }, before: comparesKubeVip, after: keepsKubeVip },
+  { kind: 'single', size: { controlPlanes: 1, workers: 1 }, after: [movesToServices] },
+  {
+    kind: 'haproxy',
+    size: { controlPlanes: 1, workers: 1 },
+    before: [takesOverBalancers],
+    after: [movesToAnotherPort],
+  },
+  {
+    kind: 'kube-vip',
+    size: { controlPlanes: 2, workers: 0 },
+    before: [comparesKubeVip],
+    after: [keepsKubeVip, movesToBalancers],
+  },
   {
     kind: 'balancer',
     size: { controlPlanes: 2, workers: 0 },
-    before: judgesTheUsedEndpoint,
-    after: removesOnlyWhatNoNodeNeeds,
+    before: [judgesTheUsedEndpoint, movesWhatWasLeftBehind],
+    after: [removesOnlyWhatNoNodeNeeds, movesToBalancers],
   },
-  { kind: 'external-etcd', size: { controlPlanes: 1, workers: 0 }, before: usesExternalEtcd },
+  { kind: 'external-etcd', size: { controlPlanes: 1, workers: 0 }, before: [usesExternalEtcd] },
 ];
 
-for (const { kind, size, before, after } of rows) {
+for (const { kind, size, before = [], after = [] } of rows) {
   describe.skipIf(reason !== undefined)(`the kind ${kind}:`, () => {
     const lab = `kinds-${kind}`;
     afterAll(async () => {
@@ -152,14 +211,16 @@ for (const { kind, size, before, after } of rows) {
         await unchanged(cluster.lab, () => said(made, [0], ...words));
       });
       await once('planned', () => expectNoDrift(made));
-      await once('before', async () => before?.(made));
+      for (const step of before) await once(step.name, () => step(made));
       await once('upgraded', () => said(made, [0], ...upgrade));
-      const nodes = await nodesOf(cluster, 'cp1');
-      expect(nodes).toMatchObject(namesOf(made).map((name) => ({ name, version: versions.newer, cordoned: false })));
-      await expectOwnSettings(cluster, hosts);
-      await expectNoDrift(made, '-e', `kubernetes_version=${versions.newer}`);
-      await said(made, [0], 'status');
-      await after?.(made);
+      await once('verified', async () => {
+        const nodes = await nodesOf(cluster, 'cp1');
+        expect(nodes).toMatchObject(namesOf(made).map((name) => ({ name, version: versions.newer, cordoned: false })));
+        await expectOwnSettings(cluster, hosts);
+        await expectNoDrift(made, '-e', `kubernetes_version=${versions.newer}`);
+        await said(made, [0], 'status');
+      });
+      for (const step of after) await once(step.name, () => step(made));
     });
   });
 }

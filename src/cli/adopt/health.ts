@@ -2,27 +2,19 @@ import { firstDraft, type Draft, modelsOf, withEntries } from '../../cluster/ado
 import type { FoundCluster } from '../../cluster/adoption/found.ts';
 import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
 import { MachineState } from '../../cluster/machine/state.ts';
-import type { ApiServer } from '../../cluster/model.ts';
 import { findingTexts, judgeMachines } from '../../cluster/rules/machine/judge.ts';
 import { judgeRollout } from '../../cluster/rules/rollout.ts';
 import { type Answer, type Certificates, ClusterState, NodeState, unanswered } from '../../cluster/state.ts';
 import { releases, versionIn } from '../../cluster/versions.ts';
 import type { JsonObject } from '../../core/value.ts';
-import {
-  type Endpoint,
-  endpointIn,
-  endpointQuery,
-  routesQuery,
-  serversThrough,
-  usedEndpoint,
-  waysOf,
-} from '../../ha/used-endpoint.ts';
+import { serversThrough } from '../../ha/used-endpoint.ts';
 import clusterInfo from '../../modules/kubernetes/cluster_info.ts';
 import machineInfo from '../../modules/kubernetes/machine_info.ts';
 import nodeInfo from '../../modules/kubernetes/node_info.ts';
 import { requestedOf, requestedQuery } from '../../modules/kubernetes/rollout_check/api-servers.ts';
+import { endpointQueries, waysOfHost } from '../../modules/kubernetes/rollout_check/endpoint.ts';
 import { workloadOf, workloadQueries } from '../../modules/kubernetes/rollout_check/workload.ts';
-import { ask, type Questions, questionsOf } from './ask.ts';
+import { ask, questionsOf } from './ask.ts';
 import type { Hosts } from './import.ts';
 import { etcdSize } from './installation.ts';
 
@@ -40,26 +32,6 @@ export interface Health {
   readonly next: string;
   /** What would stop upgrade.yml on the way there. Packages and images are not tried. */
   readonly obstacles: readonly string[];
-}
-
-/** Sends requests through the endpoint of a control plane, as the guards do. */
-function serversBehind(apiServers: readonly ApiServer[]): Questions<Health['answering']> {
-  const where = endpointQuery(true);
-  const routes = (endpoint: Endpoint) => routesQuery(true, endpoint, apiServers.length);
-  return {
-    observe: (seen) => {
-      const fact = seen.maybe(where);
-      const endpoint = fact && endpointIn(fact);
-      return endpoint === undefined ? [where] : [where, routes(endpoint)];
-    },
-    read: (seen) => {
-      const endpoint = endpointIn(seen(where));
-      if (endpoint === undefined) return new Map();
-      const used = new Map([['', usedEndpoint(endpoint, seen(routes(endpoint)))]]);
-      const way = waysOf({ apiServers, failsOver: false }, used).get('');
-      return new Map([[endpoint.text, way === undefined ? [] : [...serversThrough(way)]]]);
-    },
-  };
 }
 
 /** The checks would read files of the project for these. */
@@ -112,6 +84,11 @@ export async function healthOf(
   const ofApi = await ask(contact.shell, questionsOf(clusterInfo, {}, contact.node.name, now()));
   const silent = unanswered(ofApi.ok ? '' : ofApi.error.message);
   const api = ofApi.ok ? ClusterState.parse(ofApi.value) : { version: silent, nodes: silent, etcd: silent };
+  const asked = await ask(contact.shell, {
+    observe: (seen) => endpointQueries(cluster, seen),
+    read: (seen) => waysOfHost(cluster, seen),
+  });
+  const ways = asked.ok ? asked.value : [];
   const rollout = await ask(contact.shell, {
     observe: () => [...workloadQueries, ...cluster.api_servers.map(requestedQuery)],
     read: (seen) =>
@@ -130,9 +107,10 @@ export async function healthOf(
         workload: workloadOf(seen),
         requested: new Map(cluster.api_servers.map((server) => [server.name, requestedOf(server, seen)])),
         abrupt: [],
+        // The section on failures has these.
+        ways: [],
       }).obstacles,
   });
-  const answering = await ask(contact.shell, serversBehind(cluster.api_servers));
   const size = await ask(contact.shell, etcdSize);
   const refusals = judgeMachines(cluster, machines.flat(), 'upgrade', now()).filter(({ refuses }) => refuses);
   return {
@@ -142,7 +120,7 @@ export async function healthOf(
       hosts.flatMap(({ node: { name } }) => [certificates.get(name) ?? []].flat().map((one) => [name, one] as const)),
     ),
     down,
-    answering: answering.ok ? answering.value : new Map(),
+    answering: new Map(ways.map((way) => [way.endpoint, [...serversThrough(way)]])),
     next,
     obstacles: [
       ...findingTexts(refusals),

@@ -2,13 +2,15 @@ import { isIP } from 'node:net';
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { ApiNode, type Installation, StoredCluster, traces } from '../../cluster/adoption/found.ts';
+import { endpointInKubeconfig } from '../../cluster/endpoint/configmaps.ts';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { runningKubeletFlags } from '../../cluster/kubeadm-config/node.ts';
 import { ConfigMap } from '../../cluster/kubeadm-config/stored.ts';
-import { endpointText, hostOf, hostOfEndpoint } from '../../core/address.ts';
+import { hostOfEndpoint } from '../../core/address.ts';
 import { textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { configName, podLayout, serviceLayout } from '../../ha/layout.ts';
+import { kubeVipAddresses } from '../../ha/used-endpoint.ts';
 import { attempt, command, file, glob, swap } from '../../host/ask.ts';
 import type { Seen } from '../../module/define.ts';
 import { adminKubeconfig, kubeletConfig, kubeletKubeconfig, manifestsDirectory } from '../../module/kubernetes.ts';
@@ -49,20 +51,15 @@ const linesOf = (seen: Seen, query: ReturnType<typeof matching>): readonly strin
 
 const serverIn = (kubeconfig: string) => matching('server: *"?https://[^ "]+', kubeconfig);
 
-function endpointIn(text: string): string {
-  const url = /https:\/\/[^\s"]+/.exec(text)?.[0] ?? '';
-  return URL.canParse(url) ? endpointText(hostOf(new URL(url)), new URL(url).port || 443) : '';
-}
-
 const balancerConfigs = [
   ...[podLayout, serviceLayout].map(({ directory }) => `${directory}/${configName}`),
   '/etc/kubernetes/*.cfg /etc/haproxy/*.cfg /etc/nginx/nginx.conf /etc/nginx/*.d/*.conf',
 ];
 const backends = matching('^[[:space:]]*server[[:space:]][^#]*:[0-9]+', balancerConfigs.join(' '));
-const keepalived = command([
+const shared = command([
   'sh',
   '-c',
-  `cat /etc/keepalived/*.conf /etc/keepalived/conf.d/* 2>/dev/null | sed -n '/virtual_ipaddress/,/}/p'`,
+  `cat /etc/keepalived/*.conf /etc/keepalived/conf.d/* 2>/dev/null | sed -n '/virtual_ipaddress/,/}/p'; ${kubeVipAddresses}`,
 ]);
 const registries = matching(
   String.raw`^[^#]*registry\.(mirrors|configs)\.["'][^"']+`,
@@ -81,8 +78,8 @@ const packaged = command(
 );
 
 const endpointsOf = (seen: Seen): Installation['endpoints'] => ({
-  kubelet: endpointIn(seen.maybe(serverIn(kubeletKubeconfig))?.stdout ?? ''),
-  admin: endpointIn(seen.maybe(serverIn(adminKubeconfig))?.stdout ?? ''),
+  kubelet: endpointInKubeconfig(seen.maybe(serverIn(kubeletKubeconfig))?.stdout ?? ''),
+  admin: endpointInKubeconfig(seen.maybe(serverIn(adminKubeconfig))?.stdout ?? ''),
 });
 
 /** `others` are further endpoints whose names the host is to resolve. */
@@ -103,7 +100,7 @@ export function installation(others: readonly string[]): Questions<Installation>
       cniFiles,
       hostFiles,
       backends,
-      keepalived,
+      shared,
       registries,
       packaged,
       kubeletCommandLine,
@@ -121,7 +118,7 @@ export function installation(others: readonly string[]): Questions<Installation>
       resolved: Object.fromEntries(namesOf(seen).map((name) => [name, resolvedAddresses(name, seen)])),
       hostsFile: textAt(seen, '/etc/hosts'),
       backends: linesOf(seen, backends).flatMap((line) => /\S+:\d+/.exec(line)?.[0] ?? []),
-      sharedAddresses: seen(keepalived)
+      sharedAddresses: seen(shared)
         .stdout.split(/[\s/{}]+/)
         .filter((word) => isIP(word) !== 0),
       cniFiles: seen(cniFiles).matches.map((path) => posix.basename(path)),
@@ -166,7 +163,7 @@ export const apiObjects: Questions<Result<ApiObjects, string>> = {
     const stored = documentIn(map.value?.data['ClusterConfiguration'] ?? '', StoredCluster);
     if (stored === undefined) return err('the ConfigMap kubeadm-config has no ClusterConfiguration that hlb can read');
     const proxy = kubectlObject(seen(proxyQuery), ConfigMap);
-    const proxyEndpoint = endpointIn((proxy.ok ? proxy.value?.data['kubeconfig.conf'] : undefined) ?? '');
+    const proxyEndpoint = endpointInKubeconfig((proxy.ok ? proxy.value?.data['kubeconfig.conf'] : undefined) ?? '');
     return ok({ nodes: nodes.value?.items ?? [], stored, proxyEndpoint });
   },
 };

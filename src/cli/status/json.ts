@@ -18,8 +18,9 @@ export function statusJson(status: ClusterStatus, now: number): JsonObject {
       message: marginText(margin),
     },
     nodes: status.nodes.map(nodeJson),
-    endpoints: status.endpoints.map(({ endpoint, nodes, servers, problem }) => ({
+    endpoints: status.endpoints.map(({ endpoint, client, nodes, servers, problem }) => ({
       endpoint,
+      client: client ?? null,
       nodes: [...nodes],
       servers: [...servers],
       problem: problem ?? null,

@@ -97,8 +97,9 @@ function addressText(vip: NonNullable<ClusterStatus['vip']>, paint: Paint): stri
   return `${address} ${shown}; kube-vip runs on ${announcers.join(', ') || 'none'}`;
 }
 
-function endpointText({ endpoint, nodes, servers, problem }: EndpointStatus, total: number, paint: Paint): string {
-  const used = `${endpoint}, used by ${someOf(nodes)},`;
+function endpointText(status: EndpointStatus, total: number, paint: Paint): string {
+  const { endpoint, client, nodes, servers, problem } = status;
+  const used = `${endpoint}, used by ${client === undefined ? someOf(nodes) : `${client} on ${someOf(nodes)}`},`;
   if (problem !== undefined) return `${used} ${paint('red', `leads to no API server: ${problem}`)}`;
   const names = servers.join(', ');
   return `${used} ${servers.length < total ? paint('yellow', `leads only to ${names}`) : paint('green', `leads to ${names}`)}`;

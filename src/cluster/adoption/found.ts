@@ -28,7 +28,7 @@ export interface Installation {
   readonly hostsFile: string;
   /** The servers in the configurations of haproxy and nginx on the host, each as "address:port". */
   readonly backends: readonly string[];
-  /** The addresses in the configuration of keepalived. */
+  /** The addresses in the configuration of keepalived, and those of a running kube-vip. */
   readonly sharedAddresses: readonly string[];
   readonly cniFiles: readonly string[];
   /** The registries for which containerd has mirrors, CAs or credentials. */

@@ -19,6 +19,12 @@ export const endpointConfigMaps: readonly EndpointKey[] = [
   { name: 'kubeadm-config', namespace: 'kube-system', key: 'ClusterConfiguration', form: 'kubeadm' },
 ];
 
+/** Returns the endpoint in the text of a kubeconfig, such as "api.example.org:6443"; empty if it has none. */
+export function endpointInKubeconfig(text: string): string {
+  const [, server] = /\bserver: *["']?(https:\/\/[^\s"']+)/.exec(text) ?? [];
+  return server === undefined || !URL.canParse(server) ? '' : endpointOfServer(server);
+}
+
 export interface WantedEndpoint {
   readonly endpoint: string;
   /** False for a cluster whose only control plane is its endpoint. kubeadm needs no `controlPlaneEndpoint` there. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
+import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
 import { ClusterModel, NodeModel } from '../model.ts';
 import type { Answer, ClusterState } from '../state.ts';
 import { versionIn } from '../versions.ts';
@@ -77,8 +77,8 @@ export interface RolloutView {
   readonly requested: ReadonlyMap<string, Answer<readonly DeprecatedApi[]>>;
   /** The Nodes whose API server runs without a delay of its shutdown. */
   readonly abrupt: readonly string[];
-  /** How a control plane reaches the API at an endpoint that hlb does not manage. The guards ask all nodes. */
-  readonly through?: Through | undefined;
+  /** How a control plane reaches the API at endpoints that hlb does not manage. The guards ask all nodes. */
+  readonly ways: readonly Through[];
 }
 
 type Hosts = Pick<RolloutView, 'hosts'>;
@@ -166,12 +166,14 @@ function removedApis(view: RolloutView): readonly string[] {
 }
 
 function dependentEndpoint(view: RolloutView): readonly string[] {
-  const { through } = view;
-  const [only, ...others] = through === undefined ? [] : serversThrough(through);
-  if (others.length > 0 || !stoppedHosts(view).some(({ node }) => node.name === only)) return [];
-  return [
-    `The endpoint ${through?.endpoint} leads only to ${only}, so the nodes would have no API while ${only} restarts\n  ${moveHelp}`,
-  ];
+  return view.ways.flatMap((through) => {
+    const { endpoint, client } = through;
+    const [only, ...others] = serversThrough(through);
+    if (others.length > 0 || !stoppedHosts(view).some(({ node }) => node.name === only)) return [];
+    return client === undefined
+      ? `The endpoint ${endpoint} leads only to ${only}, so the nodes would have no API while ${only} restarts\n  ${moveHelp}`
+      : `${client} still uses ${endpoint}, so it would have no API while ${only} restarts\n  ${leftBehindHelp}`;
+  });
 }
 
 /** Says why the API will be down; undefined if it stays up. */

@@ -109,10 +109,10 @@ function probeOf({ controlPlanes, workers }: Nodes, service: ApiService | undefi
   };
   const pathsOf = (node: string): ReadonlyMap<ProbePath, PathState> => probed.nodes.get(node) ?? new Map();
   const allPaths = probePaths.filter((path) => path !== 'service' || service !== undefined);
-  const queryOf = (node: string, paths: readonly ProbePath[], requests: number, pauseSeconds: 0 | 1): CommandQuery =>
-    probeQuery({ isControlPlane: controlPlanes.has(node), paths, service: service?.url ?? '', requests, pauseSeconds });
+  const queryOf = (paths: readonly ProbePath[], requests: number, pauseSeconds: 0 | 1): CommandQuery =>
+    probeQuery({ paths, service: service?.url ?? '', requests, pauseSeconds });
   const askNow = async (node: string, paths: readonly ProbePath[], requests: number) => {
-    const query = queryOf(node, paths, requests, 0);
+    const query = queryOf(paths, requests, 0);
     return answerTo(query, await observeSoon(node, [query], withoutProxy, batch));
   };
 
@@ -170,7 +170,7 @@ function probeOf({ controlPlanes, workers }: Nodes, service: ApiService | undefi
       if (silent.has(node)) continue;
       // The end of the rollout waits for the last round trip, so those of a short rollout are short.
       const requests = Math.min(mostRequestsPerTrip, 2 + Math.floor((clock.monotonic() - began) / 10_000));
-      const query = queryOf(node, [...pathsOf(node).keys()], requests, 1);
+      const query = queryOf([...pathsOf(node).keys()], requests, 1);
       const wasDowntime = isDowntime;
       const answer = answerTo(query, await observe([query], shell, { environment: withoutProxy }));
       if (answer !== undefined && !away.has(node) && !signal.aborted)

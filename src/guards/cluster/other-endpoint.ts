@@ -1,7 +1,7 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
 import { type NodeView, nodeMargin } from '../../ha/margin.ts';
-import { moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
+import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
 import type { Situation } from '../../module/guard.ts';
 import type { Observed } from './observed.ts';
 
@@ -15,7 +15,8 @@ export function withoutLostRoutes(node: NodeView, { disruptions }: Situation, { 
 }
 
 function dependence(through: Through, { loaded }: NodeView): { readonly text: string; readonly isDown: boolean } {
-  const { endpoint, routes, problem } = through;
+  const { client, routes, problem } = through;
+  const endpoint = client === undefined ? through.endpoint : `${through.endpoint} of ${client}`;
   if (loaded === 'unknown') return { text: `hlb cannot send requests to ${endpoint} (${problem})`, isDown: true };
   if (routes.length === 0) return { text: `no API server answers at ${endpoint} (${problem})`, isDown: true };
   const servers = serversThrough(through);
@@ -36,16 +37,19 @@ export function endpointRefusal(
 ): { readonly message: string; readonly help: string } | undefined {
   const byText = new Map<string, string[]>();
   let isDown = false;
+  let isLeftBehind = true;
   for (const node of nodes) {
     if (node.through === undefined || nodeMargin(node, view.healthy, away).keeps.length >= least) continue;
     const found = dependence(node.through, node);
     addTo(byText, found.text, node.name);
     isDown ||= found.isDown;
+    isLeftBehind &&= node.through.client !== undefined;
   }
   if (byText.size === 0) return undefined;
+  const ofEndpoint = isDown ? 'Repair the endpoint first. "hlb status" shows what each node reaches there' : moveHelp;
   const reasons = [...byText].map(([text, names]) => `on ${someOf(names)}, ${text}`).join('; ');
   return {
     message: `${away.size === 0 ? 'Nodes have too few API servers' : `Without ${[...away].join(', ')}, nodes would have too few API servers`}: ${reasons}`,
-    help: isDown ? 'Repair the endpoint first. "hlb status" shows what each node reaches there' : moveHelp,
+    help: isLeftBehind ? leftBehindHelp : ofEndpoint,
   };
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { endpointInKubeconfig } from '../../cluster/endpoint/configmaps.ts';
 import { unlistedName } from '../../cluster/endpoint/node.ts';
 import { withAdopted } from '../../cluster/kubeadm-config/adopted.ts';
 import { type ClusterTarget, type Comparison, changesOf, editsOf } from '../../cluster/kubeadm-config/comparison.ts';
@@ -71,6 +72,8 @@ interface Live {
   readonly stored: Stored;
   readonly running: z.output<typeof Running>;
   readonly record: Readonly<Record<string, string>>;
+  /** The endpoint of kube-proxy; empty without one. */
+  readonly proxyEndpoint: string;
 }
 
 function liveOf(p: Params, seen: Seen): Result<Live, string> {
@@ -95,7 +98,7 @@ function liveOf(p: Params, seen: Seen): Result<Live, string> {
     // A Deployment does not tell which patches made it.
     coreDns: ofDns === undefined ? undefined : { image: ofDns, patches: record['coredns-patches'] ?? '' },
   };
-  return ok({ stored, running, record });
+  return ok({ stored, running, record, proxyEndpoint: endpointInKubeconfig(proxy?.['kubeconfig.conf'] ?? '') });
 }
 
 function patchesHash({ patches }: Sources): string {
@@ -182,6 +185,14 @@ function unmovedEndpoint(p: Params, seen: Seen): string | undefined {
   const stored = live.ok ? live.value.running.controlPlaneEndpoint : '';
   if (stored === '' || unlistedName(stored, p) === undefined) return undefined;
   return `the cluster stores the endpoint ${stored}, and the inventory says ${p.cluster.endpoint}`;
+}
+
+/** A move by hand often forgets kube-proxy, which then depends on the old endpoint. */
+function unmovedProxy(p: Params, seen: Seen): string | undefined {
+  const live = liveOf(p, seen);
+  const used = live.ok ? live.value.proxyEndpoint : '';
+  if (used === '' || used === p.cluster.endpoint) return undefined;
+  return `kube-proxy reaches the API at ${used}, and the inventory says ${p.cluster.endpoint}`;
 }
 
 function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
@@ -287,7 +298,7 @@ export default defineModule({
   result: (p, seen, made, done, inputs) => {
     if (p.state === 'compared') {
       const found = compared(p, sourcesOf(p, inputs), seen);
-      const reason = unmovedEndpoint(p, seen);
+      const reason = unmovedEndpoint(p, seen) ?? unmovedProxy(p, seen);
       const move = reason === undefined ? [] : findingsOf([() => ({ playbook: 'move-endpoint.yml', reason })], [p]);
       const stored = typeof found === 'string' || p.before !== 'join' ? [] : [found.live.stored, found.wanted];
       const needed = [...new Set(stored.flatMap((one) => filesOfOperator(p.cluster, one.clusterConfiguration)))];

@@ -6,7 +6,7 @@ import { bool, filledText, list, required, withDefault } from '../../module/para
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
 import { abruptServers, requestedOf, requestedQuery, serverPodsQuery } from './rollout_check/api-servers.ts';
-import { endpointQueries, throughOf } from './rollout_check/endpoint.ts';
+import { endpointQueries, waysOfHost } from './rollout_check/endpoint.ts';
 import { workloadOf, workloadQueries } from './rollout_check/workload.ts';
 
 const params = z.strictObject({
@@ -39,7 +39,7 @@ const judge = (p: Params, seen: Seen) =>
     workload: drains(p) ? workloadOf(seen) : notAsked,
     requested: new Map(askedServers(p).map((server) => [server.name, requestedOf(server, seen)])),
     abrupt: stops(p) ? abruptServers(seen) : [],
-    through: asksEndpoint(p) ? throughOf(p.cluster, seen) : undefined,
+    ways: asksEndpoint(p) ? waysOfHost(p.cluster, seen) : [],
   });
 
 /** Run it once, on a control plane. It takes one round trip whatever the size of the cluster, and none if no work is due. */

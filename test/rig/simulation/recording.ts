@@ -44,7 +44,7 @@ export function isChange([first, second]: readonly Step[]): boolean {
 /** Leaves out what differs between runs: the worker, the id of the run, and the number of requests of a probe. */
 export function keyOf(host: string, script: string): string {
   return `${host}\n${script}`
-    .replace(/((?:admin|kubelet)\.conf'? \S+) '?\d+'?(?= '?[01]'? )/, '$1')
+    .replace(/( '?sh'? \S+) '?\d+'?(?= '?[01]'? '?(?:endpoint|service)\b)/, '$1')
     .replaceAll(workerName, modelWorker)
     .replaceAll(/\d{8}T\d{6}-[\da-f]{6}(-step-\d+)?/g, 'RUN');
 }

@@ -44,6 +44,16 @@ describe('api_backends, with an endpoint that is none of the balancers of hlb', 
     );
   });
 
+  it.each(['kube-proxy', 'kubelet'])('does not let cp1 stop while only %s still uses it', (client) => {
+    const world = { ready, loaded: onAll(servers), used: { cp2: { ...ofFirst, client } } };
+    expect(ask(guard, {}, world, restart('cp1'))).toMatchObject({
+      message: expect.stringContaining(`on cp2, the endpoint api.example.org:6443 of ${client} leads only to cp1`),
+      help: expect.stringMatching(/^Run move-endpoint.yml/),
+    });
+    expect(verdictOn(world, restart('cp3'))).toBe('pass');
+    expect(askBackends(guard, world)).toMatchObject({ cp1: 3, cp2: 1 });
+  });
+
   it('counts the servers that any node has reached at an address, as a balancer may keep each node on one', () => {
     const sticky = { ...ofCloud, answers: ['cp1'] };
     expect(verdictOn(using(sticky), restart('cp1'))).toBe('refuse');

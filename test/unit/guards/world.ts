@@ -23,6 +23,8 @@ export interface Used {
   readonly answers: readonly string[];
   /** What else the node says of the address, such as "holds". */
   readonly also?: readonly string[];
+  /** The only program that uses it. The node itself then uses its balancer. */
+  readonly client?: string;
 }
 
 /** Control planes cp1, cp2, … and workers w1, w2, … of a cluster, as they would answer. */
@@ -178,10 +180,12 @@ function containersOf({ announcers = [] }: World, host: string, pod: string | un
 
 function usedFact(used: Used | undefined, script: string): AnyFact | undefined {
   if (used === undefined) return undefined;
-  const { endpoint, address, answers, also = [] } = used;
+  const { endpoint, address, answers, also = [], client } = used;
+  const first =
+    client === undefined ? [`https://${endpoint}`] : ['https://127.0.0.1:16443', `https://${endpoint} ${client}`];
   const found = answers.length === 0 ? ['failed 7'] : answers.map((name) => `server ${addressOf(name)}:6443`);
   const lines = script.startsWith('# hlb-endpoint')
-    ? [`https://${endpoint}`, `${address}  STREAM name`]
+    ? [...first, `${address}  STREAM name`]
     : [...found, ...also].map((line) => `${address} ${line}`);
   return { code: 0, stdout: `${lines.join('\n')}\n`, stderr: '' };
 }

@@ -1,7 +1,7 @@
 import type { RolloutView } from '../../../cluster/rules/rollout.ts';
 import {
-  endpointIn,
-  endpointQuery,
+  endpointsIn,
+  endpointsQuery,
   routesQuery,
   type Through,
   usedEndpoint,
@@ -12,19 +12,19 @@ import type { Seen } from '../../../module/define.ts';
 
 type Cluster = RolloutView['cluster'];
 
-const own = endpointQuery(true);
-
 export function endpointQueries({ api_servers }: Cluster, seen: Seen): readonly Observation[] {
-  const fact = seen.maybe(own);
-  const endpoint = fact && endpointIn(fact);
-  return endpoint === undefined ? [own] : [own, routesQuery(true, endpoint, api_servers.length)];
+  const fact = seen.maybe(endpointsQuery);
+  return [
+    endpointsQuery,
+    ...(fact === undefined ? [] : endpointsIn(fact)).map((one) => routesQuery(one, api_servers.length)),
+  ];
 }
 
-/** Returns undefined where one host cannot tell: keepalived may move the address to others. */
-export function throughOf({ api_servers, endpoint_fails_over }: Cluster, seen: Seen): Through | undefined {
-  const endpoint = endpointIn(seen(own));
-  if (endpoint === undefined) return undefined;
-  const used = usedEndpoint(endpoint, seen(routesQuery(true, endpoint, api_servers.length)));
-  if (used.samples?.some(({ tracks }) => tracks) === true) return undefined;
-  return waysOf({ apiServers: api_servers, failsOver: endpoint_fails_over }, new Map([['', used]])).get('');
+/** Returns where the endpoints of one host lead. It leaves out an address that keepalived may move: one host cannot tell where. */
+export function waysOfHost({ api_servers, endpoint_fails_over }: Cluster, seen: Seen): readonly Through[] {
+  const used = endpointsIn(seen(endpointsQuery))
+    .map((one) => usedEndpoint(one, seen(routesQuery(one, api_servers.length))))
+    .filter(({ samples = [] }) => !samples.some(({ tracks }) => tracks));
+  const wayOf = waysOf({ apiServers: api_servers, failsOver: endpoint_fails_over }, new Map([['', used]]));
+  return used.map((one) => wayOf('', one));
 }

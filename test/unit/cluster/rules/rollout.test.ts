@@ -46,6 +46,7 @@ function judged(count: number, view: Partial<RolloutView>, cluster: Partial<Roll
     workload: notAsked,
     requested: new Map(),
     abrupt: [],
+    ways: [],
     ...view,
   });
 }
