@@ -103,6 +103,13 @@ export function balancerStatus(place: BalancerPlace, facts: Facts): BalancerStat
   };
 }
 
+/** Reports whether a balancer that hlb did not configure runs, and its list cannot be read. */
+export function hidesBackends(place: BalancerPlace, facts: Facts): boolean {
+  if (!isSilent(place, facts)) return false;
+  const { backends, fileHash } = balancerStatus(place, facts);
+  return backends === undefined && fileHash === undefined;
+}
+
 /** Reports whether a port is that of the balancer, or one that it keeps open during a migration. */
 export const listensOn = (place: BalancerPlace, facts: Facts, port: number): boolean =>
   port === place.port || bindsIn(configText(place, facts)?.text ?? '').some((bind) => bind.endsWith(`:${port}`));

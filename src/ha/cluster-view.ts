@@ -2,7 +2,14 @@ import { isLoopback, sameAddress } from '../core/address.ts';
 import { type Facts, factOf } from '../host/facts.ts';
 import type { Observation } from '../host/observation.ts';
 import { apiServerAt, type ReadyStatus, readyQueries, readyStatus } from './api-server.ts';
-import { type BalancerStatus, backendQueries, balancerStatus, balancerQueries, listensOn } from './balancer-status.ts';
+import {
+  type BalancerStatus,
+  backendQueries,
+  balancerStatus,
+  balancerQueries,
+  hidesBackends,
+  listensOn,
+} from './balancer-status.ts';
 import { caText, certificateFingerprints, clusterCaQuery, clustersByCa } from './certificate.ts';
 import type { Cluster } from './cluster.ts';
 import type { Server } from './config.ts';
@@ -13,6 +20,7 @@ import {
   type Endpoint,
   endpointsIn,
   endpointsQuery,
+  placeOfServer,
   routesQuery,
   serverAt,
   serversThrough,
@@ -75,24 +83,37 @@ function sharedQueries(cluster: Cluster, host: string): readonly Observation[] {
   return serverOn(cluster, host) === undefined || cluster.vip === undefined ? [] : vipQueries(cluster.vip);
 }
 
-/** Returns the endpoints in a node's kubeconfigs, other than the balancers or the shared address of the inventory. */
-function otherEndpoints(cluster: Cluster, host: string, facts: Facts): readonly Endpoint[] {
-  const fact = factOf(facts, endpointsQuery);
+/** Reports whether an endpoint is the balancer or the shared address of the inventory. */
+function isManaged(cluster: Cluster, host: string, facts: Facts, { text, port, addresses }: Endpoint): boolean {
   const [place, vip] = [cluster.balancers.get(host), cluster.vip];
-  const isOwn = ({ text, port }: Endpoint, address: string): boolean => {
+  const isOwn = (address: string): boolean => {
     if (vip !== undefined) return sameAddress(address, vip);
     if (cluster.balancedEndpoint === undefined)
       return place !== undefined && isLoopback(address) && listensOn(place, facts, port);
     return text === cluster.balancedEndpoint.toLowerCase() && serverAt(cluster.apiServers, address, port) === undefined;
   };
-  return (fact === undefined ? [] : endpointsIn(fact)).filter(
-    (one) => one.addresses.length === 0 || !one.addresses.every((address) => isOwn(one, address)),
-  );
+  return addresses.length > 0 && addresses.every(isOwn);
+}
+
+/** Returns the endpoints of a node whose list of servers hlb cannot read, so that it sends requests through them. */
+function opaqueEndpoints(cluster: Cluster, host: string, facts: Facts): readonly Endpoint[] {
+  const [fact, place] = [factOf(facts, endpointsQuery), cluster.balancers.get(host)];
+  const all = fact === undefined ? [] : endpointsIn(fact);
+  if (place !== undefined && hidesBackends(place, facts)) return all;
+  return all.filter((one) => !isManaged(cluster, host, facts, one));
 }
 
 function usedQueries(cluster: Cluster, host: string, facts: Facts): readonly Observation[] {
-  const routes = otherEndpoints(cluster, host, facts).map((one) => routesQuery(one, cluster.apiServers.length));
+  const routes = opaqueEndpoints(cluster, host, facts).map((one) => routesQuery(one, cluster.apiServers.length));
   return [endpointsQuery, ...routes];
+}
+
+/** Takes the API servers that answered through a balancer for its list. It may list more. */
+function withAnswering(balancer: BalancerStatus, through: UsedEndpoint | undefined): BalancerStatus {
+  const answered = new Set(through?.samples?.flatMap((sample) => sample.answered));
+  if (answered.size === 0) return balancer;
+  const { problem: _unread, ...rest } = balancer;
+  return { ...rest, backends: [...answered].map((name) => ({ name, ...placeOfServer(name) })) };
 }
 
 export function hostStatus(cluster: Cluster, host: string, facts: Facts): HostStatus {
@@ -101,12 +122,14 @@ export function hostStatus(cluster: Cluster, host: string, facts: Facts): HostSt
   const ready = server === undefined ? undefined : readyStatus(server, facts);
   const etcd = server === undefined ? undefined : etcdStatus(facts);
   const ca = certificateFingerprints(caText(factOf(facts, clusterCaQuery)));
-  const used = otherEndpoints(cluster, host, facts).map((one) =>
+  const asked = opaqueEndpoints(cluster, host, facts).map((one) =>
     usedEndpoint(one, factOf(facts, routesQuery(one, cluster.apiServers.length))),
   );
+  const own = asked.find(({ endpoint }) => isManaged(cluster, host, facts, endpoint));
+  const used = asked.filter((one) => one !== own);
   return {
     ...(used.length === 0 ? {} : { used }),
-    ...(place === undefined ? {} : { balancer: balancerStatus(place, facts) }),
+    ...(place === undefined ? {} : { balancer: withAnswering(balancerStatus(place, facts), own) }),
     ...(ready === undefined ? {} : { ready }),
     ...(etcd === undefined ? {} : { etcd }),
     ...(ca.length === 0 ? {} : { ca }),

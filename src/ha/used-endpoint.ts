@@ -142,6 +142,12 @@ export interface Behind {
   readonly failsOver: boolean;
 }
 
+/** Splits the name that an API server gives itself, such as "[fd00::1]:6443". */
+export const placeOfServer = (text: string) => ({
+  address: hostOfEndpoint(text),
+  port: Number(text.split(':').at(-1)),
+});
+
 export const serverAt = (servers: readonly Server[], address: string, port: number): Server | undefined =>
   servers.find((one) => sameAddress(one.address, address) && one.port === port);
 
@@ -191,9 +197,10 @@ function routeOf(
     answered.includes(endpointText(address, port)) ||
     (isLocal && apiServers.some((one) => one.name === samples[0]?.node && one.port === port));
   if (failsOver && !isOwnServer) return { servers: all, holders: isFixed ? holders : [] };
-  const named = answered.map(
-    (text) => serverAt(apiServers, hostOfEndpoint(text), Number(text.split(':').at(-1)))?.name ?? text,
-  );
+  const named = answered.map((text) => {
+    const place = placeOfServer(text);
+    return serverAt(apiServers, place.address, place.port)?.name ?? text;
+  });
   // Without a balancer, keepalived takes the address to another API server when its check fails.
   const next =
     holder?.tracks === true ? apiServers.filter((one) => one.port === port && holders.includes(one.name)) : [];

@@ -31,6 +31,9 @@ const endpointSettings = ['control_plane_endpoint', 'vip_address', 'vip_name', '
 const namesOf = ({ hosts }: HandMade): readonly string[] => [...hosts.control, ...hosts.workers];
 
 async function takesOverBalancers(made: HandMade): Promise<void> {
+  // Other playbooks have written the file again, so it no longer tells what the pod of w1 has loaded.
+  await made.cluster.ok('w1', 'touch /etc/kubernetes/haproxy-apiserver-lb.cfg');
+  await said(made, [0], 'status');
   const plan = await said(made, [0], 'plan');
   expect(plan).toContain('hlb has not taken over its balancer yet');
   expect(plan).not.toContain('cannot be known in advance');

@@ -57,8 +57,8 @@ ${singleFileConfig([server])}END
 cat >/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml <<'END'
 ${singleFileManifest}END
 for try in $(seq 60); do
-  # The former pod answers there too, but with its hash.
-  curl -fs -m 2 http://127.0.0.1:16444/healthz >/dev/null && ! curl -fs -m 2 http://127.0.0.1:16444/hlb-config && exit
+  # The former pod answers with its hash, and not at all while it stops.
+  [ "$(curl -s -m 2 -o /dev/null -w '%{http_code}' http://127.0.0.1:16444/hlb-config)" != 503 ] || exit 0
   sleep 1
 done
 exit 1`,

@@ -86,7 +86,7 @@ const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === r
 function planForSingleFile(p: Params, seen: Seen, single: string, running: Running): Plan {
   if (!p.migrate) {
     return refuse(`Pod "${p.pod}" mounts the single file "${single}", so it never sees a change of its configuration`, {
-      help: 'Run playbooks/migrate-balancers.yml: node by node, the manifest is replaced by one that mounts the directory, and the node is without its balancer for some seconds',
+      help: 'Run playbooks/migrate-balancers.yml: node by node, it replaces the pod by one that mounts the directory, while a stand-in keeps the port open',
     });
   }
   if (isCurrent(p, seen)) return plan([], { why: 'the configuration waits for the manifest that mounts it' });

@@ -1,7 +1,7 @@
 import { sameAddress } from '../../../core/address.ts';
 import { placeText } from '../../../core/source.ts';
 import { findApiBackend } from '../../../ha/api-backend.ts';
-import { balancerStatus, balancerQueries } from '../../../ha/balancer-status.ts';
+import { balancerStatus, balancerQueries, hidesBackends } from '../../../ha/balancer-status.ts';
 import { type BalancerPlace, defaultPlace } from '../../../ha/balancer-place.ts';
 import { bindsIn, type Server, writtenHash } from '../../../ha/config.ts';
 import { configName, layoutOf } from '../../../ha/layout.ts';
@@ -49,8 +49,10 @@ export function loadedQueries(p: Params, seen: Seen): readonly Observation[] {
 export function serversOf(p: Params, seen: Seen, current: string | undefined): Servers {
   if (!p.keep_loaded) return { kind: 'servers', servers: p.servers };
   const place = placeOf(p);
-  const { running, backends, problem } = balancerStatus(place, factsOf(seen, loadedQueries(p, seen)));
-  if (!running) return { kind: 'servers', servers: p.servers };
+  const facts = factsOf(seen, loadedQueries(p, seen));
+  const { running, backends, problem } = balancerStatus(place, facts);
+  // The successor of a balancer gets clients only when one of its servers is live, so it needs none of the old list.
+  if (!running || (p.migrate && hidesBackends(place, facts))) return { kind: 'servers', servers: p.servers };
   if (backends === undefined)
     return {
       kind: 'unknown',
