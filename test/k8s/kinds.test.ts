@@ -50,6 +50,12 @@ async function takesOverBalancers(made: HandMade): Promise<void> {
     );
 }
 
+async function configuresWithoutDowntime(made: HandMade): Promise<void> {
+  expect(await said(made, [0], 'plan')).not.toContain('would be refused');
+  await said(made, [0], 'apply', '--yes');
+  expect(await said(made, [0], 'plan')).toContain('Nothing is due');
+}
+
 async function judgesTheUsedEndpoint(made: HandMade): Promise<void> {
   const { cluster, hosts } = made;
   const refusal = `${apiName}:6443 leads only to cp1`;
@@ -180,7 +186,7 @@ const rows: readonly Row[] = [
   {
     kind: 'haproxy',
     size: { controlPlanes: 1, workers: 1 },
-    before: [takesOverBalancers],
+    before: [takesOverBalancers, configuresWithoutDowntime],
     after: [movesToAnotherPort],
   },
   {

@@ -7,7 +7,7 @@ const Numbers = z.object({ weakest: z.object({ node: z.string(), keeps: z.array(
 export interface Margin {
   /** The lowest number of live API servers behind a balancer; absent if no batch changes it. */
   readonly lowest?: { readonly node: string; readonly live: number };
-  /** Why a guard would refuse a batch. */
+  /** Why a guard would refuse a batch, and what helps. */
   readonly refused?: string;
 }
 
@@ -22,6 +22,8 @@ export function marginIn(rollouts: readonly RolloutPreview[]): Margin {
   const [lowest] = numbers.sort((one, other) => one.live - other.live);
   return {
     ...(lowest === undefined ? {} : { lowest }),
-    ...(refusal === undefined ? {} : { refused: `${refusal.guard}: ${refusal.message}` }),
+    ...(refusal === undefined
+      ? {}
+      : { refused: `${refusal.guard}: ${[refusal.message, refusal.help ?? []].flat().join('. ')}` }),
   };
 }

@@ -19,3 +19,5 @@
 - name: Otherwise apply the settings while the node is in service
   import_tasks: apply.yml
   when: settings_node.joined and not maintenance_is_due
+  # After one part has changed, a prediction cannot compare the others, and would assume that the API server restarts.
+  disrupts: nothing
