@@ -25,6 +25,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'kubeconfig',
     'status',
     'plan',
+    'runbook',
     'network',
     'containerd',
     'running-settings',

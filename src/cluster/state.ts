@@ -19,6 +19,11 @@ export const answer = <S extends z.ZodType>(value: S, description: string) =>
     ])
     .meta({ description: `${description}. Has \`answered\`, and \`value\` or the \`reason\` why there is none` });
 
+function optionalAnswer<S extends z.ZodType>(value: S, description: string) {
+  const whole = answer(value, description);
+  return whole.exactOptional().meta({ ...whole.meta() });
+}
+
 export const flag = (description: string) => z.boolean().meta({ description });
 export const text = (description: string) => z.string().meta({ description });
 export const count = (description: string) => z.int().meta({ description });
@@ -50,6 +55,28 @@ const Versions = z.object({
   pods: z.record(z.string(), z.string()).nullable(),
 });
 export type Versions = z.output<typeof Versions>;
+
+/** The causes for which a host of a cluster stops working. */
+const NodeHealth = z.object({
+  /** A file system of Kubernetes on which nothing more can be written. */
+  full_disk: z.object({ path: z.string(), free_mb: z.int() }).nullable(),
+  containerd_stopped: z.boolean(),
+  /** The day on which the client certificate of kubelet has expired. Empty while it is valid. */
+  kubelet_expired: z.string(),
+  /** Whether the host has hlb's configuration of a balancer, and nothing listens on its port. */
+  balancer_stopped: z.boolean(),
+  /** Whether the node uses the endpoint of the inventory, and no API server answers there. */
+  endpoint_silent: z.boolean(),
+  /** The components whose manifest is no pod. */
+  damaged_manifests: z.array(z.string()),
+  /** For components that do not run: the error with which each has ended. */
+  crashes: z.record(z.string(), z.string()),
+  /** Why the member of etcd does not serve. It is asked only while the API server is not ready, and empty otherwise. */
+  etcd_problem: z.string(),
+  /** The DNS server of the pods, and whether it has resolved the Service "kubernetes". Null if it was not asked. */
+  dns: z.object({ server: z.string(), answers: z.boolean() }).nullable(),
+});
+export type NodeHealth = z.output<typeof NodeHealth>;
 
 export const clockOffset = count(
   "Seconds that the clock of the host is ahead of the controller's; negative if it is behind",
@@ -95,12 +122,17 @@ export const NodeState = z.object({
     'The static pods of a control plane: when each has started, and when its certificates changed',
   ),
   versions: answer(Versions, 'The versions of `kubeadm`, `kubelet` and the static `pods`'),
+  health: NodeHealth.exactOptional().meta({
+    description: 'If it was gathered: the state of the disks, containerd, the balancer, crashed components and DNS',
+  }),
 });
 export type NodeState = z.output<typeof NodeState>;
 
 /** A Node object of the API. */
 const KubeNode = z.object({
   ready: z.boolean(),
+  /** Of a Node that is not ready: the reason, and whether the cause is that kubelet reports nothing. */
+  problem: z.object({ message: z.string(), silent: z.boolean() }).exactOptional(),
   /** Of the kubelet that runs. */
   version: z.string(),
   /** Those of the type InternalIP. */
@@ -129,6 +161,23 @@ const Etcd = z.object({
 });
 export type Etcd = z.output<typeof Etcd>;
 
+/** Sizes are in bytes. */
+const EtcdStorage = z.object({
+  quota: z.int(),
+  revision: z.int(),
+  no_space: z.boolean(),
+  /** Those that answer. `used` is the part of `size` that a defragmentation keeps. */
+  members: z.array(z.object({ address: z.string(), size: z.int(), used: z.int() })),
+});
+export type EtcdStorage = z.output<typeof EtcdStorage>;
+
+/** Times are milliseconds since the epoch. A component that elects no leader has no lease. */
+const Leaders = z.object({
+  now: z.int(),
+  leases: z.array(z.object({ name: z.string(), renewed_at: z.int(), seconds: z.int() })),
+});
+export type Leaders = z.output<typeof Leaders>;
+
 export const ClusterState = z.object({
   version: answer(z.string(), "The version in kubeadm's configuration of the cluster, such as v1.34.9"),
   nodes: answer(
@@ -136,6 +185,11 @@ export const ClusterState = z.object({
     'The Nodes by name, with `ready`, `version`, `addresses`, `cordoned_by_hlb`, `labels`, `annotations` and `taints`',
   ),
   etcd: answer(Etcd, 'The `members` of etcd, how many are `voting`, and how many of those are `healthy`'),
+  storage: optionalAnswer(
+    EtcdStorage,
+    'If it was gathered: the `quota` of etcd, its alarm `no_space`, and the `size` of its `members`',
+  ),
+  leaders: optionalAnswer(Leaders, 'If it was gathered: the `leases` of scheduler and controller manager'),
 });
 export type ClusterState = z.output<typeof ClusterState>;
 

@@ -9,6 +9,7 @@ import { downtimeHelp, refusal } from './cluster/refusal.ts';
 
 const params = z.strictObject({
   accept_downtime: withDefault(bool(), false, 'Accept that etcd is down while one of only one or two members restarts'),
+  accept_no_space: withDefault(bool(), false, 'Count members as healthy whose only problem is the alarm NOSPACE'),
   patience: withDefault(int({ min: 0 }), 60, 'Seconds to wait after a batch until the members are healthy again'),
 });
 type Params = z.output<typeof params>;
@@ -27,7 +28,9 @@ function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVe
   if (etcd.kind === 'unknown') {
     return refusal(`No control plane says which members etcd has: ${etcd.reason}`, 'Make one of them reachable');
   }
-  const { members } = etcd;
+  // etcdctl reports the alarm only of a member that has answered a linearizable read.
+  const isOnlyFull = (problem = ''): boolean => p.accept_no_space && /^Active Alarm\(s\):( NOSPACE)+ *$/.test(problem);
+  const members = etcd.members.map((one) => (isOnlyFull(one.problem) ? { ...one, healthy: true } : one));
   const isTaken = takenMachines(situation, ['etcd', 'node']);
   const away = new Set(members.filter((one) => isTaken(one.name, one.addresses)).map((one) => one.name));
   const quorum = quorumOf(members, away, { acceptDowntime: p.accept_downtime });

@@ -54,6 +54,7 @@ import encryption_key from './kubernetes/encryption_key.ts';
 import encryption_loaded from './kubernetes/encryption_loaded.ts';
 import encryption_rotation from './kubernetes/encryption_rotation.ts';
 import etcd_member from './kubernetes/etcd_member.ts';
+import etcd_defragment from './kubernetes/etcd_defragment.ts';
 import etcd_snapshot from './kubernetes/etcd_snapshot.ts';
 import haproxy_config from './kubernetes/haproxy_config.ts';
 import haproxy_server from './kubernetes/haproxy_server.ts';
@@ -74,6 +75,7 @@ import kubeadm_reset from './kubernetes/kubeadm_reset.ts';
 import kubeadm_token from './kubernetes/kubeadm_token.ts';
 import kubeadm_upgrade from './kubernetes/kubeadm_upgrade.ts';
 import kubelet_certificates from './kubernetes/kubelet_certificates.ts';
+import kubelet_client_certificate from './kubernetes/kubelet_client_certificate.ts';
 import kubelet_info from './kubernetes/kubelet_info.ts';
 import kubelet_standalone from './kubernetes/kubelet_standalone.ts';
 import labels_and_taints from './kubernetes/labels_and_taints.ts';
@@ -160,6 +162,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     encryption_key,
     encryption_loaded,
     encryption_rotation,
+    etcd_defragment,
     etcd_member,
     etcd_snapshot,
     haproxy_config,
@@ -187,6 +190,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     kubeadm_token,
     kubeadm_upgrade,
     kubelet_certificates,
+    kubelet_client_certificate,
     kubelet_info,
     kubelet_standalone,
     labels_and_taints,

@@ -3,13 +3,13 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { startClusterClients } from '../../src/lab/clients/cluster.ts';
 import { type ClientReport, reportTable, totalsByKind } from '../../src/lab/clients/report.ts';
 import { deployWorkload } from '../../src/lab/clients/workload.ts';
-import { type Cluster, clusterOn } from '../rig/cluster.ts';
+import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
-import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
+import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { contactOf, expectCluster, expectNoLoss, namesOf } from './final-state.ts';
+import { labWith } from './new-cluster.ts';
 import { nodesOf } from './objects.ts';
-import { changes, hasProject, io, labName, listHosts, log, logFile, makeProject, settings } from './operator.ts';
-import { writeSettings } from './settings.ts';
+import { hasProject, io, labName, listHosts, log, logFile, settings } from './operator.ts';
 import { loneStories, stories } from './stories/all.ts';
 import { essentials } from './stories/essentials.ts';
 import { type Stage, type Story, standard, versions } from './story.ts';
@@ -38,32 +38,8 @@ process.stderr.write(
   reason === undefined ? `hlb's output: ${logFile}\n` : `skipped: the stories on real Kubernetes: ${reason}\n`,
 );
 
-/** Returns the lab, with every host that the chosen stories name. */
-async function lab(fresh: boolean): Promise<Cluster> {
-  const all = [standard, ...chosen.flatMap(({ from, to }) => [from, to]).filter((one) => typeof one === 'object')];
-  const highest = (group: keyof Hosts): number =>
-    Math.max(...all.flatMap((hosts) => hosts[group]).map((name) => Number(name.replace(/\D/g, ''))));
-  const shape = { controlPlanes: highest('control'), workers: highest('workers') };
-  const k8sVersions = [versions.older, versions.newer].map((version) => version.slice(1));
-  return clusterOn(await labFor(labName, { shape, fresh, k8sVersions }));
-}
-
-async function newHosts(hosts: Hosts, version: string): Promise<Cluster> {
-  log(`making a new lab for ${version}`);
-  const cluster = await lab(true);
-  makeProject(cluster.lab, version);
-  writeSettings(0);
-  await listHosts(cluster.lab, hosts);
-  return cluster;
-}
-
-async function newCluster(hosts: Hosts, version: string): Promise<Cluster> {
-  const cluster = await newHosts(hosts, version);
-  await changes('bootstrap.yml');
-  await deployWorkload(cluster.lab, io);
-  await expectCluster(cluster, hosts);
-  return cluster;
-}
+const needed = [standard, ...chosen.flatMap(({ from, to }) => [from, to]).filter((one) => typeof one === 'object')];
+const { lab, newHosts, newCluster } = labWith(needed);
 
 /** Returns the cluster that a failed story or an earlier run has left, if it is healthy and has these hosts. */
 async function leftCluster(hosts: Hosts): Promise<Cluster | undefined> {

@@ -215,6 +215,10 @@
   elsewhere: test/lab/machines/offline.test.ts
 - kube_wait: {}
   elsewhere: test/lab/cluster-modules.test.ts
+- etcd_defragment: {}
+  elsewhere: test/k8s/stories/maintenance.ts
+- kubelet_client_certificate: {}
+  elsewhere: test/k8s/stories/maintenance.ts
 - etcd_member: {}
   elsewhere: test/lab/cluster-modules.test.ts
 - etcd_snapshot: {}

@@ -232,7 +232,7 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     await cluster.ok('w1', 'systemctl start kubelet');
     await losesNothing('restart-control-plane.yml', [], ['cp2', 'cp3', 'w1']);
     await cluster.kubectl('delete node w1');
-    expect((await plan()).stdout).toContain('w1: The cluster has no node "w1"');
+    expect((await plan()).stdout).toContain('repair-nodes.yml: w1: The cluster has no node "w1"');
     await cluster.ok('w1', 'systemctl restart kubelet');
   });
 

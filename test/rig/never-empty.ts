@@ -146,8 +146,9 @@ async function makeRig(lab: TestLab): Promise<NeverEmptyRig> {
     play: (playbook, inventory, { args = [], onReported } = {}) =>
       roll([pathOf(playbook), '-i', lab.inventory, '-i', inventory, ...args], onReported),
     look: (command, inventory, args = []) => {
-      const playbook = command === 'plan' ? [pathOf('playbooks/update-backends.yml')] : [];
-      return ranHlb([command, ...playbook, '-i', lab.inventory, '-i', inventory, ...args]);
+      // The hosts have balancers and no cluster.
+      const subject = command === 'plan' ? pathOf('playbooks/update-backends.yml') : '--balancers-only';
+      return ranHlb([command, subject, '-i', lab.inventory, '-i', inventory, ...args]);
     },
     measure: async (work, { through = '127.0.0.1', aliases = {} } = {}) => {
       const clients = startClients(

@@ -9,20 +9,21 @@ export function addStatus(program: Command, system: System, end: End): void {
   const command = program
     .command('status')
     .description(
-      'show the balancers of a cluster with the API servers behind them, and which of these are live; changes nothing',
+      'show the balancers of a cluster with the API servers behind them, and what is broken; changes nothing',
     );
   addInputOptions(command)
     .optionsGroup('Look:')
     .option('-w, --watch', 'update the table until Ctrl-C')
     .option('--interval <seconds>', 'with --watch: seconds between two updates', positiveInteger, 2)
-    .option('--min <count>', 'live API servers that every node needs', positiveInteger, 1);
+    .option('--min <count>', 'live API servers that every node needs', positiveInteger, 1)
+    .option('--balancers-only', 'ask only what the guards ask, and do not look for what else is broken');
   addReadOnlyOptions(command, 'one line of JSON for each update')
     .addHelpText(
       'after',
       [
         '',
         'Exit codes:',
-        '  0 every node has enough     3 a node has too few, or etcd has no quorum',
+        '  0 the cluster works         3 something is broken, or a node has too few API servers',
         '  4 a host does not answer    5 bad input, nothing was asked',
         '',
         'Examples:',
@@ -31,8 +32,9 @@ export function addStatus(program: Command, system: System, end: End): void {
         "  hlb status -i inventory --json | jq '.margin'",
       ].join('\n'),
     )
-    .action(async (options: StatusOptions) => {
+    .action(async (options: StatusOptions, own: Command) => {
       const { status } = await import('../status/status.ts');
-      end(await status(options, system));
+      const { givenOptions } = await import('../play/command-text.ts');
+      end(await status(options, givenOptions(own), system));
     });
 }

@@ -51,9 +51,10 @@ export async function findDue(
       runOptions.emit(event);
     };
     const { exitCode } = await run({ ...runOptions, emit });
-    if (exitCode !== exitCodes.ok) return exitCode;
-    const work: PreviewedWork[] = [];
     const isBroken = collector.work().some((one) => one.kind === 'broken');
+    // In a broken cluster later questions may fail, which must not hide the cause.
+    if (exitCode !== exitCodes.ok && !(isBroken && playbook === 'due.yml')) return exitCode;
+    const work: PreviewedWork[] = [];
     const warnings = collector.work().filter(({ kind }) => kind === 'warning');
     for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
       if (one.playbook === undefined) {

@@ -8,8 +8,9 @@ import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
+import { dueJson } from './json.ts';
 import { duePath, duePlayText } from './play-text.ts';
-import { commandOf, doctorText, dueText, type PreviewedWork, warningText } from './text.ts';
+import { doctorText, dueText, type PreviewedWork, warningText } from './text.ts';
 
 export interface ShowDueOptions extends DueOptions {
   readonly json?: true;
@@ -116,18 +117,4 @@ function warn(
 function jsonOf(key: string, { work, warnings }: FoundDue, given: string): string {
   const listed = (all: readonly PreviewedWork[]): readonly object[] => all.map((one) => dueJson(one, given));
   return JSON.stringify({ [key]: listed(work), warnings: listed(warnings) }, null, 2);
-}
-
-function dueJson(one: PreviewedWork, given: string): object {
-  const { playbook, vars, kind, hosts, keep, margin } = one;
-  return {
-    playbook: playbook ?? null,
-    vars,
-    kind,
-    hosts,
-    keep: keep ?? null,
-    lowest: margin?.lowest ?? null,
-    refused: margin?.refused ?? null,
-    command: commandOf(one, given) ?? null,
-  };
 }

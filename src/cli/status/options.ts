@@ -8,5 +8,6 @@ export interface StatusOptions extends InputOptions, OutputOptions, ReachOptions
   readonly interval: number;
   /** The minimum number of live API servers behind the balancer of every node. */
   readonly min: number;
+  readonly balancersOnly?: true;
   readonly json?: true;
 }

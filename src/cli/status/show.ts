@@ -1,7 +1,10 @@
 import { exitCodes } from '../../core/exit-codes.ts';
+import { painter } from '../../core/paint.ts';
 import type { Redactor } from '../../core/redact.ts';
-import type { ClusterStatus } from '../../ha/cluster-status.ts';
 import type { System } from '../../system/system.ts';
+import { dueJson } from '../due/json.ts';
+import { dueText } from '../due/text.ts';
+import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
 import { createScreen } from './screen.ts';
@@ -9,13 +12,15 @@ import { statusText } from './text.ts';
 
 interface Showing {
   readonly options: StatusOptions;
+  /** The operator's options, for the commands that repair the cluster. */
+  readonly given: string;
   readonly system: System;
   readonly redactor: Redactor;
   readonly signal: AbortSignal;
 }
 
 /** Shows the status once, or repeatedly with --watch until a signal arrives. */
-export async function show(observe: () => Promise<ClusterStatus>, showing: Showing): Promise<number> {
+export async function show(observe: () => Promise<DiagnosedStatus>, showing: Showing): Promise<number> {
   const { options, system, signal } = showing;
   if (options.watch === true) return watch(observe, showing);
   const status = await observe();
@@ -28,7 +33,7 @@ export async function show(observe: () => Promise<ClusterStatus>, showing: Showi
  * Shows the status repeatedly. On a terminal, each status replaces the previous one; otherwise it is appended with its
  * time.
  */
-async function watch(observe: () => Promise<ClusterStatus>, showing: Showing): Promise<number> {
+async function watch(observe: () => Promise<DiagnosedStatus>, showing: Showing): Promise<number> {
   const { options, system, signal } = showing;
   const { out, clock } = system;
   const onScreen = out.isTerminal && options.json !== true;
@@ -57,15 +62,23 @@ async function rest({ system, signal }: Showing, ms: number): Promise<void> {
   await system.clock.sleep(Math.max(0, ms), signal).catch(() => undefined);
 }
 
-function linesOf(status: ClusterStatus, { options, system, redactor }: Showing): readonly string[] {
+function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
+  const { broken } = status;
+  const color = options.color && system.out.color;
+  const paint = painter(color, { ...system.out, redact: redactor.text });
   const lines =
     options.json === true
-      ? [JSON.stringify(statusJson(status, system.clock.now()))]
-      : statusText(status, options.color && system.out.color);
+      ? [
+          JSON.stringify({
+            ...statusJson(status, system.clock.now()),
+            broken: broken.map((one) => dueJson(one, given)),
+          }),
+        ]
+      : [...statusText(status, color), ...(broken.length === 0 ? [] : ['', ...dueText(broken, given, paint)])];
   return lines.map((line) => redactor.text(line));
 }
 
-function codeOf({ verdict }: ClusterStatus): number {
+function codeOf({ verdict }: DiagnosedStatus): number {
   switch (verdict) {
     case 'ok':
       return exitCodes.ok;

@@ -8,6 +8,7 @@ import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
+import { createDiagnosing, healthPlay, withDiagnosis } from './diagnosis.ts';
 import type { StatusOptions } from './options.ts';
 import { show } from './show.ts';
 
@@ -20,17 +21,23 @@ const play = `- hosts: all
 `;
 
 /** Runs `hlb status`, which shows the state of the cluster once or repeatedly, without changing anything. */
-export async function status(options: StatusOptions, system: System): Promise<number> {
+export async function status(options: StatusOptions, given: string, system: System): Promise<number> {
   const redactor = createRedactor();
-  const input = withOwnPlay(await loadInput([], options, system, redactor), path, play);
+  const input = withOwnPlay(
+    await loadInput([], options, system, redactor),
+    path,
+    play + (options.balancersOnly === true ? '' : healthPlay(options)),
+  );
   return readOnlyRun({ input, diagnostics: [], options, system, redactor }, async ({ run, signal, refuse }) => {
-    const [first] = input.playbooks.flatMap((playbook) => playbook.plays);
+    const [first, second] = input.playbooks.flatMap((playbook) => playbook.plays);
     if (first === undefined) throw new Error('The play of hlb status was not read');
     const sight = await observeCluster(run, first);
     if (!sight.ok) return refuse([problem('cli/nothing-to-ask', sight.error.message)]);
     const described = clusterOf(sight.value.cluster.hosts);
     if (!described.ok) return refuse([problem('cli/nothing-to-ask', described.error)]);
-    return show(() => lookNow(sight.value, options.min), { options, system, redactor, signal });
+    const diagnose = createDiagnosing(run, second);
+    const observe = async () => withDiagnosis(await diagnose(), await lookNow(sight.value, options.min));
+    return show(observe, { options, given, system, redactor, signal });
   });
 }
 

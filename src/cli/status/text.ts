@@ -18,7 +18,7 @@ export function statusText(status: ClusterStatus, color: boolean): readonly stri
   const rows = status.nodes.flatMap((node) => nodeRows(node, paint));
   const table = status.nodes.length === 0 ? [] : [...tableLines([header.map(plain), ...rows]), ''];
   const lost = status.unreachable
-    .filter(({ host }) => !status.nodes.some((node) => node.node === host))
+    .filter(({ host, reason }) => !status.nodes.some(({ node, problem }) => node === host && problem?.includes(reason)))
     .map(({ host, reason }) => line('not asked', paint('red', `${host}: ${reason}`)));
   return [
     ...table,

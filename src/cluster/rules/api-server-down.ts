@@ -1,11 +1,15 @@
 import type { Rule } from './rule.ts';
 
+export const expiredCertificates: Rule = ({ node, state: { api_ready: isReady, certificates } }) => {
+  if (!node.is_control_plane || isReady || !certificates.answered) return undefined;
+  if (certificates.value.leaves.every(({ days }) => days >= 0)) return undefined;
+  const reason = 'its API server is not ready, and its certificates have expired';
+  return { kind: 'broken', playbook: 'renew-certificates.yml', reason };
+};
+
 export const apiServerDown: Rule = ({ node, state }) => {
   if (!node.is_control_plane || state.api_ready) return undefined;
-  const { certificates, problem } = state;
-  if (certificates.answered && certificates.value.leaves.some(({ days }) => days < 0)) {
-    const reason = 'its API server is not ready, and its certificates have expired';
-    return { kind: 'broken', playbook: 'renew-certificates.yml', reason };
-  }
-  return { kind: 'broken', playbook: 'restart-control-plane.yml', reason: `its API server is not ready: ${problem}` };
+  const crashed = ['etcd', 'kube-apiserver'].find((name) => state.health?.crashes[name] !== undefined);
+  const cause = crashed === undefined ? state.problem : `${crashed} has ended with: ${state.health?.crashes[crashed]}`;
+  return { kind: 'broken', playbook: 'restart-control-plane.yml', reason: `its API server is not ready: ${cause}` };
 };

@@ -1,3 +1,4 @@
+import { repairing } from './finding.ts';
 import type { Rule } from './rule.ts';
 
 export const deletedNodeText = (name: string): string =>
@@ -5,5 +6,5 @@ export const deletedNodeText = (name: string): string =>
 
 export const deletedNode: Rule = ({ node, api, kubeNode }) =>
   node.is_node && api.nodes.answered && kubeNode === undefined
-    ? { kind: 'broken', reason: deletedNodeText(node.node_name) }
+    ? repairing('kubelet', `The cluster has no node "${node.node_name}". A restart of kubelet makes it again`)
     : undefined;

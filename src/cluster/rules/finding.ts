@@ -1,5 +1,17 @@
 import { z } from 'zod';
 
+/** What repair-nodes.yml can do on a host. `kubelet` restarts it, and the name of a component writes its manifest again. */
+export const Repair = z.enum([
+  'containerd',
+  'kubelet',
+  'kubelet_certificate',
+  'balancer',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+]);
+export type Repair = z.output<typeof Repair>;
+
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
   host: z.string(),
@@ -12,11 +24,19 @@ export const Finding = z.object({
   change: z.object({ of: z.enum(['control plane', 'worker', 'cluster']), effect: z.string() }).exactOptional(),
   /** For a hand edit: the lines of inventory that would keep it. */
   keep: z.array(z.string()).exactOptional(),
+  repair: Repair.exactOptional(),
 });
 export type Finding = z.output<typeof Finding>;
 
 /** What a rule says about a host. The default of `kind` is `due`. */
 export type Work = Omit<Finding, 'host' | 'kind'> & { readonly kind?: Finding['kind'] };
+
+export const repairing = (repair: Repair, reason: string): Work => ({
+  kind: 'broken',
+  playbook: 'repair-nodes.yml',
+  repair,
+  reason,
+});
 
 /** Applies one rule after another to all hosts, so that the findings have the order of the rules. */
 export function findingsOf<View extends { readonly node: { readonly name: string } }>(

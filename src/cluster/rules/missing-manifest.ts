@@ -1,5 +1,6 @@
 import type { ComponentState } from '../state.ts';
-import type { Rule } from './rule.ts';
+import { Repair, repairing } from './finding.ts';
+import type { NodeView, Rule } from './rule.ts';
 
 /** Returns why the components cannot be restarted; undefined if each has a manifest. */
 export function manifestObstacle(components: readonly ComponentState[]): string | undefined {
@@ -9,7 +10,26 @@ export function manifestObstacle(components: readonly ComponentState[]): string 
     : `/etc/kubernetes/manifests has no manifest of ${names.join(', ')}. Put it back, or replace the control plane`;
 }
 
-export const missingManifest: Rule = ({ state: { components } }) => {
-  const reason = components.answered ? manifestObstacle(components.value) : undefined;
-  return reason === undefined ? undefined : { kind: 'broken', reason };
+/** How the programs of Kubernetes and etcd reject their command line. */
+const wrongFlag = /unknown (shorthand )?flag|flag provided but not defined|invalid (argument|value) .* for/;
+
+function manifestProblem({ name, manifest }: ComponentState, { state: { health } }: NodeView): string | undefined {
+  if (manifest === 'absent') return `/etc/kubernetes/manifests has no manifest of ${name}`;
+  const path = `/etc/kubernetes/manifests/${name}.yaml`;
+  if (health?.damaged_manifests.includes(name) === true) return `${path} is not the YAML of a pod`;
+  const crash = health?.crashes[name] ?? '';
+  return wrongFlag.test(crash) ? `${name} rejects a flag of ${path}: ${crash}` : undefined;
+}
+
+/** Only the manifest of etcd knows the version that has written its data, so hlb does not write that one again. */
+export const brokenManifest: Rule = (view) => {
+  const { components } = view.state;
+  return (components.answered ? components.value : []).flatMap((component) => {
+    const problem = manifestProblem(component, view);
+    if (problem === undefined) return [];
+    const { data: repair } = Repair.safeParse(component.name);
+    return repair === undefined
+      ? { kind: 'broken', reason: `${problem}. Put the right one back, or replace the control plane` }
+      : repairing(repair, `${problem}. Correct that, or let hlb write it again from the inventory`);
+  });
 };

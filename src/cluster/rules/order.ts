@@ -14,6 +14,7 @@ const playbookOrder: readonly string[] = [
   'configure.yml',
   'renew-certificates.yml',
   'restart-control-plane.yml',
+  'defragment-etcd.yml',
   'upgrade.yml',
   'rotate-encryption-key.yml',
 ];

@@ -14,13 +14,15 @@ export function componentsToRestart(components: readonly ComponentState[]): read
     .map(({ name }) => name);
 }
 
-export const outdatedComponents: Rule = ({ cluster, state: { certificates, components } }) => {
+export const outdatedComponents: Rule = ({ cluster, state: { certificates, components, health } }) => {
   if (!certificates.answered || !components.answered) return undefined;
   const names = componentsToRestart(components.value);
   // renew-certificates.yml restarts them too.
   if (names.length === 0 || certificatesToRenew(cluster, certificates.value).length > 0) return undefined;
-  return {
-    playbook: 'restart-control-plane.yml',
-    reason: `${names.join(', ')} not restarted since a certificate changed`,
-  };
+  const stopped = components.value.filter(({ started_at: started }) => started === null).map(({ name }) => name);
+  const reasons =
+    stopped.length === 0
+      ? [`${names.join(', ')} not restarted since a certificate changed`]
+      : stopped.map((name) => [`${name} does not run`, health?.crashes[name] ?? []].flat().join(': '));
+  return reasons.map((reason) => ({ playbook: 'restart-control-plane.yml', reason }));
 };

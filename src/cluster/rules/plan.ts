@@ -1,14 +1,20 @@
+import { addTo } from '../../core/lists-by-key.ts';
 import type { ClusterState, NodeState, Unreachable } from '../state.ts';
-import { apiServerDown } from './api-server-down.ts';
+import { apiServerDown, expiredCertificates } from './api-server-down.ts';
 import { changedLabels } from './changed-labels.ts';
 import { deletedNode } from './deleted-node.ts';
 import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
-import { type Finding, findingsOf } from './finding.ts';
+import { type Finding, findingsOf, type Repair } from './finding.ts';
 import { foreignBalancer, hasForeignBalancer } from './foreign-balancer.ts';
-import { kubeletDown } from './kubelet-down.ts';
+import { corruptionAlarm, damagedEtcd, etcdRefusesWrites, etcdUpkeep } from './etcd-health.ts';
+import { containerdDown, deadBalancer, expiredKubelet, fullDisk, kubeletDown, silentEndpoint } from './host-down.ts';
+import { lostQuorum } from './lost-quorum.ts';
+import { nodeNotReady } from './node-not-ready.ts';
+import { otherCluster } from './other-cluster.ts';
+import { noDns, noLeader } from './services-down.ts';
 import { leftEtcd } from './left-etcd.ts';
 import { missingAnswer } from './missing-answer.ts';
-import { missingManifest } from './missing-manifest.ts';
+import { brokenManifest } from './missing-manifest.ts';
 import { balancerMoves, endpointMoves, movedBalancer, movedEndpoint } from './moved-balancer.ts';
 import { otherNodeAddress } from './node-address.ts';
 import { otherNodeName } from './node-names.ts';
@@ -29,15 +35,25 @@ const hostSteps: readonly (readonly Rule[])[] = [
   [unfinishedKubeadm],
   [notJoined],
   [otherNodeName],
+  [fullDisk],
+  [containerdDown],
+  [expiredKubelet],
+  [kubeletDown],
+  [deadBalancer],
   [leftEtcd],
-  [apiServerDown, kubeletDown],
+  [expiredCertificates],
+  [brokenManifest],
+  [corruptionAlarm],
+  [damagedEtcd],
 ];
-/** The steps that follow if an API server is ready. */
-const apiSteps: readonly (readonly Rule[])[] = [[deletedNode], [missingAnswer], [missingManifest]];
+/** The steps that follow if an API server is ready, and etcd accepts writes. */
+const apiSteps: readonly (readonly Rule[])[] = [[silentEndpoint], [deletedNode], [missingAnswer]];
 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
   unknownEtcdMembers,
+  nodeNotReady,
+  etcdUpkeep,
   changedLabels,
   otherNodeAddress,
   foreignBalancer,
@@ -64,6 +80,8 @@ export interface Judged {
   >;
   /** The control planes whose API server is ready. */
   readonly ready: readonly string[];
+  /** What repair-nodes.yml does, by host. */
+  readonly repairs: Readonly<Record<string, readonly Repair[]>>;
 }
 
 /** Finds what is broken and what is due, for `hlb plan`. `hosts` have the order of the inventory. */
@@ -74,30 +92,57 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const ready = controlPlanes
     .filter(({ state }) => state.api_ready && state.unfinished === '')
     .map(({ node }) => node.name);
-  const common = { cluster, api, contact: ready[0], clusterExists: controlPlanes.some(({ state }) => state.joined) };
+  const common = {
+    cluster,
+    api,
+    contact: ready[0],
+    clusterExists: controlPlanes.some(({ state }) => state.joined),
+    isEndpointUsed: reached.some(({ state }) => state.endpoint === cluster.endpoint),
+  };
   const views = reached.map(({ node, state }): NodeView => {
     const kubeNode = node.is_node && api.nodes.answered ? api.nodes.value[node.node_name] : undefined;
     return { ...common, node, state, kubeNode };
   });
-  const first = passing(hostSteps, views);
-  const second = passing(
-    apiSteps,
-    first.passed.filter(({ node }) => ready.length > 0 || !node.is_node),
-  );
   // Workers first, since remove-control-plane.yml needs all other hosts of the inventory to answer.
-  const workersFirst = lost.toSorted(
-    (one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane),
-  );
+  const workersFirst = lost
+    .map((host) => ({ ...common, ...host }))
+    .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
+  const start: Passing = { findings: findingsOf([unreachableHost], workersFirst), passed: views };
+  const ofHosts = passing([[otherCluster(views)], ...hostSteps], start);
+  const { findings, passed } = ready.length === 0 ? withoutApi(ofHosts, views) : withApi(ofHosts, views);
+  const repairs = new Map<string, Repair[]>();
+  for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
   return {
-    findings: [
-      ...findingsOf([unreachableHost], workersFirst),
-      ...first.findings,
-      ...second.findings,
-      ...findingsOf(dueRules, second.passed),
-    ],
-    working: Object.fromEntries(second.passed.map((view) => [view.node.name, comparisonsOn(view)])),
+    findings,
+    working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
     ready,
+    repairs: Object.fromEntries(repairs),
   };
+}
+
+const isBroken = (findings: readonly Finding[]): boolean => findings.some(({ kind }) => kind === 'broken');
+
+function withoutApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
+  const quorum = lostQuorum(views, ofHosts.passed);
+  // No host can join, and no API server can be ready, until etcd has a quorum.
+  if (quorum !== undefined)
+    return { findings: [...ofHosts.findings.filter(({ kind }) => kind === 'broken'), ...quorum], passed: [] };
+  const { findings, passed } = passing([[apiServerDown]], ofHosts);
+  return { findings, passed: passed.filter(({ node }) => !node.is_node) };
+}
+
+function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
+  // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
+  const ofEtcd = findingsOf([etcdRefusesWrites], views);
+  if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
+  const served = passing([[apiServerDown]], ofHosts);
+  // The control plane that has asked the API may be one of the broken ones.
+  if (isBroken(served.findings) && views.some(({ api }) => !api.nodes.answered)) return { ...served, passed: [] };
+  const { findings, passed } = passing(apiSteps, served);
+  const all = [...findings, ...ofEtcd, ...findingsOf(dueRules, passed)];
+  if (isBroken(all)) return { findings: all, passed };
+  const leaderless = noLeader(passed);
+  return { findings: [...all, ...(leaderless.length > 0 ? leaderless : noDns(passed))], passed };
 }
 
 interface Passing {
@@ -105,15 +150,12 @@ interface Passing {
   readonly passed: readonly NodeView[];
 }
 
-function passing(steps: readonly (readonly Rule[])[], views: readonly NodeView[]): Passing {
-  return steps.reduce<Passing>(
-    ({ findings, passed }, rules) => {
-      const found = findingsOf(rules, passed);
-      const stopped = new Set(found.map(({ host }) => host));
-      return { findings: [...findings, ...found], passed: passed.filter(({ node }) => !stopped.has(node.name)) };
-    },
-    { findings: [], passed: views },
-  );
+function passing(steps: readonly (readonly Rule[])[], start: Passing): Passing {
+  return steps.reduce<Passing>(({ findings, passed }, rules) => {
+    const found = findingsOf(rules, passed);
+    const stopped = new Set(found.map(({ host }) => host));
+    return { findings: [...findings, ...found], passed: passed.filter(({ node }) => !stopped.has(node.name)) };
+  }, start);
 }
 
 function comparisonsOn(view: NodeView): Judged['working'][string] {

@@ -12,8 +12,12 @@ export const RuleCluster = z.object(
     control_planes: true,
     endpoint: true,
     external_etcd: true,
+    kube_proxy: true,
+    kubeadm_config: true,
+    kubeadm_skip_phases: true,
     kubernetes_version: true,
     lb_placement: true,
+    network_plugin: true,
     pod_subnet: true,
     pods_on_control_planes: true,
     renew_within: true,
@@ -50,6 +54,8 @@ export interface NodeView {
   readonly kubeNode: KubeNode | undefined;
   /** Whether a control plane has joined a cluster. */
   readonly clusterExists: boolean;
+  /** Whether the kubeconfig of any node names the endpoint of the inventory. */
+  readonly isEndpointUsed: boolean;
   /** The first control plane whose API server is ready. */
   readonly contact: string | undefined;
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Finding } from '../../cluster/rules/finding.ts';
+import { Finding, Repair } from '../../cluster/rules/finding.ts';
 import { judgeCluster } from '../../cluster/rules/plan.ts';
 import { RuleCluster } from '../../cluster/rules/rule.ts';
 import { NodeState, Unreachable } from '../../cluster/state.ts';
@@ -11,7 +11,7 @@ import { answersOfHosts, apiParam, clusterParam, computed } from '../lib/cluster
 const params = z.strictObject({
   hosts: required(
     computed(answersOfHosts(z.union([Unreachable, NodeState]))),
-    'For each host its `hlb_node` as `node`, and the result of `node_info` with certificates and versions as `state`',
+    'For each host its `hlb_node` as `node`, and the result of `node_info` with certificates, versions and health as `state`',
   ),
   api: apiParam('The result of `cluster_info`, if an API server is ready'),
   cluster: clusterParam(RuleCluster),
@@ -30,6 +30,7 @@ export default defineModule({
         'The hosts that have joined and are not broken, by name, with `compare_balancer` and `compare_kube_vip`',
     }),
     ready: z.array(z.string()).meta({ description: 'The control planes whose API server is ready' }),
+    repairs: z.record(z.string(), z.array(Repair)).meta({ description: 'What repair-nodes.yml does, by host' }),
   }),
   convergence: () => 'reads',
   observe: () => [],

@@ -7,19 +7,40 @@ import { defineModule } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, filledText, list, optional, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
-import { clusterVersionOf, clusterVersionQuery, etcdOf, kubeNodesOf, kubeNodesQuery } from '../lib/cluster-state.ts';
+import {
+  clusterVersionOf,
+  clusterVersionQuery,
+  etcdOf,
+  kubeNodesOf,
+  kubeNodesQuery,
+  leadersOf,
+  leasesQuery,
+} from '../lib/cluster-state.ts';
+import { storageOf, storageQuery } from '../lib/etcd-storage.ts';
 
-const parts = ['version', 'nodes', 'etcd'] as const;
+const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders'] as const;
 type Part = (typeof parts)[number];
 
 const params = z.strictObject({
-  gather: withDefault(list(choice(parts)), [...parts], 'What to ask for'),
+  gather: withDefault(
+    list(choice(parts)),
+    ['version', 'nodes', 'etcd'],
+    'What to ask for. `storage` needs an etcd of kubeadm',
+  ),
   node_name: optional(filledText(), 'Ask only for this Node; by default for all'),
 });
 type Params = z.output<typeof params>;
 
 const queryOf = (p: Params, part: Part) =>
-  attempt({ version: clusterVersionQuery(adminKubeconfig), nodes: kubeNodesQuery(p.node_name), etcd: etcdQuery }[part]);
+  attempt(
+    {
+      version: clusterVersionQuery(adminKubeconfig),
+      nodes: kubeNodesQuery(p.node_name),
+      etcd: etcdQuery,
+      storage: storageQuery,
+      leaders: leasesQuery,
+    }[part],
+  );
 
 /** Does not fail if the API or etcd is silent: the rules that need the answer decide what that means. */
 export default defineModule({
@@ -34,7 +55,7 @@ export default defineModule({
   convergence: () => 'reads',
   observe: (p) => p.gather.map((part) => queryOf(p, part)),
   plan: () => plan([], { why: 'asking changes nothing' }),
-  result: (p, seen): ClusterState => {
+  result: (p, seen, _plan, _done, _inputs, { now }): ClusterState => {
     const read = <T>(part: Part, decode: (fact: CommandFact) => Answer<T>): Answer<T> => {
       if (!p.gather.includes(part)) return notAsked;
       const found = seen(queryOf(p, part));
@@ -44,6 +65,8 @@ export default defineModule({
       version: read('version', clusterVersionOf),
       nodes: read('nodes', (fact) => kubeNodesOf(fact, p.node_name)),
       etcd: read('etcd', etcdOf),
+      ...(p.gather.includes('storage') && { storage: read('storage', storageOf) }),
+      ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
     };
   },
   mayDisrupt: () => ['nothing'],

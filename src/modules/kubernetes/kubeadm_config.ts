@@ -18,7 +18,7 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { quote } from '../../host/quote.ts';
-import { removePath, runShell } from '../../module/change.ts';
+import { removePath, runShell, writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { kubeletConfig, kubeletFlagsFile, manifestsDirectory } from '../../module/kubernetes.ts';
 import { choice, optional, required, text, withDefault } from '../../module/params.ts';
@@ -26,6 +26,7 @@ import { plan, refuse } from '../../module/plan.ts';
 import {
   componentDisrupts,
   healthOf,
+  healthy,
   imageIn,
   manifestQueryOf,
   manifestText,
@@ -52,8 +53,8 @@ import * as reconfigure from './kubeadm_config/reconfigure.ts';
 const params = z
   .strictObject({
     state: required(
-      choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered']),
-      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted',
+      choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered', 'rewritten']),
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory',
     ),
     part: optional(
       choice([...components, 'kubelet', 'files']),
@@ -66,8 +67,8 @@ const params = z
     ),
     ...settingsParams,
   })
-  .refine((p) => (p.part !== undefined) === ['applied', 'upgraded', 'recovered'].includes(p.state), {
-    error: 'The states "applied", "upgraded" and "recovered" need "part", and the others take none',
+  .refine((p) => (p.part !== undefined) === ['applied', 'upgraded', 'recovered', 'rewritten'].includes(p.state), {
+    error: 'The states "applied", "upgraded", "recovered" and "rewritten" need "part", and the others take none',
     path: ['part'],
   })
   .refine((p) => p.state !== 'upgraded' || p.part === 'etcd', {
@@ -257,6 +258,26 @@ function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
   return plan([...changing(p, sources, seen, node, own), ...record('etcd', own.wanted, seen)]);
 }
 
+/** Compares nothing, since the manifest may be unreadable. The old one is kept, as it may have hand edits. */
+function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
+  const { part } = p;
+  if (!isComponent(part) || part === 'etcd' || !p.node.is_control_plane || !seen(observed.joined).exists)
+    return refuse('Expected the API server, the controller manager or the scheduler of a control plane as "part"');
+  const manifest = observed.wantedManifest(p, sources, seen, part);
+  if (!manifest.ok) return refuse(manifest.error);
+  const { path } = manifestQueryOf(part);
+  if (manifestText(part, seen) === manifest.value) return plan([], { why: 'the manifest is that of the inventory' });
+  const kept = `${hlbDirectory}/broken-${part}.yaml`;
+  const seconds = p.cluster.return_seconds;
+  return plan([
+    runShell(`mkdir -p ${hlbDirectory} && { [ ! -e ${path} ] || cp -a ${path} ${kept}; }`, {
+      summary: `keep the broken manifest as ${kept}`,
+    }),
+    writeFile(path, contentOf(manifest.value), { mode: 0o600 }),
+    healthy(part, manifest.value, seconds),
+  ]);
+}
+
 function recovering({ part, cluster }: Params, seen: Seen): Plan {
   const saved = seen(savedQuery(isComponent(part) ? part : 'kubelet'));
   if (!saved.exists || part === 'files') return plan([], { why: 'no change was interrupted' });
@@ -303,7 +324,9 @@ export default defineModule({
     const sources = sourcesOf(p, inputs);
     if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
     if (p.state === 'recovered') return recovering(p, seen);
-    return { staged: staging, recorded: recording, applied: applying, upgraded: upgrading }[p.state](p, sources, seen);
+    return { staged: staging, recorded: recording, applied: applying, upgraded: upgrading, rewritten: rewriting }[
+      p.state
+    ](p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
     const found = p.state === 'compared' ? compared(p, sourcesOf(p, inputs), seen) : undefined;
@@ -328,15 +351,17 @@ export default defineModule({
     };
   },
   interim: ({ state, part }) =>
-    part === undefined || part === 'files'
+    part === undefined || part === 'files' || state === 'rewritten'
       ? undefined
       : {
           state: `${part} with untried settings`,
           ...(state !== 'recovered' ? { end: { state: 'recovered', part } } : {}),
           isOver: true,
         },
-  disrupts: ({ part }, made) =>
-    isComponent(part) && made.kind === 'plan' && made.changes.some(({ kind }) => kind === 'transaction')
+  disrupts: ({ part, state }, made) =>
+    isComponent(part) &&
+    made.kind === 'plan' &&
+    made.changes.some(({ kind }) => kind === 'transaction' || state === 'rewritten')
       ? componentDisrupts(part)
       : ['nothing'],
   mayDisrupt: (p) =>

@@ -36,18 +36,23 @@ import {
   versionsOf,
 } from '../lib/node-state.ts';
 import { needsReboot, rebootQuery } from '../lib/reboot-required.ts';
+import { HealthCluster, type HealthSubject, healthQueries, nodeHealth } from './node_info/health.ts';
 
 const params = z.strictObject({
-  cluster: clusterParam(z.object({ api_port: ClusterModel.shape.api_port, endpoint: ClusterModel.shape.endpoint })),
+  cluster: clusterParam(HealthCluster.extend({ api_port: ClusterModel.shape.api_port })),
   node: nodeParam(
     RuleNode.pick({ name: true, node_name: true, node_address: true, is_control_plane: true, stated: true }),
   ),
   gather: withDefault(
-    list(choice(['certificates', 'versions'])),
+    list(choice(['certificates', 'versions', 'health'])),
     [],
-    'What else to read on a joined host: `certificates` with the `components` of a control plane, and `versions`',
+    'What else to read on a joined host: `certificates` with the `components` of a control plane, `versions`, and `health`',
   ),
-  timeout: withDefault(float(), 10, 'Seconds to wait for an API server that is starting'),
+  timeout: withDefault(
+    float(),
+    10,
+    'Seconds to wait for an API server that is starting, and half as long for the endpoint and DNS',
+  ),
 });
 type Params = z.output<typeof params>;
 
@@ -98,6 +103,22 @@ const readsCertificates = (p: Params, seen: Seen): boolean =>
   p.gather.includes('certificates') && p.node.is_control_plane && hasJoined(seen.maybe);
 const readsVersions = (p: Params, seen: Seen): boolean => p.gather.includes('versions') && hasJoined(seen.maybe);
 
+const usedEndpoint = (text: string): string => /^server: https:\/\/(\S+)/m.exec(text)?.[1] ?? '';
+
+/** Each answer that is still missing counts as good, so that a healthy host is asked nothing more. */
+function healthSubject(p: Params, seen: Seen): HealthSubject {
+  const isJoined = hasJoined(seen.maybe);
+  const usesEndpoint = isJoined && usedEndpoint(seen.maybe(running)?.stdout ?? '') === p.cluster.endpoint;
+  return {
+    cluster: p.cluster,
+    seconds: p.timeout / 2,
+    mayHaveJoined: mayHaveJoined(seen),
+    readsComponents: readsCertificates(p, seen),
+    isApiDown: seen.maybe(apiManifest)?.exists === false || seen.maybe(readyQuery(p))?.met === false,
+    missedEndpoint: usesEndpoint && seen.maybe(endpointQuery(p.cluster.endpoint))?.status === 0,
+  };
+}
+
 /** If the inventory does not state the name of a joined Node, later tasks find it in `hlb_node.node_name`. */
 export default defineModule({
   name: 'node_info',
@@ -126,6 +147,7 @@ export default defineModule({
     ...(mayHaveJoined(seen) ? [kubeletHealth] : []),
     ...(readsCertificates(p, seen) ? componentQueries : []),
     ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
+    ...(p.gather.includes('health') ? healthQueries(healthSubject(p, seen), seen) : []),
   ],
   plan: (p, seen) =>
     kubesprayRefusal(seen) ??
@@ -146,7 +168,7 @@ export default defineModule({
       endpoint_answers: seen(endpointQuery(p.cluster.endpoint)).status !== 0,
       node_name: nodeNameOf(seen),
       version: /v\d+\.\d+\.\d+\S*/.exec(seen(version).stdout)?.[0] ?? '',
-      endpoint: said(/^server: https:\/\/(\S+)/m),
+      endpoint: isJoined ? usedEndpoint(seen(running).stdout) : '',
       moving: isJoined && seen(file(moveFile)).exists,
       api_port: Number(said(/^--secure-port=(\d+)/m)),
       balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
@@ -159,6 +181,7 @@ export default defineModule({
       certificates: readsCertificates(p, seen) ? certificatesOf(seen, now) : notAsked,
       components: readsCertificates(p, seen) ? componentsOf(seen) : notAsked,
       versions: readsVersions(p, seen) ? versionsOf(seen) : notAsked,
+      ...(p.gather.includes('health') && { health: nodeHealth(healthSubject(p, seen), seen, now) }),
     };
   },
   mayDisrupt: () => ['nothing'],

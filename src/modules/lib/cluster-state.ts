@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Answer, answered, type Etcd, type KubeNode, unanswered } from '../../cluster/state.ts';
+import { type Answer, answered, type Etcd, type KubeNode, type Leaders, unanswered } from '../../cluster/state.ts';
 import { versionIn, versionText } from '../../cluster/versions.ts';
 import { etcdLookOf } from '../../ha/etcd-status.ts';
 import type { CommandFact, CommandQuery } from '../../host/observation.ts';
@@ -45,8 +45,10 @@ export function kubeNodesOf(fact: CommandFact, name: string | undefined): Answer
 
 function stateOf(node: NodeObject): KubeNode {
   const { labels, annotations } = node.metadata;
+  const { status = 'Unknown', message = '' } = node.status.conditions.find(({ type }) => type === 'Ready') ?? {};
   return {
     ready: isReady(node),
+    ...(!isReady(node) && { problem: { message, silent: status === 'Unknown' } }),
     version: node.status.nodeInfo.kubeletVersion,
     addresses: internalAddresses(node),
     cordoned_by_hlb: annotations[cordonMark] !== undefined,
@@ -54,6 +56,32 @@ function stateOf(node: NodeObject): KubeNode {
     annotations,
     taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),
   };
+}
+
+export const leasesQuery = kubectlQuery(adminKubeconfig, ['--namespace=kube-system', 'get', 'leases', '-o', 'json']);
+
+const LeaseList = z.object({
+  items: z.array(
+    z.object({
+      metadata: z.object({ name: z.string() }),
+      spec: z.object({ renewTime: z.string().default(''), leaseDurationSeconds: z.int().default(15) }).prefault({}),
+    }),
+  ),
+});
+
+/** `now` is in seconds. */
+export function leadersOf(fact: CommandFact, now: number): Answer<Leaders> {
+  const list = kubectlObject(fact, LeaseList);
+  if (!list.ok || list.value === undefined)
+    return unanswered(`kubectl did not list the leases: ${list.ok ? 'it printed nothing' : list.error}`);
+  const leases = list.value.items
+    .filter(({ metadata }) => ['kube-controller-manager', 'kube-scheduler'].includes(metadata.name))
+    .map(({ metadata: { name }, spec }) => ({
+      name,
+      renewed_at: Date.parse(spec.renewTime) || 0,
+      seconds: spec.leaseDurationSeconds,
+    }));
+  return answered({ now: Math.floor(now * 1000), leases });
 }
 
 /** Decodes the answer to `etcdQuery`. */

@@ -47,6 +47,9 @@ export function flagIn(manifest: string, name: string): string | undefined {
   return new RegExp(`^\\s*- "?--${name}=([^"\\n]*?)"?\\s*$`, 'm').exec(manifest)?.[1];
 }
 
+/** The lines in which the programs of Kubernetes and etcd say why they end. Usage texts and other logs follow them. */
+export const fatalLine = String.raw`^(Error|error|panic|flag provided|invalid value)|command failed|"level":"(fatal|panic)"|^F[0-9]{4} |"Failed to start`;
+
 type HttpCondition = Extract<Condition, { kind: 'http' }>;
 
 /** Returns the condition that a component reports that it is healthy, according to the flags in its manifest. */

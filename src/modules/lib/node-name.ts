@@ -18,9 +18,10 @@ const nameQuery = command(
 
 export const nodeNameQueries = [nameQuery, hostname()];
 
-function certifiedName(text: string): string | undefined {
+/** Returns the client certificate of kubelet; undefined if it has none. */
+export function kubeletCertificateOf(seen: Seen): X509Certificate | undefined {
   try {
-    return /^CN=system:node:(.+)$/m.exec(new X509Certificate(text).subject)?.[1];
+    return new X509Certificate(seen(nameQuery).stdout);
   } catch {
     return undefined;
   }
@@ -29,7 +30,8 @@ function certifiedName(text: string): string | undefined {
 /** Returns the name under which the kubelet of a host acts: that of its certificate, of its flags, or of the host. */
 export function nodeNameOf(seen: Seen): string {
   const { stdout } = seen(nameQuery);
-  return (certifiedName(stdout) ?? /^name=(\S+)$/m.exec(stdout)?.[1] ?? seen(hostname()).current).toLowerCase();
+  const certified = /^CN=system:node:(.+)$/m.exec(kubeletCertificateOf(seen)?.subject ?? '')?.[1];
+  return (certified ?? /^name=(\S+)$/m.exec(stdout)?.[1] ?? seen(hostname()).current).toLowerCase();
 }
 
 export type NamedNode = Pick<RuleNode, 'name' | 'node_name' | 'stated'>;

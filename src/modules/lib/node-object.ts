@@ -19,7 +19,9 @@ export const NodeObject = z.looseObject({
     .prefault({}),
   status: z.looseObject({
     addresses: z.array(z.looseObject({ type: z.string(), address: z.string() })).default([]),
-    conditions: z.array(z.looseObject({ type: z.string(), status: z.string() })).default([]),
+    conditions: z
+      .array(z.looseObject({ type: z.string(), status: z.string(), message: z.string().default('') }))
+      .default([]),
     nodeInfo: z.looseObject({ kubeletVersion: z.string().default('') }).default({ kubeletVersion: '' }),
   }),
 });

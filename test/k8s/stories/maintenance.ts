@@ -9,6 +9,7 @@ import { changes, changesNothing, hlb, inventory, log, set, settings } from '../
 import { plainRestart } from '../plain-restart.ts';
 import { edition, writeSettings } from '../settings.ts';
 import { type Story, standard } from '../story.ts';
+import { expectNoWaste, expireKubelet, wasteSpace } from '../worst-day/damage.ts';
 
 const textOf = ({ stdout, stderr }: Ran): string => stdout + stderr;
 
@@ -130,6 +131,28 @@ const renew: Story = {
   },
 };
 
+const repair: Story = {
+  playbook: 'repair-nodes',
+  does: 'gives the kubelet of cp1 a new certificate after its own has expired',
+  run: async ({ cluster, measured }) => {
+    await expireKubelet(cluster);
+    await measured(() => changes('repair-nodes.yml'));
+    await kubectl(cluster, 'cp1', '--kubeconfig=/etc/kubernetes/kubelet.conf get node cp1');
+    await changesNothing('repair-nodes.yml');
+  },
+};
+
+const defragment: Story = {
+  playbook: 'defragment-etcd',
+  does: 'shrinks all members after 20 MB were written and deleted',
+  run: async ({ cluster, measured }) => {
+    await changesNothing('defragment-etcd.yml');
+    await wasteSpace(cluster);
+    await measured(() => changes('defragment-etcd.yml', '-e', 'defragment_all=true'));
+    await expectNoWaste(cluster);
+  },
+};
+
 const configure: Story = {
   playbook: 'configure',
   does: 'changes a setting of all six components, the audit policy and a patch, as `hlb apply`; before, it takes back a flag that the API server rejects',
@@ -235,6 +258,8 @@ export const maintenance: readonly Story[] = [
   drain,
   restart,
   renew,
+  repair,
+  defragment,
   configure,
   rotate,
   migrate,

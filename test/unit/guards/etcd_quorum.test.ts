@@ -41,6 +41,19 @@ describe('etcd_quorum', () => {
     expect(said({ ...three, 'cp4?': false }, ['cp1'])).toContain('refuse: etcd is taking a member in (cp4): not now');
   });
 
+  it('counts members with the alarm NOSPACE only for work that accepts it, and never those that are silent', () => {
+    const full = {
+      cp1: 'Active Alarm(s): NOSPACE ',
+      cp2: 'Active Alarm(s): NOSPACE NOSPACE ',
+      cp3: 'Active Alarm(s): NOSPACE ',
+    };
+    const accepting = { accept_no_space: true };
+    expect(said(full, ['cp1'])).toContain('refuse');
+    expect(said(full, ['cp1'], accepting)).toContain('pass');
+    expect(said({ ...full, cp3: false }, ['cp1'], accepting)).toContain('refuse');
+    expect(said({ ...full, cp3: 'Active Alarm(s): NOSPACE CORRUPT ' }, ['cp1'], accepting)).toContain('refuse');
+  });
+
   it('disrupts the only member only if that is explicitly allowed', () => {
     expect(said({ cp1: true }, ['cp1'])).toContain('refuse');
     expect(said({ cp1: true }, ['cp1'], { accept_downtime: true })).toContain('pass');

@@ -42,8 +42,8 @@ export interface World {
   readonly unreachable?: readonly string[];
   /** Nodes without a kubelet.conf. */
   readonly apart?: readonly string[];
-  /** By member: healthy or not; a name with `?` behind it is a learner. */
-  readonly etcd?: Readonly<Record<string, boolean>>;
+  /** By member: healthy or not, or its problem; a name with `?` behind it is a learner. */
+  readonly etcd?: Readonly<Record<string, boolean | string>>;
   /** Control planes where kube-vip runs. */
   readonly announcers?: readonly string[];
   /** By host: its answer to any question, for guards that ask one. */
@@ -163,7 +163,8 @@ function etcdFact({ etcd }: World, host: string): AnyFact | undefined {
   const members = Object.entries(etcd).map(([name, healthy]) => {
     const address = addressOf(name.replace('?', ''));
     const list = `started, ${name.replace('?', '')}, https://${address}:2380, https://${address}:2379, ${name.endsWith('?')}`;
-    const state = healthy ? 'healthy: took 1ms' : 'unhealthy: failed to commit proposal: no answer';
+    const state =
+      healthy === true ? 'healthy: took 1ms' : `unhealthy: failed to commit proposal: ${healthy || 'no answer'}`;
     return { list, health: `https://${address}:2379 is ${state}` };
   });
   const list = members.map((one, index) => `a${index}, ${one.list}`);

@@ -15,17 +15,7 @@
   when: maintenance_serves_api and hlb_node.other_api_servers | length > 0
   block:
     - name: Drain this API server in the balancer of every node
-      haproxy_server:
-        server: "{{ hlb_node.api_server.name }}"
-        state: drain
-        placement: "{{ hlb_cluster.lb_placement }}"
-        timeout: 0
-      delegate_to: "{{ item }}"
-      loop: "{{ maintenance_balancers }}"
-      loop_control:
-        parallel: true
-      # A node that was lost just now must not leave this one drained everywhere else. The guards stop the rollout afterwards.
-      ignore_unreachable: true
+      import_tasks: drain-api-server.yml
 
     - name: Move the shared address to another control plane
       import_role:

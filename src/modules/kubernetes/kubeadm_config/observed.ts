@@ -187,6 +187,24 @@ export function rejectionOf(p: Rendering, sources: Sources, seen: Seen): string 
   return code === rejected ? rejection(stderr, { ...p.cluster.places, ...p.node.places }) : undefined;
 }
 
+function renderedFile(output: string, name: string): string {
+  const line = output.split('\n').find((one) => one.startsWith(`${name} `));
+  return Buffer.from(line?.slice(name.length + 1) ?? '', 'base64').toString();
+}
+
+/** Returns the manifest that the inventory gives a component in the running version, whatever its present one holds. */
+export function wantedManifest(p: Rendering, sources: Sources, seen: Seen, part: Component): Result<string, string> {
+  const { versions, isBetweenVersions } = versionsOf(p, seen);
+  if (isBetweenVersions)
+    return err(
+      `Expected kubeadm, kubelet and the static pods in one version, found kubeadm ${versions.kubeadm} beside ${versions.running}. Correct the manifest by hand, and finish the upgrade`,
+    );
+  const refusal = rejectionOf(p, sources, seen);
+  if (refusal !== undefined) return err(refusal);
+  const manifest = renderedFile(seen(renderQueryOf(p, sources, seen)).stdout, part);
+  return podIn(manifest) === undefined ? err(`kubeadm did not render the manifest of ${part}`) : ok(manifest);
+}
+
 export interface ComparedNode extends Compared {
   readonly comparisons: readonly Comparison<NodeTarget>[];
   readonly wanted: Documents;
@@ -202,9 +220,7 @@ export function comparedNode(
   seen: Seen,
 ): Result<ComparedNode, string> {
   if (seen(kubeadmVersion).code !== 0) return err('Expected kubeadm on a node of the cluster, found none');
-  const lines = seen(renderQueryOf(p, sources, seen)).stdout.split('\n');
-  const rendered = (name: string): string =>
-    Buffer.from(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length + 1) ?? '', 'base64').toString();
+  const rendered = (name: string): string => renderedFile(seen(renderQueryOf(p, sources, seen)).stdout, name);
   const live = liveDocuments(p, sources, seen);
   const recorded = new Map(targetsOf(p).map((target) => [target, recordIn(textAt(seen, recordPath(target)))]));
   const commandLine = seen(kubeletCommandLine).stdout.trimEnd().split('\n');

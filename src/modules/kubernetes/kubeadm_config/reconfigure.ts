@@ -7,6 +7,7 @@ import { quote, quoteAll } from '../../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
 import {
   cleanedUp,
+  fatalLine,
   healthOf,
   healthy,
   manifestQueryOf,
@@ -60,9 +61,6 @@ function started(works: WaitUntil, first: Condition, scripts: { exited: string; 
     { ...works, onTimeout },
   ];
 }
-
-/** The lines in which the programs of Kubernetes and etcd say why they end. Usage texts and other logs follow them. */
-const fatal = String.raw`^(Error|error|panic|flag provided|invalid value)|command failed|"level":"(fatal|panic)"|^F[0-9]{4} |"Failed to start`;
 
 function withSaved(program: Program, parts: Pick<Transaction, 'do' | 'undo'>): Transaction {
   const path = savedPath(program);
@@ -128,7 +126,7 @@ export function componentReconfigured(
     exited,
     // Without a container, only kubelet knows the reason, such as a missing volume.
     error: `${exited} || { ${newest('-a')}; }
-{ if [ -n "$id" ]; then crictl logs --tail 1 "$id"; crictl logs "$id" 2>&1 | grep -E ${quote(fatal)}
+{ if [ -n "$id" ]; then crictl logs --tail 1 "$id"; crictl logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
 else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '^E'; fi; } 2>&1 | tail -n 1`,
   };
   const answers = healthy(component, next.manifest, next.seconds);
@@ -178,7 +176,7 @@ export function kubeletReconfigured(next: {
 }): Transaction {
   const scripts = {
     exited: '[ "$(systemctl show --property SubState --value kubelet)" != running ]',
-    error: `journalctl -u kubelet -n 1000 --no-pager -o cat | grep -E ${quote(fatal)} | tail -n 1`,
+    error: `journalctl -u kubelet -n 1000 --no-pager -o cat | grep -E ${quote(fatalLine)} | tail -n 1`,
   };
   // kubelet answers its health check some seconds before it starts the parts that reject a reservation or a policy.
   const stays = kubeletWorks(next.health.next, next.seconds, 12);

@@ -7,6 +7,6 @@ params:
     - { node: { name: w1, node_name: w1, node_address: "192.0.2.21", is_node: true, is_control_plane: false, runs_balancer: true, skipped: false }, state: { unreachable: true, msg: "no answer" } }
 result:
   findings:
-    - { host: w1, kind: broken, playbook: remove-worker.yml }
+    - { host: w1, kind: broken }
     - { host: cp1, kind: due, playbook: bootstrap.yml }
   ready: []

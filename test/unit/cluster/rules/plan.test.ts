@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decideOperation, type Operation } from '../../../../src/cluster/rules/operations.ts';
 import { inOrderOfWork } from '../../../../src/cluster/rules/order.ts';
-import { type Judged, judgeCluster } from '../../../../src/cluster/rules/plan.ts';
 import {
   answered,
   type ClusterState,
@@ -9,37 +8,9 @@ import {
   unanswered,
   unaskedCluster,
 } from '../../../../src/cluster/state.ts';
+import { down, everywhere, found, judged, starting } from './judged.ts';
 import { api, certificates, components, etcd, fresh, healthy, hosts, inventory, nodes, versions } from './states.ts';
 
-/** How a case differs from the healthy cluster. */
-interface Case {
-  readonly vars?: object;
-  readonly groups?: string;
-  readonly states?: Readonly<Record<string, Partial<NodeState> | 'unreachable'>>;
-  readonly api?: Partial<ClusterState>;
-}
-
-async function judged(one: Case): Promise<Judged> {
-  const { cluster, node } = await inventory(one.vars, one.groups);
-  const asked = [...new Set([...hosts, ...Object.keys(one.states ?? {})])].map((name) => {
-    const state = one.states?.[name];
-    return state === 'unreachable'
-      ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
-      : { node: node(name), state: { ...healthy(name), ...state } };
-  });
-  return judgeCluster(cluster, asked, { ...api, ...one.api });
-}
-
-/** Returns each finding as "kind host playbook: reason". */
-async function found(one: Case): Promise<readonly string[]> {
-  const { findings } = await judged(one);
-  return findings.map(({ kind, host, playbook = '-', reason }) => `${kind} ${host} ${playbook}: ${reason}`);
-}
-
-const starting = (text: string): unknown => expect.stringMatching(`^${text}`);
-const everywhere = (state: (name: string) => Partial<NodeState>) =>
-  Object.fromEntries(hosts.map((name) => [name, state(name)]));
-const down = { api_ready: false, problem: 'connection refused' };
 const external = { vars: { lb_placement: 'external' }, groups: 'balancers: {hosts: {lb: {ansible_host: 192.0.2.99}}}' };
 
 describe('what is broken', () => {
@@ -49,6 +20,7 @@ describe('what is broken', () => {
       findings: [],
       working: { cp1: working, cp2: working, cp3: working, w1: working },
       ready: ['cp1', 'cp2', 'cp3'],
+      repairs: {},
     });
   });
 
@@ -115,9 +87,11 @@ describe('what is broken', () => {
 
   it('names a kubelet that does not run, before the Node that it would make', async () => {
     const deleted = { nodes: nodes({ w1: null }) };
-    expect(await found({ api: deleted })).toEqual([starting('broken w1 -: The cluster has no node "w1"')]);
+    expect(await found({ api: deleted })).toEqual([
+      starting('broken w1 repair-nodes.yml: The cluster has no node "w1"'),
+    ]);
     expect(await found({ api: deleted, states: { w1: { kubelet_healthy: false } } })).toEqual([
-      starting('broken w1 -: its kubelet does not run'),
+      starting('broken w1 repair-nodes.yml: its kubelet does not run'),
     ]);
   });
 
@@ -132,7 +106,7 @@ describe('what is broken', () => {
 
   it('names a component without a manifest', async () => {
     expect(await found({ states: { cp1: { components: components({ manifest: 'absent' }) } } })).toEqual([
-      starting('broken cp1 -: /etc/kubernetes/manifests has no manifest of kube-apiserver'),
+      starting('broken cp1 repair-nodes.yml: /etc/kubernetes/manifests has no manifest of kube-apiserver'),
     ]);
   });
 

@@ -1,0 +1,92 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Compacts etcd, defragments one member after another with the leader last, and disarms the alarm NOSPACE.
+#
+#   hlb play defragment-etcd.yml -i inventory
+#   hlb play defragment-etcd.yml -i inventory -e defragment_all=true
+#
+# It changes nothing unless etcd has that alarm, is near its quota or is fragmented. "defragment_all" defragments in any case.
+# After an interrupted run, run it again.
+
+- name: Find out whether etcd needs a defragmentation
+  hosts: control_plane
+  gather_facts: false
+  check_mode: true
+  any_errors_fatal: true
+  vars_schema:
+    defragment_all: { type: bool, description: Whether etcd is defragmented although that is not due }
+  vars:
+    defragment_all: false
+  roles:
+    - role: stacked_etcd
+      stacked_etcd_work: defragment etcd
+  tasks:
+    - name: Find the Node of the host
+      node_identity: {}
+
+    - name: Read the sizes and the alarms of etcd
+      etcd_defragment: {}
+      run_once: true
+      register: etcd_before
+
+    - name: Read the members of etcd
+      etcd_member: {}
+      run_once: true
+      register: etcd_members
+
+    - name: Record whether the member is defragmented, and when
+      set_fact:
+        defragment_due: "{{ defragment_all | bool or etcd_before.reason != '' }}"
+        defragment_last: "{{ etcd_members.leader == hlb_node.node_name }}"
+
+- name: Defragment etcd
+  hosts: control_plane
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Drop the old revisions
+      etcd_defragment:
+        state: compacted
+      run_once: true
+      when: defragment_due
+
+    - name: Defragment the members that follow
+      rolling:
+        when: defragment_due and not defragment_last
+        batch: 1
+        guard: &guards
+          - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+          - etcd_quorum: { accept_no_space: true, accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
+      block:
+        - name: Defragment the member
+          import_role:
+            name: defragment
+
+    - name: Defragment the leader
+      rolling:
+        when: defragment_due and defragment_last
+        batch: 1
+        guard: *guards
+      block:
+        # While the alarm lasts, no member counts as healthy enough to lead, and there are no writes to hold up.
+        - name: Move the leadership of etcd to another member
+          etcd_member:
+            member: "{{ hlb_node.node_name }}"
+            leader: false
+          when: etcd_members.voting > 1 and not etcd_before.no_space
+
+        - name: Defragment the member
+          import_role:
+            name: defragment
+
+    - name: Let etcd accept writes again
+      etcd_defragment:
+        state: disarmed
+      run_once: true
+      register: etcd_after
+      when: defragment_due and not ansible_check_mode
+
+    - name: Show the sizes of the members
+      debug:
+        msg: "Before: {{ etcd_before.sizes | sort | join(', ') }}. Now: {{ etcd_after.sizes | sort | join(', ') }}"
+      run_once: true
+      when: etcd_after is not skipped

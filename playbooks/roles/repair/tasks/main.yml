@@ -1,0 +1,65 @@
+# "repair_parts" lists what is broken on this host. "repair_signer" is a control plane that answers, and "repair_contact" one whose
+# API server is ready, or empty.
+- name: Start containerd
+  systemd:
+    name: containerd
+    state: started
+  when: "'containerd' in repair_parts"
+
+- name: Replace the certificate of kubelet
+  when: "'kubelet_certificate' in repair_parts"
+  block:
+    - name: Make a key and a request
+      kubelet_client_certificate:
+        state: requested
+        node_name: "{{ hlb_node.node_name }}"
+      register: repair_request
+
+    - name: Sign the request on a control plane
+      kubelet_client_certificate:
+        state: signed
+        node_name: "{{ hlb_node.node_name }}"
+        pem: "{{ repair_request.pem }}"
+      delegate_to: "{{ repair_signer }}"
+      register: repair_certificate
+
+    - name: Install the certificate
+      kubelet_client_certificate:
+        state: installed
+        node_name: "{{ hlb_node.node_name }}"
+        pem: "{{ repair_certificate.pem }}"
+
+# A kubelet that has lost containerd tries it again only after a long pause. Containers keep running meanwhile.
+- name: Restart kubelet
+  systemd:
+    name: kubelet
+    state: restarted
+  when: repair_parts | intersect(['containerd', 'kubelet', 'kubelet_certificate']) | length > 0
+
+- name: Write the manifest again
+  kubeadm_config:
+    state: rewritten
+    part: "{{ item }}"
+  loop: "{{ repair_parts | select('match', 'kube-') | list }}"
+  diff: false
+
+- name: Start the balancer
+  include_role:
+    name: balancer
+  when: "'balancer' in repair_parts"
+
+- name: Wait until kubelet is healthy
+  node_wait:
+    node: {is_control_plane: false, api_server: null}
+    timeout: "{{ hlb_cluster.return_seconds }}"
+  when: hlb_node.is_node
+
+# The node may have a second fault, which "hlb plan" names next.
+- name: Give the Node time to become ready
+  kube_wait:
+    kind: node
+    name: "{{ hlb_node.node_name }}"
+    timeout: 60
+  delegate_to: "{{ repair_contact }}"
+  ignore_errors: true
+  when: hlb_node.is_node and repair_contact != ''

@@ -1,0 +1,72 @@
+import { join } from 'node:path';
+import type { Event } from '../../core/events.ts';
+import type { RunContext } from '../../engine/context.ts';
+import { runPlay } from '../../engine/flow/play.ts';
+import { createRunContext } from '../../engine/flow/run-context.ts';
+import type { ClusterStatus } from '../../ha/cluster-status.ts';
+import type { Play } from '../../playbook/tree.ts';
+import { createDueCollector, type DueWork } from '../due/collect.ts';
+import { shippedFolder } from '../shipped-playbooks.ts';
+import type { StatusOptions } from './options.ts';
+
+/** Returns the play with the first tasks of `hlb plan`. With `--watch`, they do not wait for what is starting. */
+export const healthPlay = ({
+  watch,
+}: StatusOptions): string => `- hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  gather_facts: false
+  vars: {${watch === true ? 'due_patience: 0' : ''}}
+  tasks:
+    - import_role: {name: ${JSON.stringify(join(shippedFolder, 'roles', 'due'))}, tasks_from: health}
+`;
+
+interface Diagnosis {
+  readonly broken: readonly DueWork[];
+  /** The hosts on which a task has failed. */
+  readonly failed: ClusterStatus['unreachable'];
+}
+
+export interface DiagnosedStatus extends ClusterStatus {
+  readonly broken: readonly DueWork[];
+}
+
+/** These questions cost a control plane much more than those of the guards, so `--watch` asks them less often. */
+const validMs = 30_000;
+
+/** Returns a function that runs the play over the connections of `run`. Without a play, it finds nothing. */
+export function createDiagnosing(run: RunContext, play: Play | undefined): () => Promise<Diagnosis> {
+  const { clock } = run.options;
+  let last: { readonly at: number; readonly found: Diagnosis } | undefined;
+  return async () => {
+    if (play === undefined) return { broken: [], failed: [] };
+    if (last === undefined || clock.monotonic() - last.at > validMs)
+      last = { found: await diagnose(run, play), at: clock.monotonic() };
+    return last.found;
+  };
+}
+
+async function diagnose({ options, pool }: RunContext, play: Play): Promise<Diagnosis> {
+  const collector = createDueCollector();
+  const failed: { host: string; reason: string }[] = [];
+  const emit = (event: Event): void => {
+    collector.emit(event);
+    if (event.type === 'host-result' && event.failure !== undefined && !event.ignored)
+      failed.push({ host: event.host, reason: event.failure.message });
+  };
+  // A new state for each host, since one that has failed would take no part in the next play.
+  const done = await runPlay({ ...createRunContext({ ...options, emit }), pool }, play);
+  if (!done.ok) failed.push({ host: 'all', reason: done.error.message });
+  return { broken: collector.work().filter(({ kind }) => kind === 'broken'), failed };
+}
+
+/** A finding that says only that hosts do not answer leaves the verdict `unknown`. */
+export function withDiagnosis({ broken, failed }: Diagnosis, status: ClusterStatus): DiagnosedStatus {
+  const silent = new Set(status.unreachable.map(({ host }) => host));
+  const isViolated = broken.some(({ hosts }) => hosts.some(({ host }) => !silent.has(host)));
+  const isUncertain = status.verdict === 'ok' && failed.length > 0;
+  return {
+    ...status,
+    verdict: isViolated ? 'violated' : isUncertain ? 'unknown' : status.verdict,
+    unreachable: [...status.unreachable, ...failed.filter(({ host }) => !silent.has(host))],
+    broken,
+  };
+}

@@ -1,0 +1,39 @@
+import { hasDamagedEtcd } from './etcd-health.ts';
+import type { Finding } from './finding.ts';
+import type { NodeView } from './rule.ts';
+
+/**
+ * Decides, while no API server is ready, whether etcd lacks a quorum because of what was found on other hosts. Returns
+ * undefined if not, and no finding if repairing those hosts brings it back. `views` are the hosts that have answered, and
+ * `sound` those of them without a finding of their own.
+ */
+export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[]): readonly Finding[] | undefined {
+  const [any] = views.filter(({ state }) => state.joined);
+  if (any === undefined || any.cluster.external_etcd !== null) return undefined;
+  const all = any.cluster.control_planes.map(({ name }) => name);
+  const quorum = Math.floor(all.length / 2) + 1;
+  const members = views.filter(({ node, state }) => node.is_control_plane && state.joined && !hasDamagedEtcd(state));
+  if (members.length === 0) return nothingLeft(views, all);
+  const survivors = members.filter((member) => sound.includes(member));
+  // A member that serves has a quorum, whatever the inventory lists.
+  if (survivors.length >= quorum || survivors.some(({ state }) => !state.health?.etcd_problem)) return undefined;
+  if (members.length >= quorum) return [];
+  const left = members.map(({ node }) => node.name).join(', ');
+  const reason = `etcd has lost its quorum: it needs ${quorum} of ${all.length} members, and only ${left} still has its data`;
+  return survivors.map(({ node }) => ({
+    host: node.name,
+    kind: 'broken',
+    reason: `${reason}. Bring the others back. If they are lost for good, see docs/guide/runbook.md#etcd-has-no-quorum`,
+  }));
+}
+
+/** A worker that still reaches the API shows that only hlb cannot reach the control planes. */
+function nothingLeft(views: readonly NodeView[], all: readonly string[]): readonly Finding[] | undefined {
+  if (views.some(({ state }) => state.endpoint_answers)) return undefined;
+  const reason = 'no control plane with the data of etcd answers. Bring them back. If they are lost for good';
+  return all.map((host) => ({
+    host,
+    kind: 'broken',
+    reason: `${reason}, see docs/guide/runbook.md#etcd-has-no-quorum`,
+  }));
+}

@@ -1,0 +1,38 @@
+why: "asking changes nothing"
+rounds: 3
+params:
+  cluster: { endpoint: "127.0.0.1:16443" }
+  node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_control_plane: true }
+  gather: [certificates, health]
+host:
+  - { ask: { kind: file, path: /etc/kubernetes/kubelet.env }, fact: { exists: false } }
+  - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1700000000\n" } }
+  - ask: { kind: command, argv: [df, -Pk, /var/lib/etcd, /var/lib/containerd, /var/lib/kubelet, /etc/kubernetes] }
+    fact: { stdout: "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda 9000000 4000000 5000000 45% /\n/dev/sdb 409600 407552 2048 100% /var/lib/etcd\n" }
+  - ask: { kind: command, timeoutMs: 10000 }
+    fact: { stdout: "{\"level\":\"fatal\",\"ts\":\"2026-01-02T03:04:05Z\",\"caller\":\"etcdmain/etcd.go:204\",\"msg\":\"discovery failed\",\"error\":\"walpb: crc mismatch\",\"stacktrace\":\"main\"}\n" }
+  - { ask: { kind: containers }, fact: { containers: [{ name: etcd, state: exited }] } }
+  - { ask: { kind: unit }, fact: { loadState: loaded, activeState: failed } }
+  - { ask: { kind: port }, fact: { listeners: [] } }
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/etcd.yaml }, fact: { exists: true, content: "kind: Pod\nmetadata: {name: etcd}\nspec:\n  containers:\n  - name: etcd\n    image: etcd:1\n    command:\n    - etcd\n" } }
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-apiserver.yaml }, fact: { exists: true, content: "spec: [" } }
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-scheduler.yaml }, fact: { exists: false } }
+  - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-controller-manager.yaml }, fact: { exists: false } }
+  - { ask: { kind: file, path: /var/lib/kubelet/config.yaml }, fact: { exists: true, content: "clusterDNS: [10.96.0.10]\nclusterDomain: cluster.local\n" } }
+  - { ask: { kind: file }, fact: { exists: true } }
+  - { ask: { kind: hostname }, fact: { current: cp1 } }
+  - { ask: { kind: command }, fact: { stdout: "server: https://127.0.0.1:16443\n" } }
+  - { ask: { kind: http }, fact: { status: 0, error: Connection refused } }
+  - { ask: { kind: wait }, fact: { met: false, last: Connection refused } }
+result:
+  api_ready: false
+  health:
+    full_disk: { path: /var/lib/etcd, free_mb: 2 }
+    containerd_stopped: true
+    kubelet_expired: ""
+    balancer_stopped: true
+    endpoint_silent: true
+    damaged_manifests: [kube-apiserver]
+    crashes: { etcd: "discovery failed: walpb: crc mismatch" }
+    etcd_problem: Connection refused
+    dns: { server: 10.96.0.10, answers: false }

@@ -1,0 +1,76 @@
+import { expect } from 'vitest';
+import { type Cluster, until } from '../../rig/cluster.ts';
+import { nodesOf } from '../objects.ts';
+import { standard } from '../story.ts';
+
+// Ways to damage cp1, the first host of the inventory. Each returns when the damage shows.
+
+export const manifests = '/etc/kubernetes/manifests';
+
+export const apiServerGone = (cluster: Cluster): Promise<unknown> =>
+  until(
+    'the API server of cp1 to fail',
+    120_000,
+    async () => (await cluster.status('cp1', `https://${cluster.address('cp1')}:6443/readyz`)) !== 200,
+  );
+
+/** `state` is that of crictl, such as "running". */
+export const containerIs = (cluster: Cluster, name: string, state: string, wanted = true): Promise<unknown> =>
+  until(
+    `${name} of cp1 ${wanted ? '' : 'not '}to be ${state}`,
+    120_000,
+    async () => ((await cluster.ok('cp1', `crictl ps -q --state ${state} --name '^${name}$'`)) !== '') === wanted,
+  );
+
+export const nodeNotReady = (cluster: Cluster): Promise<unknown> =>
+  until('cp1 not to be ready', 120_000, async () =>
+    (await nodesOf(cluster, 'cp2')).some(({ name, ready }) => name === 'cp1' && !ready),
+  );
+
+/** Runs a script while etcd is stopped. */
+export async function withoutEtcd(cluster: Cluster, script: string): Promise<void> {
+  await cluster.ok('cp1', `mv ${manifests}/etcd.yaml /root/`);
+  await containerIs(cluster, 'etcd', 'running', false);
+  await cluster.ok(
+    'cp1',
+    `set -e\n${script}\nids=$(crictl ps -a -q --name '^etcd$'); [ -z "$ids" ] || crictl rm $ids || true`,
+  );
+  await cluster.ok('cp1', `mv /root/etcd.yaml ${manifests}/`);
+}
+
+/** Returns a script that signs a certificate again, valid for no time. */
+export const expired = (certificate: string, key: string, ca: string): string =>
+  `openssl x509 -x509toreq -in ${certificate} -signkey ${key} -copy_extensions copyall -out /root/csr
+openssl x509 -req -in /root/csr -CA ${ca}.crt -CAkey ${ca}.key -days 0 -copy_extensions copyall -out /root/crt`;
+
+/** As after a long time without power: kubelet starts with a certificate that has expired. */
+export async function expireKubelet(cluster: Cluster): Promise<void> {
+  const pem = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+  await cluster.ok(
+    'cp1',
+    `set -e; systemctl stop kubelet
+${expired(pem, pem, '/etc/kubernetes/pki/ca')}
+openssl pkey -in ${pem} >>/root/crt; cat /root/crt >${pem}; sleep 2; systemctl start kubelet`,
+  );
+}
+
+/** Sends a request to the JSON gateway of etcd. `body` is an argument of curl. */
+export const etcdPost = (path: string, body: string): string =>
+  `(cd /etc/kubernetes/pki/etcd && curl -sSf -o /dev/null --cacert ca.crt --cert server.crt --key server.key -d ${body} https://127.0.0.1:2379/v3/${path})`;
+
+const wastedBytes = 20_000_000;
+
+/** Writes one key many times, and deletes it. */
+export async function wasteSpace(cluster: Cluster): Promise<void> {
+  await cluster.ok(
+    'cp1',
+    `set -e; printf '{"key": "${btoa('waste')}", "value": "%s"}' "$(head -c 1000000 /dev/zero | base64 -w0)" >/root/waste
+for n in $(seq ${wastedBytes / 1_000_000}); do ${etcdPost('kv/put', '@/root/waste')}; done`,
+  );
+  expect(await cluster.etcdctl('cp1', 'del waste')).toMatchObject({ code: 0 });
+}
+
+export async function expectNoWaste(cluster: Cluster): Promise<void> {
+  for (const host of standard.control)
+    expect(Number(await cluster.ok(host, 'stat -c %s /var/lib/etcd/member/snap/db')), host).toBeLessThan(wastedBytes);
+}

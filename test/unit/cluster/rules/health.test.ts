@@ -1,0 +1,233 @@
+import { describe, expect, it } from 'vitest';
+import {
+  answered,
+  type NodeHealth,
+  type NodeState,
+  unanswered,
+  unaskedCluster,
+} from '../../../../src/cluster/state.ts';
+import { type Case, down, everywhere, found, judged, starting } from './judged.ts';
+import { certificates, components, etcd, fresh, nodes } from './states.ts';
+
+const sound: NodeHealth = {
+  full_disk: null,
+  containerd_stopped: false,
+  kubelet_expired: '',
+  balancer_stopped: false,
+  endpoint_silent: false,
+  damaged_manifests: [],
+  crashes: {},
+  etcd_problem: '',
+  dns: { server: '10.96.0.10', answers: true },
+};
+const having = (health: Partial<NodeHealth>): Partial<NodeState> => ({ health: { ...sound, ...health } });
+
+const mebibyte = 2 ** 20;
+const storage = (size: number, used: number, hasAlarm = false) =>
+  answered({
+    quota: 2048 * mebibyte,
+    revision: 9,
+    no_space: hasAlarm,
+    members: [{ address: '192.0.2.1', size: size * mebibyte, used: used * mebibyte }],
+  });
+
+const now = 1_000_000;
+const leaders = (secondsAgo: number) =>
+  answered({ now, leases: [{ name: 'kube-scheduler', renewed_at: now - secondsAgo * 1000, seconds: 15 }] });
+const silentDns = { dns: { server: '10.96.0.10', answers: false } };
+const notReady = (message: string, silent = false) => ({ ready: false, problem: { message, silent } });
+const noNetwork = notReady('container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady');
+
+describe('a host with a fault and all that follows from it', () => {
+  const effects: readonly (readonly [Partial<NodeHealth>, string])[] = [
+    [{ full_disk: { path: '/var', free_mb: 0 } }, '-: its disk is full: /var has 0 MB free'],
+    [{ containerd_stopped: true }, 'repair-nodes.yml: its containerd does not run'],
+    [{ kubelet_expired: '2026-01-02' }, 'repair-nodes.yml: the certificate of its kubelet has expired on 2026-01-02'],
+    [{}, 'repair-nodes.yml: its kubelet does not run'],
+  ];
+  it.each(effects.map(([, text], at) => [text, at] as const))('has one finding: %s', async (text, at) => {
+    const health = Object.assign({ balancer_stopped: true, ...silentDns }, ...effects.slice(at).map(([one]) => one));
+    const cp1 = { ...down, kubelet_healthy: false, components: unanswered('no crictl'), ...having(health) };
+    const api = { nodes: nodes({ cp1: notReady('', true) }), etcd: etcd([1, 2, 3], [1]), leaders: leaders(600) };
+    expect(await found({ states: { cp1 }, api })).toEqual([starting(`broken cp1 ${text}`)]);
+  });
+
+  it('is not blamed on the other hosts if the API was asked through its dead balancer', async () => {
+    const one = { states: { cp1: having({ balancer_stopped: true }) }, api: { nodes: unanswered('refused') } };
+    expect(await found(one)).toEqual(['broken cp1 repair-nodes.yml: its balancer does not run']);
+    expect((await judged(one)).repairs).toEqual({ cp1: ['balancer'] });
+  });
+
+  it('has no dead balancer because the inventory names another port', async () => {
+    const states = everywhere(() => having({ balancer_stopped: true }));
+    expect(await found({ vars: { lb_port: 17_443 }, states })).not.toContainEqual(starting('broken'));
+  });
+
+  it.each<readonly [Partial<NodeHealth>, string]>([
+    [{ damaged_manifests: ['kube-apiserver'] }, 'repair-nodes.yml: .*kube-apiserver.yaml is not the YAML of a pod'],
+    [{ crashes: { 'kube-apiserver': 'Error: unknown flag: --x' } }, 'repair-nodes.yml: kube-apiserver rejects a flag'],
+    [{ damaged_manifests: ['etcd'] }, '-: .*etcd.yaml is not the YAML of a pod'],
+    [{ crashes: { etcd: 'discovery failed: walpb: crc mismatch' } }, 'remove-control-plane.yml: the data of its etcd'],
+    [{ crashes: { etcd: 'bind: address already in use' } }, 'restart-control-plane.yml: .*etcd has ended with: bind'],
+    [{ etcd_problem: '{"health":"false","reason":"ALARM CORRUPT"}' }, '-: etcd has the alarm CORRUPT'],
+  ])('says why its API server is down: %o', async (health, text) => {
+    expect(await found({ states: { cp1: { ...down, ...having(health) } } })).toEqual([starting(`broken cp1 ${text}`)]);
+  });
+
+  it('says that a component does not run, and not that a certificate has changed', async () => {
+    expect(await found({ states: { cp1: { components: components({ started_at: null }) } } })).toEqual([
+      'due cp1 restart-control-plane.yml: kube-apiserver does not run',
+    ]);
+  });
+
+  it('names the control plane of another cluster', async () => {
+    expect(await found({ states: { cp1: { ca: ['bb'] } } })).toEqual([starting('broken cp1 -: it belongs to another')]);
+  });
+
+  it('does not advise the removal of a dead control plane that has been removed', async () => {
+    const api = { etcd: etcd([2, 3]), nodes: nodes({ cp1: null }) };
+    expect(await found({ states: { cp1: 'unreachable' }, api })).toEqual([
+      starting('broken cp1 -: .* take it out of the inventory'),
+    ]);
+  });
+});
+
+describe('without a ready API server', () => {
+  const waiting = { ...down, endpoint_answers: false, ...having({ etcd_problem: 'RAFT NO LEADER' }) };
+  const without = (states: Case['states']): Case => ({
+    api: unaskedCluster,
+    states: { cp3: waiting, w1: { endpoint_answers: false }, ...states },
+  });
+
+  it('names the lost quorum, and advises no removal, which would be refused', async () => {
+    expect(await found(without({ cp1: 'unreachable', cp2: 'unreachable' }))).toEqual([
+      'broken cp1 -: it cannot be reached: no route',
+      'broken cp2 -: it cannot be reached: no route',
+      starting('broken cp3 \\S+: etcd has lost its quorum: it needs 2 of 3 members, and only cp3'),
+    ]);
+  });
+
+  it('counts a reinstalled machine and damaged data as lost, and lets no host join', async () => {
+    const cp2 = { ...waiting, ...having({ crashes: { etcd: 'panic: assertion failed' } }) };
+    expect(await found(without({ cp1: fresh('cp1'), cp2 }))).toEqual([
+      starting('broken cp2 -: the data of its etcd is damaged'),
+      starting('broken cp3 \\S+: etcd has lost its quorum'),
+    ]);
+  });
+
+  it('names only the repair that brings the quorum back', async () => {
+    expect(await found(without({ cp1: 'unreachable', cp2: { ...waiting, kubelet_healthy: false } }))).toEqual([
+      starting('broken cp1 -: it cannot be reached'),
+      starting('broken cp2 repair-nodes.yml: its kubelet does not run'),
+    ]);
+  });
+
+  it('believes a member that serves, although the inventory has two more', async () => {
+    const states = { cp1: fresh('cp1'), cp2: fresh('cp2'), cp3: { ...down, ...having({}) } };
+    expect(await found(without(states))).toContainEqual(starting('broken cp3 restart-control-plane.yml'));
+  });
+
+  it('renews the certificates of all control planes', async () => {
+    const expired = { ...waiting, certificates: certificates(-1) };
+    const { findings } = await judged(without({ cp1: expired, cp2: expired, cp3: expired }));
+    expect(findings.map(({ playbook }) => playbook)).toEqual(Array(3).fill('renew-certificates.yml'));
+  });
+
+  it('makes no new cluster beside the workers of a lost one', async () => {
+    expect(await found(without({ cp1: fresh('cp1'), cp2: fresh('cp2'), cp3: fresh('cp3') }))).toEqual(
+      ['cp1', 'cp2', 'cp3'].map((name) => starting(`broken ${name} \\S+: no control plane with the data of etcd`)),
+    );
+  });
+
+  it('advises no restore while a worker reaches the API', async () => {
+    const states = { cp1: 'unreachable', cp2: 'unreachable', cp3: 'unreachable', w1: {} } as const;
+    expect(await found(without(states))).toEqual(Array(3).fill(starting('broken cp. -: it cannot be reached')));
+  });
+});
+
+describe('etcd', () => {
+  it('with the alarm NOSPACE is the one finding, whatever has stopped because of it', async () => {
+    const states = everywhere(() => ({ components: components({ started_at: null }), ...having(silentDns) }));
+    const api = {
+      storage: storage(2050, 300, true),
+      etcd: etcd([1, 2, 3], [1, 2, 3]),
+      nodes: nodes({ w1: notReady('', true) }),
+      leaders: leaders(600),
+    };
+    expect(await found({ states, api })).toEqual([
+      starting('broken cp1 defragment-etcd.yml: etcd has the alarm NOSPACE'),
+    ]);
+  });
+
+  it.each([
+    [150, 60, []],
+    [400, 201, []],
+    [400, 200, ['due cp1 defragment-etcd.yml: etcd is fragmented']],
+    [1630, 1400, []],
+    [1700, 1400, ['due cp1 defragment-etcd.yml: etcd is near its quota']],
+    [1700, 1650, ['optional cp1 -: etcd uses 1650 MiB of its quota of 2048 MiB']],
+  ])('of %i MiB that uses %i has %j', async (size, used, texts) => {
+    expect(await found({ api: { storage: storage(size, used) } })).toEqual(texts.map(starting));
+  });
+
+  it('is not taken for healthy if it gives no answer', async () => {
+    expect(await found({ api: { storage: unanswered('timed out') } })).toEqual([
+      'broken cp1 -: the state of etcd cannot be read: timed out',
+    ]);
+  });
+
+  it('that is external works without one member, and not without two', async () => {
+    const vars = { kubeadm_config: { etcd: { external: { endpoints: ['https://192.0.2.50:2379'] } } } };
+    expect(await found({ vars, api: { etcd: etcd([5, 6, 7], [5]) } })).toEqual([
+      starting('optional cp1 -: the member cp5'),
+    ]);
+    expect(await found({ vars, api: { etcd: etcd([5, 6, 7], [5, 6]) } })).toEqual([
+      starting('broken cp1 -: etcd has only 1 healthy of 3'),
+    ]);
+  });
+});
+
+describe('a Node that is not ready', () => {
+  it.each([
+    [{}, noNetwork, 'broken cp1 bootstrap.yml: .* no pod network'],
+    [{ network_plugin: 'none' }, noNetwork, 'broken cp1 -: .* no pod network'],
+    [
+      { network_plugin: 'none', kubeadm_config: { dns: { disabled: true } } },
+      noNetwork,
+      'warning cp1 -: .* no pod network',
+    ],
+    [{}, notReady('PLEG is not healthy'), 'broken cp1 -: its Node is not ready: PLEG'],
+    [{}, notReady('Kubelet stopped posting node status.', true), 'broken cp1 repair-nodes.yml'],
+  ])('with %j and %j is %s', async (vars, cp1, text) => {
+    expect(await found({ vars, api: { nodes: nodes({ cp1 }) } })).toEqual([starting(text)]);
+  });
+
+  it('is the cause of a DNS server that does not answer', async () => {
+    const states = everywhere(() => having(silentDns));
+    expect(await found({ states, api: { nodes: nodes({ w1: noNetwork }) } })).toEqual([starting('broken w1')]);
+  });
+});
+
+describe('the services of the cluster', () => {
+  it('have no leader after the time of a lease and an election', async () => {
+    expect(await found({ api: { leaders: leaders(60) } })).toEqual([]);
+    expect(await found({ api: { leaders: leaders(61) } })).toEqual([
+      'broken cp1 restart-control-plane.yml: kube-scheduler has had no leader for 61 s',
+    ]);
+  });
+
+  it('may have an old lease just after a start, and with a clock that is behind', async () => {
+    const started = answered([
+      { name: 'kube-scheduler', manifest: 'present' as const, started_at: now - 9000, files: [] },
+    ]);
+    expect(await found({ api: { leaders: leaders(600) }, states: { cp2: { components: started } } })).toEqual([]);
+    expect(await found({ api: { leaders: leaders(70) }, states: { cp2: { clock_offset: -50 } } })).toEqual([]);
+  });
+
+  it('are broken if DNS answers no node, and warn of a single one', async () => {
+    expect(await found({ states: everywhere(() => having(silentDns)) })).toEqual(
+      Array(4).fill(starting('broken \\S+ -: the DNS server 10.96.0.10 does not resolve')),
+    );
+    expect(await found({ states: { cp1: having({}), w1: having(silentDns) } })).toEqual([starting('warning w1')]);
+  });
+});

@@ -1,0 +1,34 @@
+import { expect } from 'vitest';
+import { type Judged, judgeCluster } from '../../../../src/cluster/rules/plan.ts';
+import type { ClusterState, NodeState } from '../../../../src/cluster/state.ts';
+import { api, healthy, hosts, inventory } from './states.ts';
+
+/** How a case differs from the healthy cluster. */
+export interface Case {
+  readonly vars?: object;
+  readonly groups?: string;
+  readonly states?: Readonly<Record<string, Partial<NodeState> | 'unreachable'>>;
+  readonly api?: Partial<ClusterState>;
+}
+
+export async function judged(one: Case): Promise<Judged> {
+  const { cluster, node } = await inventory(one.vars, one.groups);
+  const asked = [...new Set([...hosts, ...Object.keys(one.states ?? {})])].map((name) => {
+    const state = one.states?.[name];
+    return state === 'unreachable'
+      ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
+      : { node: node(name), state: { ...healthy(name), ...state } };
+  });
+  return judgeCluster(cluster, asked, { ...api, ...one.api });
+}
+
+/** Returns each finding as "kind host playbook: reason". */
+export async function found(one: Case): Promise<readonly string[]> {
+  const { findings } = await judged(one);
+  return findings.map(({ kind, host, playbook = '-', reason }) => `${kind} ${host} ${playbook}: ${reason}`);
+}
+
+export const starting = (text: string): unknown => expect.stringMatching(`^${text}`);
+export const everywhere = (state: (name: string) => Partial<NodeState>) =>
+  Object.fromEntries(hosts.map((name) => [name, state(name)]));
+export const down = { api_ready: false, problem: 'connection refused' };
