@@ -45,6 +45,7 @@ export default defineConfig({
       project('k8s', ['test/k8s/stories.test.ts'], onKubernetes),
       project('guide', ['test/k8s/stranger.test.ts', 'test/k8s/recipes.test.ts'], onKubernetes),
       project('adoption', ['test/k8s/adopt.test.ts', 'test/k8s/kinds.test.ts'], onKubernetes),
+      project('worst-day', ['test/k8s/worst-day.test.ts'], onKubernetes),
       project('lifecycle', lifecycle, { ...onLabHosts, testTimeout: 3_600_000, retry: 0 }),
     ],
   },

@@ -1,0 +1,157 @@
+import { type Cluster, reinstall, until } from '../../rig/cluster.ts';
+import { kubectl } from '../objects.ts';
+import {
+  apiServerGone,
+  containerIs,
+  etcdPost,
+  expectNoWaste,
+  expired,
+  expireKubelet,
+  manifests,
+  nodeNotReady,
+  wasteSpace,
+  withoutEtcd,
+} from './damage.ts';
+
+type Step = (cluster: Cluster) => Promise<unknown>;
+
+/** One way to break the cluster. */
+export interface Fault {
+  readonly name: string;
+  readonly breaks: Step;
+  /** All that `hlb plan` may list as broken, in its order, each as "host: reason". */
+  readonly causes: readonly RegExp[];
+  /** What only a person can do. It is done once, when hlb prints no playbook. */
+  readonly byHand?: Step;
+  /** Further checks, and whatever gives the next fault the cluster as it was. */
+  readonly afterwards?: Step;
+}
+
+const on =
+  (script: string, shows: Step = async () => undefined): Step =>
+  async (cluster) => {
+    await cluster.ok('cp1', `set -e\n${script}`);
+    await shows(cluster);
+  };
+
+const leaseAge = async (cluster: Cluster): Promise<number> =>
+  Date.now() -
+  Date.parse(await kubectl(cluster, 'cp1', "-n kube-system get lease kube-scheduler -o 'jsonpath={.spec.renewTime}'"));
+
+const dnsPods = '--namespace=kube-system deployment/coredns';
+
+export const faults: readonly Fault[] = [
+  {
+    name: 'a stopped kubelet',
+    breaks: on('systemctl stop kubelet'),
+    causes: [/^cp1: its kubelet does not run/],
+  },
+  {
+    name: 'a stopped containerd',
+    breaks: on('systemctl stop containerd'),
+    causes: [/^cp1: its containerd does not run/],
+  },
+  {
+    name: 'an expired kubelet certificate',
+    breaks: expireKubelet,
+    causes: [/^cp1: the certificate of its kubelet has expired/],
+  },
+  {
+    name: 'a dead balancer',
+    breaks: on(`rm ${manifests}/haproxy-apiserver-lb.yaml`, (cluster) =>
+      containerIs(cluster, 'haproxy', 'running', false),
+    ),
+    causes: [/^cp1: its balancer does not run/],
+  },
+  {
+    name: 'NOSPACE',
+    breaks: async (cluster) => {
+      await wasteSpace(cluster);
+      await cluster.ok('cp1', etcdPost('maintenance/alarm', `'{"action": "ACTIVATE", "alarm": "NOSPACE"}'`));
+      // By then, the scheduler and the controller manager have lost their leases.
+      await until('the lease of the scheduler to end', 60_000, async () => (await leaseAge(cluster)) > 15_000);
+    },
+    causes: [/^cp1: etcd has the alarm NOSPACE/],
+    afterwards: expectNoWaste,
+  },
+  {
+    name: 'a broken manifest',
+    breaks: on(
+      `sed 's/--secure-port=/--secure-prot=/' ${manifests}/kube-apiserver.yaml >/root/edited.yaml; cp /root/edited.yaml ${manifests}/kube-apiserver.yaml`,
+      async (cluster) => {
+        const logs = `for id in $(crictl ps -a -q --name '^kube-apiserver$'); do crictl logs --tail 5 $id; done 2>&1 | grep secure-prot`;
+        await until(
+          'the API server to reject the flag',
+          120_000,
+          async () => (await cluster.run('cp1', logs)).code === 0,
+        );
+      },
+    ),
+    causes: [/^cp1: kube-apiserver rejects a flag of .*unknown flag: --secure-prot/],
+  },
+  {
+    name: 'no pod network',
+    breaks: on('systemctl stop hlb-pod-network; rm /etc/cni/net.d/*', nodeNotReady),
+    causes: [/^cp1: its Node is not ready, because it has no pod network/],
+  },
+  {
+    name: 'expired control plane certificates',
+    breaks: on(
+      `cd /etc/kubernetes/pki
+for one in apiserver:ca apiserver-etcd-client:etcd/ca etcd/server:etcd/ca etcd/peer:etcd/ca; do
+name=\${one%:*} ca=\${one#*:}
+${expired('$name.crt', '$name.key', '$ca')}
+cp /root/crt $name.crt
+done; sleep 2`,
+    ),
+    causes: [/^cp1: its API server is not ready, and its certificates have expired/],
+  },
+  {
+    name: 'no DNS',
+    breaks: async (cluster) => {
+      await kubectl(cluster, 'cp1', `scale ${dnsPods} --replicas=0`);
+      const ready = '-n kube-system get pods --selector=k8s-app=kube-dns --output=name';
+      await until('CoreDNS to end', 120_000, async () => (await kubectl(cluster, 'cp1', ready)) === '');
+    },
+    causes: ['cp1', 'cp2', 'cp3', 'w1'].map((host) => new RegExp(`^${host}: the DNS server \\S+ does not resolve`)),
+    byHand: async (cluster) => {
+      await kubectl(cluster, 'cp1', `scale ${dnsPods} --replicas=2`);
+      await kubectl(cluster, 'cp1', `rollout status ${dnsPods}`);
+    },
+  },
+  {
+    name: 'a full disk',
+    breaks: async (cluster) => {
+      await withoutEtcd(
+        cluster,
+        `mv /var/lib/etcd/member /root/member; mount -t tmpfs -o size=400m,mode=700 etcd /var/lib/etcd
+mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 2>/dev/null`,
+      );
+      await apiServerGone(cluster);
+    },
+    causes: [/^cp1: its disk is full: \/var\/lib\/etcd has 0 MB free/],
+    byHand: on('rm /var/lib/etcd/filler'),
+    afterwards: async (cluster) => {
+      await withoutEtcd(
+        cluster,
+        'mv /var/lib/etcd/member /root/member; umount -l /var/lib/etcd; mv /root/member /var/lib/etcd/',
+      );
+      await until('etcd', 120_000, async () => (await cluster.etcdctl('cp1', 'endpoint health --cluster')).code === 0);
+    },
+  },
+  {
+    name: 'a corrupt etcd data directory',
+    breaks: async (cluster) => {
+      await withoutEtcd(cluster, 'dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=4 conv=notrunc');
+      await containerIs(cluster, 'etcd', 'exited');
+    },
+    causes: [/^cp1: the data of its etcd is damaged/],
+  },
+  {
+    name: 'one dead control plane',
+    breaks: on(`ip link set host0 down\n${reinstall}`),
+    causes: [/^cp1: it cannot be reached/],
+    // A new machine with the same address.
+    byHand: on('ip link set host0 up'),
+  },
+];
