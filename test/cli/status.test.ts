@@ -99,6 +99,18 @@ describe('hlb status', () => {
     expect(code).toBe(4);
   });
 
+  it('lists what hlb plan lists as broken, and skips the hosts that it skips', async () => {
+    const [api, lists] = [await apiServer(), await balancer('cp1=1')];
+    const off = 'w2 ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1';
+    const { hlb } = await setupHlb({ hosts: inventory(lists.port, off).replace('api_port=1', `api_port=${api.port}`) });
+    const broken = await hlb(['status', '-i', 'hosts']);
+    expect(broken.stdout).toMatch(/^Broken, repair this first:\n {2}w2: it cannot be reached/m);
+    expect(broken.code).toBe(4);
+    const skipped = await hlb(['status', '-i', 'hosts', '--json', '-e', 'allow_unknown=w2']);
+    expect(JSON.parse(skipped.stdout)).toMatchObject({ verdict: 'ok', broken: [], unreachable: [{ host: 'w2' }] });
+    expect(skipped.code).toBe(0);
+  });
+
   it('prints one table after the other where nobody watches a terminal, until it is interrupted', async () => {
     const { start } = await setupHlb({ hosts: inventory((await balancer('cp1=1')).port) });
     const { child, ended } = start(['status', '-i', 'hosts', '--watch', '--interval', '1', '--json']);

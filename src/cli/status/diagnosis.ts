@@ -23,6 +23,8 @@ interface Diagnosis {
   readonly broken: readonly DueWork[];
   /** The hosts on which a task has failed. */
   readonly failed: ClusterStatus['unreachable'];
+  /** The hosts that did not answer. If none is broken, `allow_unknown` names them. */
+  readonly lost: readonly string[];
 }
 
 export interface DiagnosedStatus extends ClusterStatus {
@@ -37,7 +39,7 @@ export function createDiagnosing(run: RunContext, play: Play | undefined): () =>
   const { clock } = run.options;
   let last: { readonly at: number; readonly found: Diagnosis } | undefined;
   return async () => {
-    if (play === undefined) return { broken: [], failed: [] };
+    if (play === undefined) return { broken: [], failed: [], lost: [] };
     if (last === undefined || clock.monotonic() - last.at > validMs)
       last = { found: await diagnose(run, play), at: clock.monotonic() };
     return last.found;
@@ -47,25 +49,38 @@ export function createDiagnosing(run: RunContext, play: Play | undefined): () =>
 async function diagnose({ options, pool }: RunContext, play: Play): Promise<Diagnosis> {
   const collector = createDueCollector();
   const failed: { host: string; reason: string }[] = [];
+  const lost: string[] = [];
   const emit = (event: Event): void => {
     collector.emit(event);
-    if (event.type === 'host-result' && event.failure !== undefined && !event.ignored)
-      failed.push({ host: event.host, reason: event.failure.message });
+    if (event.type !== 'host-result' || event.failure === undefined) return;
+    if (event.ignored) lost.push(event.host);
+    else failed.push({ host: event.host, reason: event.failure.message });
   };
   // A new state for each host, since one that has failed would take no part in the next play.
   const done = await runPlay({ ...createRunContext({ ...options, emit }), pool }, play);
   if (!done.ok) failed.push({ host: 'all', reason: done.error.message });
-  return { broken: collector.work().filter(({ kind }) => kind === 'broken'), failed };
+  return { broken: collector.work().filter(({ kind }) => kind === 'broken'), failed, lost };
 }
 
-/** A finding that says only that hosts do not answer leaves the verdict `unknown`. */
-export function withDiagnosis({ broken, failed }: Diagnosis, status: ClusterStatus): DiagnosedStatus {
+function verdictOf(
+  { broken, failed, lost }: Diagnosis,
+  { verdict, unreachable, margin }: ClusterStatus,
+): ClusterStatus['verdict'] {
+  const silent = unreachable.map(({ host }) => host);
+  // A finding that says only that hosts do not answer leaves the state unknown.
+  if (verdict === 'violated' || broken.some(({ hosts }) => hosts.some(({ host }) => !silent.includes(host))))
+    return 'violated';
+  if (broken.length > 0 || failed.length > 0) return 'unknown';
+  const uncertain = [...silent, ...margin.failing.map(({ node }) => node)];
+  return uncertain.length > 0 && uncertain.every((host) => lost.includes(host)) ? 'ok' : verdict;
+}
+
+export function withDiagnosis(diagnosis: Diagnosis, status: ClusterStatus): DiagnosedStatus {
+  const { broken, failed } = diagnosis;
   const silent = new Set(status.unreachable.map(({ host }) => host));
-  const isViolated = broken.some(({ hosts }) => hosts.some(({ host }) => !silent.has(host)));
-  const isUncertain = status.verdict === 'ok' && failed.length > 0;
   return {
     ...status,
-    verdict: isViolated ? 'violated' : isUncertain ? 'unknown' : status.verdict,
+    verdict: verdictOf(diagnosis, status),
     unreachable: [...status.unreachable, ...failed.filter(({ host }) => !silent.has(host))],
     broken,
   };
