@@ -7,13 +7,6 @@ import { standard } from '../story.ts';
 
 export const manifests = '/etc/kubernetes/manifests';
 
-export const apiServerGone = (cluster: Cluster): Promise<unknown> =>
-  until(
-    'the API server of cp1 to fail',
-    120_000,
-    async () => (await cluster.status('cp1', `https://${cluster.address('cp1')}:6443/readyz`)) !== 200,
-  );
-
 /** `state` is that of crictl, such as "running". */
 export const containerIs = (cluster: Cluster, name: string, state: string, wanted = true): Promise<unknown> =>
   until(

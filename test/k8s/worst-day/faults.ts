@@ -1,7 +1,6 @@
 import { type Cluster, reinstall, until } from '../../rig/cluster.ts';
 import { kubectl } from '../objects.ts';
 import {
-  apiServerGone,
   containerIs,
   etcdPost,
   expectNoWaste,
@@ -127,7 +126,11 @@ done; sleep 2`,
         `mv /var/lib/etcd/member /root/member; mount -t tmpfs -o size=400m,mode=700 etcd /var/lib/etcd
 mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 2>/dev/null`,
       );
-      await apiServerGone(cluster);
+      await until(
+        'etcd to start',
+        120_000,
+        async () => (await cluster.ok('cp1', "crictl ps -a -q --name '^etcd$'")) !== '',
+      );
     },
     causes: [/^cp1: its disk is full: \/var\/lib\/etcd has 0 MB free/],
     byHand: on('rm /var/lib/etcd/filler'),

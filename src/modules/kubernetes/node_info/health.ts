@@ -12,6 +12,7 @@ import type { Seen } from '../../../module/define.ts';
 import { kubeletConfig } from '../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../lib/control-plane.ts';
 import { kubeletCertificateOf } from '../../lib/node-name.ts';
+import { clockQuery } from '../../lib/node-state.ts';
 import { outputOf, probe } from '../../lib/probe.ts';
 import { dnsQuery } from './dns.ts';
 
@@ -91,15 +92,22 @@ function manifestsOf({ readsComponents }: HealthSubject, seen: Seen): ReadonlyMa
 }
 
 function crashQuery(component: Component) {
-  const logs = `crictl logs --tail 300 "$(crictl ps -a -q --name '^${component}$' | head -n 1)" 2>&1`;
+  const logs = `crictl logs --tail 300 "$(crictl ps --state exited -q --name '^${component}$' | head -n 1)" 2>&1`;
   return attempt(command(['sh', '-c', `${logs} | grep -E ${quote(fatalLine)} | head -n 1`], { timeoutMs: 10_000 }));
 }
 
+/** Between two crashes a component runs for a moment, so a restart of the last seconds does not count as running. */
 function crashed(subject: HealthSubject, seen: Seen): readonly Component[] {
+  const recently = (Number(seen.maybe(clockQuery)?.stdout) - 5) * 1000;
   return [...manifestsOf(subject, seen).keys()].filter((component) => {
     const listed = seen.maybe(attempt(containers(component)));
     const own = listed?.answered === true ? listed.fact.containers.filter(({ name }) => name === component) : [];
-    return own.length > 0 && own.every(({ state }) => state !== 'running');
+    return (
+      own.length > 0 &&
+      own.every(
+        ({ state, attempt: restarts, createdAt }) => state !== 'running' || (restarts > 0 && createdAt > recently),
+      )
+    );
   });
 }
 
