@@ -29,19 +29,19 @@
         node_name: "{{ hlb_node.node_name }}"
         pem: "{{ repair_certificate.pem }}"
 
-# A kubelet that has lost containerd tries it again only after a long pause. Containers keep running meanwhile.
-- name: Restart kubelet
-  systemd:
-    name: kubelet
-    state: restarted
-  when: repair_parts | intersect(['containerd', 'kubelet', 'kubelet_certificate']) | length > 0
-
 - name: Write the manifest again
   kubeadm_config:
     state: rewritten
     part: "{{ item }}"
   loop: "{{ repair_parts | select('match', 'kube-') | list }}"
   diff: false
+
+# After the return of its API server, a kubelet left its Node unready for over a minute. Containers keep running in a restart.
+- name: Restart kubelet
+  systemd:
+    name: kubelet
+    state: restarted
+  when: repair_parts | intersect(['containerd', 'kubelet', 'kubelet_certificate', 'kube-apiserver']) | length > 0
 
 - name: Start the balancer
   include_role:
