@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { parseDocument } from 'yaml';
+import { type Document, parseDocument } from 'yaml';
 import { startClients } from '../../src/lab/clients/steady.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { unchanged } from '../rig/unchanged.ts';
@@ -29,6 +29,13 @@ const downtime = ['-e', 'accept_downtime=true'];
 const upgrade = ['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`, ...downtime];
 const endpointSettings = ['control_plane_endpoint', 'vip_address', 'vip_name', 'kube_vip_manifest', 'kube_vip_image'];
 const namesOf = ({ hosts }: HandMade): readonly string[] => [...hosts.control, ...hosts.workers];
+
+function editInventory({ project }: HandMade, edit: (inventory: Document) => unknown): void {
+  const path = join(project, 'inventory.yml');
+  const inventory = parseDocument(readFileSync(path, 'utf8'));
+  edit(inventory);
+  writeFileSync(path, String(inventory));
+}
 
 async function takesOverBalancers(made: HandMade): Promise<void> {
   // Other playbooks have written the file again, so it no longer tells what the pod of w1 has loaded.
@@ -101,21 +108,21 @@ ${system} delete pods --selector=k8s-app=kube-proxy; ${system} rollout status da
 
 /** Changes the endpoint in the inventory, runs the move that "hlb plan" then offers, and checks that it restarts no API server. */
 async function movesTo(made: HandMade, endpoint: string, settings: object): Promise<void> {
-  const path = join(made.project, 'inventory.yml');
-  const inventory = parseDocument(readFileSync(path, 'utf8'));
-  for (const name of endpointSettings) inventory.deleteIn(['all', 'vars', name]);
-  for (const [name, value] of Object.entries({ ...settings, kubernetes_version: versions.newer }))
-    inventory.setIn(['all', 'vars', name], value);
-  writeFileSync(path, String(inventory));
+  editInventory(made, (inventory) => {
+    for (const name of endpointSettings) inventory.deleteIn(['all', 'vars', name]);
+    for (const [name, value] of Object.entries({ ...settings, kubernetes_version: versions.newer }))
+      inventory.setIn(['all', 'vars', name], value);
+  });
+  const nodes = (await nodesOf(made.cluster, 'cp1')).map(({ name }) => name);
   expect(await said(made, [0], 'plan')).toContain('move-endpoint.yml');
-  const servers = () => Promise.all(made.hosts.control.map((host) => made.cluster.ok(host, 'pgrep -x kube-apiserver')));
+  const servers = () => Promise.all(nodes.map((host) => made.cluster.ok(host, 'pgrep -x kube-apiserver || true')));
   const before = await servers();
   await said(made, [0], 'play', 'move-endpoint.yml', '--check');
   expect(await said(made, [0], 'play', 'move-endpoint.yml')).toMatch(
     /API requests during the run: [\d,]+, none failed/,
   );
   expect(await servers()).toEqual(before);
-  for (const host of namesOf(made))
+  for (const host of nodes)
     expect(
       await made.cluster.ok(host, 'cd /etc/kubernetes; grep -s server: admin.conf || grep server: kubelet.conf'),
     ).toContain(endpoint);
@@ -131,6 +138,7 @@ async function removesOnlyWhatNoNodeNeeds(made: HandMade): Promise<void> {
   await pointName(cluster, ['cp1'], cluster.address('lb1'));
   await said(made, [0], ...removal);
   expect(await nodesOf(cluster, 'cp1')).toMatchObject([{ name: 'cp1' }]);
+  editInventory(made, (inventory) => inventory.deleteIn(['control_plane', 'hosts', 'cp2']));
 }
 
 async function usesExternalEtcd(made: HandMade): Promise<void> {
