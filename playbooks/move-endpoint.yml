@@ -160,7 +160,8 @@
   hosts: moving
   gather_facts: false
   rolling:
-    when: move.opens_port
+    # In check mode, the note of the move is not written, and the guard cannot predict what follows it.
+    when: move.opens_port and not ansible_check_mode
     batch: [1, "25%"]
     guard:
       - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
