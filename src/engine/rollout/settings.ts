@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import type { Location } from '../../core/source.ts';
 import { isList, type Json, toJson, type Value } from '../../core/value.ts';
 import { toText } from '../../expr/runtime/text.ts';
-import type { Rolling } from '../../playbook/tree.ts';
+import type { Entry, Rolling } from '../../playbook/tree.ts';
 import type { Term } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import { awaitsHandlers, type HostState } from '../host-state.ts';
@@ -27,24 +27,32 @@ export interface RolloutSettings {
   readonly pauseMs: number;
 }
 
+const hasInclude = (entries: readonly Entry[]): boolean =>
+  entries.some((one) =>
+    one.kind === 'block' ? hasInclude([...one.entries, ...one.rescue, ...one.always]) : one.kind === 'include',
+  );
+
 /**
  * Returns the hosts for which `when` of the rollout holds, and those with handlers to run. In check mode, a host for which
  * that is unknown takes part.
  */
 export async function dueHosts(
-  { rolling }: Rollout,
+  { rolling, entries }: Rollout,
   hosts: readonly HostState[],
   batch: BatchContext,
 ): Promise<Result<readonly HostState[], Failure>> {
   if (rolling.when.length === 0) return ok(hosts);
   // The condition of "import_playbook" has also skipped the tasks that set what the rollout's own condition reads.
   const conditions = [...batch.play.play.keywords.when, ...rolling.when];
+  // The play has taken up the pending handlers that it defines. The others are of another play, unless an include has them.
+  const mayDefineMore = hasInclude(entries);
+  const hasHandlers = (host: HostState): boolean => awaitsHandlers(mayDefineMore ? host : { ...host, pending: [] });
   const due: HostState[] = [];
   for (const host of hosts) {
     const answers = createAnswers(answererFor(batch.play, { file: rolling.at.source.path }));
     const verdict = await holds(conditions, environmentOf(batch, host, {}, answers), answers);
     if (verdict.kind === 'failed' && verdict.error.reason !== 'unknown') return err(templateFailure(verdict.error));
-    if (verdict.kind !== 'false' || awaitsHandlers(host)) due.push(host);
+    if (verdict.kind !== 'false' || hasHandlers(host)) due.push(host);
   }
   return ok(due);
 }

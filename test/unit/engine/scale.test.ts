@@ -106,6 +106,12 @@ describe('"when" of a rollout', () => {
     expect({ code: run.outcome.exitCode, trips: tripsOf(run) }).toEqual({ code: 0, trips: 0 });
   });
 
+  it('leaves out a host to which an interrupted run owes only a handler of another play', async () => {
+    const pending = [{ host: 'h1', key: 'of-another-play', name: 'Restart kubelet' }];
+    const playbook = tasks('- command: "true"', '  rolling: {when: false}\n');
+    expect(batchesOf(await play(playbook, { hosts: 2, pending, transport: quietHosts().transport }))).toEqual([]);
+  });
+
   it('stops the run if it cannot be evaluated', async () => {
     const run = await rolling('when: "hostvars[inventory_hostname].due"', 2);
     expect(run.outcome.exitCode).not.toBe(0);
