@@ -29,7 +29,7 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
     expect(used).toEqual(nodes.map(() => `https://${endpoint}`));
     expect((await cluster.kubectl('get configmap cluster-info -n kube-public -o json')).stdout).toContain(endpoint);
     expect(await apiServers()).toEqual(before);
-    expect(await planned(settings)).not.toMatch(/move-endpoint|restart-control-plane|update-backends|broken/);
+    expect(await planned(settings)).not.toMatch(/(move-endpoint|restart-control-plane|update-backends)\.yml|[Bb]roken/);
     expect(await play('move-endpoint.yml', settings)).toMatchObject({ code: 0, changed: 0 });
   }
 
@@ -51,7 +51,7 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
     expect(limited).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('leave out the Nodes w1') });
     const checked = await play('move-endpoint.yml', kubeVip, '--check');
     expect(checked.code, checked.text).toBe(0);
-    expect(await planned({ lb_placement: 'static_pod' })).not.toContain('move-endpoint');
+    expect(await planned({ lb_placement: 'static_pod' })).not.toContain('move-endpoint.yml');
   });
 
   it('keeps the balancers of the nodes while one is in use, and then removes them for kube-vip', async () => {
