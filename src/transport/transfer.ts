@@ -39,7 +39,9 @@ export async function download(
   signal: AbortSignal | undefined,
   into?: Writable,
 ): Promise<Result<Uint8Array, Failure>> {
-  const done = await transfer(host, start, `exec cat <${quotePath(path)}`, new Uint8Array(), signal, into);
+  const program = `cat <${quotePath(path)} && printf ${ended}`;
+  const done = await transfer(host, start, program, new Uint8Array(), signal, into);
+  if (done.ok && done.value.code === 0 && !done.value.isWhole) return lost(host);
   if (!done.ok) return done;
   return done.value.code === 0 ? ok(done.value.stdout) : refused(`Cannot read "${path}" on "${host}"`, done.value);
 }
@@ -47,6 +49,8 @@ export async function download(
 interface Transferred {
   readonly code: number;
   readonly stdout: Buffer;
+  /** True if the output has ended with `ended`. */
+  readonly isWhole: boolean;
   readonly stderr: string;
 }
 
@@ -58,6 +62,11 @@ function refused(what: string, { code, stderr }: Transferred) {
 
 /** Separates the errors of a transfer from those of the login, such as a warning of sudo. */
 const begun = 'hlb-transfer';
+
+/** Follows a download. sshd may send the exit code before the last bytes, so that code does not say that they have arrived. */
+const ended = 'hlb-transfer-ended';
+
+const lost = (host: string) => fail('connection-lost', `The connection to "${host}" was lost`, { retry: 'transient' });
 
 async function transfer(
   host: string,
@@ -73,10 +82,21 @@ async function transfer(
   const pipe = started.value;
   const stdout: Buffer[] = [];
   const stderr: Buffer[] = [Buffer.from(pipe.earlyStderr)];
-  if (into === undefined) pipe.stdout.on('data', (chunk: Buffer) => stdout.push(chunk)).resume();
-  else {
-    // Not `pipe`: the loop over read() below must reach the listener even while the stream is paused.
-    pipe.stdout.on('data', (chunk: Buffer) => into.write(chunk) || into.destroyed || pipe.stdout.pause()).resume();
+  const pass = (piece: Buffer): void => {
+    if (into === undefined) stdout.push(piece);
+    else if (!into.write(piece) && !into.destroyed) pipe.stdout.pause();
+  };
+  /** The bytes that are held back, since they may contain `ended`. */
+  let last: Buffer = Buffer.alloc(0);
+  // Not `pipe`: the loop over read() below must reach the listener even while the stream is paused.
+  pipe.stdout.on('data', (chunk: Buffer) => {
+    const kept = Math.max(0, ended.length - chunk.length);
+    const passed = Math.max(0, last.length - kept);
+    if (passed > 0) pass(last.subarray(0, passed));
+    last = kept === 0 ? chunk : Buffer.concat([last.subarray(passed), chunk]);
+  });
+  pipe.stdout.resume();
+  if (into !== undefined) {
     into.on('drain', () => pipe.stdout.resume());
     into.once('error', () => {
       pipe.destroy();
@@ -99,9 +119,10 @@ async function transfer(
   for (const stream of [pipe.stdout, pipe.stderr]) while (stream.read() !== null);
   signal?.removeEventListener('abort', pipe.destroy);
   if (isAborted(signal)) return aborted(host);
-  if (code === undefined)
-    return fail('connection-lost', `The connection to "${host}" was lost`, { retry: 'transient' });
+  if (code === undefined) return lost(host);
+  const isWhole = last.subarray(-ended.length).toString('latin1') === ended;
+  if (isWhole) pass(last.subarray(0, -ended.length));
   if (code === 0 && problem !== undefined) return fail('command-failed', `Cannot send to "${host}": ${problem}`);
   const [, ...own] = Buffer.concat(stderr).toString('utf8').split(`${begun}\n`);
-  return ok({ code, stdout: Buffer.concat(stdout), stderr: own.join('') });
+  return ok({ code, stdout: Buffer.concat(stdout), isWhole, stderr: own.join('') });
 }

@@ -23,6 +23,13 @@ describe('a download whose program has ended before hlb reads its output', () =>
   });
 
   it('has the whole file', async () => {
-    expect(await download('web1', endedWith(0, ['a', 'b'], []), '/file', undefined)).toEqual(ok(Buffer.from('ab')));
+    const start = endedWith(0, ['a', 'b'.repeat(30), 'chlb-trans', 'fer-ende', 'd'], []);
+    expect(await download('web1', start, '/file', undefined)).toEqual(ok(Buffer.from(`a${'b'.repeat(30)}c`)));
+  });
+
+  it('fails if the connection was cut between the exit code and the last bytes', async () => {
+    expect(await download('web1', endedWith(0, ['a', 'b'], []), '/file', undefined)).toMatchObject({
+      error: { reason: 'connection-lost' },
+    });
   });
 });
