@@ -62,6 +62,7 @@ export function compileChange(change: Change, options: ApplyOptions = {}): Compi
 /** Returns a step that flushes the files of a group of changes to disk in one process; undefined if there are none. */
 export function compileFlush(changes: readonly Change[]): Step | undefined {
   const paths = changes.flatMap((change) => {
+    if (change.kind === 'write-file' && change.temporary === true) return [];
     if (change.kind === 'write-file' || change.kind === 'fill-file' || change.kind === 'download') return [change.path];
     if (change.kind === 'pack' && !change.removes) return [change.packing.archive];
     return change.kind === 'copy-path' ? [change.to] : [];

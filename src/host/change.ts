@@ -77,6 +77,8 @@ export interface WriteFile extends Common, Attributes {
   readonly backup: boolean;
   /** Writes to the target of a symlink instead of replacing the link. */
   readonly follow: boolean;
+  /** Set for a file that its task removes again. It is not flushed to disk. */
+  readonly temporary?: boolean;
 }
 
 /** Like `WriteFile`, for a content that never leaves the host. It is a no-op if the file has that content already. */

@@ -1,6 +1,5 @@
 const bsd = 'It is for systems that hlb does not manage';
 const connection = 'The host sends requests with curl or wget; set this in their own configuration';
-const attributes = 'Set them in a task of the file module after this one';
 const vault = 'Files of the controller are always decrypted where they are encrypted';
 const local = 'hlb uses the tools of shadow, which always write local accounts';
 const internal = "It is internal to Ansible's module";
@@ -69,9 +68,8 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     link_dest: 'hlb writes every file separately; create links with the file module and state: hard',
   },
   systemd: { force: 'Remove the link that is in the way with the file module' },
-  unarchive: { attributes, io_buffer_size: 'hlb unpacks with tar or unzip, which need no buffer size' },
+  unarchive: { io_buffer_size: 'hlb unpacks with tar or unzip, which need no buffer size' },
   uri: {
-    attributes,
     ciphers: connection,
     decompress: 'hlb saves the response without decompressing it',
     unredirected_headers: connection,
@@ -93,12 +91,11 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     active_connection_states: '"drained" counts every connection that is not closed',
     exclude_hosts: '"drained" counts every connection, wherever it comes from',
   },
-  yum_repository: { attributes },
 };
 
 /** Returns why a module does not support a parameter of Ansible's; undefined if Ansible does not have it either. */
 export function refusedParameter(module: string, parameter: string): string | undefined {
-  return refused[module]?.[parameter === 'attr' ? 'attributes' : parameter];
+  return refused[module]?.[parameter];
 }
 
 /** Returns the unsupported parameters of a module, for the test that compares the modules with Ansible's. */

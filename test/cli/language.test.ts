@@ -1,8 +1,11 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { ranHere } from '../rig/hlb-here.ts';
 
 /** Playbooks that ansible-core 2.19 runs, as operators' trees have them. */
@@ -112,6 +115,24 @@ describe('Arguments that Ansible takes', () => {
     const changes = async () => (await hlb(folder, 'play', '--json')).said.match(/"outcome":"changed"/g)?.length ?? 0;
     expect([await changes(), await changes()]).toEqual([3, 0]);
     expect(['added', 'removed', 'exact'].map((name) => flagged(name)?.replace(/[^dA]/g, ''))).toEqual(['d', '', 'A']);
+  });
+
+  it('are attributes of what is unpacked, downloaded or a repository', async ({ skip, onTestFinished }) => {
+    const server = createServer((_, response) => response.end('body')).listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const { port } = z.object({ port: z.number() }).parse(server.address());
+    const folder = playOf('more-attributes', [
+      'unarchive: {src: a.tar, dest: "{{ folder }}/out", attributes: +d}',
+      `uri: {url: "http://127.0.0.1:${port}/body", dest: "{{ folder }}/out", attributes: +d}`,
+      'yum_repository: {name: a, description: a, baseurl: "file:///a", reposdir: "{{ folder }}/out", attributes: +d}',
+    ]);
+    const sh = (script: string) => spawnSync('sh', ['-ec', script], { cwd: folder, encoding: 'utf8' });
+    const setUp = 'mkdir out; touch packed; ln -s packed link; tar -cf a.tar packed link; chattr +d packed';
+    skip(sh(setUp).status !== 0, 'chattr is missing, or the file system has no flags');
+    const changes = async () => (await hlb(folder, 'play', '--json')).said.match(/"outcome":"changed"/g)?.length ?? 0;
+    expect([await changes(), await changes()]).toEqual([3, 0]);
+    expect(sh('lsattr out/packed out/body out/a.repo').stdout.match(/^\S*d/gm)).toHaveLength(3);
   });
 });
 

@@ -32,7 +32,7 @@ v=$(${sumOf('sha256', '"$t"')}) && [ "\${v%% *}" = ${content.sha256} ] || drop "
  * Moves a file into the place of "$t" and gives it the attributes of "$t", which saves writing it a second time. It stays
  * private until it is in the directory of its target.
  */
-function moving(from: string): string {
+export function moving(from: string): string {
   return `mv -f -- ${from} "$t~" && if cp --attributes-only --preserve=mode,ownership -- "$t" "$t~" 2>/dev/null
 then mv -f -- "$t~" "$t"; else cat -- "$t~" >"$t" && rm -f -- "$t~"; fi || { rm -f -- "$t~"; drop '' 1; }`;
 }

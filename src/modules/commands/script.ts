@@ -84,7 +84,7 @@ export default defineModule({
     const planned = planCommand(asCommand(p), command, seen);
     if (planned.kind !== 'plan') return planned;
     if (planned.changes.length === 0) return { ...planned, skip: true };
-    const bring = writeFile(at, inputs(needOf(p)).content, { mode: 0o700, quiet: true });
+    const bring = writeFile(at, inputs(needOf(p)).content, { mode: 0o700, quiet: true, temporary: true });
     const named = planned.changes.map((change): Run | typeof change =>
       change.kind === 'run' ? { ...change, summary: `run ${src} ${rest}`.trim() } : change,
     );

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { directory, file } from '../../host/ask.ts';
+import { moving } from '../../host/apply/write-file.ts';
 import type { Content } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
 import type { DirectoryQuery, FileQuery } from '../../host/observation.ts';
@@ -86,14 +87,25 @@ function planOnHost(p: Params, seen: Seen, inputs: Inputs, context: Context): Pl
   const validate = validateWords(p.validate);
   if (typeof validate === 'string') return refuse(validate);
   const sent = (p.remote_src ? [] : localFragments(p, inputs)).map((content, index) =>
-    writeFile(temporaryPath(content.sha256, String(index), context), content, { mode: 0o600, quiet: true }),
+    writeFile(temporaryPath(content.sha256, String(index), context), content, {
+      mode: 0o600,
+      quiet: true,
+      temporary: true,
+    }),
   );
   const paths = p.remote_src ? names(p, seen).map((name) => posix.join(p.src, name)) : sent.map((one) => one.path);
-  const script = `${sent.length === 0 ? '' : `trap ${quote(`rm -f -- ${quoteAll(paths)}`)} EXIT\n`}l=
-for f in ${paths.map(quotePath).join(' ')}; do [ -f "$f" ] || continue
+  // The first fragment that was sent becomes the file, so that it is written only once.
+  const [first] = sent;
+  const start =
+    first === undefined
+      ? 'l='
+      : `trap ${quote(`rm -f -- ${quoteAll(paths)}`)} EXIT\n${moving(quotePath(first.path))}\nl=$t`;
+  const appended = first === undefined ? paths : paths.slice(1);
+  const script = `${start}
+for f in ${appended.map(quotePath).join(' ')}; do [ -f "$f" ] || continue
 [ ! "$l" ] || { [ "$(tail -c 1 <"$l" | od -An -tx1)" = ' 0a' ] || echo; printf %s ${quote(delimiterOf(p))}; } || drop
 cat <"$f" || drop; l=$f
-done >"$t"`;
+done >>"$t"`;
   const fill = { script, summary: `assemble ${p.src} into ${p.dest}`, backup: p.backup, follow: false };
   const spec = { ...fill, path: p.dest, ...(validate === undefined ? {} : { validate }) };
   const planned = planFilled(spec, attributesOf(p), seen(targetQuery(p.dest, false)), seen, context);

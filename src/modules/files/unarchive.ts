@@ -27,6 +27,7 @@ import {
 } from '../lib/attributes.ts';
 import { removePath, writeFile } from '../../module/change.ts';
 import { temporaryPath } from '../lib/destination.ts';
+import { flagChanges, flagQueries, flagsParam } from '../lib/file-flags.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import type { Inputs, Need } from '../../module/need.ts';
 import { bool, list, optional, path, required, text, withDefault } from '../../module/params.ts';
@@ -48,6 +49,7 @@ const params = z
     validate_certs: withDefault(bool(), true, 'Verify the certificate of the server'),
     decrypt: withDefault(bool(), true, 'Decrypt a source that is an Ansible Vault file'),
     ...attributeParams,
+    attributes: flagsParam,
   })
   .superRefine((p, context) => {
     if (isRemote(p) && isUrl(p.src) && !URL.canParse(p.src))
@@ -94,18 +96,19 @@ const archiveQuery = (archive: string): FileQuery => file(archive, { follow: tru
 function archiveQueries(p: Params, archive: string, seen: Seen): readonly Observation[] {
   const comparison = compareQuery(archive, p.dest, selectionOf(p));
   const entries = isZip(archive) ? zipEntries(seen.maybe(comparison)?.stdout ?? '') : [];
+  const paths = dresses(p) ? namesIn(p, archive, seen).map((name) => posix.join(p.dest, name)) : [];
   return [
     archiveQuery(archive),
     comparison,
     ...entries.map((entry) => file(posix.join(p.dest, entry.path))),
     ...(p.list_files || dresses(p) ? [listQuery(archive, selectionOf(p))] : []),
-    ...(dresses(p) ? namesIn(p, archive, seen).map((name) => file(posix.join(p.dest, name))) : []),
+    ...paths.flatMap((one) => [file(one), ...flagQueries(one, p.attributes)]),
   ];
 }
 
 /** Reports whether the task sets attributes that may differ from those in the archive. */
 function dresses(p: Params): boolean {
-  return (p.mode ?? p.owner ?? p.group) !== undefined;
+  return (p.mode ?? p.owner ?? p.group ?? p.attributes) !== undefined;
 }
 
 function namesIn(p: Params, archive: string, seen: Seen): readonly string[] {
@@ -121,7 +124,8 @@ function redress(p: Params, archive: string, seen: Seen): readonly Change[] {
     if (!fact.exists) return [];
     // The mode of a link would be that of the file behind it.
     const differing = differingAttributes(fact.type === 'link' ? { ...p, mode: undefined } : p, fact);
-    return isEmpty(differing) ? [] : [setAttributes(path, differing, false)];
+    const flags = p.attributes && fact.type !== 'link' ? flagChanges(path, p.attributes, seen) : [];
+    return [...(isEmpty(differing) ? [] : [setAttributes(path, differing, false)]), ...flags];
   });
 }
 
@@ -155,8 +159,8 @@ function planUnpack(p: Params, archive: string, seen: Seen, cleanup: readonly Ch
     exclude: p.exclude,
     include: p.include,
   };
-  // The result of a symbolic mode depends on each file, so it is planned after unpacking.
-  if (p.mode?.kind === 'symbolic') {
+  // A symbolic mode and flags depend on each file, so they are planned after unpacking.
+  if (p.mode?.kind === 'symbolic' || p.attributes) {
     return staged([unpack], {
       observe: (now) => archiveQueries(p, archive, now),
       plan: (now) => plan([...redress(p, archive, now), ...cleanup]),
@@ -221,7 +225,7 @@ export default defineModule({
           mode: 0o600,
           quiet: true,
         }
-      : writeFile(archive, inputs(needOf(p)).content, { mode: 0o600, quiet: true });
+      : writeFile(archive, inputs(needOf(p)).content, { mode: 0o600, quiet: true, temporary: true });
     return staged([bring], {
       observe: (now) => archiveQueries(p, archive, now),
       plan: (now) => planUnpack(p, archive, now, cleanup),

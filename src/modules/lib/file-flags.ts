@@ -1,14 +1,15 @@
 import { z } from 'zod';
 import { command, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
-import type { CommandQuery, FileQuery } from '../../host/observation.ts';
+import type { CommandQuery, Observation } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
-import type { Context, Module, Plan, Seen } from '../../module/define.ts';
+import type { Context, Module, Plan, Seen, Stage } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
 import { optional, text } from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
+import { plan, refuse } from '../../module/plan.ts';
 
-const attributes = optional(
+/** The parameter `attributes`. */
+export const flagsParam = optional(
   text().refine((flags) => /^[-+=]?[A-Za-z]*$/.test(flags), {
     error: 'Expected letters of chattr, such as "i", "+i" or "-i"',
   }),
@@ -25,7 +26,11 @@ const Named = z.looseObject({
 
 const flagsQuery = (path: string): CommandQuery =>
   command(['lsattr', '-d', '--', path], { answers: 'any', expandsHome: true });
-const fileQuery = (path: string): FileQuery => file(path);
+
+/** Returns what `withFlags` and `flagChanges` need to know. */
+export function flagQueries(path: string, wanted: string | undefined): readonly Observation[] {
+  return wanted ? [file(path), flagsQuery(path)] : [];
+}
 
 /** Flags that the file system sets itself, and that chattr cannot remove. */
 const fixed = 'eEhINV';
@@ -44,12 +49,13 @@ export function withFileFlags(module: Module): Module {
   };
   return {
     ...module,
-    params: module.params.safeExtend({ attributes }),
+    params: module.params.safeExtend({ attributes: flagsParam }),
     observe(p, seen, inputs, context) {
       const own = module.observe(p, seen, inputs, context);
-      if (!Asked.safeParse(p).success || own.some((one) => seen.maybe(one) === undefined)) return own;
+      const asked = Asked.safeParse(p);
+      if (!asked.success || own.some((one) => seen.maybe(one) === undefined)) return own;
       const path = pathOf(p, module.plan(p, seen, inputs, context), seen, inputs, context);
-      return path === undefined ? own : [...own, fileQuery(path), flagsQuery(path)];
+      return path === undefined ? own : [...own, ...flagQueries(path, asked.data.attributes)];
     },
     plan(p, seen, inputs, context) {
       const planned = module.plan(p, seen, inputs, context);
@@ -58,18 +64,32 @@ export function withFileFlags(module: Module): Module {
       if (!asked.success || path === undefined || planned.kind === 'refuse') return planned;
       if (asked.data.recurse === true)
         return refuse('hlb sets "attributes" of one path', { help: 'Run "chattr -R" with the command module' });
-      const isWritten = planned.changes.some(({ kind }) => kind !== 'set-attributes') || planned.then !== undefined;
-      if (!isWritten && !seen(fileQuery(path)).exists) return planned;
-      const { code, stdout } = seen(flagsQuery(path));
-      const present = code === 0 ? (stdout.split(' ')[0] ?? '').replaceAll('-', '') : '';
-      const words = chattrWords(asked.data.attributes, present, isWritten);
-      if (words.length === 0) return planned;
-      return followedBy(
-        planned,
-        run(['chattr', ...words, '--', path], { touches: [`file:${path}`], expandsHome: true }),
-      );
+      return withFlags(planned, path, asked.data.attributes, seen, context);
     },
   };
+}
+
+/** Adds to a plan what gives the file at its end the wanted flags. */
+export function withFlags(planned: Plan, path: string, wanted: string | undefined, seen: Seen, context: Context): Plan {
+  if (planned.kind === 'refuse' || !wanted) return planned;
+  // Only the host knows whether these replace the file.
+  if (!context.check && planned.changes.some(({ kind }) => kind === 'fill-file' || kind === 'download')) {
+    const then: Stage = { observe: () => [flagsQuery(path)], plan: (now) => plan(flagChanges(path, wanted, now)) };
+    return extended(planned, (last) => ({ ...last, then }));
+  }
+  const isWritten = planned.changes.some(({ kind }) => kind !== 'set-attributes') || planned.then !== undefined;
+  const changes = isWritten || seen(file(path)).exists ? flagChanges(path, wanted, seen, isWritten) : [];
+  if (changes.length === 0) return planned;
+  return extended(planned, (last) => ({ ...last, changes: [...last.changes, ...changes] }));
+}
+
+/** Returns the call of chattr that a path needs, if it needs one. */
+export function flagChanges(path: string, wanted: string, seen: Seen, isWritten = false): readonly Change[] {
+  const { code, stdout } = seen(flagsQuery(path));
+  const present = code === 0 ? (stdout.split(' ')[0] ?? '').replaceAll('-', '') : '';
+  const words = chattrWords(wanted, present, isWritten);
+  if (words.length === 0) return [];
+  return [run(['chattr', ...words, '--', path], { touches: [`file:${path}`], expandsHome: true })];
 }
 
 /** Returns what chattr must add and remove. A file that is written again has lost its flags. */
@@ -84,10 +104,10 @@ function chattrWords(wanted: string, present: string, isWritten: boolean): reado
   return [`+${added.join('')}`, `-${removed.join('')}`].filter((word) => word.length > 1);
 }
 
-/** Adds a change after the last stage of a plan. */
-function followedBy(planned: Plan, change: Change): Plan {
+/** Changes the last stage of a plan. */
+function extended(planned: Plan, extend: (last: Extract<Plan, { kind: 'plan' }>) => Plan): Plan {
   if (planned.kind === 'refuse') return planned;
   const { why: _, then, ...rest } = planned;
-  if (then === undefined) return { ...rest, changes: [...planned.changes, change] };
-  return { ...rest, then: { observe: then.observe, plan: (seen) => followedBy(then.plan(seen), change) } };
+  if (then === undefined) return extend(rest);
+  return { ...rest, then: { observe: then.observe, plan: (seen) => extended(then.plan(seen), extend) } };
 }

@@ -7,6 +7,7 @@ import { attributeFields, attributeReturns, attributesOf, identityQueries } from
 import { removePath, writeFile } from '../../module/change.ts';
 import { type Context, defineModule, type Seen } from '../../module/define.ts';
 import { temporaryPath, urlName, writtenQuery } from '../lib/destination.ts';
+import { flagQueries, withFlags } from '../lib/file-flags.ts';
 import { plan } from '../../module/plan.ts';
 import { planFilled } from '../lib/put-file.ts';
 import { answerFields, answerOfFact, answerOfRun } from './uri/answer.ts';
@@ -67,7 +68,13 @@ export default defineModule({
     if (blocked || idleReason(p, seen) !== undefined) return guards(p);
     if (p.dest === undefined) return [...guards(p), ...(isRead(p) ? [readQuery(p)] : [])];
     const below = pathOf(p, p.dest, seen);
-    return [...guards(p), placeQuery(p.dest), ...(below === p.dest ? [] : [placeQuery(below)]), ...identityQueries(p)];
+    return [
+      ...guards(p),
+      placeQuery(p.dest),
+      ...(below === p.dest ? [] : [placeQuery(below)]),
+      ...identityQueries(p),
+      ...flagQueries(below, p.attributes),
+    ];
   },
   plan: (p, seen, inputs, context) => {
     const idle = idleReason(p, seen);
@@ -75,14 +82,15 @@ export default defineModule({
     if (p.dest !== undefined) {
       const path = pathOf(p, p.dest, seen);
       const fill = { path, script: savingScript(p), summary: `save ${p.url} as ${path}`, backup: false, follow: true };
-      return planFilled(fill, attributesOf(p), seen(placeQuery(path)), seen, withoutSums(context));
+      const planned = planFilled(fill, attributesOf(p), seen(placeQuery(path)), seen, withoutSums(context));
+      return withFlags(planned, path, p.attributes, seen, context);
     }
     if (isRead(p)) return plan([], { why: 'a request that only reads changes nothing' });
     const unknown = 'what a request changes is only known once it was sent';
     if (p.src === undefined || p.remote_src) return plan([requestRun(p, p.src)], { unknown });
     const { content } = inputs({ kind: 'file', src: p.src });
     const at = temporaryPath(content.sha256, 'body', context);
-    const bring = writeFile(at, content, { mode: 0o600, quiet: true });
+    const bring = writeFile(at, content, { mode: 0o600, quiet: true, temporary: true });
     return plan([bring, requestRun(p, at), { ...removePath(at), quiet: true }], { unknown });
   },
   result: (p, seen, planned, done, _inputs, context): DataObject => {

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { file } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
+import { flagQueries, flagsParam, withFlags } from '../lib/file-flags.ts';
 import { removePath } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { type Edited, editableText, editQuery, type EditSpec, planEdit } from '../lib/edit-file.ts';
@@ -72,6 +73,7 @@ const params = z
     reposdir: withDefault(path(), '/etc/yum.repos.d', 'Directory of the file'),
     ...options,
     ...attributeParams,
+    attributes: flagsParam,
   })
   .superRefine((p, context) => {
     if (p.state === 'absent') return;
@@ -166,7 +168,8 @@ function planRepository(p: Params, seen: Seen, context: Context): Plan {
   const old = seen(editQuery(fileOf(p)));
   const isLast = old.exists && edit(p, editableText(old)).text === '';
   if (isLast && editableText(old) !== '') return plan([removePath(fileOf(p))]);
-  return planEdit(specOf(p), (written) => edit(p, written), seen, context);
+  const planned = planEdit(specOf(p), (written) => edit(p, written), seen, context);
+  return withFlags(planned, fileOf(p), p.attributes, seen, context);
 }
 
 export default defineModule({
@@ -183,7 +186,12 @@ export default defineModule({
     state: z.string().meta({ description: 'Whether the file has it' }),
   }),
   convergence: () => 'converges',
-  observe: (p) => [directoryQuery(p), editQuery(fileOf(p)), ...identityQueries(p)],
+  observe: (p) => [
+    directoryQuery(p),
+    editQuery(fileOf(p)),
+    ...identityQueries(p),
+    ...flagQueries(fileOf(p), p.attributes),
+  ],
   plan: (p, seen, _inputs, context) => planRepository(p, seen, context),
   result: (p) => ({ repo: p.name, state: p.state }),
   fuses: true,

@@ -31,6 +31,13 @@ const params = z
     type: withDefault(choice(['rsa', 'dsa', 'ecdsa', 'ed25519']), 'rsa', 'Algorithm'),
     size: optional(int({ min: 1 }), 'Bits; 4096 for rsa, 1024 for dsa, 256 for ecdsa when left out'),
     comment: optional(text(), 'Comment of the key'),
+    passphrase: optional(
+      text().refine((given) => given === '', {
+        error: 'A passphrase is not supported; run ssh-keygen with the command module',
+      }),
+      'Accepted if it is empty',
+      { secret: true },
+    ),
     force: withDefault(bool(), false, 'Always make a new key'),
     regenerate: withDefault(
       choice(['never', 'fail', 'partial_idempotence', 'full_idempotence', 'always']),

@@ -65,10 +65,15 @@ describe('Arguments that Ansible converts', () => {
   });
 
   it('that hlb does not take are refused with the reason', () => {
-    expect(saidOf('- uri: {url: "http://a", attributes: +i}')).toEqual([
-      'site.yml:4:30 args/unknown-parameter: "uri" has no parameter "attributes" (Set them in a task of the file module after this one)',
+    expect(saidOf('- uri: {url: "http://a", use_netrc: true}')).toEqual([
+      'site.yml:4:30 args/unknown-parameter: "uri" has no parameter "use_netrc" (The host sends requests with curl or wget; set this in their own configuration)',
     ]);
     expect(saidOf('- ansible.builtin.user: {name: x, profile: y}')[0]).toContain('systems that hlb does not manage');
+  });
+
+  it('make a key with an empty passphrase, and none with another', () => {
+    expect(saidOf('- openssh_keypair: {path: /a, passphrase: ""}')).toEqual([]);
+    expect(saidOf('- openssh_keypair: {path: /a, passphrase: open}').join()).toContain('passphrase is not supported');
   });
 
   it('fetch an index without a package', () => {

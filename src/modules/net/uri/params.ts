@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { attributeParams } from '../../lib/attributes.ts';
+import { flagsParam } from '../../lib/file-flags.ts';
 import {
   bool,
   choice,
@@ -69,6 +70,7 @@ export const uriParams = z
     creates: optional(path(), 'Path or shell pattern; if something matches, no request is sent'),
     removes: optional(path(), 'Path or shell pattern; if nothing matches, no request is sent'),
     ...attributeParams,
+    attributes: flagsParam,
   })
   .superRefine((p, context) => {
     const issue = (message: string, field: string): void =>

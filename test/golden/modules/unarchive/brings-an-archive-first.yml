@@ -4,7 +4,7 @@ inputs:
 host:
   - { ask: { kind: file, path: /opt }, fact: { exists: true, type: directory } }
 changes:
-  - { kind: write-file, path: /var/tmp/.hlb-17f165d5a5ba695f-node1-a.tgz, content: zzz, mode: "0600", quiet: true }
+  - { kind: write-file, path: /var/tmp/.hlb-17f165d5a5ba695f-node1-a.tgz, content: zzz, mode: "0600", quiet: true, temporary: true }
 later:
   - host:
       - { ask: { kind: file, path: /var/tmp/.hlb-17f165d5a5ba695f-node1-a.tgz }, fact: { exists: true } }
