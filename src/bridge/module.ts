@@ -16,7 +16,7 @@ import { loadJson } from '../python/json-load.ts';
 import type { Options } from './docs.ts';
 import type { Package } from './imports.ts';
 import type { Installation } from './installation.ts';
-import { type Arguments, paramsOf } from './params.ts';
+import { type Arguments, paramsOf, secretsIn } from './params.ts';
 import { probe, runner } from './programs.ts';
 import { legacy } from './search.ts';
 import { declaredIn, interpreterOf, type ModuleSource } from './source.ts';
@@ -63,15 +63,20 @@ export function bridgedModule(described: Described): Module {
       : `"${name}" needs Python 3.${oldest} or later, and ansible_python_interpreter names none: ${python}`;
   const interpreter = interpreterOf(source);
   const setsFacts = source.style === 'binary' || texts.some((text) => text.includes('ansible_facts'));
-  const secrets = texts.flatMap(declaredIn).filter(([, { isSecret }]) => isSecret);
+  const secrets = once(() => {
+    const declared = texts.filter((text) => text.includes('no_log')).flatMap(declaredIn);
+    // `url_password` is that of ansible-core's HTTP client.
+    return new Set([
+      'url_password',
+      ...declared.flatMap(([one, { isSecret, aliases }]) => (isSecret ? [one, ...aliases] : [])),
+    ]);
+  });
   return defineModule<Arguments>({
     name,
     summary: `Runs ${source.path} on the host`,
     examples: [],
     params: paramsOf(options, {
       declared: new Map(declaredIn(source.text)),
-      // `url_password` is that of ansible-core's HTTP client.
-      secrets: new Set(['url_password', ...secrets.flatMap(([secret, { aliases }]) => [secret, ...aliases])]),
       mayDiffer: source.collection === legacy,
     }),
     returns: z.looseObject(setsFacts ? { ansible_facts: z.unknown().optional() } : {}),
@@ -87,6 +92,7 @@ export function bridgedModule(described: Described): Module {
       controllerPython: installation?.python,
       askForPython: (python) => question(python, 'none'),
       noPython,
+      secretsIn: (args) => secretsIn(args, secrets(), source.collection === legacy ? undefined : options),
     },
     farReaching: true,
     convergence: () => 'always',

@@ -11,8 +11,6 @@ export type Arguments = Readonly<Record<string, Data | undefined>>;
 /** What the code of a module says about its parameters. */
 export interface Code {
   readonly declared: ReadonlyMap<string, Declared>;
-  /** The parameters with `no_log`, also those that the module imports. */
-  readonly secrets: ReadonlySet<string>;
   /** True if no tool has compared the documentation with the code, as for a `library/`. The code is then right. */
   readonly mayDiffer: boolean;
 }
@@ -22,7 +20,7 @@ export function paramsOf(options: Options, code: Code): z.ZodObject & z.ZodType<
   const isOpen = Object.keys(options).length === 0;
   const documented = new Set(Object.entries(options).flatMap(([name, { aliases = [] }]) => [name, ...aliases]));
   const declared = code.mayDiffer ? [...code.declared].flatMap(([name, { aliases }]) => [name, ...aliases]) : [];
-  const further = (isOpen ? [...code.secrets] : declared).filter((name) => !documented.has(name));
+  const further = (isOpen ? [] : declared).filter((name) => !documented.has(name));
   const all: Options = { ...Object.fromEntries(further.map((name) => [name, {}])), ...options };
   const shape = Object.fromEntries(Object.entries(all).map(([name, option]) => [name, fieldOf(name, option, code)]));
   return isOpen ? z.object(shape).catchall(json()) : z.strictObject(shape);
@@ -36,7 +34,29 @@ function fieldOf(name: string, option: Option, code: Code): z.ZodType<Data | und
   });
   const isRequired = option.required === true && option.default === undefined && own?.isRequired !== false;
   const aliases = option.aliases?.filter((alias) => alias !== name) ?? [];
-  return (isRequired ? field : field.optional()).meta({ aliases, ...(code.secrets.has(name) ? { secret: true } : {}) });
+  return (isRequired ? field : field.optional()).meta({ aliases });
+}
+
+/**
+ * Returns the single values below the parameters with these names. A mapping that the documentation does not describe as
+ * further parameters, such as a manifest, may have any keys, so it is not searched.
+ */
+export function secretsIn(value: Data, names: ReadonlySet<string>, options: Options | undefined): readonly Data[] {
+  if (isDataList(value)) return value.flatMap((item) => secretsIn(item, names, options));
+  if (!isDataObject(value)) return [];
+  return Object.entries(value).flatMap(([key, item]) => {
+    const [name = key, option] = optionOf(options ?? {}, key) ?? [];
+    if (names.has(key) || names.has(name)) return leavesOf(item);
+    return option === undefined || option.suboptions !== undefined ? secretsIn(item, names, option?.suboptions) : [];
+  });
+}
+
+function leavesOf(value: Data): readonly Data[] {
+  return isDataList(value) || isDataObject(value) ? Object.values<Data>(value).flatMap(leavesOf) : [value];
+}
+
+function optionOf(options: Options, key: string): readonly [string, Option] | undefined {
+  return Object.entries(options).find(([name, { aliases }]) => name === key || aliases?.includes(key));
 }
 
 interface Problem {
@@ -67,7 +87,7 @@ function problemsOf(value: Data, option: Option, mayDiffer: boolean): readonly P
     return expected(`one of ${words.map((one) => `"${one}"`).join(', ')}`);
   if (suboptions === undefined || mayDiffer || !isDataObject(value)) return [];
   return Object.entries(value).flatMap(([key, item]) => {
-    const inner = Object.entries(suboptions).find(([name, { aliases }]) => name === key || aliases?.includes(key));
+    const inner = optionOf(suboptions, key);
     const unknown = expected(`only the keys ${Object.keys(suboptions).join(', ')}`);
     return below(key, inner === undefined ? unknown : problemsOf(item, inner[1], mayDiffer));
   });

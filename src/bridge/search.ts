@@ -122,7 +122,8 @@ function inCollection(collection: string, name: string, places: Places): Found |
   if (route?.tombstone !== undefined) return { kind: 'removed', advice: route.tombstone.warning_text };
   if (route?.redirect !== undefined) return route.redirect;
   const inner = name.replaceAll('.', '/');
-  const hasPlugin = existsSync(join(folder, 'plugins/action', `${inner}.py`));
+  // The one plugin of kubernetes.core only finds relative paths in files/, and renders the templates of k8s, which hlb has.
+  const hasPlugin = collection !== 'kubernetes.core' && existsSync(join(folder, 'plugins/action', `${inner}.py`));
   if (hasPlugin || (route?.action_plugin ?? action[name]?.redirect) !== undefined) return { kind: 'action-plugin' };
   const file = join(folder, collection === core ? 'modules' : 'plugins/modules', inner);
   const path = fileOf(dirname(file), basename(file));

@@ -58,17 +58,38 @@ export interface Declared {
   readonly isSecret: boolean;
 }
 
-const declaration = /(\w+)['"]?\]?\s*[=:]\s*(?:dict\(|\{)(?=((?:[^(){}]|\([^()]*\)|\{\})*))/g;
+const declaration = /(\w+)['"]?\]?\s*[=:]\s*(?:dict\(|\{)/g;
 
-/** Returns what looks like entries of an `argument_spec`. The documentation does not say which of them are secret. */
+/**
+ * Returns what looks like entries of an `argument_spec`, at any depth. The documentation does not say which of them are
+ * secret.
+ */
 export function declaredIn(text: string): readonly (readonly [string, Declared])[] {
-  return [...text.matchAll(declaration)].map(([, name = '', spec = '']) => [
-    name,
-    {
-      aliases: /aliases['"]?\s*[=:]\s*[[(]([^\])]*)/.exec(spec)?.[1]?.match(/[\w-]+/g) ?? [],
-      isRequired: /required['"]?\s*[=:]\s*True/.test(spec),
-      hasChoices: spec.includes('choices'),
-      isSecret: /no_log['"]?\s*[=:]\s*True/.test(spec),
-    },
-  ]);
+  return [...text.matchAll(declaration)].map(({ 0: head, 1: name = '', index }) => {
+    const spec = ownText(text, index + head.length);
+    return [
+      name,
+      {
+        aliases: /aliases['"]?\s*[=:]\s*[[(]([^\])]*)/.exec(spec)?.[1]?.match(/[\w-]+/g) ?? [],
+        isRequired: /required['"]?\s*[=:]\s*True/.test(spec),
+        hasChoices: spec.includes('choices'),
+        isSecret: /no_log['"]?\s*[=:]\s*True/.test(spec),
+      },
+    ];
+  });
+}
+
+/** Returns the text of a Python mapping up to its closing bracket, without comments and the mappings inside it. */
+function ownText(text: string, from: number): string {
+  const token = /#.*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|dict\(|\w+|[^]/y;
+  const open: string[] = [];
+  let own = '';
+  token.lastIndex = from;
+  for (let found = token.exec(text); found !== null; found = token.exec(text)) {
+    const [word] = found;
+    if (['dict(', '(', '{'].includes(word)) open.push(word);
+    if (!word.startsWith('#') && open.every((one) => one === '(')) own += word;
+    if ((word === ')' || word === '}') && open.pop() === undefined) break;
+  }
+  return own;
 }

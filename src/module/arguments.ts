@@ -1,9 +1,11 @@
 import type { z } from 'zod';
 import type { Data, DataObject } from '../core/value.ts';
+import type { Module } from './define.ts';
 
 /** A module or a guard: anything with named parameters. */
 export interface Parameterized {
   readonly params: z.ZodObject;
+  readonly ignoresUnknown?: boolean;
 }
 
 /** Returns the field that an argument name refers to: the field of that name, or the one that has it as an alias. */
@@ -46,13 +48,17 @@ export function secretFields(schema: z.ZodObject): readonly string[] {
   return names;
 }
 
-/** Returns the arguments that are secret, by their field names. `args` are canonical. */
-export function secretArguments({ params }: Parameterized, args: DataObject): readonly string[] {
-  return secretFields(params).filter((name) => {
+/** Returns the values of the arguments that are secret. `args` are canonical. */
+export function secretArguments(
+  { params, bridged }: Pick<Module, 'params' | 'bridged'>,
+  args: DataObject,
+): readonly Data[] {
+  const names = secretFields(params).filter((name) => {
     const secret = metaOf(params.shape[name])?.['secret'];
     const conditions = typeof secret === 'object' && secret !== null ? Object.entries(secret) : [];
     return conditions.every(([other, value]) => args[other] === value);
   });
+  return [...names.map((name) => args[name] ?? null), ...(bridged?.secretsIn(args) ?? [])];
 }
 
 function isSchema(field: unknown): field is z.ZodType {

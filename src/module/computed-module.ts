@@ -1,14 +1,9 @@
 import { z } from 'zod';
 import type { Data, DataObject } from '../core/value.ts';
 import { canonicalArguments } from './arguments.ts';
-import { defineModule, type Module } from './define.ts';
+import { type Chosen, defineModule, type Module } from './define.ts';
 import { filledText, required } from './params.ts';
-import type { Registry } from './registry.ts';
-
-interface Chosen {
-  readonly module: Module;
-  readonly params: unknown;
-}
+import type { Unavailable } from './registry.ts';
 
 /** The parameter that takes the free text after a computed name, for the module that it turns out to be. */
 export const freeText = 'free_text';
@@ -17,15 +12,17 @@ export const freeText = 'free_text';
  * Returns the module of a task whose module is computed (`action: "{{ ansible_pkg_mgr }} name=curl"`). It finds the module
  * when its name is known, and forwards all calls to it.
  */
-export function computedModule(find: Registry['find']): Module {
+export function computedModule(find: (name: string) => Module | Unavailable | undefined): Module {
   const choose = (given: Readonly<Record<string, unknown>>): Chosen | string => {
     const { module: name, [freeText]: text, ...rest } = given;
     const module = find(String(name));
     if (module === undefined) return `There is no module "${String(name)}"`;
+    if ('because' in module) return `The module "${String(name)}" ${module.because}. ${module.help}`;
     if (module.name === 'meta') return 'A computed action cannot be "meta"';
     const free = text === undefined ? {} : { [module.freeForm ?? freeText]: text };
-    const parsed = module.params.safeParse(canonicalArguments(module, dataOf({ ...rest, ...free })));
-    if (parsed.success) return { module, params: parsed.data };
+    const args = canonicalArguments(module, dataOf({ ...rest, ...free }));
+    const parsed = module.params.safeParse(args);
+    if (parsed.success) return { module, args, params: parsed.data };
     return parsed.error.issues.map((issue) => `${issue.path.join('.')}: ${issue.message}`).join('; ');
   };
   const chosen = (given: Readonly<Record<string, unknown>>): Chosen => {
@@ -48,6 +45,7 @@ export function computedModule(find: Registry['find']): Module {
     freeForm: freeText,
     returns: z.looseObject({}),
     farReaching: true,
+    chosen,
     convergence: (p) => {
       const { module, params: own } = chosen(p);
       return module.convergence(own);

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { DataObject, JsonObject } from '../core/value.ts';
+import type { Data, DataObject, JsonObject } from '../core/value.ts';
 import { attempt } from '../python/error.ts';
 import type { Change, ChangeOutcome } from '../host/change.ts';
 import type { CommandQuery, FactOf, Observation } from '../host/observation.ts';
@@ -59,6 +59,8 @@ export interface Bridged {
   readonly askForPython: (python: string | undefined) => CommandQuery;
   /** Returns the message for a host that has none. */
   readonly noPython: (python: string | undefined) => string;
+  /** Returns the values that the module declares with `no_log`, at any depth of its arguments. */
+  readonly secretsIn: (args: DataObject) => readonly Data[];
 }
 
 export type Plan =
@@ -82,6 +84,13 @@ export type Plan =
     }
   /** The module refuses to change anything: the reason, and how to fix it. */
   | { readonly kind: 'refuse'; readonly reason: string; readonly help?: string; readonly result?: DataObject };
+
+/** A module with its canonical arguments, and these as its schema has parsed them. */
+export interface Chosen {
+  readonly module: Module;
+  readonly args: DataObject;
+  readonly params: unknown;
+}
 
 export interface Stage {
   readonly observe: (seen: Seen) => readonly Observation[];
@@ -141,6 +150,8 @@ export interface ModuleDefinition<Params> {
    * parse.
    */
   readonly params: z.ZodObject & z.ZodType<Params>;
+  /** True if Ansible's module ignores parameters that it does not have. `hlb check` then only warns of them. */
+  readonly ignoresUnknown?: boolean;
   /** The parameter that takes the string of Ansible's free form (`command: echo hi`). */
   readonly freeForm?: string;
   /** The fields that `register` holds besides `changed`, `failed`, `skipped` and `msg`. Open objects are loose. */
@@ -173,6 +184,8 @@ export interface ModuleDefinition<Params> {
    * summary of the change.
    */
   waitsFor?(params: Params, lastError: string): string | undefined;
+  /** Returns the module that a computed action stands for. */
+  chosen?(params: Params): Chosen;
   /** Returns the interim state that the task begins or ends; undefined if it does neither. */
   interim?(params: Params): Interim | undefined;
   /** Lists what the plan disrupts. Default: `nothing`. */

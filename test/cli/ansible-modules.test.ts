@@ -189,6 +189,53 @@ describe('a module of Ansible', () => {
     await succeeds('play');
   });
 
+  it('keeps the secrets of nested parameters, and shows the others', async () => {
+    const login = lines(
+      'from ansible.module_utils.basic import AnsibleModule',
+      "m = AnsibleModule(dict(users=dict(type='list', elements='dict', options=dict(",
+      "    name=dict(),  # the user's (no_log=True would hide it)",
+      "    pin=dict(no_log=True, aliases=('code',)))),",
+      "  extra=dict(type='dict', options=dict(a=dict()), no_log=True)))",
+      'm.exit_json()',
+    );
+    const { succeeds } = await project(
+      play(
+        'login: {users: [{name: alice, code: "{{ \'open\' * 2 }}"}], extra: {a: "{{ \'shut\' * 2 }}"}}',
+        "debug: {msg: \"saw alice {{ 'open' * 2 }} {{ 'shut' * 2 }}\"}",
+      ),
+      { 'library/login.py': login },
+    );
+    const said = await succeeds('play');
+    expect(said).toContain('saw alice');
+    expect(said).not.toMatch(/openopen|shutshut/);
+  });
+
+  it('of kubernetes.core runs without the action plugin that all of them have', async () => {
+    const plugins = 'collections/ansible_collections/kubernetes/core/plugins';
+    const { succeeds } = await project(
+      play('{kubernetes.core.k8s_scale: {value: 3}, register: scaled}', holds('scaled.value == 3')),
+      { [`${plugins}/modules/k8s_scale.py`]: echo, [`${plugins}/action/k8s_scale.py`]: '' },
+    );
+    await succeeds('play');
+  });
+
+  it('may have a computed name', async () => {
+    const { succeeds, read, dir } = await project(
+      play(
+        '{action: "{{ item }} path=out tone=kind token={{ \'sesame\' * 2 }}", loop: [note]}',
+        "{action: {module: \"{{ 'ec' ~ 'ho' }}\", facts: {rack: 7}}, register: echoed}",
+        '{action: "{{ \'acme.tools.shout\' }}", register: removed, ignore_errors: true}',
+        holds("'Use greet' in removed.msg"),
+        holds("ansible_check_mode or (ansible_facts.rack == 7 and echoed.python == '/usr/bin/python3')"),
+        'debug: {msg: "token {{ \'sesame\' * 2 }}"}',
+      ),
+    );
+    expect(await succeeds('play', '--check', '--diff')).toContain('+be kind');
+    expect(existsSync(join(dir, 'out'))).toBe(false);
+    expect(await succeeds('play')).not.toContain('sesamesesame');
+    expect(await read('out')).toBe('be kind\n');
+  });
+
   it('may be a script, which does not run in check mode', async () => {
     const { succeeds, dir } = await project(
       play(

@@ -84,9 +84,9 @@ export function createResultReporter(
   /** Returns the handlers that the tasks of these calls may notify, by task id. */
   const notifies = async (calls: readonly Call[]): Promise<Record<string, HandlerName[]>> => {
     const found: Record<string, HandlerName[]> = {};
-    for (const task of new Set(calls.map((call) => call.task))) {
+    for (const task of new Map(calls.map((call) => [call.task.id, call.task])).values()) {
       if (task.notify.length === 0) continue;
-      const own = calls.filter((call) => call.task === task);
+      const own = calls.filter((call) => call.task.id === task.id);
       found[task.id] = (await mayNotify(task, own, host, batch)).map(handlerName);
     }
     return found;

@@ -14,6 +14,7 @@ import {
 import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import { canonicalArguments, secretArguments } from '../../module/arguments.ts';
+import type { Chosen } from '../../module/define.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { str } from '../../python/repr.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
@@ -24,6 +25,8 @@ import { type Answers, settle } from '../controller/ask.ts';
 export interface Arguments {
   readonly params: unknown;
   readonly hash: string;
+  /** Set if a computed action names a module of Ansible. */
+  readonly bridged?: Chosen;
 }
 
 export type ArgumentsError =
@@ -81,14 +84,15 @@ function parseArguments(task: Task, mappings: readonly Mapping[], named: Readonl
     );
     return err({ kind: 'invalid', message: `Invalid arguments of "${task.action}": ${messages.join('; ')}` });
   }
-  const secrets = secretArguments(task.module, canonical).flatMap((name) => {
-    const secret = canonical[name];
+  const chosen = task.module.chosen?.(parsed.data);
+  const secrets = secretArguments(chosen?.module ?? task.module, chosen?.args ?? canonical).flatMap((secret) =>
     // YAML reads a password of digits as a number.
-    return secret === undefined || secret === null || typeof secret === 'boolean' ? [] : [str(fromData(secret))];
-  });
+    secret === null || typeof secret === 'boolean' ? [] : [str(fromData(secret))],
+  );
   return ok({
     secrets,
     params: parsed.data,
+    ...(chosen?.module.bridged === undefined ? {} : { bridged: chosen }),
     hash: digestOf(JSON.stringify(Object.entries(canonical).map(([name, data]) => [name, shortened(data)]))),
   });
 }

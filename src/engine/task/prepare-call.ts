@@ -6,7 +6,7 @@ import { isMapping } from '../../core/value.ts';
 import { type Environment, OMIT } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import { withoutProxy } from '../../host/proxy.ts';
-import type { Context } from '../../module/define.ts';
+import type { Context, Module } from '../../module/define.ts';
 import {
   inputOf,
   keyOfNeed,
@@ -19,6 +19,7 @@ import { readsOfTask } from '../../playbook/evaluated.ts';
 import { supportsBackground } from '../../playbook/read/background.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
+import type { Term } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 import { resolveNeed } from '../controller/inputs.ts';
@@ -69,14 +70,17 @@ export async function prepareCall(
   scope: Scope,
   item: Item | undefined,
 ): Promise<PreparedCall> {
-  const { task, index, host, batch, answers, ignoreErrors, hidden } = preparation;
+  const { task: written, index, host, batch, answers, ignoreErrors, hidden } = preparation;
   const { options } = batch.play.run;
   const evaluate = (): Promise<Evaluation> => evaluateCall(preparation, scope);
-  const evaluated = await (isConstant(task) ? lastEvaluation(task, [options], evaluate) : evaluate());
+  const evaluated = await (isConstant(written) ? lastEvaluation(written, [options], evaluate) : evaluate());
   if (evaluated.kind === 'skipped') return { kind: 'skipped', item, note: evaluated.note };
   const { check } = evaluated;
   if (evaluated.kind === 'failed') return notPrepared(evaluated.failure, item, { check, inputs: false });
   const { args, delegate } = evaluated;
+  // The engine treats a bridged module in its own way, so it must see the module itself.
+  const task = args.bridged === undefined ? written : withModule(written)(args.bridged.module);
+  const { params } = args.bridged ?? args;
   const { delegateFacts, diff, environment, timeout, background, poll } = evaluated.keywords;
   const env = delegate?.env ?? scope.env;
   const { bridged } = task.module;
@@ -95,7 +99,7 @@ export async function prepareCall(
     now: Math.floor(options.clock.now() / 1000),
     ...(interpreters === undefined ? {} : { bridged: { ...interpreters.value, hidden } }),
   };
-  const needs = task.module.needs?.(args.params, context) ?? [];
+  const needs = task.module.needs?.(params, context) ?? [];
   const inputs = needs.length === 0 ? noInputs : await resolveInputs(needs, env, preparation);
   if (!inputs.ok) return notPrepared(inputs.error, item, { check, inputs: true });
   const limits = [timeout, background].filter((seconds) => seconds > 0);
@@ -107,7 +111,7 @@ export async function prepareCall(
       index,
       env,
       answers,
-      params: args.params,
+      params,
       argumentsHash: args.hash,
       inputs: inputsOf(inputs.value),
       context,
@@ -122,6 +126,9 @@ export async function prepareCall(
     },
   };
 }
+
+/** The items of a loop that name the same module share a task. */
+const withModule = perObject((task: Task) => perObject((module: Module): Task => ({ ...task, module })));
 
 const isUnread = ({ register }: Task, { hidesResults }: RunOptions): boolean =>
   register === undefined && hidesResults === true;
@@ -236,9 +243,17 @@ async function environmentVariables(
   answers: Answers,
 ): Promise<Evaluated<Call['environment']>> {
   const variables: Record<string, string> = {};
-  for (const term of terms) {
+  const parts = terms.flatMap((term): readonly Term[] =>
+    term.kind === 'mapping' ? term.entries.map((entry) => ({ ...term, entries: [entry] })) : [term],
+  );
+  for (const term of parts) {
     const outcome = await settle(() => evaluateTerm(term, env), answers);
-    if (outcome.kind === 'failed') return err(outcome.error);
+    if (outcome.kind === 'failed') {
+      // Ansible leaves out a variable such as `PATH: "{{ ansible_env.PATH }}:/opt"` until the facts are there.
+      const { reason, message } = outcome.error;
+      if (term.kind === 'mapping' && reason === 'undefined' && message.includes('"ansible_env"')) continue;
+      return err(outcome.error);
+    }
     // Ansible ignores the value of a template if it is no mapping, even if it is a list of mappings.
     if (!isMapping(outcome.value)) continue;
     for (const [name, value] of outcome.value) if (value !== OMIT) variables[toText(name)] = toText(value);

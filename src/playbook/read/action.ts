@@ -300,7 +300,7 @@ function olderForm(where: Where, fields: Fields, entry: YamlEntry): Action {
   const found = entry.value.kind === 'mapping' ? fromMapping(loading, entry.value) : fromText(loading, entry.value);
   if (found === undefined) return noAction(entry.key.at);
   if (found.name.includes('{{')) {
-    const module = computedModule(loading.options.registry.find);
+    const module = computedModule((name) => loading.options.registry.find(name) ?? findBridged(where, fields, name));
     return { ...found, does: { kind: 'module', module }, local, beside: [] };
   }
   const does = meaningOf(loading, found.name) ?? bridgedMeaningOf(where, fields, found.name);
