@@ -43,7 +43,12 @@ const left = new Set(
 );
 
 /** Makes expressions such as `users | map(attribute='n')`, the same ones for the same random numbers. */
-export function randomExpressions(variables: Mapping, only: RegExp, random: () => number): () => string {
+export function randomExpressions(
+  variables: Mapping,
+  only: RegExp,
+  random: () => number,
+  inputs?: readonly string[],
+): () => string {
   const pick = (items: readonly string[]): string => chosen(items, random) ?? "''";
   const names = [...variables.keys()].map(String);
   const filtering = filters.all.filter(({ name }) => only.test(name) && !left.has(name));
@@ -63,7 +68,8 @@ export function randomExpressions(variables: Mapping, only: RegExp, random: () =
   return () => {
     const filter = chosen(filtering, random);
     const test = chosen(testing, random);
-    if (filter !== undefined && (test === undefined || random() < 0.8)) return `${pick(names)} | ${call(filter)}`;
-    return test === undefined ? pick(names) : `${pick(names)} is ${call(test)}`;
+    if (filter !== undefined && (test === undefined || random() < 0.8))
+      return `${pick(inputs ?? names)} | ${filter.collection}.${call(filter)}`;
+    return test === undefined ? pick(names) : `${pick(inputs ?? names)} is ${call(test)}`;
   };
 }

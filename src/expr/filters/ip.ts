@@ -34,6 +34,7 @@ export const ipFilters: readonly Filter[] = [
     summary: 'Puts IPv6 addresses in square brackets and leaves everything else alone',
     run(value) {
       const given = known(value);
+      if (given === null) return fail('type', 'The input of "ipwrap" is null');
       return isList(given) ? given.map(wrap) : wrap(given);
     },
   }),
