@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { ansibleCore } from '../test/rig/ansible-core.ts';
 
 /**
- * `npm run trees -- --trees DIR --collections DIR [--only NAME] [--hlb FILE] [-- OPTIONS OF HLB]` counts the playbooks of
- * public trees that pass `hlb check`, among those that pass `ansible-playbook --syntax-check`. DIR has a checkout
- * `owner+name` of each tree of public-trees.json, and keeps Ansible's answers.
+ * `npm run trees -- --trees DIR --collections DIR [--only NAME] [--set N] [--hlb FILE] [-- OPTIONS OF HLB]` counts the
+ * playbooks of public trees that pass `hlb check`, among those that pass `ansible-playbook --syntax-check`. DIR has a
+ * checkout `owner+name` of each tree of public-trees.json, and keeps Ansible's answers.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -16,6 +16,7 @@ const { values, positionals } = parseArgs({
     trees: { type: 'string' },
     collections: { type: 'string' },
     only: { type: 'string', default: '' },
+    set: { type: 'string' },
     hlb: { type: 'string', default: 'bin/hlb.js' },
   },
 });
@@ -26,6 +27,10 @@ const Trees = z.array(
   z.object({
     repository: z.string(),
     commit: z.string(),
+    /** The trees of a set were chosen together, before any of them was checked. */
+    set: z.int(),
+    /** The files that the tree tells its user to copy, and the names of the copies. */
+    examples: z.record(z.string(), z.string()).default({}),
     /** The folder of the roles, if ansible.cfg expects the tree in another place. */
     roles: z.string().optional(),
     /** The options of a run, by the folder in which it starts. */
@@ -72,7 +77,8 @@ interface Place {
 
 function isAccepted(key: string, place: Place, args: readonly string[]): boolean {
   const command = [ansible.bin('ansible-playbook'), '--syntax-check', ...args];
-  answers[key] ??= spawnSync(ansible.python, command, { ...place, stdio: 'ignore' }).status === 0;
+  if (answers[key] !== undefined) return answers[key];
+  answers[key] = spawnSync(ansible.python, command, { ...place, stdio: 'ignore' }).status === 0;
   writeFileSync(answersFile, JSON.stringify(answers, null, 2));
   return answers[key];
 }
@@ -86,13 +92,15 @@ function errorsOf(place: Place, args: readonly string[]): readonly string[] {
 }
 
 const total = { passed: 0, accepted: 0 };
-for (const { repository, commit, roles, projects } of Trees.parse(
+for (const { repository, commit, set, examples, roles, projects } of Trees.parse(
   JSON.parse(readFileSync('tools/public-trees.json', 'utf8')),
 )) {
-  if (!new RegExp(values.only).test(repository)) continue;
+  if (!new RegExp(values.only).test(repository) || Number(values.set ?? set) !== set) continue;
+  const checkout = join(values.trees, repository.replace('/', '+'));
+  for (const [from, to] of Object.entries(examples)) copyFileSync(join(checkout, from), join(checkout, to));
   const count = { passed: 0, accepted: 0, all: 0 };
   for (const [project, options] of Object.entries(projects)) {
-    const cwd = join(values.trees, repository.replace('/', '+'), project);
+    const cwd = join(checkout, project);
     const place = { cwd, env: { ...env, ...(roles === undefined ? {} : { ANSIBLE_ROLES_PATH: roles }) } };
     for (const playbook of playbooksIn(cwd)) {
       const args = [playbook, ...options];

@@ -107,12 +107,14 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
   };
   for (const section of play.sections) noteRoles(context.roleUses, section.entries);
   for (const host of hosts) host.rolesRun.clear();
+  const warnings = new Set<string>();
   for (const host of hosts) {
     const batch: BatchContext = { play: context, hosts, size: named.length };
-    const loaded = await loadVarsFiles(host, batch, files);
+    const loaded = await loadVarsFiles(host, batch, files, (message) => warnings.add(message));
     if (!loaded.ok) return loaded;
     fileVars.set(host.name, [...prompts.value, ...loaded.value]);
   }
+  for (const message of warnings) run.options.emit({ type: 'warning', at: run.options.clock.now(), message });
   return ok({ context, ordered, evaluate: bare });
 }
 

@@ -98,10 +98,11 @@ export async function loadVarsFiles(
   host: HostState,
   batch: BatchContext,
   files: VarsFiles,
+  warn: (message: string) => void,
 ): Promise<Result<readonly Variables[], Failure>> {
   const layers: Variables[] = [];
   for (const file of batch.play.play.varsFiles) {
-    const layer = await loadOne(file, host, batch, files);
+    const layer = await loadOne(file, host, batch, files, warn);
     if (!layer.ok) return layer;
     layers.push(layer.value);
   }
@@ -113,6 +114,7 @@ async function loadOne(
   host: HostState,
   batch: BatchContext,
   files: VarsFiles,
+  warn: (message: string) => void,
 ): Promise<Result<Variables, Failure>> {
   const { play } = batch.play;
   const answers = createAnswers(answererFor(batch.play, { file: play.at.source.path }));
@@ -133,7 +135,10 @@ async function loadOne(
     }
     return read.ok ? read : err(refused(read.error, file.at));
   }
-  return err(
-    refused(`None of these variables files was found: ${tried.map((name) => `"${name}"`).join(', ')}`, file.at),
-  );
+  // As in Ansible, the play runs without it. `hlb check` has warned of a name that it could read.
+  if (file.candidates.some(({ kind }) => kind !== 'constant')) {
+    const names = tried.map((name) => ` "${name}"`).join(',');
+    warn(`The play runs without these variables files, which were not found:${names}`);
+  }
+  return ok(new Map());
 }

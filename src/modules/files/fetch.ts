@@ -44,6 +44,7 @@ export default defineModule({
   summary: 'Copies a file from the host to the controller',
   examples: ['fetch:\n  src: /etc/kubernetes/admin.conf\n  dest: ./admin.conf\n  flat: true'],
   params,
+  ignoresUnknown: true,
   returns: z.object({
     dest: z.string().optional().meta({ description: 'Path on the controller' }),
     file: z.string().optional().meta({ description: 'Path on the host' }),

@@ -1,3 +1,5 @@
+import { isSlip } from '../../core/diagnostic.ts';
+import type { Location } from '../../core/source.ts';
 import { isList } from '../../expr/types/filters.ts';
 import { elementOf, type Type, type TypeOfName, unknown } from '../../expr/types/type.ts';
 import { isLocalhost } from '../../inventory/address.ts';
@@ -6,7 +8,7 @@ import type { Loading } from '../loading.ts';
 import { namedFactsOf } from '../named-facts.ts';
 import { literalOfTerm } from '../read/text.ts';
 import { readVariablesFile } from '../read/variables.ts';
-import { findFile, similarFile } from '../search.ts';
+import { findFile, meant, type SearchFrom, similarFile } from '../search.ts';
 import type { Task } from '../tree.ts';
 import { possibleFiles, reportUnread } from './computed-files.ts';
 import { possibleTexts } from './literal-arguments.ts';
@@ -117,9 +119,9 @@ function includeVars({ world, play }: PlayScope, task: Task): void {
   const literal = term === undefined ? undefined : possibleTexts(term, task.loop);
   for (const name of literal ?? []) {
     const path = findFile(loading.options, from, 'vars', name);
-    const meant = path ?? similarFile(loading.options, from, 'vars', name);
+    const similar = path ?? similarFile(loading.options, from, 'vars', name);
     if (path !== undefined) addVariables(world.global, readVariablesFile(loading, path, 'include-vars', path));
-    else if (meant !== undefined) addFile(loading, world.global, meant);
+    else if (similar !== undefined) addFile(loading, world.global, similar);
     else world.open = true;
   }
   if (literal !== undefined) return;
@@ -182,7 +184,7 @@ export function defineVarsFiles(scope: PlayScope): void {
   const { world, play, sources } = scope;
   const { loading } = world;
   const from = { file: play.at.source.path, role: undefined, baseDir: play.baseDir };
-  for (const { candidates } of play.varsFiles) {
+  for (const { candidates, at } of play.varsFiles) {
     const names = candidates.map(literalOfTerm);
     const literal = names.flatMap((name) =>
       name === undefined ? [] : [findFile(loading.options, from, 'vars', name)],
@@ -201,11 +203,35 @@ export function defineVarsFiles(scope: PlayScope): void {
       if (paths === undefined) reportUnread(loading, candidate, 'variables');
       for (const path of paths ?? []) for (const name of addFile(loading, sources, path)) scope.uncertain.add(name);
     }
-    // None of the files exists, which was already reported. Use the file with the most similar name.
-    if (computed.length === 0 && literal.every((path) => path === undefined)) {
-      const meant = similarFile(loading.options, from, 'vars', names[0] ?? '');
-      if (meant === undefined) scope.open = true;
-      else addFile(loading, sources, meant);
-    }
+    if (computed.length === 0 && literal.every((path) => path === undefined))
+      reportMissingFile(
+        scope,
+        from,
+        names.flatMap((name) => name ?? []),
+        at,
+      );
   }
+}
+
+/** Ansible skips an entry of `vars_files` without a file, and trees use that for optional settings. */
+function reportMissingFile(scope: PlayScope, from: SearchFrom, names: readonly string[], at: Location): void {
+  const { loading, writesHere } = scope.world;
+  const [first = ''] = names;
+  const similar = similarFile(loading.options, from, 'vars', first);
+  const error = {
+    code: 'playbook/file-not-found',
+    severity: 'error',
+    at,
+    message: names.length === 1 ? `There is no variables file "${first}"` : 'None of these variables files is there',
+    help: meant(similar) ?? 'Create it, or remove the entry',
+  } as const;
+  if (similar !== undefined && isSlip(error)) {
+    loading.report.add([error]);
+    addFile(loading, scope.sources, similar);
+    return;
+  }
+  loading.report.add([{ ...error, severity: 'warning', help: meant(similar) ?? 'The play runs without it' }]);
+  scope.mayFail.push(error);
+  // An earlier play may write it.
+  scope.open ||= writesHere;
 }

@@ -12,6 +12,8 @@ export interface Inside {
   readonly choices: readonly { readonly include: Include; readonly formula: Formula; readonly value: string }[];
   /** For a handler or a rescue: returns whether anything leads there. */
   readonly isLedTo?: () => Reach;
+  /** True in a block with a rescue. */
+  readonly isRescued?: boolean;
 }
 
 /** The certainty that a run gets to a place: on no host, possibly, or on at least one host for certain. */

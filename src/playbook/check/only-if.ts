@@ -1,4 +1,5 @@
 import { type Diagnostic, ifReached, isSlip } from '../../core/diagnostic.ts';
+import { constantOf } from '../../vars/constant.ts';
 import type { Loading } from '../loading.ts';
 import { changingErrors } from '../read/report.ts';
 import type { Include, Task } from '../tree.ts';
@@ -17,12 +18,20 @@ export function asReached(scope: PlayScope, reach: Reach, error: Diagnostic, isI
   return ifReached(error);
 }
 
+/** Returns whether the playbook expects that an entry may fail, and goes on then. */
+export function isCaught(view: View, { keywords: { ignoreErrors } }: Task | Include): boolean {
+  return view.isRescued === true || (ignoreErrors !== undefined && constantOf(ignoreErrors) !== false);
+}
+
 /** Returns a reading that reports its errors `asReached` by an entry, or by one of its formulas. */
 export function loadingAt(view: View, entry: Task | Include, reading?: Reading): Loading {
   const { scope } = view;
   const { loading } = scope.world;
-  const change = (error: Diagnostic): Diagnostic =>
-    asReached(scope, reachOf(view, entry, reading), error, view.includes.length > 0);
+  const change = (error: Diagnostic): Diagnostic => {
+    const reach = reachOf(view, entry, reading);
+    const isExpected = reach === 'certain' && error.code === 'playbook/file-not-found' && isCaught(view, entry);
+    return asReached(scope, isExpected ? 'perhaps' : reach, error, view.includes.length > 0);
+  };
   return { ...loading, report: changingErrors(loading.report, change) };
 }
 

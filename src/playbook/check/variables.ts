@@ -14,7 +14,7 @@ import { checkGroupUse } from './hosts.ts';
 import { loopNames } from './loops.ts';
 import { placeOfKey, placeOfRegister } from './name-place.ts';
 import { typeNames } from './name-types.ts';
-import { asReached, loadingAt } from './only-if.ts';
+import { asReached, isCaught, loadingAt } from './only-if.ts';
 import { reachOf, termsOf } from './reach.ts';
 import { addVariables, type Source, type Sources } from './sources.ts';
 import { addRole, isOpen, knownNames, readsModel, sourcesOf, type View } from './world.ts';
@@ -237,7 +237,9 @@ function severityOf(context: Context, use: Use, isMisspelt: boolean, isSlip = fa
   );
   if (reach === 'never') return isSlip ? 'warning' : 'none';
   if (moment === 'shown') return 'warning';
-  const isCertain = reach === 'certain' || (readsModel(view.scope) && isUnconditional(context, use));
+  const isCertain = readsModel(view.scope)
+    ? reach === 'certain' || isUnconditional(context, use)
+    : reach === 'certain' && !isCaught(view, entry);
   return (isCertain && !isIncluded) || isMisspelt ? 'error' : 'warning';
 }
 
@@ -267,7 +269,8 @@ function undefinedVariable(context: Context, use: Use, through: Use | undefined)
   const isSlip = !optional.has(use.name) && oneSlipAway(use.name, known) !== undefined;
   const isMisspelt = isSlip || (!optional.has(use.name) && near !== undefined && differsLittle(use.name, near));
   const reached = severityOf(context, use, isMisspelt, isSlip);
-  const severity = reached === 'error' && demanded.has(use.name) ? 'warning' : reached;
+  const isSurvived = demanded.has(use.name) || isLeftOutOfEnvironment(context, use);
+  const severity = reached === 'error' && isSurvived ? 'warning' : reached;
   if (severity === 'none') return;
   const message = `Nothing defines the variable "${use.name}"`;
   const help = near === undefined ? helpFor(use.name) : `Did you mean "${near}"?`;
@@ -276,6 +279,14 @@ function undefinedVariable(context: Context, use: Use, through: Use | undefined)
   report[severity](code, use.at, message, help, related);
   if (reached === 'warning' && isUnconditional(context, use) && context.view.scope.hosts?.length !== 0)
     context.view.scope.mayFail.push({ code, severity: 'error', at: use.at, message, help, related });
+}
+
+/** As in Ansible, a task runs without a variable of its `environment` that reads `ansible_env` before it is gathered. */
+function isLeftOutOfEnvironment({ entry, formula }: Context, { name }: Use): boolean {
+  const { environment } = entry.keywords;
+  return (
+    name === 'ansible_env' && environment.some((one) => one.kind === 'mapping' && formulasOf(one).includes(formula))
+  );
 }
 
 function differsLittle(name: string, near: string): boolean {

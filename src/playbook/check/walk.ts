@@ -90,7 +90,13 @@ export function walk(
   for (const entry of entries) {
     if (entry.kind === 'task') visitor.task(entry, inside);
     else if (entry.kind === 'block') {
-      walk(entry.entries, visitor, expander, inside, trail);
+      walk(
+        entry.entries,
+        visitor,
+        expander,
+        entry.rescue.length === 0 ? inside : { ...inside, isRescued: true },
+        trail,
+      );
       walk(entry.rescue, visitor, expander, { ...inside, isLedTo: () => 'perhaps' }, trail);
       walk(entry.always, visitor, expander, inside, trail);
     } else enter(entry, visitor, expander, inside, trail);

@@ -2,7 +2,7 @@ import type { Variables } from '../../vars/term.ts';
 import type { YamlNode } from '../../yaml/node.ts';
 import { checkNames, fieldsOf } from './fields.ts';
 import type { Loading } from '../loading.ts';
-import { findFile, meant, type SearchFrom, similarFile } from '../search.ts';
+import { findFile, type SearchFrom } from '../search.ts';
 import { namesOf, promptKeys } from './structures.ts';
 import { isNothing, literalOfTerm, readTerm } from './text.ts';
 import type { VarsFile, VarsPrompt } from '../tree.ts';
@@ -10,25 +10,13 @@ import { literalBoolean, textTerm, wrongType } from './values.ts';
 import { readVariableName, readVariablesFile } from './variables.ts';
 
 /** Reads `vars_files`. Each entry is a file, or a list of files of which the first existing one is used. */
-export function readVarsFiles(loading: Loading, node: YamlNode | undefined, from: SearchFrom): readonly VarsFile[] {
+export function readVarsFiles(loading: Loading, node: YamlNode | undefined): readonly VarsFile[] {
   if (node === undefined || isNothing(node)) return [];
   const nodes = node.kind === 'sequence' ? node.items : [node];
   return nodes.flatMap((item) => {
     const alternatives = item.kind === 'sequence' ? item.items : [item];
     const candidates = alternatives.flatMap((one) => textTerm(loading, one, 'vars_files') ?? []);
-    if (candidates.length === 0) return [];
-    const names = candidates.flatMap((term) => literalOfTerm(term) ?? []);
-    const allLiteral = names.length === candidates.length;
-    if (allLiteral && names.every((name) => findFile(loading.options, from, 'vars', name) === undefined)) {
-      const [first = ''] = names;
-      loading.report.error(
-        'playbook/file-not-found',
-        item.at,
-        names.length === 1 ? `There is no variables file "${first}"` : 'None of these variables files is there',
-        meant(similarFile(loading.options, from, 'vars', first)),
-      );
-    }
-    return [{ candidates, at: item.at }];
+    return candidates.length === 0 ? [] : [{ candidates, at: item.at }];
   });
 }
 

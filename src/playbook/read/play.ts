@@ -40,7 +40,7 @@ export function readPlay(loading: Loading, node: YamlMapping, path: string, id: 
   const parts = newParts();
   const baseDir = folderOf(path);
   const playOwn: Variables = new Map([...(vars?.[0] ?? []), ...setting.vars]);
-  const varsFiles = readVarsFiles(loading, fields.get('vars_files'), { file: path, role: undefined, baseDir });
+  const varsFiles = readVarsFiles(loading, fields.get('vars_files'));
   const playVars = [playOwn, ...variablesOfFiles(loading, varsFiles, { file: path, role: undefined, baseDir })];
   const { trail } = setting;
   const where: Where = {

@@ -27,6 +27,35 @@
               - { A: two }
             register: d
           - debug: msg="{{ d.stdout }}"
+- name: environment leaves out what reads ansible_env before the facts are there
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        environment:
+          A: kept
+          B: "{{ ansible_env.PATH }}:/opt"
+        tasks:
+          - shell: echo "$A ${B-unset}"
+            register: a
+          - debug: msg="{{ a.stdout }}"
+      - hosts: h1
+        gather_subset: [min]
+        environment:
+          B: "{{ ansible_env.PATH }}:/opt"
+        tasks:
+          - shell: echo "${B##*:}"
+            register: b
+          - debug: msg="{{ b.stdout }}"
+- name: vars_files without a file are skipped
+  files:
+    there.yml: "a: 1"
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        vars_files: [there.yml, optional.yml, [one.yml, other.yml], "{{ inventory_hostname }}-own.yml"]
+        tasks:
+          - debug: msg="{{ a }} {{ b | default('unset') }}"
 - name: module_defaults of plays, blocks and groups
   files:
     site.yml: |

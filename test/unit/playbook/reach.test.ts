@@ -130,6 +130,51 @@ describe('A play that reads the settings of the cluster', () => {
   });
 });
 
+describe('A parameter that fetch does not have', () => {
+  it('is ignored with a warning, unless it is misspelt or a keyword', () => {
+    const withKey = (key: string) => ofTasks(`- fetch: {src: /a, dest: a, ${key}: true}`);
+    expect(withKey('mode')).toEqual(['warning args/unknown-parameter']);
+    for (const key of ['flatt', 'become']) expect(withKey(key), key).toEqual(['error args/unknown-parameter']);
+  });
+});
+
+describe('A missing file of vars_files', () => {
+  const play = (file: string, task: string): string => `- hosts: web\n  vars_files: [${file}]\n  tasks:\n    - ${task}`;
+  const missing = 'warning playbook/file-not-found';
+
+  it('is a warning, and what it would have defined is undefined', () => {
+    expect(found(play('local.yml', 'ping: {}'))).toEqual([missing]);
+    expect(found(play('local.yml', 'debug: {msg: "{{ port }}"}'))).toEqual([
+      missing,
+      'error playbook/undefined-variable',
+    ]);
+  });
+
+  it('may be written by an earlier play', () => {
+    const writing = '- hosts: localhost\n  tasks: [{command: ./generate}]\n';
+    expect(found(writing + play('local.yml', 'debug: {msg: "{{ port }}"}'))).toEqual([missing]);
+  });
+
+  it('is an error if it is misspelt, or if the play works on the cluster', () => {
+    const error = ['error playbook/file-not-found'];
+    expect(found(play('comon.yml', 'ping: {}'), { files: { 'common.yml': '{}' } })).toEqual(error);
+    const { diagnostics } = load(play('local.yml', 'debug: {msg: "{{ hlb_node.name }}"}'));
+    expect(diagnostics.map(({ severity, code }) => `${severity} ${code}`)).toEqual(error);
+  });
+});
+
+describe.each([
+  ['debug: {msg: "{{ port }}"}', 'playbook/undefined-variable'],
+  ['copy: {src: absent.txt, dest: /a}', 'playbook/file-not-found'],
+])('The failing task %j', (task, code) => {
+  it('is a warning if the playbook catches its failure', () => {
+    expect(ofTasks(`- ${task}\n  ignore_errors: true`)).toEqual([`warning ${code}`]);
+    expect(ofTasks(`- block: [{${task}}]\n  rescue: [{ping: {}}]`)).toEqual([`warning ${code}`]);
+    expect(ofTasks(`- ${task}\n  ignore_errors: false`)).toEqual([`error ${code}`]);
+    expect(ofTasks(`- block: [{${task}}]\n  always: [{ping: {}}]`)).toEqual([`error ${code}`]);
+  });
+});
+
 describe('A variable', () => {
   it('with a filter that hlb lacks is an error only if a host reads it', () => {
     const play = (task: string): string =>

@@ -1,3 +1,4 @@
+import { oneSlipAway } from '../../../core/near.ts';
 import type { Location } from '../../../core/source.ts';
 import { closest } from '../../../core/suggest.ts';
 import { aliasesOf, metaOf, type Parameterized, parameterName } from '../../../module/arguments.ts';
@@ -37,6 +38,11 @@ export function readArguments(
   for (const { key, name, value } of [...raw.entries, ...fromVariables(module, raw, action.at, defaulted)]) {
     const own = parameterName(module, name);
     const isUnknown = shape[own] === undefined && !isOpen(module);
+    if (isUnknown && isIgnored(module, name)) {
+      const message = `"${action.name}" has no parameter "${name}"`;
+      loading.report.warning('args/unknown-parameter', key.at, message, 'As in Ansible, it has no effect. Remove it');
+      continue;
+    }
     const meant = isUnknown ? unknownParameter(loading, module, name, key.at, action.name) : undefined;
     if (isUnknown) sound = false;
     if (isUnknown && (meant === undefined || written.has(meant))) {
@@ -74,6 +80,12 @@ export function readArguments(
   if (missingParameters(loading, module, action, new Set([...given.keys(), ...defaulted, ...meant]))) sound = false;
   if (sound && defaulted.size === 0 && parametersOf(module).haveRules) moduleProblems(loading, module, fields, action);
   return { kind: 'mapping', entries, at: raw.at };
+}
+
+/** A misspelt parameter and an indented keyword are meant to have an effect, so they stay errors. */
+function isIgnored({ ignoresUnknown, params }: Parameterized, name: string): boolean {
+  const isKeyword = findKeyword(name) !== undefined || name.startsWith('with_');
+  return ignoresUnknown === true && !isKeyword && oneSlipAway(name, Object.keys(params.shape), 2) === undefined;
 }
 
 /** Returns the parameters that a task leaves out and takes from a variable instead, as if it had written them. */
