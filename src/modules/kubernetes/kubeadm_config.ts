@@ -316,7 +316,7 @@ export default defineModule({
     return {
       joined: seen.maybe(observed.joined)?.exists ?? true,
       findings: findingsFor(p, found),
-      ...offeredIn(found),
+      ...offeredIn(node),
       due: due.map(({ target }) => target),
       outdated: due.length > 0 || (node?.comparisons ?? []).some((one) => recordOfUnchanged(one, seen).length > 0),
       evicts: invalidCheckpoints(ofKubelet).length > 0,

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { fingerprintOf } from '../../../../src/cluster/kubeadm-config/adopted.ts';
+import { recordIn } from '../../../../src/cluster/kubeadm-config/fields.ts';
 import { versions } from './inventories.ts';
 import { dryRun, fileFact, kubeadmIs, noFile, onNode, recorded, type Situation } from './recorded.ts';
 
@@ -194,6 +196,16 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
     const situation = { wanted: 'tuned', host: [kubeadmIs('v1.35.0')] } as const;
     expect((await on(situation)).result['due']).toEqual([]);
     expect((await on(situation, { state: 'applied', part: 'etcd' })).refusal).toContain('Finish the upgrade first');
+  });
+
+  it('offers nothing once an upgrade has installed its kubeadm, so that the next run writes no patches', async () => {
+    const record = '/etc/kubernetes/hlb/applied/kube-scheduler.json';
+    const { changes } = await on({ host: [noFile(record)] }, { state: 'recorded' });
+    const live = recordIn(z.string().parse(changes.find(({ path }) => path === record)?.['content'])) ?? new Map();
+    const offered = ['kube-scheduler --v'];
+    const vars = { adopted: { [fingerprintOf('kube-scheduler', live)]: { offered } } };
+    expect((await on({ vars, host: [noFile(record)] })).result['offered']).toEqual(offered);
+    expect((await on({ vars, host: [noFile(record), kubeadmIs('v1.35.0')] })).result['offered']).toBeUndefined();
   });
 
   it.each([
