@@ -107,7 +107,8 @@ export function balancerStatus(place: BalancerPlace, facts: Facts): BalancerStat
 export function hidesBackends(place: BalancerPlace, facts: Facts): boolean {
   if (!isSilent(place, facts)) return false;
   const { backends, fileHash } = balancerStatus(place, facts);
-  return backends === undefined && fileHash === undefined;
+  // A takeover writes hlb's configuration before it replaces the pod, which may mount the same directory.
+  return backends === undefined && (fileHash === undefined || mountedIn(place, facts) !== undefined);
 }
 
 /** Reports whether a port is that of the balancer, or one that it keeps open during a migration. */

@@ -7,16 +7,17 @@ export const manifestQuery = (pod: string) =>
   file(`/etc/kubernetes/manifests/${pod}.yaml`, { contentLimit: 64 * 1024 });
 
 /**
- * Returns the single file that a pod mounts as its configuration, as older balancer pods did
- * (`/etc/kubernetes/haproxy-apiserver-lb.cfg`). The container keeps the inode of that file: it never sees a replacement
- * by rename, and a reload serves the old content without an error. The file in another directory than hlb's counts too.
+ * Returns the configuration file of a pod that hlb cannot reload; undefined for hlb's own. Older balancer pods mount a single
+ * file (`/etc/kubernetes/haproxy-apiserver-lb.cfg`), whose inode the container keeps: it never sees a replacement by rename,
+ * and a reload serves the old content without an error. Other pods mount a directory, but not the one for hlb's sockets.
  */
 export function mountedFile(manifest: FileFact | undefined): string | undefined {
   if (manifest?.exists !== true || manifest.content === undefined) return undefined;
   const found = new TextDecoder().decode(manifest.content).matchAll(/\bpath:\s*["']?(\/[^\s"',}]*[^\s"',}/])/g);
   const paths = Array.from(found, ([, path = '']) => path);
   const single = paths.find((path) => path.endsWith('.cfg'));
-  if (single !== undefined || paths.includes(podLayout.directory)) return single;
-  const directory = paths.find((path) => /^\/(etc|opt|srv|usr)\/.*haproxy/.test(path));
+  if (single !== undefined || paths.includes(podLayout.socketDirectory)) return single;
+  const directories = paths.filter((path) => /^\/(etc|opt|srv|usr|var)\//.test(path));
+  const directory = directories.find((path) => path.includes('haproxy')) ?? directories[0];
   return directory === undefined ? undefined : `${directory}/${configName}`;
 }

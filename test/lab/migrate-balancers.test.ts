@@ -39,7 +39,7 @@ describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
     await runSingleFilePods(lab);
     const refused = await play('update-backends.yml');
     expect(refused.code, refused.stdout).toBe(2);
-    expect(refused.stdout).toContain('mounts the single file "/etc/kubernetes/haproxy-apiserver-lb.cfg"');
+    expect(refused.stdout).toContain('it reads "/etc/kubernetes/haproxy-apiserver-lb.cfg"');
 
     await losesNone(lab, hosts, () => works());
     expect(await on('curl -s http://127.0.0.1:16444/hlb-config | wc -c')).toEqual(['64', '64']);

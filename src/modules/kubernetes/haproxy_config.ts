@@ -82,11 +82,11 @@ function loading(p: Params, seen: Seen): Plan {
 
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
-/** Plans for a pod that mounts its configuration as a single file, which it never reads again. */
+/** Plans for a pod that hlb cannot reload, such as one that mounts its configuration as a single file. */
 function planForSingleFile(p: Params, seen: Seen, single: string, running: Running): Plan {
   if (!p.migrate) {
-    return refuse(`Pod "${p.pod}" mounts the single file "${single}", so it never sees a change of its configuration`, {
-      help: 'Run playbooks/migrate-balancers.yml: node by node, it replaces the pod by one that mounts the directory, while a stand-in keeps the port open',
+    return refuse(`Pod "${p.pod}" is not hlb's: it reads "${single}", and cannot load hlb's configuration`, {
+      help: 'Run playbooks/migrate-balancers.yml: node by node, hlb replaces the pod by its own, while a stand-in keeps the port open',
     });
   }
   if (isCurrent(p, seen)) return plan([], { why: 'the configuration waits for the manifest that mounts it' });

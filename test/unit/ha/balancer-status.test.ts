@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { backendQueries, balancerStatus, balancerQueries } from '../../../src/ha/balancer-status.ts';
+import { backendQueries, balancerStatus, balancerQueries, hidesBackends } from '../../../src/ha/balancer-status.ts';
 import { type BalancerPlace, defaultPlace } from '../../../src/ha/balancer-place.ts';
 import { type BalancerConfig, configHash, renderConfig } from '../../../src/ha/config.ts';
+import { mountedFile } from '../../../src/ha/pod-manifest.ts';
 import { containers, http, unit } from '../../../src/host/ask.ts';
 import type { Facts } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
@@ -78,7 +79,7 @@ interface Host {
 }
 
 /** What such a host answers, to whatever it is asked. */
-function answers(host: Host) {
+function factsOf(host: Host): Facts {
   const { place = defaultPlace, file, files = {}, served = silent, servers = silent, sockets = {} } = host;
   const runs = 'runs' in host ? host.runs : container();
   const answer = (asked: Observation): AnyFact | undefined => {
@@ -103,8 +104,9 @@ function answers(host: Host) {
       }),
     );
   }
-  return balancerStatus(place, facts);
+  return facts;
 }
+const answers = (host: Host) => balancerStatus(host.place ?? defaultPlace, factsOf(host));
 const names = (status: ReturnType<typeof answers>) => status.backends?.map((one) => `${one.name} ${one.up ?? '?'}`);
 const socket = [fixture('show-info.txt'), fixture('show-stat.csv'), fixture('show-servers-state.txt')];
 
@@ -252,6 +254,27 @@ describe('a balancer whose configuration hlb did not write', () => {
       expect(status.fileHash).toBeUndefined();
     }
     expect(answers({ file: beside, files: files(started + 1000) }).backends).toBeUndefined();
+  });
+
+  const manifest = '/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml';
+  const mounting = (...paths: readonly string[]): FileFact =>
+    fileOf(`httpGet: {path: /healthz}\nvolumes:\n${paths.map((path) => `- hostPath: {path: ${path}}\n`).join('')}`);
+
+  it.each([
+    [['/etc/ssl/certs', '/etc/haproxy'], '/etc/haproxy/haproxy.cfg'],
+    [['/etc/kubernetes/lb/'], '/etc/kubernetes/lb/haproxy.cfg'],
+    [['/etc/kubernetes/haproxy'], '/etc/kubernetes/haproxy/haproxy.cfg'],
+    [['/etc/kubernetes/haproxy', '/run/haproxy-apiserver-lb'], undefined],
+  ])("is another's unless its pod mounts the directory of hlb's sockets: %j", (paths, file) => {
+    expect(mountedFile(mounting(...paths))).toBe(file);
+  });
+
+  it('is asked through its port after an interrupted takeover has replaced its file', () => {
+    const files = { [manifest]: mounting('/etc/kubernetes/haproxy') };
+    expect(hidesBackends(defaultPlace, factsOf({ file: fileOf(renderConfig(config), started + 1000), files }))).toBe(
+      true,
+    );
+    expect(hidesBackends(defaultPlace, factsOf({ file: fileOf(renderConfig(config), started + 1000) }))).toBe(false);
   });
 
   it('is not guessed at where it cannot be read', () => {

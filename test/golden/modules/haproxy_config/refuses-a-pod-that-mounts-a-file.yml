@@ -15,4 +15,4 @@ host:
               type: File
   - { ask: { kind: file }, fact: { exists: false } }
   - { ask: { kind: containers }, fact: { containers: [] } }
-refuse: 'Pod "haproxy-apiserver-lb" mounts the single file "/etc/kubernetes/haproxy-apiserver-lb.cfg", so it never sees a change of its configuration'
+refuse: 'Pod "haproxy-apiserver-lb" is not hlb''s: it reads "/etc/kubernetes/haproxy-apiserver-lb.cfg", and cannot load hlb''s configuration'
