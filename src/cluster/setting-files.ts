@@ -10,6 +10,7 @@ import type { SettingProblem } from './setting-problem.ts';
 /** The files of the controller, by absolute paths. A folder has no text. */
 interface Files {
   readonly readFile: (path: string) => string | undefined;
+  readonly readUnshown?: Files['readFile'];
   readonly exists: (path: string) => boolean;
   readonly list: (path: string) => readonly string[];
 }
@@ -78,7 +79,8 @@ function controlPlaneFileProblem(cluster: ClusterModel, name: string, files: Fil
       'Put it into a folder of its own, such as "audit/"',
     );
   const path = join(cluster.inventory_dir, name);
-  const text = files.readFile(path);
+  // Otherwise the words of a sealed kubeconfig, such as "Config", would be hidden in all output.
+  const text = (files.readUnshown ?? files.readFile)(path);
   if (text === undefined)
     return badFile(
       `"control_plane_files" lists "${name}", but there is no file "${path}"`,

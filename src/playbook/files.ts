@@ -6,6 +6,8 @@ import { dirname, join, normalize } from 'node:path';
 export interface Files {
   /** Returns the text of a file, or `undefined` if it does not exist. */
   readonly readFile: (path: string) => string | undefined;
+  /** Reads a file whose values no output shows, so that those of a vault need not be hidden. `readFile` serves without it. */
+  readonly readUnshown?: Files['readFile'];
   /** Returns true for an existing file or folder. */
   readonly exists: (path: string) => boolean;
   /** Returns the names in a folder, or an empty list if it does not exist. */

@@ -108,3 +108,29 @@ describe('a secret is in no event', () => {
     expect(`${stdout}${await read('out.xml')}`).not.toContain('SECRET');
   });
 });
+
+describe('a vault that hlb ships to control planes', () => {
+  it('hides its secrets, and not the words of Kubernetes around them', async () => {
+    const words = 'kubeadm-config, secrets, kube-scheduler';
+    const { hlb, play } = await vaulted({
+      hosts: '[control_plane]\ncp1 ansible_connection=local node_address=192.0.2.11\n',
+      'group_vars/all.yml': 'control_plane_files: [own/hook.conf, own/enc.yaml]\nkubeadm_patches: patches\n',
+      'own/hook.conf': lines('kind: Config', 'clusters:', '- cluster:', `    token: ${secret}`),
+      'own/enc.yaml': lines('resources:', '- resources:', '  - secrets'),
+      'patches/kube-scheduler.yaml': 'spec: {containers: [{name: kube-scheduler, env: [{name: A, value: hunter}]}]}\n',
+      'site.yml': lines(
+        '- hosts: cp1',
+        '  gather_facts: false',
+        '  tasks:',
+        `    - debug: {msg: "{{ lookup('file', hlb_cluster.control_plane_files[0]) }}"}`,
+        `    - debug: {msg: "${words}, hunter"}`,
+      ),
+    });
+    const sealed = ['own/hook.conf', 'own/enc.yaml', 'patches/kube-scheduler.yaml'];
+    await hlb(['vault', 'encrypt', ...sealed, '--vault-password-file', 'pass']);
+    const { code, stdout, stderr } = await play('--json');
+    expect(code, stderr).toBe(0);
+    expect(stdout).toContain(`${words}, ********`);
+    expect(stdout).not.toMatch(leak);
+  });
+});
