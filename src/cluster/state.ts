@@ -82,6 +82,10 @@ export const NodeState = z.object({
     .boolean()
     .exactOptional()
     .meta({ description: 'True if the pod of the balancer reads a configuration that hlb does not manage' }),
+  stand_in: z
+    .boolean()
+    .exactOptional()
+    .meta({ description: 'True if an interrupted run has left a stand-in of the balancer' }),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
   kubelet_healthy: flag('Whether the kubelet of a joined host answers 200 to /healthz'),
   reboot_required: flag('Whether a package asks for a reboot'),

@@ -4,7 +4,7 @@ import { changedLabels } from './changed-labels.ts';
 import { deletedNode } from './deleted-node.ts';
 import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
 import { type Finding, findingsOf } from './finding.ts';
-import { foreignBalancer, hasForeignBalancer } from './foreign-balancer.ts';
+import { foreignBalancer, hasForeignBalancer, leftStandIn } from './foreign-balancer.ts';
 import { kubeletDown } from './kubelet-down.ts';
 import { leftEtcd } from './left-etcd.ts';
 import { missingAnswer } from './missing-answer.ts';
@@ -41,6 +41,7 @@ const dueRules: readonly Rule[] = [
   changedLabels,
   otherNodeAddress,
   foreignBalancer,
+  leftStandIn,
   movedBalancer,
   movedEndpoint,
   outOfService,

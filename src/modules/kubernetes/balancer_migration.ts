@@ -32,7 +32,8 @@ const manifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`, { hashes
 const placementOf = (p: Params): NodePlacement | undefined => nodePlacements.find((one) => one === p.placement);
 
 const standInUnit = unit(standIn.name);
-const leftovers = (p: Params) => leftoversFor[placementOf(p) ?? 'static_pod'].map((path) => file(path));
+const leftovers = (p: Params) =>
+  [standIn.socket, ...leftoversFor[placementOf(p) ?? 'static_pod']].map((path) => file(path));
 
 /** Returns whether an interrupted run has left a stand-in, or files of the old balancer. */
 const isUnfinished = (p: Params, seen: Seen): boolean =>

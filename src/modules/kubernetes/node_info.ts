@@ -7,6 +7,7 @@ import { defaultPlace } from '../../ha/balancer-place.ts';
 import { caText, certificateFingerprints, clusterCaQuery } from '../../ha/certificate.ts';
 import { configName, layoutOf } from '../../ha/layout.ts';
 import { manifestQuery, mountedFile } from '../../ha/pod-manifest.ts';
+import { standIn } from '../../ha/stand-in.ts';
 import { command, file, http, silence } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
@@ -116,6 +117,7 @@ export default defineModule({
     running,
     podManifest,
     serviceConfig,
+    file(standIn.socket),
     kubeVipManifest,
     file(moveFile),
     rebootQuery,
@@ -151,6 +153,7 @@ export default defineModule({
       api_port: Number(said(/^--secure-port=(\d+)/m)),
       balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
       ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),
+      ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
       cgroup_driver: said(/^cgroupDriver: (\S+)/m),
       kube_vip: seen(kubeVipManifest).exists,
       kubelet_healthy: isJoined && seen(kubeletHealth).status === 200,

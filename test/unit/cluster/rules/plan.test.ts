@@ -181,6 +181,12 @@ describe('what is due', () => {
     expect((await judged({ states: { w1 } })).working['w1']).toMatchObject({ compare_balancer: false });
   });
 
+  it('offers to end the replacement of a balancer whose stand-in an interrupted run has left', async () => {
+    expect(await found({ states: { w1: { stand_in: true } } })).toEqual([
+      'due w1 migrate-balancers.yml: the replacement of its balancer has not ended, and a stand-in may serve the node',
+    ]);
+  });
+
   it('moves the endpoint to kube-vip, and does not miss kube-vip until then', async () => {
     const vars = { lb_placement: 'kube_vip', vip_address: '192.0.2.100' };
     expect(await found({ vars })).toEqual(hosts.map((name) => starting(`due ${name} move-endpoint.yml`)));
