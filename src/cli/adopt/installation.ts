@@ -66,7 +66,7 @@ const registries = matching(
   '/etc/containerd/config.toml /etc/containerd/conf.d/*.toml',
 );
 const hostFiles = glob('/etc/containerd/certs.d/*/hosts.toml');
-const manifests = glob(`${manifestsDirectory}/*.y*ml`);
+const manifests = glob(`${manifestsDirectory}/*`);
 const cniFiles = glob('/etc/cni/net.d/*');
 const versions = {
   kubeadm: command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' }),

@@ -6,6 +6,7 @@ import {
   flagOf,
   isControlPlane,
   reachedOf,
+  rivalManifests,
 } from '../../cluster/adoption/found.ts';
 import { unequalControlPlanes } from '../../cluster/adoption/unequal.ts';
 import { releaseOf, sameVersion, versionIn } from '../../cluster/versions.ts';
@@ -222,7 +223,12 @@ function unequal(found: FoundCluster): readonly Section[] {
   return [{ title: 'Differences between the control planes', items }];
 }
 
-function nextUpgrade({ next, obstacles }: Health, imported: Imported | undefined): Section {
+function nextUpgrade({ nodes }: FoundCluster, { next, obstacles }: Health, imported: Imported | undefined): Section {
+  const copies = reachedOf(nodes).flatMap(({ name, host }) => {
+    const files = rivalManifests(host);
+    const text = `${listed(files)} in /etc/kubernetes/manifests define the same pod, so kubelet may run the copy instead of an upgraded manifest. Move the copy to another directory`;
+    return files.length === 0 ? [] : [[name, item('bad', text)] as const];
+  });
   const ofKubeadm = (): readonly Item[] => {
     if (imported === undefined) return [item('notice', 'hlb has not compared the nodes with what kubeadm would write')];
     const { erased, storedOnly } = imported;
@@ -249,11 +255,12 @@ function nextUpgrade({ next, obstacles }: Health, imported: Imported | undefined
     title: `The next upgrade, to ${next.replace(/\.\d+$/, '')}`,
     items: [
       ...ofKubeadm(),
+      ...byHost(copies),
       ...obstacles.map((text) => {
         const [first = '', ...rest] = text.split('\n').map((line) => line.trim());
         return item('notice', first, rest);
       }),
-      ...(obstacles.length === 0 ? [item('good', 'No pod, flag, API or machine would stop it')] : []),
+      ...(obstacles.length + copies.length === 0 ? [item('good', 'No pod, flag, API or machine would stop it')] : []),
     ],
   };
 }
@@ -271,7 +278,7 @@ export function clusterReport(
     dates(found, health, now),
     etcdSection(found, health),
     ...unequal(found),
-    nextUpgrade(health, imported),
+    nextUpgrade(found, health, imported),
   ];
 }
 

@@ -4,7 +4,15 @@ import { clusterReport } from '../../../../src/cli/adopt/report.ts';
 import { reportPage } from '../../../../src/cli/adopt/report-text.ts';
 import type { FoundCluster } from '../../../../src/cluster/adoption/found.ts';
 import { answered } from '../../../../src/cluster/state.ts';
-import { addressOfName, clusterOf, kubeVip, nodeOf, type Shape, threeAndOne } from '../../cluster/adoption/found.ts';
+import {
+  addressOfName,
+  clusterOf,
+  fileOf,
+  kubeVip,
+  nodeOf,
+  type Shape,
+  threeAndOne,
+} from '../../cluster/adoption/found.ts';
 
 const now = Date.parse('2026-01-01') / 1000;
 
@@ -126,5 +134,18 @@ describe('The report', () => {
       { title: 'a', items: [{ tone: 'bad', text: '<img>', details: ['<b>'] }] },
     ]);
     expect(page).not.toMatch(/<img>|<b>/);
+  });
+});
+
+describe('The report on the next upgrade', () => {
+  it('names a copy of a manifest that kubelet reads too', () => {
+    const manifests = { 'kube-apiserver.yaml.bak': fileOf('cp1', 'kube-apiserver.yaml'), 'notes.txt': 'a' };
+    const lines = linesOf('The next', clusterOf([nodeOf('cp1', { manifests }), nodeOf('cp2')]));
+    expect(lines.filter((line) => line.startsWith('bad'))).toEqual([
+      expect.stringContaining(
+        'cp1: kube-apiserver.yaml, kube-apiserver.yaml.bak in /etc/kubernetes/manifests define the same pod',
+      ),
+    ]);
+    expect(lines.join()).not.toContain('would stop it');
   });
 });
