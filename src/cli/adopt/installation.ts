@@ -53,7 +53,7 @@ const serverIn = (kubeconfig: string) => matching('server: *"?https://[^ "]+', k
 
 const balancerConfigs = [
   ...[podLayout, serviceLayout].map(({ directory }) => `${directory}/${configName}`),
-  '/etc/kubernetes/*.cfg /etc/haproxy/*.cfg /etc/nginx/nginx.conf /etc/nginx/*.d/*.conf',
+  '/etc/kubernetes/*.cfg /etc/kubernetes/*/*.cfg /etc/haproxy/*.cfg /etc/nginx/nginx.conf /etc/nginx/*.d/*.conf',
 ];
 const backends = matching('^[[:space:]]*server[[:space:]][^#]*:[0-9]+', balancerConfigs.join(' '));
 const shared = command([
