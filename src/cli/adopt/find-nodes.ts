@@ -10,7 +10,7 @@ import { problem } from '../problem.ts';
 import { ask, type NoAnswer } from './ask.ts';
 import type { Hosts } from './import.ts';
 import { apiObjects } from './installation.ts';
-import { type Hints, loginsFor } from './logins.ts';
+import { type Hints, loginsFor, withoutLoop } from './logins.ts';
 import { addressIn, type Around, type Reach, type Reached, withLogins } from './reach.ts';
 import type { Unreached } from './report.ts';
 
@@ -44,13 +44,14 @@ async function reachNode(
 
 /** Asks one control plane for the Nodes, logs in to all of them, and runs `work` while they are connected. */
 export function withNodes(hints: Hints, around: Around, work: (nodes: Nodes) => Promise<number>): Promise<number> {
-  const address = addressIn(hints.contact);
-  return withLogins([hints.contact], around, async (reachFirst, { refuse, passwords }) => {
+  const contact = withoutLoop(hints.contact);
+  const address = addressIn(contact);
+  return withLogins([contact], around, async (reachFirst, { refuse, passwords }) => {
     const stop = (code: number, message: string, help?: string): number => {
       refuse([problem('cli/no-cluster', message, help)]);
       return code;
     };
-    const first = await reachFirst(hints.contact, []);
+    const first = await reachFirst(contact, []);
     if (!first.ok) {
       const { message, help, reason } = first.error;
       const noSsh = 'A node of Talos has no SSH, and hlb does not manage Talos';
@@ -79,7 +80,7 @@ export function withNodes(hints: Hints, around: Around, work: (nodes: Nodes) => 
     const nodes = [own, ...inOrder(byName.keys()).filter((name) => name !== own)].flatMap(
       (name) => byName.get(name) ?? [],
     );
-    const loginsOf = (node: ApiNode) => (node.metadata.name === own ? [hints.contact] : loginsFor(node, hints));
+    const loginsOf = (node: ApiNode) => (node.metadata.name === own ? [contact] : loginsFor(node, hints));
     const candidates = nodes.map((node) => ({ name: node.metadata.name, api: node, logins: loginsOf(node) }));
     const all = candidates.flatMap(({ logins }) => logins);
     return withLogins(all, { ...around, passwords }, async (reach, { signal }) => {

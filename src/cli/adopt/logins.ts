@@ -5,6 +5,7 @@ import type { JsonObject } from '../../core/value.ts';
 import { connectionVariables } from '../../engine/connection/connection-variables.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { hostJson } from '../../inventory/print.ts';
+import { parseJump } from '../../transport/jump.ts';
 import type { AdoptOptions } from './options.ts';
 
 // A login is the SSH variables of a host, as the inventory will have them.
@@ -40,6 +41,14 @@ export function loginOfOptions({
   };
 }
 
+/** The jump host may be a node itself, and ssh refuses to reach a host through that same host. */
+export function withoutLoop(login: JsonObject): JsonObject {
+  const { ansible_ssh_extra_args: words, ...direct } = login;
+  const jump = parseJump(typeof words === 'string' ? (/^-o ProxyJump=([^\s,]+)$/.exec(words)?.[1] ?? '') : '');
+  const isJump = jump !== undefined && jump.host === login['ansible_host'];
+  return isJump && (jump.port ?? 22) === (login['ansible_port'] ?? 22) ? direct : login;
+}
+
 const variables = Object.values(connectionVariables);
 /** Passwords are never copied into the project. */
 export const loginNames: readonly string[] = variables.flatMap((one) => ('secret' in one ? [] : one.names));
@@ -72,8 +81,8 @@ export function loginsFor(node: ApiNode, { contact, given, known }: Hints): read
   const addresses = [...addressesOf(node, 'InternalIP').slice(0, 1), ...addressesOf(node, 'ExternalIP').slice(0, 1)];
   const names = [name, name.replace(/\..*/, '')].filter((one) => !/^\d+$/.test(one));
   const stated = given.get(name) ?? [...names, ...addresses].map((one) => known.get(one)).find(Boolean);
-  if (stated !== undefined) return [{ ...contact, ...stated }];
+  if (stated !== undefined) return [withoutLoop({ ...contact, ...stated })];
   const host = contact['ansible_host'];
   const ordered = typeof host === 'string' && isIP(host) === 0 ? [...names, ...addresses] : [...addresses, ...names];
-  return [...new Set(ordered)].map((one) => ({ ...contact, ansible_host: one }));
+  return [...new Set(ordered)].map((one) => withoutLoop({ ...contact, ansible_host: one }));
 }

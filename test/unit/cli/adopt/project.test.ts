@@ -36,6 +36,16 @@ describe('A login', () => {
     expect(tried('192.0.2.11')).toEqual(['192.0.2.21', 'w1']);
     expect(tried('cp1', new Map([['192.0.2.21', { ansible_host: '203.0.113.5' }]]))).toEqual(['203.0.113.5']);
   });
+
+  it.each([
+    ['ops@192.0.2.21', false],
+    ['192.0.2.21:2222', true],
+    ['bastion', true],
+  ])('of a node has the jump host %s unless the node is that host', (jump, isKept) => {
+    const contact = { ansible_host: '192.0.2.11', ansible_ssh_extra_args: `-o ProxyJump=${jump}` };
+    const [first = {}] = loginsFor(nodeOf('w1').api, { contact, given: new Map(), known: new Map() });
+    expect('ansible_ssh_extra_args' in first).toBe(isKept);
+  });
 });
 
 describe('A text of the cluster is never read as a template', () => {
