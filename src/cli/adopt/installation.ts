@@ -53,7 +53,7 @@ const serverIn = (kubeconfig: string) => matching('server: *"?https://[^ "]+', k
 
 const balancerConfigs = [
   ...[podLayout, serviceLayout].map(({ directory }) => `${directory}/${configName}`),
-  '/etc/kubernetes/*.cfg /etc/haproxy/*.cfg /etc/nginx/nginx.conf /etc/nginx/*.d/*.conf',
+  '/etc/kubernetes/*.cfg /etc/kubernetes/*/*.cfg /etc/haproxy/*.cfg /etc/nginx/nginx.conf /etc/nginx/*.d/*.conf',
 ];
 const backends = matching('^[[:space:]]*server[[:space:]][^#]*:[0-9]+', balancerConfigs.join(' '));
 const shared = command([
@@ -66,7 +66,7 @@ const registries = matching(
   '/etc/containerd/config.toml /etc/containerd/conf.d/*.toml',
 );
 const hostFiles = glob('/etc/containerd/certs.d/*/hosts.toml');
-const manifests = glob(`${manifestsDirectory}/*.y*ml`);
+const manifests = glob(`${manifestsDirectory}/*`);
 const cniFiles = glob('/etc/cni/net.d/*');
 const versions = {
   kubeadm: command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' }),

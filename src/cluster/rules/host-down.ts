@@ -33,6 +33,8 @@ export const kubeletDown: Rule = ({ node, state }) =>
 export const deadBalancer: Rule = (view) => {
   const { node, state, isEndpointUsed } = view;
   if (!node.runs_balancer || state.health?.balancer_stopped !== true) return undefined;
+  // migrate-balancers.yml finishes the replacement that has left a stand-in.
+  if (state.stand_in === true) return undefined;
   // A balancer that has to move is not where the inventory says.
   if (!isEndpointUsed || endpointMoves(view) || balancerMoves(view) || hasForeignBalancer(view)) return undefined;
   return repairing('balancer', 'its balancer does not run');

@@ -5,7 +5,7 @@ import { changedLabels } from './changed-labels.ts';
 import { deletedNode } from './deleted-node.ts';
 import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
 import { type Finding, findingsOf, type Repair } from './finding.ts';
-import { foreignBalancer, hasForeignBalancer } from './foreign-balancer.ts';
+import { foreignBalancer, hasForeignBalancer, leftStandIn } from './foreign-balancer.ts';
 import { corruptionAlarm, damagedEtcd, etcdRefusesWrites, etcdUpkeep } from './etcd-health.ts';
 import { containerdDown, deadBalancer, expiredKubelet, fullDisk, kubeletDown, silentEndpoint } from './host-down.ts';
 import { lostQuorum } from './lost-quorum.ts';
@@ -57,6 +57,7 @@ const dueRules: readonly Rule[] = [
   changedLabels,
   otherNodeAddress,
   foreignBalancer,
+  leftStandIn,
   movedBalancer,
   movedEndpoint,
   outOfService,
