@@ -137,8 +137,11 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
   const ofEtcd = findingsOf([etcdRefusesWrites], views);
   if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
   const served = passing([[apiServerDown]], ofHosts);
-  // The control plane that has asked the API may be one of the broken ones.
-  if (isBroken(served.findings) && views.some(({ api }) => !api.nodes.answered)) return { ...served, passed: [] };
+  // A question to the cluster may have gone to a broken host, or through it.
+  const lacksAnswer = views.some(({ api }) =>
+    [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
+  );
+  if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
   const { findings, passed } = passing(apiSteps, served);
   const all = [...findings, ...ofEtcd, ...findingsOf(dueRules, passed)];
   if (isBroken(all)) return { findings: all, passed };

@@ -155,6 +155,6 @@ mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 
     breaks: on(`ip link set host0 down\n${reinstall}`),
     causes: [/^cp1: it cannot be reached/],
     // A new machine with the same address.
-    byHand: on('ip link set host0 up'),
+    byHand: on('ip link set host0 up; . /etc/hlb-lab/network; ip route replace default via "$GATEWAY"'),
   },
 ];

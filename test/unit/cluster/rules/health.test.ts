@@ -58,6 +58,11 @@ describe('a host with a fault and all that follows from it', () => {
     expect((await judged(one)).repairs).toEqual({ cp1: ['balancer'] });
   });
 
+  it('is not blamed on the other hosts if a balancer has sent one question to its expired API server', async () => {
+    const one = { states: { cp1: { ...down, certificates: certificates(-1) } }, api: { version: unanswered('x509') } };
+    expect(await found(one)).toEqual([starting('broken cp1 renew-certificates.yml')]);
+  });
+
   it('has no dead balancer because the inventory names another port', async () => {
     const states = everywhere(() => having({ balancer_stopped: true }));
     expect(await found({ vars: { lb_port: 17_443 }, states })).not.toContainEqual(starting('broken'));
