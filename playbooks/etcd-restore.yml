@@ -69,17 +69,25 @@
       apiserver_restart:
         component: kube-apiserver
         state: stopped
+        if_interrupted: stopped
 
     - name: Stop etcd
       apiserver_restart:
         component: etcd
         state: stopped
+        if_interrupted: stopped
+
+    - name: Choose a name for the restored etcd
+      set_fact:
+        restore_token: "hlb-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
+      run_once: true
 
     - name: Restore each member from the snapshot
       etcd_snapshot:
         path: "{{ on_host }}"
         state: restored
         initial_cluster: "{{ ansible_play_hosts_all | map('extract', hostvars, 'verified') | list | items2dict(key_name='member', value_name='peer') }}"
+        token: "{{ restore_token }}"
       register: restored
 
     - name: Start etcd

@@ -21,9 +21,11 @@
         fail_msg: "\"snapshots_kept\" is {{ snapshots_kept }}, expected 1 or more"
       run_once: true
 
-    - name: Find a control plane whose etcd answers
+    - name: Find a control plane whose etcd answers, or else the one with the newest data
       import_role:
         name: living_control_plane
+      vars:
+        living_control_plane_needs_quorum: false
 
     - name: Save a snapshot and copy it to this machine
       run_once: true
@@ -31,6 +33,7 @@
         - name: Save and verify the snapshot
           etcd_snapshot:
             path: "{{ on_host }}"
+            source: "{{ 'member' if living_control_plane_info.etcd.answered | default(false) else 'disk' }}"
           delegate_to: "{{ living_control_plane }}"
           register: saved
 
@@ -82,6 +85,12 @@
       delegate_to: localhost
       vars: { ansible_become: false }
       run_once: true
+
+    - name: Show that the snapshot may lack the last writes
+      debug:
+        msg: "etcd has answered on no control plane, so this is a copy of the disk of {{ living_control_plane }}. See \"hlb plan\""
+      run_once: true
+      when: not living_control_plane_info.etcd.answered | default(false)
 
     - name: Show the saved snapshot
       debug:

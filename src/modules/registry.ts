@@ -53,9 +53,11 @@ import encryption_info from './kubernetes/encryption_info.ts';
 import encryption_key from './kubernetes/encryption_key.ts';
 import encryption_loaded from './kubernetes/encryption_loaded.ts';
 import encryption_rotation from './kubernetes/encryption_rotation.ts';
+import etcd_data from './kubernetes/etcd_data.ts';
 import etcd_member from './kubernetes/etcd_member.ts';
 import etcd_defragment from './kubernetes/etcd_defragment.ts';
 import etcd_snapshot from './kubernetes/etcd_snapshot.ts';
+import etcd_survivor from './kubernetes/etcd_survivor.ts';
 import haproxy_config from './kubernetes/haproxy_config.ts';
 import haproxy_server from './kubernetes/haproxy_server.ts';
 import helm from './kubernetes/helm.ts';
@@ -163,8 +165,10 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     encryption_loaded,
     encryption_rotation,
     etcd_defragment,
+    etcd_data,
     etcd_member,
     etcd_snapshot,
+    etcd_survivor,
     haproxy_config,
     balancer_migration,
     balancer_stand_in,

@@ -34,8 +34,16 @@ export const io: LabIo = { say: log, env: process.env };
 /** No playbook takes this long, even on a slow machine. */
 const hangsAfterMs = 40 * 60_000;
 
+/** A moment of a run: some time after the start of the task with this text in its name. */
+interface Phase {
+  readonly task: string;
+  readonly afterMs?: number;
+}
+
 /** Runs the built hlb in the project, on a controller whose sudo always fails. */
-export function hlb(args: readonly string[]): Promise<Ran> {
+export const hlb = (args: readonly string[]): Promise<Ran> => runHlb(args);
+
+function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
   log(`$ hlb ${args.join(' ')}`);
   const child = spawn(process.execPath, [bin, ...args], {
     cwd: projectFolder,
@@ -49,6 +57,8 @@ export function hlb(args: readonly string[]): Promise<Ran> {
     createInterface({ input: child[stream] }).on('line', (line) => {
       printed[stream] += `${line}\n`;
       log(`  ${line}`);
+      if (kill !== undefined && line.startsWith('TASK [') && line.includes(kill.task))
+        setTimeout(() => child.kill('SIGKILL'), kill.afterMs ?? 400);
     });
   }
   return new Promise((resolve, reject) => {
@@ -96,6 +106,19 @@ const endOf = ({ text }: Recap): string => `${text.split('\n').slice(-300).join(
 export async function succeeds(playbook: string, ...args: readonly string[]): Promise<Recap> {
   const ran = await play(shipped(playbook), inventory, ['--verbose', ...args], { hlb });
   expect(ran.code, endOf(ran)).toBe(0);
+  return ran;
+}
+
+/** Runs a shipped playbook, and kills hlb in this phase. */
+export async function killedAt(phase: Phase, playbook: string, ...args: readonly string[]): Promise<void> {
+  const ran = await play(shipped(playbook), inventory, ['--verbose', ...args], { hlb: (all) => runHlb(all, phase) });
+  expect(ran.code, endOf(ran)).toBeNull();
+}
+
+/** Runs a shipped playbook, and expects that it stops with this text. */
+export async function refuses(text: string, playbook: string, ...args: readonly string[]): Promise<Recap> {
+  const ran = await play(shipped(playbook), inventory, args, { hlb });
+  expect({ code: ran.code, text: ran.text }).toEqual({ code: 2, text: expect.stringContaining(text) });
   return ran;
 }
 

@@ -221,6 +221,10 @@
   elsewhere: test/k8s/stories/maintenance.ts
 - etcd_member: {}
   elsewhere: test/lab/cluster-modules.test.ts
+- etcd_data: {}
+  elsewhere: test/k8s/stories/recovery.ts
+- etcd_survivor: {}
+  elsewhere: test/k8s/stories/recovery.ts
 - etcd_snapshot: {}
   skip: it needs a cluster, and no test applies it twice to one yet
 - apiserver_restart: {}

@@ -49,7 +49,7 @@ function reasonOf(target: Target, { field, live, wanted }: Difference<Json>): st
   // A restore by hand usually ends with another hostPath: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   if (name === 'etcd volume etcd-data' && hostPathOf(live) !== hostPathOf(wanted)) return data;
   if (name === 'etcd flag force-new-cluster' && (wanted ?? 'false') !== 'false')
-    return 'Each member would become a cluster of its own. To recover etcd, use etcd-restore.yml';
+    return 'Each member would become a cluster of its own. To recover etcd, use recover-quorum.yml';
   if (name === 'kube-apiserver flag etcd-prefix' && (live ?? '/registry') !== (wanted ?? '/registry'))
     return 'The API server would serve an empty cluster';
   return reasons[name];

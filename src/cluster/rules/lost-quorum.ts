@@ -18,12 +18,15 @@ export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[
   // A member that serves has a quorum, whatever the inventory lists.
   if (survivors.length >= quorum || survivors.some(({ state }) => !state.health?.etcd_problem)) return undefined;
   if (members.length >= quorum) return [];
+  const silent = all.filter((name) => !views.some(({ node }) => node.name === name));
   const left = members.map(({ node }) => node.name).join(', ');
   const reason = `etcd has lost its quorum: it needs ${quorum} of ${all.length} members, and only ${left} still has its data`;
   return survivors.map(({ node }) => ({
     host: node.name,
     kind: 'broken',
-    reason: `${reason}. Bring the others back. If they are lost for good, see docs/guide/runbook.md#etcd-has-no-quorum`,
+    playbook: 'recover-quorum.yml',
+    vars: silent.length === 0 ? {} : { lost: silent.join(',') },
+    reason: `${reason}. Bring the others back, which loses no write. Only if they are lost for good, rebuild etcd`,
   }));
 }
 

@@ -26,6 +26,11 @@ const params = z.strictObject({
     'restarted',
     "`stopped` moves the manifests out of kubelet's folder, and `started` moves them back",
   ),
+  if_interrupted: withDefault(
+    choice(['started', 'stopped']),
+    'started',
+    'The state in which hlb leaves stopped components if the run is interrupted. `stopped` is for an etcd that cannot start until its data is replaced',
+  ),
   timeout: withDefault(int({ min: 1 }), 300, 'Seconds that each may take to stop, and again to be healthy'),
 });
 type Params = z.output<typeof params>;
@@ -108,8 +113,10 @@ export default defineModule({
   interim: (p) => ({
     // The other components stop and start with the API server, and not always in the same groups.
     state: `${named(p).includes('kube-apiserver') ? 'kube-apiserver' : named(p).join(', ')} stopped`,
-    ...(p.state === 'started' ? {} : { end: { component: [...named(p)], state: 'started', timeout: p.timeout } }),
-    isOver: p.state !== 'stopped',
+    ...(p.state === 'started' || p.if_interrupted === 'stopped'
+      ? {}
+      : { end: { component: [...named(p)], state: 'started', timeout: p.timeout } }),
+    isOver: p.state !== 'stopped' || p.if_interrupted === 'stopped',
   }),
   disrupts: (p, made) => (made.kind === 'plan' && made.changes.length > 0 ? disruptedBy(p) : ['nothing']),
   mayDisrupt: (p) => (p === undefined ? ['etcd', 'api_server'] : disruptedBy(p)),

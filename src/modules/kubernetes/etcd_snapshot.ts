@@ -4,14 +4,22 @@ import type { JsonObject } from '../../core/value.ts';
 import { clusterCa } from '../../ha/certificate.ts';
 import { etcdctlFunction } from '../../ha/etcdctl.ts';
 import { command, containers } from '../../host/ask.ts';
-import { parseGoJson } from '../../host/go-json.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { choice, dict, filledText, int, path, required, withDefault } from '../../module/params.ts';
+import { choice, dict, filledText, int, optional, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { flagIn, imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
+import { manifestQueryOf, stoppedQueryOf } from '../lib/control-plane.ts';
+import {
+  databaseIn,
+  etcdutlFunction,
+  keptPath,
+  type Member,
+  memberOf,
+  restoring,
+  statusIn,
+} from '../lib/etcd-files.ts';
 import { complaintOf } from '../lib/kubectl.ts';
 import { savedExternal, savingExternal } from './etcd_snapshot/external.ts';
 
@@ -23,10 +31,19 @@ const params = z
       'saved',
       "`saved`: take a snapshot of the running etcd and verify it; `verified`: only verify the file; `restored`: replace the data of this host's member with it, while etcd is stopped on every host",
     ),
+    source: withDefault(
+      choice(['member', 'disk']),
+      'member',
+      'With `saved`: `member` asks the running etcd; `disk` copies its database, which works only while etcd is stopped or has no quorum',
+    ),
     initial_cluster: withDefault(
       dict(filledText()),
       {},
       'With `restored`: the peer URL of every member by its name, the same on each host, such as "https://192.0.2.11:2380"',
+    ),
+    token: optional(
+      filledText(),
+      'With `restored`: a text that is the same on each host and new for each restore. It gives the cluster a new id, so that it rejects former members',
     ),
     bump_revision: withDefault(
       int({ min: 0 }),
@@ -41,35 +58,6 @@ const params = z
   });
 type Params = z.output<typeof params>;
 
-interface Etcd {
-  readonly image: string;
-  readonly name: string;
-  readonly peer: string;
-  readonly data: string;
-}
-
-/** Returns the settings of this host's member from kubeadm's manifest; undefined if there is none. */
-function etcdOf(seen: Seen): Etcd | undefined {
-  const manifest = manifestText('etcd', seen);
-  const image = manifest === undefined ? undefined : imageIn(manifest);
-  if (manifest === undefined || image === undefined) return undefined;
-  const flag = (name: string): string => flagIn(manifest, name) ?? '';
-  const data = flag('data-dir');
-  return { image, name: flag('name'), peer: flag('initial-advertise-peer-urls'), data: data || '/var/lib/etcd' };
-}
-
-/**
- * Defines the shell function `u`, which runs etcdutl: the one on the host, or the one in etcd's image, which is
- * available even if etcd is stopped. The image has no shell; the directories are mounted under their own paths.
- */
-function etcdutlFunction(image: string, folders: readonly string[]): string {
-  const mounts = [...new Set(folders)].map((folder) => `type=bind,src=${folder},dst=${folder},options=rbind:rw`);
-  const words = ['ctr', '--namespace=k8s.io', 'run', '--rm', ...mounts.map((mount) => `--mount=${mount}`), image];
-  return `if command -v etcdutl >/dev/null; then u() { etcdutl "$@"; }
-elif command -v ctr >/dev/null; then u() { ${quoteAll(words)} "hlb-etcdutl-$$" etcdutl "$@"; }
-else echo 'Nothing here reads a snapshot: install etcdutl' >&2; exit 69; fi`;
-}
-
 /**
  * Prints `own` if the snapshot holds the CA on this host: in base64 in the ConfigMap cluster-info, and as text in
  * kube-root-ca.crt. Compares pieces with the serial number, because the beginning of all certificates is the same.
@@ -79,7 +67,7 @@ const ownScript = (path: string): string =>
 
 const folderOf = (p: Params): string => posix.dirname(p.path);
 
-function statusQuery(p: Params, { image }: Etcd): CommandQuery {
+function statusQuery(p: Params, { image }: Member): CommandQuery {
   const script = `[ -f ${quote(p.path)} ] || { echo ${quote(`There is no snapshot "${p.path}"`)} >&2; exit 1; }
 ${etcdutlFunction(image, [folderOf(p)])}
 u snapshot status ${quote(p.path)} -w json || exit
@@ -88,67 +76,36 @@ exit 0`;
   return command(['/bin/sh', '-c', script], { timeoutMs: p.timeout * 1000, answers: 'any' });
 }
 
-const Status = z.looseObject({
-  hash: z.number(),
-  revision: z.int().min(1),
-  totalKey: z.int().min(1),
-  totalSize: z.int(),
-  version: z.string().default(''),
-});
-
-/**
- * Parses etcdutl's JSON, which is on a line of its own. Returns undefined for any other output, such as that for an
- * empty snapshot.
- */
-function statusIn(stdout: string): z.output<typeof Status> | undefined {
-  const line = stdout.split('\n').find((one) => one.startsWith('{"hash"'));
-  return Status.safeParse(parseGoJson(line ?? '')).data;
-}
-
 const isOwn = (stdout: string): boolean => /^own$/m.test(stdout);
 
 /**
  * Saves a snapshot. The container sees only etcd's data directory, so the snapshot is written there, moved, and
  * verified before it gets its final name.
  */
-function saving(p: Params, { image, data }: Etcd): string {
+function saving(p: Params, { image, data }: Member): string {
   const made = `${data}/.hlb-snapshot.db`;
   return `${etcdctlFunction()}
 umask 077
 trap ${quote(`rm -f -- ${quoteAll([made, `${made}.part`, `${p.path}.part`])}`)} EXIT
 mkdir -p -- ${quote(folderOf(p))} || exit
 ${etcdutlFunction(image, [folderOf(p)])}
-e snapshot save ${quote(made)} >&2 || exit
+e --command-timeout=${p.timeout}s snapshot save ${quote(made)} >&2 || exit
 mv -f -- ${quote(made)} ${quote(`${p.path}.part`)} || exit
 u snapshot status ${quote(`${p.path}.part`)} -w json || exit
 mv -f -- ${quote(`${p.path}.part`)} ${quote(p.path)}`;
 }
 
-const keptPath = (data: string, { now }: Pick<Context, 'now'>): string => `${data}.before-${Math.floor(now)}`;
-
-/** Restores a snapshot next to the old data, which is moved away only after that succeeded. */
-function restoring(p: Params, { image, name, peer, data }: Etcd, context: Context): string {
-  const made = `${data}/.hlb-restored`;
-  const kept = keptPath(data, context);
-  const words = [
-    p.path,
-    `--data-dir=${made}`,
-    `--name=${name}`,
-    `--initial-advertise-peer-urls=${peer}`,
-    `--initial-cluster=${Object.entries(p.initial_cluster)
-      .map(([member, url]) => `${member}=${url}`)
-      .join(',')}`,
-    ...(p.bump_revision === 0 ? [] : [`--bump-revision=${p.bump_revision}`, '--mark-compacted']),
-  ];
-  return `umask 077
-mkdir -p -- ${quote(data)} || exit
-${etcdutlFunction(image, [folderOf(p), data])}
-c=$(crictl ps -q --name '^etcd$') || exit
-[ -z "$c" ] || { echo 'etcd runs here' >&2; exit 1; }
-rm -rf -- ${quote(made)}
-u snapshot restore ${quoteAll(words)} || exit
-if [ -e ${quote(`${data}/member`)} ]; then mkdir -p -- ${quote(kept)} && mv -- ${quote(`${data}/member`)} ${quote(kept)} || exit; fi
-mv -- ${quote(`${made}/member`)} ${quote(`${data}/member`)} && rmdir -- ${quote(made)}`;
+/** Copies the database, and appends its SHA-256, with which every snapshot ends. */
+function savingFromDisk(p: Params, { image, data }: Member): string {
+  return String.raw`umask 077
+part=${quote(`${p.path}.part`)}
+trap 'rm -f -- "$part"' EXIT
+mkdir -p -- ${quote(folderOf(p))} || exit
+${etcdutlFunction(image, [folderOf(p)])}
+cp -- ${quote(databaseIn(data))} "$part" && sum=$(sha256sum <"$part") || exit
+for byte in $(echo "$sum" | cut -c 1-64 | sed 's/../& /g'); do printf "\\$(printf %03o "0x$byte")" || exit; done >>"$part"
+u snapshot status "$part" -w json || exit
+mv -f -- "$part" ${quote(p.path)}`;
 }
 
 const optionsOf = (p: Params) => ({
@@ -171,13 +128,14 @@ function planWithoutMember(p: Params, seen: Seen): Plan {
   });
 }
 
-function planFor(p: Params, seen: Seen, etcd: Etcd, context: Context): Plan {
+function planFor(p: Params, seen: Seen, etcd: Member, context: Context): Plan {
   const options = optionsOf(p);
   const runs = seen(containers('etcd')).containers.some((one) => one.name === 'etcd' && one.state === 'running');
   if (p.state === 'saved') {
-    if (!runs)
+    if (!runs && p.source === 'member')
       return refuse('etcd does not run here', { help: 'Save the snapshot on a control plane whose etcd is healthy' });
-    return plan([runShell(saving(p, etcd), { ...options, summary: `save a snapshot of etcd to ${p.path}` })]);
+    const script = p.source === 'member' ? saving(p, etcd) : savingFromDisk(p, etcd);
+    return plan([runShell(script, { ...options, summary: `save a snapshot of etcd to ${p.path}` })]);
   }
   if (runs) {
     return refuse('etcd runs here: its data cannot be replaced under it', {
@@ -198,7 +156,7 @@ function planFor(p: Params, seen: Seen, etcd: Etcd, context: Context): Plan {
       },
     );
   }
-  const change = runShell(restoring(p, etcd, context), {
+  const change = runShell(restoring(p, etcd, keptPath(etcd.data, context)), {
     ...options,
     summary: `restore the etcd member ${etcd.name} from ${p.path} (revision ${status.revision})`,
   });
@@ -235,10 +193,7 @@ export default defineModule({
       .boolean()
       .optional()
       .meta({ description: 'Whether it is a snapshot of the cluster of this host; not with `saved`' }),
-    member: z
-      .string()
-      .optional()
-      .meta({ description: "Name of this host's member, for `initial_cluster`; not with `saved`" }),
+    member: z.string().optional().meta({ description: "Name of this host's member, for `initial_cluster`" }),
     peer: z.string().optional().meta({ description: 'Its peer URL' }),
     kept: z.string().optional().meta({ description: 'Folder with the data that a restore has replaced' }),
   }),
@@ -246,12 +201,12 @@ export default defineModule({
   observe: (p, seen) => {
     const first = [manifestQueryOf('etcd'), stoppedQueryOf('etcd'), containers('etcd')] as const;
     if (first.some((one) => seen.maybe(one) === undefined)) return first;
-    const etcd = etcdOf(seen);
+    const etcd = memberOf(seen);
     if (etcd === undefined) return [...first, apiServer];
     return p.state === 'saved' ? first : [...first, statusQuery(p, etcd)];
   },
   plan: (p, seen, _inputs, context) => {
-    const etcd = etcdOf(seen);
+    const etcd = memberOf(seen);
     if (etcd === undefined) return planWithoutMember(p, seen);
     if (p.state !== 'verified') return planFor(p, seen, etcd, context);
     const fact = seen(statusQuery(p, etcd));
@@ -259,7 +214,7 @@ export default defineModule({
     return plan([], { why: 'a snapshot was only read' });
   },
   result: (p, seen, _plan, [done], _inputs, context) => {
-    const etcd = etcdOf(seen);
+    const etcd = memberOf(seen);
     if (etcd === undefined) {
       if (done?.status !== 'done') return shown(p, '');
       return { ...shown(p, ''), ...(savedExternal(done.stdout) ?? { failed: true, msg: 'etcd reports no keys' }) };
@@ -270,7 +225,7 @@ export default defineModule({
       return { ...shown(p, stdout), own: isOwn(stdout), member: etcd.name, peer: etcd.peer, ...kept };
     }
     if (done?.status !== 'done') return shown(p, '');
-    const found = shown(p, done.stdout);
+    const found = { ...shown(p, done.stdout), member: etcd.name, peer: etcd.peer };
     return statusIn(done.stdout) === undefined
       ? { ...found, failed: true, msg: `etcdutl does not see a snapshot with keys in "${p.path}"` }
       : found;

@@ -3,11 +3,13 @@ import { adoption } from './adoption.ts';
 import { essentials } from './essentials.ts';
 import { maintenance } from './maintenance.ts';
 import { membership } from './membership.ts';
+import { recoverQuorum } from './recovery.ts';
 
 /** In this order, one cluster serves all of them. */
 export const stories: readonly Story[] = [
   ...essentials.filter((one) => !membership.includes(one)),
   ...maintenance,
+  recoverQuorum,
   ...membership,
 ];
 

@@ -28,7 +28,7 @@ const snapshots = (): readonly string[] =>
   existsSync(snapshotFolder) ? readdirSync(snapshotFolder).filter((name) => name.endsWith('.db')) : [];
 
 /** Returns the names of the snapshots that the work has saved. */
-async function savedBy(work: () => Promise<unknown>): Promise<readonly string[]> {
+export async function savedBy(work: () => Promise<unknown>): Promise<readonly string[]> {
   const before = snapshots();
   await work();
   return snapshots().filter((name) => !before.includes(name));

@@ -23,12 +23,16 @@
     living_control_plane_all: "{{ ansible_play_hosts | map('extract', hostvars, 'living_control_plane_own') | list }}"
   run_once: true
 
+- name: Look for the newest data
+  include_tasks: newest.yml
+  when: living_control_plane == '' and not living_control_plane_needs_quorum
+
 - name: Check that a control plane answers
   assert:
     that: living_control_plane != ''
     fail_msg: >-
       etcd answers on 0 of {{ groups['control_plane'] | length }} control planes, and at least 1 must answer. See "hlb status".
-      If its quorum is permanently lost, remove the dead machines from the inventory and run etcd-restore.yml
+      If its quorum is permanently lost, run recover-quorum.yml
   run_once: true
 
 - name: Record the state of etcd that this control plane reports

@@ -18,7 +18,7 @@ changes:
       if command -v etcdutl >/dev/null; then u() { etcdutl "$@"; }
       elif command -v ctr >/dev/null; then u() { 'ctr' '--namespace=k8s.io' 'run' '--rm' '--mount=type=bind,src=/b,dst=/b,options=rbind:rw' 'registry.k8s.io/etcd:3.6.5-0' "hlb-etcdutl-$$" etcdutl "$@"; }
       else echo 'Nothing here reads a snapshot: install etcdutl' >&2; exit 69; fi
-      e snapshot save '/var/lib/etcd/.hlb-snapshot.db' >&2 || exit
+      e --command-timeout=600s snapshot save '/var/lib/etcd/.hlb-snapshot.db' >&2 || exit
       mv -f -- '/var/lib/etcd/.hlb-snapshot.db' '/b/x.db.part' || exit
       u snapshot status '/b/x.db.part' -w json || exit
       mv -f -- '/b/x.db.part' '/b/x.db'

@@ -17,8 +17,10 @@ changes:
       [ -z "$c" ] || { echo 'etcd runs here' >&2; exit 1; }
       rm -rf -- '/var/lib/etcd/.hlb-restored'
       u snapshot restore '/b/x.db' '--data-dir=/var/lib/etcd/.hlb-restored' '--name=cp1' '--initial-advertise-peer-urls=https://192.0.2.11:2380' '--initial-cluster=cp1=https://192.0.2.11:2380,cp2=https://192.0.2.12:2380' '--bump-revision=1000000000' '--mark-compacted' || exit
-      if [ -e '/var/lib/etcd/member' ]; then mkdir -p -- '/var/lib/etcd.before-1700000000' && mv -- '/var/lib/etcd/member' '/var/lib/etcd.before-1700000000' || exit; fi
-      mv -- '/var/lib/etcd/.hlb-restored/member' '/var/lib/etcd/member' && rmdir -- '/var/lib/etcd/.hlb-restored'
+      [ ! -e '/var/lib/etcd/member' ] || { mkdir -p -- '/var/lib/etcd.before-1700000000' && cp -a -- '/var/lib/etcd/member' '/var/lib/etcd.before-1700000000' && sync; } || exit
+      trap '' HUP INT TERM
+      [ ! -e '/var/lib/etcd/member' ] || mv -- '/var/lib/etcd/member' '/var/lib/etcd/.hlb-restored/former' || exit
+      mv -- '/var/lib/etcd/.hlb-restored/member' '/var/lib/etcd/member' && rm -rf -- '/var/lib/etcd/.hlb-restored'
     detach: true
     timeoutMs: 600000
     touches:

@@ -105,6 +105,10 @@ describe('without a ready API server', () => {
       'broken cp2 -: it cannot be reached: no route',
       starting('broken cp3 \\S+: etcd has lost its quorum: it needs 2 of 3 members, and only cp3'),
     ]);
+    expect((await judged(without({ cp1: 'unreachable', cp2: 'unreachable' }))).findings.at(-1)).toMatchObject({
+      playbook: 'recover-quorum.yml',
+      vars: { lost: 'cp1,cp2' },
+    });
   });
 
   it('counts a reinstalled machine and damaged data as lost, and lets no host join', async () => {

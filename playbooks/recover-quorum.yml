@@ -1,0 +1,167 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Rebuilds etcd from the control plane with the newest data, after most members are lost for good.
+#
+#   hlb play recover-quorum.yml -i inventory -e lost=cp1,cp2                      asks for the cluster's name
+#   hlb play recover-quorum.yml -i inventory -e lost=cp1,cp2 -e confirm=prod
+#
+# "lost" confirms that these machines, which hlb cannot reach, stay off until they are reinstalled.
+#
+# 1. hlb compares the data of the control planes, and says which writes can be lost. Nothing has changed so far.
+# 2. The other control planes that answer stop for good, so that they cannot form a second cluster.
+# 3. The survivor becomes the only member of a new etcd with its own data, and the API returns. Every host keeps its old data.
+# 4. The stopped control planes are reset. All others lose their Nodes, and leave every balancer.
+#
+# After an interrupted run, or if a lost machine has come back, run it again. Then add-control-plane.yml joins new members.
+
+- name: Find the newest data of etcd
+  hosts: control_plane
+  gather_facts: false
+  any_errors_fatal: true
+  vars_schema:
+    survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
+  vars:
+    lost: []
+    survivor: ""
+  roles:
+    - role: stacked_etcd
+      stacked_etcd_work: recover the quorum
+  tasks:
+    - name: Read the state of the member
+      etcd_data: {}
+      register: member_data
+      ignore_unreachable: true
+
+    - name: Choose the survivor
+      etcd_survivor:
+        hosts: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'member_data'))) }}"
+        lost: "{{ lost }}"
+        survivor: "{{ survivor }}"
+      run_once: true
+      register: recovery
+
+    - name: Show what will happen, and which writes can be lost
+      debug:
+        msg: "{{ recovery.lines | join('\n') }}"
+      run_once: true
+
+    - name: Mark the control planes that take part
+      add_host:
+        name: "{{ item }}"
+        groups: [recovering]
+      loop: "{{ [recovery.survivor] + recovery.fenced }}"
+      changed_when: false
+
+    - name: Mark the control planes that leave the cluster
+      add_host:
+        name: "{{ item }}"
+        groups: [retiring, leaving]
+      loop: "{{ recovery.fenced + recovery.lost }}"
+      changed_when: false
+
+- name: Rebuild etcd
+  hosts: recovering
+  gather_facts: false
+  any_errors_fatal: true
+  vars_prompt:
+    - name: confirm
+      prompt: Only the data of the survivor stays in use. Type the cluster's name
+      private: false
+  vars:
+    on_host: /var/lib/hlb/etcd-recovery.db
+    parts: [etcd, kube-apiserver, kube-controller-manager, kube-scheduler]
+  roles:
+    - confirm
+  tasks:
+    - name: Stop the other control planes for good
+      etcd_data:
+        state: fenced
+      register: fence
+      when: inventory_hostname != recovery.survivor
+
+    - name: Start kubelet on the survivor
+      systemd:
+        name: kubelet
+        state: started
+      when: inventory_hostname == recovery.survivor
+
+    - name: Make the survivor the only member
+      when: inventory_hostname == recovery.survivor and recovery.rebuilds
+      block:
+        - name: Stop the control plane of the survivor
+          apiserver_restart:
+            component: "{{ parts }}"
+            state: stopped
+            if_interrupted: stopped
+
+        - name: Save a snapshot of its data
+          etcd_snapshot:
+            path: "{{ on_host }}"
+            source: disk
+          register: saved
+
+        - name: Restore the snapshot as a new etcd
+          etcd_snapshot:
+            path: "{{ on_host }}"
+            state: restored
+            initial_cluster: "{{ {saved.member: saved.peer} }}"
+            token: "hlb-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
+          register: restored
+          when: not ansible_check_mode
+
+    - name: Start the control plane of the survivor
+      apiserver_restart:
+        component: "{{ parts }}"
+        state: started
+      when: inventory_hostname == recovery.survivor
+
+    - name: Remove the snapshot
+      file:
+        path: "{{ on_host }}"
+        state: absent
+
+    - name: Show where the old data is
+      debug:
+        msg: "The previous data of {{ inventory_hostname }} is in {{ restored.kept | default(fence.kept) }}. Remove it when you no longer need it"
+      when: restored.kept is defined or fence.kept is defined
+
+- name: Remove the other control planes from the cluster
+  hosts: recovering
+  gather_facts: false
+  tasks:
+    - name: Skip the rest, which needs the API
+      meta: end_play
+      when: ansible_check_mode
+
+    - name: Reset the stopped control planes
+      import_role:
+        name: remove_node
+        tasks_from: reset
+      when: inventory_hostname != recovery.survivor
+
+    - name: Delete their Nodes
+      import_role:
+        name: remove_node
+        tasks_from: former-members
+      when: inventory_hostname == recovery.survivor
+
+- name: Remove their API servers from every balancer
+  import_playbook: update-backends.yml
+  when: not ansible_check_mode
+
+- name: Show the next step
+  hosts: recovering
+  gather_facts: false
+  tasks:
+    - name: Show how the cluster gets its control planes back
+      debug:
+        msg: >-
+          etcd works on {{ recovery.survivor }}. Reinstall {{ recovery.lost | join(', ') }} before they reach the network, or replace them in the inventory.
+          Then run add-control-plane.yml
+      run_once: true
+      when: recovery.lost | length > 0 and not ansible_check_mode
+
+    - name: Show how the stopped control planes come back
+      debug:
+        msg: "add-control-plane.yml joins {{ recovery.fenced | join(', ') }} again"
+      run_once: true
+      when: recovery.fenced | length > 0 and not ansible_check_mode
