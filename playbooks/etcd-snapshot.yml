@@ -4,7 +4,8 @@
 #   hlb play etcd-snapshot.yml -i inventory
 #   hlb play etcd-snapshot.yml -i inventory -e snapshots_kept=30 -e snapshots=/srv/backups/prod
 #
-# The snapshot contains all Secrets of the cluster, but not the key that encrypts them at rest: save that key separately.
+# With the setting "backup_recipients", the file is a complete backup: it also has the CAs, the keys and the files of the
+# control plane, and is encrypted. A plain snapshot contains all Secrets, but not the key that encrypts them at rest.
 
 - name: Save a snapshot of etcd
   hosts: control_plane
@@ -13,7 +14,8 @@
     snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
   vars:
     snapshots_kept: 10
-    on_host: /var/lib/hlb/etcd-snapshot.db
+    on_host: /var/lib/hlb/snapshot
+    is_complete: "{{ hlb_cluster.backup_recipients | length > 0 }}"
   tasks:
     - name: Check that at least one snapshot is kept
       assert:
@@ -32,7 +34,7 @@
       block:
         - name: Save and verify the snapshot
           etcd_snapshot:
-            path: "{{ on_host }}"
+            path: "{{ on_host }}/etcd.db"
             source: "{{ 'member' if living_control_plane_info.etcd.answered | default(false) else 'disk' }}"
           delegate_to: "{{ living_control_plane }}"
           register: saved
@@ -46,17 +48,36 @@
           delegate_to: localhost
           vars: { ansible_become: false }
 
+        - name: Name the file
+          set_fact:
+            snapshot_file: "{{ hlb_cluster.snapshots }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.{{ 'tar.gz.age' if is_complete else 'db' }}"
+
+        - name: Pack the snapshot with the keys and files of the control plane
+          cluster_backup:
+            state: packed
+            path: "{{ on_host }}"
+          delegate_to: "{{ living_control_plane }}"
+          when: is_complete
+
+        - name: Fetch and encrypt the backup
+          cluster_backup:
+            state: fetched
+            path: "{{ on_host }}"
+            file: "{{ snapshot_file }}"
+          delegate_to: "{{ living_control_plane }}"
+          when: is_complete
+
         - name: Fetch the snapshot
           fetch:
-            src: "{{ on_host }}"
-            dest: "{{ hlb_cluster.snapshots }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.db"
+            src: "{{ on_host }}/etcd.db"
+            dest: "{{ snapshot_file }}"
             flat: true
           delegate_to: "{{ living_control_plane }}"
-          register: fetched
+          when: not is_complete
 
         - name: Make the fetched file private
           file:
-            path: "{{ fetched.dest }}"
+            path: "{{ snapshot_file }}"
             mode: "0600"
           delegate_to: localhost
           vars: { ansible_become: false }
@@ -71,7 +92,7 @@
     - name: List the snapshots on this machine
       find:
         paths: "{{ hlb_cluster.snapshots }}"
-        patterns: etcd-*.db
+        patterns: [etcd-*.db, etcd-*.tar.gz.age]
       delegate_to: localhost
       vars: { ansible_become: false }
       run_once: true
@@ -94,6 +115,6 @@
 
     - name: Show the saved snapshot
       debug:
-        msg: "{{ fetched.dest }}: {{ saved['keys'] }} keys at revision {{ saved.revision }}, {{ saved.size }} bytes, hash {{ saved.hash }}"
+        msg: "{{ snapshot_file }}: {{ saved['keys'] }} keys at revision {{ saved.revision }}, {{ saved.size }} bytes, hash {{ saved.hash }}"
       run_once: true
       when: not ansible_check_mode

@@ -20,6 +20,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'maintenance',
     'graceful-maintenance',
     'etcd-snapshots',
+    'backups',
     'lost-quorum',
   ],
   'A running cluster': [

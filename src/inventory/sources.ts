@@ -35,11 +35,11 @@ export function sourcesOf(given: string, report: (diagnostic: Diagnostic) => voi
 }
 
 /**
- * Files that Ansible ignores in inventory folders, such as backups and notes. hlb also ignores `.db`: its playbooks save the
+ * Files that Ansible ignores in inventory folders, such as backups and notes. hlb also ignores `.db` and `.age`: its playbooks save the
  * snapshots of etcd beside the inventory, and an error would quote their Secrets.
  */
 const ignored =
-  /^\.|^(?:host_vars|group_vars|vars_plugins)$|(?:\.pyc|\.pyo|\.swp|\.bak|~|\.rpm|\.md|\.txt|\.rst|\.orig|\.cfg|\.retry|\.db)$/;
+  /^\.|^(?:host_vars|group_vars|vars_plugins)$|(?:\.pyc|\.pyo|\.swp|\.bak|~|\.rpm|\.md|\.txt|\.rst|\.orig|\.cfg|\.retry|\.db|\.age)$/;
 
 function inFolder(path: string, report: (diagnostic: Diagnostic) => void): readonly InventorySource[] {
   return listFolder(path, report).flatMap((name) => {

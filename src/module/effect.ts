@@ -37,6 +37,8 @@ export type Effect =
       readonly isLarge?: true;
       /** Set if the file may have changed since then. */
       readonly mayChange?: true;
+      /** Public keys of age. The file is encrypted to them as it arrives, and only its owner may read it. */
+      readonly recipients?: readonly string[];
     };
 
 /** Makes a file or folder of the controller like one of the host. A relative `dest` starts at the playbook's directory. */

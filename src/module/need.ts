@@ -16,6 +16,8 @@ export type Need =
       readonly decrypt?: false;
       /** Set if the module reads the content. Otherwise a large file is only a handle for the upload. */
       readonly inMemory?: true;
+      /** The path of a file with private keys of age. The file is decrypted with them, in memory. */
+      readonly identity?: string;
     }
   /** A file, or a directory with everything below it. */
   | {

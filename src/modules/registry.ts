@@ -35,6 +35,7 @@ import apiserver_names from './kubernetes/apiserver_names.ts';
 import apiserver_restart from './kubernetes/apiserver_restart.ts';
 import balancer_migration from './kubernetes/balancer_migration.ts';
 import balancer_stand_in from './kubernetes/balancer_stand_in.ts';
+import cluster_backup from './kubernetes/cluster_backup.ts';
 import cluster_check from './kubernetes/cluster_check.ts';
 import cluster_endpoint from './kubernetes/cluster_endpoint.ts';
 import cluster_findings from './kubernetes/cluster_findings.ts';
@@ -148,6 +149,7 @@ import user from './system/user.ts';
 export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
   kubernetes: [
     apiserver_restart,
+    cluster_backup,
     cluster_check,
     cluster_findings,
     cluster_info,

@@ -221,6 +221,8 @@
   elsewhere: test/k8s/stories/maintenance.ts
 - etcd_member: {}
   elsewhere: test/lab/cluster-modules.test.ts
+- cluster_backup: {}
+  elsewhere: test/k8s/stories/essentials.ts
 - etcd_data: {}
   elsewhere: test/k8s/stories/recovery.ts
 - etcd_survivor: {}

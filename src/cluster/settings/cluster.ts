@@ -67,6 +67,19 @@ export const cluster = {
       computedDefault: '`snapshots/CLUSTER_NAME` beside the inventory',
       change: none('New snapshots are saved there.'),
     }),
+    backup_recipients: setting(
+      texts
+        .pipe(z.array(z.string().regex(/^age1[02-9ac-hj-np-z]{58}$/, 'a public key of age, which begins with "age1"')))
+        .default([]),
+      {
+        topic: 'Cluster',
+        description:
+          'Public keys of age. With one, etcd-snapshot.yml saves a complete backup with the keys of the cluster, and encrypts it.',
+        change: none('New backups are encrypted to them.'),
+        // A private key may be given by mistake.
+        secret: true,
+      },
+    ),
     encrypt_secrets: setting(bool.default(false), {
       topic: 'Cluster',
       description: 'Whether the API servers encrypt Secrets in etcd.',

@@ -27,6 +27,7 @@ import { leftOutBy } from '../../module/tree-filter.ts';
 import { shared } from '../../vars/shared.ts';
 import { isVaultText } from '../../vars/vault.ts';
 import type { RunOptions } from '../options.ts';
+import { decrypted } from './age.ts';
 import { type Answers, settle } from './ask.ts';
 import { createOpener, type Opener } from './opener.ts';
 import { type Owned, originReader } from './origin.ts';
@@ -155,6 +156,7 @@ async function readInput(
 ): Promise<Input> {
   switch (need.kind) {
     case 'file': {
+      if (need.identity !== undefined) return decryptedFile(path, need.identity, cache);
       const file = await cachedFile(cache, path, checksums);
       const { kind, sha256 } = file.content;
       const content: Content =
@@ -168,6 +170,14 @@ async function readInput(
     default:
       return unreachable(need);
   }
+}
+
+/** The file with the keys may be a vault. */
+async function decryptedFile(path: string, identity: string, cache: InputCache): Promise<Input> {
+  const keys = exists(cache, identity) ? textOf(cache, identity) : err('there is no such key file');
+  const plain = keys.ok ? await decrypted(await readFile(path), keys.value) : keys;
+  if (plain.ok) return ok(inlineFile(path, 0o600, plain.value));
+  return err({ kind: 'missing', message: `Cannot decrypt "${path}" with "${identity}": ${plain.error}` });
 }
 
 /** Searches once for all hosts of a group. Synchronous, since an asynchronous call costs more than the check. */

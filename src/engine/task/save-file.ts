@@ -10,6 +10,7 @@ import type { DataObject } from '../../core/value.ts';
 import { quotePath } from '../../host/quote.ts';
 import type { Effect } from '../../module/effect.ts';
 import type { Shell } from '../connection/shell.ts';
+import { encryptingTo } from '../controller/age.ts';
 
 type SaveFile = Extract<Effect, { kind: 'save-file' }>;
 
@@ -30,9 +31,11 @@ export async function saveFile(effect: SaveFile, path: string, shell: Shell): Pr
         done(null, piece);
       },
     });
+    const encrypting = effect.recipients && (await encryptingTo(effect.recipients));
+    const file = createWriteStream(temporary, { highWaterMark, ...(encrypting && { mode: 0o600 }) });
     const [read] = await Promise.all([
       readRemote(effect, hashing, shell).finally(() => hashing.end()),
-      pipeline(hashing, createWriteStream(temporary, { highWaterMark })),
+      encrypting === undefined ? pipeline(hashing, file) : pipeline(hashing, encrypting, file),
     ]);
     if (!read.ok) return read;
     if (effect.mayChange !== true && hash.digest('hex') !== effect.sha256) {

@@ -1,12 +1,13 @@
-import { appendFileSync, existsSync, readdirSync, statSync } from 'node:fs';
+import { appendFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
 import { deployWorkload } from '../../../src/lab/clients/workload.ts';
 import type { Cluster } from '../../rig/cluster.ts';
 import type { Recap } from '../../rig/shipped.ts';
+import { altered, backUp, type Key, newKey, reading, savedBy } from '../backups.ts';
 import { namesOf } from '../final-state.ts';
-import { kubectl, releaseOf } from '../objects.ts';
+import { containersOf, kubectl, releaseOf } from '../objects.ts';
 import {
   changes,
   changesNothing,
@@ -15,24 +16,14 @@ import {
   inventory,
   io,
   listHosts,
+  refuses,
   set,
   snapshotFolder,
-  succeeds,
 } from '../operator.ts';
 import { type Story, standard, versions } from '../story.ts';
 
 /** The fewest live API servers that the guards have seen behind the balancer of any node. */
 const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
-
-const snapshots = (): readonly string[] =>
-  existsSync(snapshotFolder) ? readdirSync(snapshotFolder).filter((name) => name.endsWith('.db')) : [];
-
-/** Returns the names of the snapshots that the work has saved. */
-export async function savedBy(work: () => Promise<unknown>): Promise<readonly string[]> {
-  const before = snapshots();
-  await work();
-  return snapshots().filter((name) => !before.includes(name));
-}
 
 const bootstrap: Story = {
   playbook: 'bootstrap',
@@ -122,27 +113,51 @@ export const upgrade: Story = {
 
 const snapshot: Story = {
   playbook: 'etcd-snapshot',
-  does: 'saves a snapshot on a controller without sudo',
+  does: 'saves a snapshot on a controller without sudo, and then an encrypted backup',
   run: async ({ cluster, measured }) => {
     const saved = await savedBy(() => measured(() => changes('etcd-snapshot.yml')));
     expect(saved.map((name) => statSync(join(snapshotFolder, name)).mode & 0o777)).toEqual([0o600]);
+    expect(statSync(await backUp(await newKey())).mode & 0o777).toBe(0o600);
     for (const host of standard.control)
-      expect(await cluster.run(host, 'test -e /var/lib/hlb/etcd-snapshot.db'), host).toMatchObject({ code: 1 });
+      expect(await cluster.run(host, 'test -e /var/lib/hlb/snapshot'), host).toMatchObject({ code: 1 });
   },
 };
 
+const confirm = ['-e', `confirm=${clusterName}`];
+
+async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key: Key): Promise<void> {
+  const running = (): Promise<unknown> => containersOf(cluster, 'cp1', ['etcd', 'kube-apiserver']);
+  const before = await running();
+  const isRefused = (reason: string, path: string) =>
+    refuses(reason, 'etcd-restore.yml', ...reading(path, key), ...confirm);
+  const pki = 'files/etc/kubernetes/pki';
+  await isRefused(`is incomplete: it lacks ${pki}/sa.key`, await altered(backup, key, `rm ${pki}/sa.key`));
+  const otherCa = `cp ${pki}/etcd/ca.crt ${pki}; find . -type f ! -name SHA256SUMS -exec sha256sum {} + >SHA256SUMS`;
+  const copy = await altered(backup, key, otherCa);
+  await isRefused('belongs to another cluster', copy);
+  truncateSync(copy, statSync(copy).size - 1);
+  await isRefused('it is damaged or cut off', copy);
+  expect(await running()).toEqual(before);
+  for (const host of standard.control) await cluster.ok(host, 'test ! -e /var/lib/hlb/backup');
+}
+
 const restore: Story = {
   playbook: 'etcd-restore',
-  does: 'restores all members from a snapshot; the API stops meanwhile, and later writes are discarded',
+  does: 'refuses an incomplete, a foreign and a damaged backup, then restores all members and the encryption keys from a good one; the API stops meanwhile, and later writes are discarded',
   discardsWrites: true,
   isNoticed: true,
   run: async ({ cluster, measured }) => {
     await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
     await kubectl(cluster, 'cp1', 'create configmap before');
-    const [file] = await savedBy(() => succeeds('etcd-snapshot.yml'));
+    const key = await newKey();
+    const backup = await backUp(key);
+    await expectBadBackupsStopNothing(cluster, backup, key);
+    const keys = '/etc/kubernetes/enc/config.yaml';
+    await cluster.ok('cp1', `echo '# later' >>${keys}`);
     await kubectl(cluster, 'cp1', 'delete configmap before');
     await kubectl(cluster, 'cp1', 'create configmap after');
-    await measured(() => changes('etcd-restore.yml', '-e', `snapshot=${file}`, '-e', `confirm=${clusterName}`));
+    await measured(() => changes('etcd-restore.yml', ...reading(backup, key), ...confirm));
+    await cluster.ok('cp1', `! grep '# later' ${keys} && grep '# later' /var/lib/hlb/replaced-*${keys}`);
     for (const host of standard.control) {
       const words = `--server=https://${cluster.address(host)}:6443 get configmap before after --ignore-not-found -o name`;
       expect(await kubectl(cluster, host, words), host).toBe('configmap/before\n');

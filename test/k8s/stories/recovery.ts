@@ -1,11 +1,11 @@
 import { expect, vi } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
+import { savedBy } from '../backups.ts';
 import { expectEtcd } from '../final-state.ts';
 import { kubectl, nodesOf } from '../objects.ts';
 import { changes, clusterName, killedAt, refuses, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, expectCauses } from '../worst-day/advice.ts';
-import { savedBy } from './essentials.ts';
 
 const confirm = ['-e', `confirm=${clusterName}`];
 

@@ -1,0 +1,4 @@
+snapshot: ""
+identity: ""
+# The fingerprints of the cluster's CA on other hosts, by name.
+backup_ca: {}

@@ -1,0 +1,2 @@
+backup_folder: /var/lib/hlb/backup
+backup_is_complete: "{{ snapshot.endswith('.age') }}"

@@ -1,0 +1,28 @@
+import { authorityFiles, type BackupCluster, backupFormat, backupPaths } from '../../cluster/backup.ts';
+import type { Component } from '../../cluster/kubeadm-config/files.ts';
+import { quote, quoteAll } from '../../host/quote.ts';
+import { manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
+
+/** A shell word for a value in the manifest of a component, which may be stopped. */
+export const manifestWord = (component: Component, pattern: string): string =>
+  String.raw`"$(cat ${manifestQueryOf(component).path} ${stoppedQueryOf(component).path} 2>/dev/null | sed -n 's/^ *${pattern}/\1/p' | head -n 1)"`;
+
+/**
+ * Adds the files and the manifest to the folder `$w`, which holds the snapshot as etcd.db, and packs all of it into
+ * `$w/backup.tar.gz`. It reads the versions on the host, so that it stays right after an upgrade.
+ */
+export const packing = (cluster: BackupCluster): string => String.raw`for f in ${authorityFiles.join(' ')}; do
+[ -s "$f" ] || { echo "A backup needs $f, which this host lacks" >&2; exit 1; }
+done
+version=${manifestWord('kube-apiserver', String.raw`image: [^@]*:\(v[0-9.]*[0-9]\).*`)}
+image=${manifestWord('etcd', String.raw`image: \([^ "]*\).*`)}
+keys=${manifestWord('kube-apiserver', String.raw`- --encryption-provider-config=\(.*\)`)}
+[ -e "$keys" ] || keys=
+for f in ${quoteAll(backupPaths(cluster))} "$keys"; do
+[ ! -e "$f" ] || find -L "$f" -path /etc/kubernetes/tmp -prune -o -type f -print || exit
+done >"$w/list"
+while IFS= read -r f; do mkdir -p -- "$w/files$(dirname -- "$f")" && cp -pL -- "$f" "$w/files$f" || exit; done <"$w/list"
+printf '{"format": ${backupFormat}, "cluster_name": %s, "host": "%s", "created": "%s", "kubernetes_version": "%s", "etcd_image": "%s", "encryption_file": "%s"}\n' \
+${quote(JSON.stringify(cluster.cluster_name))} "$(uname -n)" "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$version" "$image" "$keys" >"$w/manifest.json" || exit
+(cd "$w" && find ./manifest.json ./etcd.db ./files -type f -exec sha256sum {} + >SHA256SUMS &&
+tar -czf backup.tar.gz manifest.json SHA256SUMS etcd.db files) || exit`;
