@@ -20,6 +20,8 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'maintenance',
     'graceful-maintenance',
     'etcd-snapshots',
+    'backups',
+    'lost-quorum',
   ],
   'A running cluster': [
     'kubeconfig',
