@@ -245,8 +245,10 @@ function blockWith(
 ): Mapped {
   const mapped = empty();
   const contents = lines.map(({ start, end }) => ({ start: Math.min(start + indent, end), end }));
-  const isBlank = (line: Line): boolean => /^ *$/.test(text.slice(line.start, line.end));
   let last = -1;
+  // After the first text, spaces beyond the indentation are content: https://yaml.org/spec/1.2.2/#rule-s-nb-spaced-text
+  const isBlank = ({ start, end }: Line): boolean =>
+    last === -1 ? /^ *$/.test(text.slice(start, end)) : start === end;
   for (const [index, line] of contents.entries()) {
     if (isBlank(line)) continue;
     const previous = contents[last];
