@@ -107,6 +107,7 @@ async function roll({ work, before = {}, guard = '', disrupts = 'nothing', setti
   const inFile = { 'client-certificate': pem, 'client-key': pem };
   write('cp1', 'kubelet.conf', 'own-server', inFile);
   write('cp1', 'admin.conf', 'cp1', {});
+  write('cp1', 'scheduler.conf', 'own-server', {});
   write('w1', 'kubelet.conf', 'w1', inFile);
   write('w2', 'kubelet.conf', 'w2', {
     'client-certificate-data': ofNode.cert.toString('base64'),
