@@ -135,7 +135,7 @@ describe('reading YAML', () => {
           if (written.length > 60) expect(end - start).toBeLessThan(40);
         }
       }),
-      { numRuns: 1500, examples: [[":\\  #':{{ x }} and {{ x }}\n\n \n\nbc", 'BLOCK_FOLDED', 20]] },
+      { numRuns: 1500, examples: [['a{{ x }}{{ x }}\n  \na', 'PLAIN', 20]] },
     );
   });
 
