@@ -5,7 +5,7 @@ import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { expectEtcd } from './final-state.ts';
 import { labWith } from './new-cluster.ts';
 import { kubectl } from './objects.ts';
-import { hasProject, hlb, labName, log, logFile } from './operator.ts';
+import { clusterName, hasProject, hlb, labName, log, logFile } from './operator.ts';
 import { standard, versions } from './story.ts';
 import { commandsOf, expectCauses, linesOf, planned, status, type Work } from './worst-day/advice.ts';
 import { type Fault, faults } from './worst-day/faults.ts';
@@ -17,7 +17,11 @@ const keeps = process.env['HLB_KEEP_LAB'] !== undefined;
 const reason = noKubernetesReason();
 process.stderr.write(reason === undefined ? `hlb's output: ${logFile}\n` : `skipped: the worst day: ${reason}\n`);
 
-const mostRounds = 4;
+const mostRounds = 5;
+
+/** These playbooks ask for the name of the cluster, and the test has no terminal to type it. */
+const answerFor = (command: string): readonly string[] =>
+  /recover-quorum|restore-cluster/.test(command) ? ['-e', `confirm=${clusterName}`] : [];
 
 /** Runs the printed playbooks until nothing is due. Returns what was done. */
 async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promise<readonly string[]> {
@@ -33,7 +37,7 @@ async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promis
     }
     for (const command of commands) {
       // No word of these commands needs quotes.
-      const { code, stdout, stderr } = await hlb(command.split(' ').slice(1));
+      const { code, stdout, stderr } = await hlb([...command.split(' ').slice(1), ...answerFor(command)]);
       expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
       done.push(command);
     }

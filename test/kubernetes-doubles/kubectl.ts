@@ -26,6 +26,7 @@ const table = {
     'filename',
     'selector',
     'grace-period',
+    'skip-wait-for-delete-timeout',
     'pod-selector',
     'field-selector',
     'field-manager',

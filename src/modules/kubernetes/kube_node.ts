@@ -59,6 +59,10 @@ const params = z.strictObject({
     'Delete pods instead of evicting them, which bypasses disruption budgets',
   ),
   grace_period: optional(int({ min: 0 }), 'Seconds that each pod has to end; by default the value of the pod'),
+  skip_wait_after: optional(
+    int({ min: 1 }),
+    'Seconds after its grace period until a pod counts as gone, although its kubelet has not reported that',
+  ),
   pod_selector: optional(filledText(), 'Labels of the pods to evict; all of them when left out'),
   wait: withDefault(bool(), true, 'With `drained`: false only requests the evictions that budgets allow now'),
   timeout: withDefault(int({ min: 1 }), 300, 'Seconds until a drain fails; the node stays cordoned then'),
@@ -139,6 +143,7 @@ function drain(p: Params): Change {
     `--force=${p.force}`,
     `--disable-eviction=${p.disable_eviction}`,
     ...(p.grace_period === undefined ? [] : [`--grace-period=${p.grace_period}`]),
+    ...(p.skip_wait_after === undefined ? [] : [`--skip-wait-for-delete-timeout=${p.skip_wait_after}`]),
     ...(p.pod_selector === undefined ? [] : [`--pod-selector=${p.pod_selector}`]),
     `--timeout=${p.wait ? p.timeout : requestSeconds}s`,
   ];

@@ -33,6 +33,16 @@ const on =
     await shows(cluster);
   };
 
+const onEach =
+  (script: string) =>
+  (hosts: readonly string[]): Step =>
+  (cluster) =>
+    Promise.all(hosts.map((host) => cluster.ok(host, `set -e\n${script}`)));
+
+const dying = onEach(`ip link set host0 down\n${reinstall}`);
+/** They have the addresses of the dead ones. */
+const newMachines = onEach('ip link set host0 up; . /etc/hlb-lab/network; ip route replace default via "$GATEWAY"');
+
 const leaseAge = async (cluster: Cluster): Promise<number> =>
   Date.now() -
   Date.parse(await kubectl(cluster, 'cp1', "-n kube-system get lease kube-scheduler -o 'jsonpath={.spec.renewTime}'"));
@@ -152,9 +162,14 @@ mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 
   },
   {
     name: 'one dead control plane',
-    breaks: on(`ip link set host0 down\n${reinstall}`),
+    breaks: dying(['cp1']),
     causes: [/^cp1: it cannot be reached/],
-    // A new machine with the same address.
-    byHand: on('ip link set host0 up; . /etc/hlb-lab/network; ip route replace default via "$GATEWAY"'),
+    byHand: newMachines(['cp1']),
+  },
+  {
+    name: 'two dead control planes',
+    breaks: dying(['cp1', 'cp2']),
+    causes: [/^cp1: it cannot be reached/, /^cp2: it cannot be reached/, /^cp3: etcd has lost its quorum/],
+    byHand: newMachines(['cp1', 'cp2']),
   },
 ];

@@ -27,6 +27,8 @@
     timeout: "{{ hlb_node.drain_timeout }}"
     # The reset of the host would delete that data anyway.
     delete_emptydir_data: true
+    # A kubelet whose own API server is down ends no pod. The reset does.
+    skip_wait_after: 10
     force: "{{ hlb_node.drain_force }}"
     disable_eviction: "{{ hlb_node.drain_ignore_budgets }}"
   delegate_to: "{{ remove_node_contact }}"
