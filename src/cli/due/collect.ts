@@ -61,3 +61,9 @@ function workOf(findings: readonly Finding[]): readonly DueWork[] {
     hosts,
   }));
 }
+
+/** Returns what must be dealt with before any other work. In a broken cluster, a refusal may be only a consequence. */
+export function blockingIn<Work extends DueWork>(work: readonly Work[]): readonly Work[] {
+  const broken = work.filter(({ kind }) => kind === 'broken');
+  return broken.length > 0 ? broken : work.filter(({ kind }) => kind === 'refused');
+}

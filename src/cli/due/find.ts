@@ -15,7 +15,7 @@ import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
-import { createDueCollector, type DueWork } from './collect.ts';
+import { blockingIn, createDueCollector, type DueWork } from './collect.ts';
 import { type Margin, marginIn } from './margins.ts';
 import { duePath, duePlayText } from './play-text.ts';
 import type { PreviewedWork } from './text.ts';
@@ -51,9 +51,9 @@ export async function findDue(
       runOptions.emit(event);
     };
     const { exitCode } = await run({ ...runOptions, emit });
-    const isBroken = collector.work().some((one) => one.kind === 'broken');
+    const isBlocked = blockingIn(collector.work()).length > 0;
     // In a broken cluster later questions may fail, which must not hide the cause.
-    if (exitCode !== exitCodes.ok && !(isBroken && playbook === 'due.yml')) return exitCode;
+    if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;
     const work: PreviewedWork[] = [];
     const warnings = collector.work().filter(({ kind }) => kind === 'warning');
     for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
@@ -64,7 +64,7 @@ export async function findDue(
       const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
       if (hasErrors(diagnostics)) return refuse(diagnostics);
       const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
-      work.push(isBroken || isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
+      work.push(isBlocked || isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
     }
     found = { work, warnings, passwords, redactor };
     return exitCodes.ok;

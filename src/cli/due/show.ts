@@ -7,6 +7,7 @@ import { problem } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
+import { blockingIn } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { dueJson } from './json.ts';
 import { duePath, duePlayText } from './play-text.ts';
@@ -27,7 +28,7 @@ export async function showDue(options: ShowDueOptions, given: string, system: Sy
   if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
   warn(found, given, options, system);
-  if (isBroken(found)) return exitCodes.refused;
+  if (isBlocked(found)) return exitCodes.refused;
   return options.exitCode === true && found.work.some(({ kind }) => kind === 'due' || kind === 'drift')
     ? exitCodes.pending
     : exitCodes.ok;
@@ -60,7 +61,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   if (typeof found === 'number') return found;
   print(found, given, options, system);
   warn(found, given, options, system);
-  if (isBroken(found)) return exitCodes.refused;
+  if (isBlocked(found)) return exitCodes.refused;
   const due = dueIn(found);
   if (due.length === 0) return exitCodes.ok;
   if (options.yes !== true) {
@@ -85,11 +86,11 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   if (typeof after === 'number') return after;
   system.out.write('\n');
   print(after, given, options, system);
-  if (isBroken(after)) return exitCodes.refused;
+  if (isBlocked(after)) return exitCodes.refused;
   return dueIn(after).length > 0 ? exitCodes.pending : exitCodes.ok;
 }
 
-const isBroken = ({ work }: FoundDue): boolean => work.some((one) => one.kind === 'broken');
+const isBlocked = ({ work }: FoundDue): boolean => blockingIn(work).length > 0;
 const dueIn = ({ work }: FoundDue): readonly PreviewedWork[] => work.filter((one) => one.kind === 'due');
 
 function print(

@@ -4,7 +4,7 @@ import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
 import { variableText } from '../input/extra-vars.ts';
-import type { DueWork } from './collect.ts';
+import { blockingIn, type DueWork } from './collect.ts';
 import type { Margin } from './margins.ts';
 
 export interface PreviewedWork extends DueWork {
@@ -20,14 +20,14 @@ export function commandOf({ playbook, command, vars }: DueWork, options: string)
     .join(' ');
 }
 
-/** Formats due work for a terminal. While something is broken, shows only that. */
+/** Formats due work for a terminal. While something blocks the rest, shows only that. */
 export function dueText(work: readonly PreviewedWork[], options: string, paint: Paint): readonly string[] {
-  const broken = work.filter((one) => one.kind === 'broken');
-  if (broken.length > 0) {
+  const blocking = blockingIn(work);
+  if (blocking.length > 0) {
     const other = work.filter((one) => one.kind === 'due').length;
     return [
-      paint('red', 'Broken, repair this first:'),
-      ...broken.flatMap((one) => itemLines(one, options, '  ', paint)),
+      paint('red', blocking[0]?.kind === 'broken' ? 'Broken, repair this first:' : 'hlb cannot apply the inventory:'),
+      ...blocking.flatMap((one) => itemLines(one, options, '  ', paint)),
       ...(other === 0 ? [] : ['', `${counted(other, 'playbook')} more will be due after that.`]),
     ];
   }

@@ -15,7 +15,7 @@ export function containerdObstacles(node: Node, decision: Result<Decision, strin
 /** Returns what `hlb plan` lists for the containerd of a joined node. */
 export function containerdWork(node: Node, decision: Result<Decision, string>): readonly Work[] {
   const obstacles = containerdObstacles(node, decision);
-  if (obstacles.length > 0 || !decision.ok) return obstacles.map((reason) => ({ kind: 'broken', reason }));
+  if (obstacles.length > 0 || !decision.ok) return obstacles.map((reason) => ({ kind: 'refused', reason }));
   const { restarts, updates, evicts } = decision.value;
   const work = (reason: string, effect: string): Work => ({
     playbook: 'configure.yml',

@@ -15,7 +15,8 @@ export type Repair = z.output<typeof Repair>;
 /** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
 export const Finding = z.object({
   host: z.string(),
-  kind: z.enum(['due', 'broken', 'optional', 'drift', 'warning']),
+  /** `broken`: the cluster does not work, as `hlb status` reports too. `refused`: hlb cannot apply the inventory. */
+  kind: z.enum(['due', 'broken', 'refused', 'optional', 'drift', 'warning']),
   reason: z.string(),
   playbook: z.string().exactOptional(),
   command: z.string().exactOptional(),

@@ -133,7 +133,7 @@ function foreignFlags({ kubelet, places }: Compared): readonly Work[] {
 export function settingsWork(compared: Compared): readonly Work[] {
   const { comparisons, places, versions, isBetweenVersions } = compared;
   const refused = refusals(compared, false);
-  if (refused.length > 0) return refused.map((reason) => ({ kind: 'broken', reason }));
+  if (refused.length > 0) return refused.map((reason) => ({ kind: 'refused', reason }));
   const edits = editsIn(comparisons);
   const notCompared: Work = {
     kind: 'optional',

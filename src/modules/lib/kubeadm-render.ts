@@ -127,7 +127,7 @@ export function comparedPlan(p: SettingsParams, compare: () => Compared | string
 
 export function findingsFor({ node }: SettingsParams, compared: Compared | string | undefined): Finding[] {
   if (compared === undefined) return [];
-  const work = typeof compared === 'string' ? [{ kind: 'broken', reason: compared } as const] : settingsWork(compared);
+  const work = typeof compared === 'string' ? [{ kind: 'refused', reason: compared } as const] : settingsWork(compared);
   return [...findingsOf([() => work], [{ node }])];
 }
 

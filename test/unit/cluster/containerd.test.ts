@@ -296,11 +296,11 @@ describe('containerd on a joined node', () => {
   }
 
   it.each<Case>([{ files: { [main]: 'version =' } }, { vars: { containerd_version: '2.3.4' }, hasDocker: true }])(
-    'is broken for hlb plan if configure.yml would refuse it: %j',
+    'is refused by hlb plan if configure.yml would refuse it: %j',
     async (given) => {
       const decision = await tried({ joined: true, ...given });
       expect(containerdWork({ allow_changes: [], is_control_plane: false }, decision)).toMatchObject([
-        { kind: 'broken' },
+        { kind: 'refused' },
       ]);
     },
   );

@@ -179,9 +179,9 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
     ]);
   });
 
-  it('is broken with a damaged manifest', async () => {
+  it('refuses the settings with a damaged manifest', async () => {
     const { reasons } = await on({ edit: ['etcd.yaml', 'containers:', 'containers: ['] });
-    expect(reasons).toEqual([expect.stringMatching(/^broken: Expected the manifest of etcd/)]);
+    expect(reasons).toEqual([expect.stringMatching(/^refused: Expected the manifest of etcd/)]);
   });
 
   it('refuses settings that kubeadm rejects before it stages or changes anything', async () => {

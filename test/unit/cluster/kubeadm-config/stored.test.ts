@@ -108,8 +108,8 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
     );
   });
 
-  it('is broken, not empty, if kubectl fails', async () => {
+  it('is refused, not empty, if kubectl fails', async () => {
     const host = [{ ...got('configmap', 'kube-proxy'), fact: { code: 1, stderr: 'connection refused\n' } }];
-    expect((await on({ host })).reasons).toEqual([expect.stringMatching(/^broken: .*connection refused$/)]);
+    expect((await on({ host })).reasons).toEqual([expect.stringMatching(/^refused: .*connection refused$/)]);
   });
 });

@@ -45,7 +45,7 @@ describe('A change that a running cluster cannot take', () => {
     ['kubelet', 'field cgroupDriver', 'systemd', 'cgroupfs', 'containerd'],
   ] as const)('is refused, and hides the other work: %s %s', (target, path, live, wanted, why) => {
     const compared = node([field(target, path, live, wanted), change]);
-    expect(settingsWork(compared)).toEqual([{ kind: 'broken', reason: expect.stringContaining(why) }]);
+    expect(settingsWork(compared)).toEqual([{ kind: 'refused', reason: expect.stringContaining(why) }]);
     for (const before of ['configure', 'upgrade', 'join'] as const)
       expect(settingsObstacles(before, compared, true)).toEqual([expect.stringContaining(why)]);
   });
