@@ -22,6 +22,10 @@
       meta: end_host
       when: hlb_node.skipped
 
+    - name: Check the clock and the CA of the host
+      cluster_check:
+        before: kubeadm
+
     - name: Read the state of the host
       import_role:
         name: membership

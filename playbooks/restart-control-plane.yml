@@ -21,6 +21,7 @@
   any_errors_fatal: true
   roles:
     - role: rollout_check
+      rollout_check_needs_one_ca: false
       rollout_check_stops_api: "{{ 'kube-apiserver' in survey_plan.components | default([]) }}"
       rollout_check_stops_etcd: "{{ 'etcd' in survey_plan.components | default([]) }}"
 

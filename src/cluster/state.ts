@@ -67,6 +67,8 @@ const NodeHealth = z.object({
   balancer_stopped: z.boolean(),
   /** Whether the node uses the endpoint of the inventory, and no API server answers there. */
   endpoint_silent: z.boolean(),
+  /** Whether an interface of this control plane has the address of kube-vip. */
+  holds_vip: z.boolean().default(false),
   /** The components whose manifest is no pod. */
   damaged_manifests: z.array(z.string()),
   /** For components that do not run: the error with which each has ended. */
@@ -102,6 +104,10 @@ export const NodeState = z.object({
     .boolean()
     .default(false)
     .meta({ description: 'Whether move-endpoint.yml has begun on the host and has not ended' }),
+  rotates_ca: z
+    .boolean()
+    .exactOptional()
+    .meta({ description: 'True if rotate-ca.yml has begun on the host and has not ended' }),
   api_port: count('Port of the API server that the host runs; 0 without one'),
   cgroup_driver: text('The cgroup driver of a joined host; empty on others'),
   balancer: text('How the balancer runs on a joined host: static_pod, service or empty'),

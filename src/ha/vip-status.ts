@@ -20,7 +20,7 @@ export function vipQueries(address: string): readonly Observation[] {
   return [containers(pod), addressQuery(address)];
 }
 
-const addressQuery = (address: string) =>
+export const addressQuery = (address: string) =>
   command(['ip', '-o', 'addr', 'show', 'to', address], { answers: [{ code: 0, lines: String.raw`^\d+: .* inet` }] });
 
 export function vipStatus(address: string, facts: Facts): VipStatus {

@@ -36,11 +36,14 @@ import apiserver_restart from './kubernetes/apiserver_restart.ts';
 import balancer_migration from './kubernetes/balancer_migration.ts';
 import balancer_stand_in from './kubernetes/balancer_stand_in.ts';
 import cluster_backup from './kubernetes/cluster_backup.ts';
+import cluster_ca from './kubernetes/cluster_ca.ts';
 import cluster_check from './kubernetes/cluster_check.ts';
 import cluster_endpoint from './kubernetes/cluster_endpoint.ts';
 import cluster_findings from './kubernetes/cluster_findings.ts';
 import cluster_info from './kubernetes/cluster_info.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
+import ca_rotation from './kubernetes/ca_rotation.ts';
+import cluster_trust from './kubernetes/cluster_trust.ts';
 import cluster_survey from './kubernetes/cluster_survey.ts';
 import container_image from './kubernetes/container_image.ts';
 import containerd from './kubernetes/containerd.ts';
@@ -197,6 +200,9 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     kubeadm_upgrade,
     kubelet_certificates,
     kubelet_client_certificate,
+    ca_rotation,
+    cluster_ca,
+    cluster_trust,
     kubelet_info,
     kubelet_standalone,
     labels_and_taints,

@@ -219,6 +219,12 @@
   elsewhere: test/k8s/stories/maintenance.ts
 - kubelet_client_certificate: {}
   elsewhere: test/k8s/stories/maintenance.ts
+- ca_rotation: {}
+  elsewhere: test/k8s/stories/rotate-ca.ts
+- cluster_ca: {}
+  elsewhere: test/k8s/stories/rotate-ca.ts
+- cluster_trust: {}
+  elsewhere: test/k8s/stories/rotate-ca.ts
 - etcd_member: {}
   elsewhere: test/lab/cluster-modules.test.ts
 - cluster_backup: {}

@@ -1,7 +1,7 @@
 import { repairing } from './finding.ts';
 import { hasForeignBalancer } from './foreign-balancer.ts';
 import { balancerMoves, endpointMoves } from './moved-balancer.ts';
-import type { Rule } from './rule.ts';
+import type { NodeView, Rule } from './rule.ts';
 
 /** What keeps any host from working, in the order in which one causes the next. */
 
@@ -47,3 +47,16 @@ export const silentEndpoint: Rule = ({ cluster, node, state }) => {
   if (cluster.lb_placement === 'none') return { kind: 'broken', reason: `${reason}. Repair what serves that address` };
   return { kind: 'broken', playbook: 'return-to-service.yml', reason };
 };
+
+/** A kube-vip that was killed leaves its address behind, and the nodes reach whichever host answers ARP last. */
+export function contestedAddress(views: readonly NodeView[]): Rule {
+  const holders = views.filter(({ state }) => state.health?.holds_vip === true).map(({ node }) => node.name);
+  return ({ node }) =>
+    holders.length > 1 && holders.includes(node.name)
+      ? {
+          kind: 'broken',
+          reason: `the address of kube-vip is on ${holders.join(', ')}. Remove it with "ip address delete" from each host that does not hold this lease`,
+          command: 'kubectl --namespace=kube-system get lease plndr-cp-lock',
+        }
+      : undefined;
+}

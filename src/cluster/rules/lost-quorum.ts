@@ -8,9 +8,9 @@ import type { NodeView } from './rule.ts';
  * `sound` those of them without a finding of their own.
  */
 export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[]): readonly Finding[] | undefined {
-  const [any] = views.filter(({ state }) => state.joined);
-  if (any === undefined || any.cluster.external_etcd !== null) return undefined;
-  const all = any.cluster.control_planes.map(({ name }) => name);
+  const [joined] = views.filter(({ state }) => state.joined);
+  if (joined === undefined || joined.cluster.external_etcd !== null) return undefined;
+  const all = joined.cluster.control_planes.map(({ name }) => name);
   const quorum = Math.floor(all.length / 2) + 1;
   const members = views.filter(({ node, state }) => node.is_control_plane && state.joined && !hasDamagedEtcd(state));
   if (members.length === 0) return nothingLeft(views, all);

@@ -1,5 +1,7 @@
 /** The shipped playbooks that can be due, in the order in which `hlb apply` runs them. */
 const playbookOrder: readonly string[] = [
+  // Most other playbooks refuse to run until a rotation has ended.
+  'rotate-ca.yml',
   'migrate-balancers.yml',
   // New nodes join through the endpoint of the inventory.
   'move-endpoint.yml',

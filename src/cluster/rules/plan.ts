@@ -7,7 +7,15 @@ import { expiringCertificates, expiringExternalCertificates } from './expiring-c
 import { type Finding, findingsOf, type Repair } from './finding.ts';
 import { foreignBalancer, hasForeignBalancer, leftStandIn } from './foreign-balancer.ts';
 import { corruptionAlarm, damagedEtcd, etcdRefusesWrites, etcdUpkeep } from './etcd-health.ts';
-import { containerdDown, deadBalancer, expiredKubelet, fullDisk, kubeletDown, silentEndpoint } from './host-down.ts';
+import {
+  containerdDown,
+  contestedAddress,
+  deadBalancer,
+  expiredKubelet,
+  fullDisk,
+  kubeletDown,
+  silentEndpoint,
+} from './host-down.ts';
 import { lostQuorum } from './lost-quorum.ts';
 import { nodeNotReady } from './node-not-ready.ts';
 import { otherCluster } from './other-cluster.ts';
@@ -25,6 +33,7 @@ import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
 import type { NodeView, Rule, RuleCluster, RuleNode } from './rule.ts';
 import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
+import { rotatingCa } from './unfinished-rotation.ts';
 import { unknownEtcdMembers } from './unknown-etcd-members.ts';
 import { unreachableHost } from './unreachable-host.ts';
 import { wrongClock } from './wrong-clock.ts';
@@ -47,7 +56,7 @@ const hostSteps: readonly (readonly Rule[])[] = [
   [damagedEtcd],
 ];
 /** The steps that follow if an API server is ready, and etcd accepts writes. */
-const apiSteps: readonly (readonly Rule[])[] = [[silentEndpoint], [deletedNode], [missingAnswer]];
+const apiSteps: readonly (readonly Rule[])[] = [[silentEndpoint], [deletedNode], [missingAnswer], [rotatingCa]];
 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
@@ -142,7 +151,7 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
     [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
   );
   if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
-  const { findings, passed } = passing(apiSteps, served);
+  const { findings, passed } = passing([[contestedAddress(views)], ...apiSteps], served);
   const all = [...findings, ...ofEtcd, ...findingsOf(dueRules, passed)];
   if (isBroken(all)) return { findings: all, passed };
   const leaderless = noLeader(passed);

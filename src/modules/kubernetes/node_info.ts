@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { newCaFile } from '../../cluster/ca/rotation.ts';
 import { moveFile } from '../../cluster/endpoint/node.ts';
 import { ClusterModel } from '../../cluster/model.ts';
 import { RuleNode } from '../../cluster/rules/rule.ts';
@@ -141,6 +142,7 @@ export default defineModule({
     file(standIn.socket),
     kubeVipManifest,
     file(moveFile),
+    file(newCaFile),
     rebootQuery,
     kubesprayQuery,
     endpointQuery(p.cluster.endpoint),
@@ -172,6 +174,7 @@ export default defineModule({
       version: /v\d+\.\d+\.\d+\S*/.exec(seen(version).stdout)?.[0] ?? '',
       endpoint: isJoined ? usedEndpoint(seen(running).stdout) : '',
       moving: isJoined && seen(file(moveFile)).exists,
+      ...(seen(file(newCaFile)).exists && { rotates_ca: true }),
       api_port: Number(said(/^--secure-port=(\d+)/m)),
       balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
       ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),

@@ -4,11 +4,13 @@ import { essentials } from './essentials.ts';
 import { maintenance } from './maintenance.ts';
 import { membership } from './membership.ts';
 import { recoverQuorum } from './recovery.ts';
+import { rotateCa } from './rotate-ca.ts';
 
 /** In this order, one cluster serves all of them. */
 export const stories: readonly Story[] = [
   ...essentials.filter((one) => !membership.includes(one)),
   ...maintenance,
+  rotateCa,
   recoverQuorum,
   ...membership,
 ];

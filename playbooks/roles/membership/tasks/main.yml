@@ -4,9 +4,9 @@
 # It stops the play before the first change if it is uncertain whether a cluster exists, because a second one would receive some
 # requests of every balancer. It also stops if the inventory differs from the running cluster in settings that only another
 # playbook can change. The rules are in src/cluster/rules/membership.ts.
-- name: Check the clock of the host
+- name: Check the clock and the CA of the host
   cluster_check:
-    before: changes
+    before: kubeadm
   check_mode: false
   # The other hosts depend on this one.
   any_errors_fatal: true

@@ -9,9 +9,9 @@
   ignore_unreachable: true
   when: rollout_check_machines | length > 0
 
-- name: Check the clock
+- name: Check the clock and the CA
   cluster_check:
-    before: changes
+    before: "{{ 'kubeadm' if rollout_check_needs_one_ca else 'changes' }}"
   failed_when: false
   register: rollout_check_clock
   when: survey_visit and survey_service is reachable

@@ -5,6 +5,7 @@ import { type Component, components } from '../../../cluster/kubeadm-config/file
 import { ClusterModel } from '../../../cluster/model.ts';
 import type { NodeHealth } from '../../../cluster/state.ts';
 import { configName, podLayout, serviceLayout } from '../../../ha/layout.ts';
+import { addressQuery } from '../../../ha/vip-status.ts';
 import { attempt, command, containers, file, http, port, unit, wait } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
@@ -24,7 +25,9 @@ export const HealthCluster = z.object(
     kube_proxy: true,
     kubeadm_config: true,
     kubeadm_skip_phases: true,
+    lb_placement: true,
     lb_port: true,
+    vip_address: true,
   }).shape,
 );
 
@@ -131,6 +134,9 @@ function etcdProblemOf(subject: HealthSubject, seen: Seen): string {
   return status === 200 ? '' : new TextDecoder().decode(body).trim() || error || `it answers ${status}`;
 }
 
+const vipQueries = ({ cluster, readsComponents }: HealthSubject) =>
+  cluster.lb_placement === 'kube_vip' && readsComponents ? [attempt(addressQuery(cluster.vip_address))] : [];
+
 export function healthQueries(subject: HealthSubject, seen: Seen): readonly Observation[] {
   return [
     ...balancerConfigs,
@@ -140,6 +146,7 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
     ...(subject.missedEndpoint ? [endpointQuery(subject)] : []),
     ...crashed(subject, seen).map(crashQuery),
+    ...vipQueries(subject),
   ];
 }
 
@@ -158,6 +165,7 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
       balancerConfigs.some((config) => seen(config).exists) &&
       seen(port(subject.cluster.lb_port)).listeners.length === 0,
     endpoint_silent: subject.missedEndpoint && !seen(endpointQuery(subject)).met,
+    holds_vip: vipQueries(subject).some((query) => outputOf(seen, query) !== ''),
     damaged_manifests: [...manifestsOf(subject, seen)].flatMap(([name, text]) =>
       podIn(text) === undefined ? name : [],
     ),

@@ -15,6 +15,7 @@ const sound: NodeHealth = {
   kubelet_expired: '',
   balancer_stopped: false,
   endpoint_silent: false,
+  holds_vip: false,
   damaged_manifests: [],
   crashes: {},
   etcd_problem: '',
@@ -214,6 +215,24 @@ describe('a Node that is not ready', () => {
   it('is the cause of a DNS server that does not answer', async () => {
     const states = everywhere(() => having(silentDns));
     expect(await found({ states, api: { nodes: nodes({ w1: noNetwork }) } })).toEqual([starting('broken w1')]);
+  });
+});
+
+describe('the address of kube-vip', () => {
+  it('is broken on two control planes, and sound on one', async () => {
+    const holder = having({ holds_vip: true });
+    expect(await found({ states: { cp1: holder } })).toEqual([]);
+    expect(await found({ states: { cp1: holder, cp3: holder } })).toEqual(
+      Array(2).fill(starting('broken cp. .*the address of kube-vip is on cp1, cp3')),
+    );
+  });
+});
+
+describe('a rotation of the CA that has not ended', () => {
+  it('is all that is due, and no setting is compared meanwhile', async () => {
+    const states = everywhere(() => ({ rotates_ca: true, reboot_required: true }));
+    expect(await found({ states })).toEqual(Array(4).fill(starting('due \\S+ rotate-ca.yml')));
+    expect(await judged({ states })).toHaveProperty('working', {});
   });
 });
 

@@ -14,7 +14,15 @@ async function before(
   { host = 'cp1', wanted = 'v1.34.9', ...changes }: Changes = {},
 ): Promise<readonly string[]> {
   const { cluster, node } = await inventory({ kubernetes_version: wanted });
-  const usual = { ...healthy(host), cluster, node: node(host), clockOffset: answered(0), joining: [], leaving: [] };
+  const usual = {
+    ...healthy(host),
+    cluster,
+    node: node(host),
+    clockOffset: answered(0),
+    rotatesCa: false,
+    joining: [],
+    leaving: [],
+  };
   return obstaclesTo(step, { ...usual, ...changes, api: { ...api, ...changes.api } });
 }
 
@@ -24,6 +32,11 @@ const expired = certificates(300, { ca: -1 });
 describe('what forbids', () => {
   it.each(steps)('%s is nothing in a healthy cluster', async (step) => {
     expect(await before(step)).toEqual([]);
+  });
+
+  it('kubeadm, and no restart, is a rotation of the CA that has not ended', async () => {
+    expect(await before('kubeadm', { rotatesCa: true })).toEqual(saying('Run rotate-ca.yml first'));
+    expect(await before('changes', { rotatesCa: true })).toEqual([]);
   });
 
   it('maintenance is listed together: the clock, another member that does not vote, an expired CA', async () => {

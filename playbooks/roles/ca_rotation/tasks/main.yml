@@ -1,0 +1,58 @@
+# Sets "ca_rotation_plan" and "ca_rotation_found", and changes nothing. The rules are in src/cluster/ca/rotation.ts.
+- name: Leave out the hosts of "allow_unknown"
+  meta: end_host
+  when: hlb_node.skipped
+
+- name: Read the state of the host
+  import_role:
+    name: membership
+    tasks_from: node
+
+- name: Read how far a rotation has come on the host
+  cluster_ca: {}
+  register: ca_rotation_found
+
+- name: Record the answer of the host
+  set_fact:
+    ca_rotation_host: {node: "{{ hlb_node }}", state: "{{ membership_node }}", found: "{{ ca_rotation_found }}"}
+
+- name: Decide on which hosts the rotation begins or continues
+  ca_rotation:
+    hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'ca_rotation_host') | list }}"
+    api: "{{ groups['control_plane'] | map('extract', hostvars, 'survey_cluster') | select('defined') | first | default(omit) }}"
+  run_once: true
+  register: ca_rotation_plan
+
+- name: Ask before a rotation begins
+  when: ca_rotation_plan.begins
+  block:
+    - name: Find the pods that use the API
+      cluster_trust:
+        state: listed
+        keep_pods_in: "{{ keep_pods_in }}"
+      delegate_to: "{{ ca_rotation_plan.holder }}"
+      run_once: true
+      register: ca_rotation_readers
+
+    - name: Say what the rotation will do
+      debug:
+        msg: |-
+          Every kubeconfig with a certificate of the present CA will stop working.
+          The control planes and kubelets restart three times, one after another.
+          These workloads replace their pods once: {{ ca_rotation_readers.workloads | join(', ') or 'none' }}.
+          These pods keep running, and lose the API until you restart them: {{ ca_rotation_readers.left | join(', ') or 'none' }}.
+      run_once: true
+
+    - name: Ask for the name of the cluster
+      pause:
+        prompt: Type the cluster's name to replace its CA
+      run_once: true
+      register: ca_rotation_answer
+      when: confirm is not defined and not ansible_check_mode
+
+    - name: Compare it with the inventory
+      import_role:
+        name: confirm
+      vars:
+        confirm: "{{ ca_rotation_answer.user_input | default('') }}"
+      when: not ansible_check_mode

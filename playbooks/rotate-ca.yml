@@ -1,0 +1,115 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Replaces the CA of the cluster, and with it every certificate that it has signed. Only this revokes a leaked admin.conf.
+#
+#   hlb play rotate-ca.yml -i inventory
+#   hlb play rotate-ca.yml -i inventory -e confirm=NAME -e keep_pods_in=databases      restarts no pod in that namespace
+#
+# 1. API servers, kubelets, kubeconfigs and balancers trust both CAs. Then the pods that use the API restart.
+# 2. The new CA signs the certificates of the control planes and of every kubelet.
+# 3. All drop the old CA, and every API server must refuse the old admin.conf.
+#
+# A round begins when the one before it has ended on all hosts. After an interrupted run, run it again: it continues with the
+# same CA. The CAs of etcd and of the front proxy, and the key of the service accounts, stay.
+
+- name: Find the control planes that an interrupted run has left out of service
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  check_mode: true
+  roles:
+    - role: survey
+      survey_due: true
+
+- name: Check that nothing would stop the rollout
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: rollout_check
+      rollout_check_stops_api: true
+      rollout_check_needs_one_ca: false
+
+- name: Decide whether the rotation begins or continues
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - ca_rotation
+
+- name: Replace the CA
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    # The rounds read files that check mode does not write.
+    - name: Leave out the hosts that have nothing to do
+      meta: end_host
+      when: inventory_hostname not in ca_rotation_plan.hosts or ansible_check_mode
+
+    - name: Give every host both CAs
+      import_role:
+        name: ca_rotation
+        tasks_from: prepare
+
+    - name: Trust both CAs
+      import_role:
+        name: ca_rotation
+        tasks_from: round
+      vars:
+        ca_rotation_next_round: 1
+
+    - name: Restart the pods that use the API
+      import_role:
+        name: ca_rotation
+        tasks_from: pods
+
+    - name: Sign with the new CA
+      import_role:
+        name: ca_rotation
+        tasks_from: round
+      vars:
+        ca_rotation_next_round: 2
+
+    # After the last round, an API server that verifies kubelets would refuse their old certificates.
+    - name: Approve the new serving certificates of kubelets
+      kubelet_certificates:
+        nodes: "{{ (groups['control_plane'] + hlb_cluster.workers) | map('extract', hostvars, 'hlb_node') | list }}"
+        hosts: "{{ ca_rotation_plan.hosts }}"
+      delegate_to: "{{ ca_rotation_plan.holder }}"
+      run_once: true
+      register: ca_rotation_serving
+      until: ca_rotation_serving is success
+      retries: 30
+      delay: 3
+
+    - name: Drop the old CA
+      import_role:
+        name: ca_rotation
+        tasks_from: round
+      vars:
+        ca_rotation_next_round: 3
+
+    - name: Prove that the old CA is refused, and clean up
+      import_role:
+        name: ca_rotation
+        tasks_from: finish
+
+# The next run looks for a rotation on the control planes, so they come last.
+- name: End the rotation
+  hosts: control_plane
+  gather_facts: false
+  tasks:
+    - name: Leave out the hosts that have nothing to do
+      meta: end_host
+      when: inventory_hostname not in ca_rotation_plan.hosts | default([]) or ansible_check_mode
+
+    - name: Remove the folder with the old key
+      file:
+        path: "{{ ca_rotation_found.folder }}"
+        state: absent
+
+    - name: Show the next steps
+      debug:
+        msg: >-
+          The cluster has a new CA, and refuses the old admin.conf. "hlb kubeconfig" writes a new kubeconfig.
+          Earlier backups hold the old CA, so save a new one with etcd-snapshot.yml
+      run_once: true

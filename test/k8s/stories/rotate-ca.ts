@@ -1,0 +1,53 @@
+import { expect } from 'vitest';
+import type { Cluster } from '../../rig/cluster.ts';
+import { namesOf } from '../final-state.ts';
+import { changes, clusterName, killedAt, refuses } from '../operator.ts';
+import { type Story, standard } from '../story.ts';
+import { commandsOf, planned } from '../worst-day/advice.ts';
+
+const playbook = 'rotate-ca.yml';
+const caOf = (cluster: Cluster, host: string): Promise<string> => cluster.ok(host, 'cat /etc/kubernetes/pki/ca.crt');
+
+export const rotateCa: Story = {
+  playbook: 'rotate-ca',
+  does: 'replaces the CA, and is killed in each round; then every API server refuses a copy of the old admin.conf. The figures are of rounds 2 and 3',
+  run: async ({ cluster, underClients, measured }) => {
+    const old = await caOf(cluster, 'cp1');
+    await cluster.ok('cp1', 'cp /etc/kubernetes/admin.conf /root/leaked.conf');
+    await refuses('-e confirm=NAME', playbook);
+
+    // Like the programs in pods, the clients read the CAs when they start, so they restart after the first round.
+    const first = await underClients(async () => {
+      await killedAt({ task: 'Round 1: restart the components' }, playbook, '-e', `confirm=${clusterName}`);
+      await killedAt({ task: 'Restart the workloads', afterMs: 3000 }, playbook);
+    });
+    expect.soft(first.filter(({ refused, cut, failed, missed }) => refused + cut + failed + missed > 0)).toEqual([]);
+    expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook}`]);
+    await refuses('Run rotate-ca.yml first', 'add-worker.yml');
+
+    await measured(async () => {
+      for (const task of [
+        'Round 2: write the files of the control plane',
+        'Round 2: write the files of kubelet',
+        'Round 3: restart the components',
+        'Check that every API server refuses',
+      ])
+        await killedAt({ task, afterMs: 100 }, playbook);
+      await changes(playbook);
+    });
+
+    const now = await caOf(cluster, 'cp1');
+    expect([now.match(/BEGIN/g), now === old]).toEqual([['BEGIN'], false]);
+    for (const host of namesOf(standard)) {
+      expect(await caOf(cluster, host), host).toBe(now);
+      await cluster.ok(host, '[ ! -e /etc/kubernetes/pki/hlb-rotation ]');
+    }
+    for (const host of standard.control) {
+      const leaked = `kubectl --kubeconfig=/root/leaked.conf --insecure-skip-tls-verify --server=https://${cluster.address(host)}:6443`;
+      expect(await cluster.run('cp1', `${leaked} get nodes`), host).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('must be logged in'),
+      });
+    }
+  },
+};
