@@ -20,7 +20,6 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     download_dir: 'hlb installs packages; use dnf download with the command module',
     download_only: 'hlb installs packages; use dnf download with the command module',
     installroot: 'hlb looks at the packages of the running system',
-    list: 'Use package_facts, or dnf list with the command module',
     update_only: 'Name only packages that package_facts found',
     validate_certs: 'Use sslverify, which is for repositories',
   },

@@ -7,6 +7,7 @@ import { run } from '../../module/change.ts';
 import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
 import { outcomeFields, outputReturns } from '../../module/output.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { type Listing, listQueries, listResult } from './dnf-list.ts';
 import { packagesDisrupt, packagesIn } from './package-disrupts.ts';
 
 /** The request of `dnf` or `package`. */
@@ -17,6 +18,25 @@ export interface DnfSpec {
   readonly options: readonly string[];
   readonly autoremove: boolean;
   readonly lockTimeout: number;
+  readonly updateCache: boolean;
+  /** If it is given, the task only asks. */
+  readonly list: string | undefined;
+}
+
+function listingOf({ list, options, updateCache }: DnfSpec): Listing | undefined {
+  return list === undefined ? undefined : { what: list, options: updateCache ? [...options, '--refresh'] : options };
+}
+
+/** Returns what is wrong with the parameters that say what a task is about. */
+export function wrongSubject(p: {
+  readonly name: readonly string[];
+  readonly list?: string | undefined;
+  readonly update_cache?: boolean | undefined;
+  readonly autoremove?: boolean | undefined;
+}): string | undefined {
+  if (p.list !== undefined) return p.name.length > 0 ? '"name" and "list" exclude each other' : undefined;
+  if (p.name.length > 0 || p.update_cache === true || p.autoremove === true) return undefined;
+  return 'One of "name", "list", "update_cache" and "autoremove" is required';
 }
 
 /** Groups, files, patterns and URLs, which only dnf can resolve. */
@@ -47,6 +67,8 @@ const verb = (spec: DnfSpec): string => (spec.state === 'absent' ? 'remove' : 'i
 const autoremoveWords = ['autoremove'] as const;
 
 export function dnfQueries(spec: DnfSpec): readonly Observation[] {
+  const listing = listingOf(spec);
+  if (listing !== undefined) return listQueries(listing);
   if (isUpgrade(spec)) return [updatesQuery(spec)];
   return [
     ...spec.name.map((name) => (isSpecial(name) ? trialQuery(spec, [verb(spec), name]) : packageQuery(spec, name))),
@@ -70,8 +92,10 @@ function dnf(spec: DnfSpec, words: readonly string[]): Run {
   return run(argv, { detach: true, summary: `dnf ${words.join(' ')}` });
 }
 
-/** Plans the installation, upgrade or removal of packages. The changes in `first` run before it. */
-export function planDnf(spec: DnfSpec, seen: Seen, context: Context, first: readonly Change[] = []): Plan {
+/** Plans the installation, upgrade or removal of packages. */
+export function planDnf(spec: DnfSpec, seen: Seen, context: Context): Plan {
+  if (spec.list !== undefined) return plan([], { why: 'the task only lists' });
+  const first = spec.updateCache ? dnfRefresh(context) : [];
   const done = (why: string): Plan => plan(first, first.length === 0 ? { why } : {});
   if (isUpgrade(spec)) {
     const { code, stderr } = seen(updatesQuery(spec));
@@ -108,23 +132,28 @@ function isMissing(
 export const dnfReturns = {
   ...outputReturns,
   results: z
-    .array(z.string())
+    .array(z.union([z.string(), z.record(z.string(), z.string())]))
     .optional()
-    .meta({ description: 'Actions, such as "Installed: nginx"; dnf names packages without versions' }),
+    .meta({
+      description:
+        'Actions, such as "Installed: nginx", without versions. With `list`: name, epoch, version, release, arch, repo, envra and yumstate of each package, or repoid and state of each repository',
+    }),
 };
 
-export function dnfResult(spec: DnfSpec, planned: Plan, outcome: ChangeOutcome | undefined): JsonObject {
+export function dnfResult(spec: DnfSpec, seen: Seen, planned: Plan, outcome: ChangeOutcome | undefined): JsonObject {
+  const listing = listingOf(spec);
+  if (listing !== undefined) return listResult(listing, seen);
   const word = spec.state === 'absent' ? 'Removed' : 'Installed';
   const isDone = outcome?.status === 'done';
   return { ...outcomeFields(outcome), results: isDone ? packagesIn(planned).map((name) => `${word}: ${name}`) : [] };
 }
 
 /**
- * Returns what the plan disrupts. In check mode the index is not updated (`refreshes`), so there may be newer packages
+ * Returns what the plan disrupts. In check mode the index is not updated, so there may be newer packages
  * than known.
  */
-export function dnfDisrupts(spec: DnfSpec, planned: Plan, seen: Seen, refreshes: boolean): readonly Disrupts[] {
-  const isOld = refreshes && spec.state === 'latest';
+export function dnfDisrupts(spec: DnfSpec, planned: Plan, seen: Seen): readonly Disrupts[] {
+  const isOld = spec.updateCache && spec.state === 'latest';
   return [...editDisrupts(spec, planned, seen), ...(isOld ? dnfMayDisrupt(spec) : [])];
 }
 

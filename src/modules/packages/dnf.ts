@@ -5,11 +5,12 @@ import {
   dnfDisrupts,
   dnfMayDisrupt,
   dnfQueries,
-  dnfRefresh,
   dnfResult,
   dnfReturns,
   planDnf,
+  wrongSubject,
 } from '../lib/dnf.ts';
+import { listHelp } from '../lib/dnf-list.ts';
 import { bool, choice, int, list, optional, path, text, withDefault } from '../../module/params.ts';
 
 const params = z
@@ -21,6 +22,7 @@ const params = z
       choice(['absent', 'installed', 'latest', 'present', 'removed']),
       'State; "present" when left out, or "absent" with `autoremove`',
     ),
+    list: optional(text(), `Change nothing: ${listHelp}`),
     enablerepo: withDefault(list(text()), [], 'Repositories to use too'),
     disablerepo: withDefault(list(text()), [], 'Repositories to leave out'),
     exclude: withDefault(list(text()), [], 'Packages to leave out'),
@@ -51,10 +53,8 @@ const params = z
     lock_timeout: withDefault(int({ min: 0 }), 30, "Seconds to wait for another package manager's lock"),
   })
   .superRefine((p, context) => {
-    if (p.name.length === 0 && !p.update_cache && !p.autoremove) {
-      const message = 'One of "name", "update_cache" and "autoremove" is required';
-      context.addIssue({ code: 'custom', message, path: ['name'] });
-    }
+    const message = wrongSubject(p);
+    if (message !== undefined) context.addIssue({ code: 'custom', message, path: ['name'] });
   });
 
 type Params = z.output<typeof params>;
@@ -82,7 +82,15 @@ function specOf(p: Params): DnfSpec {
     ...(p.releasever === undefined ? [] : [`--releasever=${p.releasever}`]),
     ...(p.sslverify ? [] : ['--setopt=sslverify=False']),
   ];
-  return { name: p.name, state, options, autoremove: p.autoremove, lockTimeout: p.lock_timeout };
+  return {
+    name: p.name,
+    state,
+    options,
+    autoremove: p.autoremove,
+    lockTimeout: p.lock_timeout,
+    updateCache: p.update_cache,
+    list: p.list,
+  };
 }
 
 export default defineModule({
@@ -94,11 +102,8 @@ export default defineModule({
   returns: z.object(dnfReturns),
   convergence: () => 'converges',
   observe: (p) => dnfQueries(specOf(p)),
-  plan: (p, seen, _inputs, context) => {
-    const refresh = p.update_cache ? dnfRefresh(context) : [];
-    return planDnf(specOf(p), seen, context, refresh);
-  },
-  result: (p, _seen, planned, done) => dnfResult(specOf(p), planned, done.at(-1)),
-  disrupts: (p, planned, seen) => dnfDisrupts(specOf(p), planned, seen, p.update_cache),
+  plan: (p, seen, _inputs, context) => planDnf(specOf(p), seen, context),
+  result: (p, seen, planned, done) => dnfResult(specOf(p), seen, planned, done.at(-1)),
+  disrupts: (p, planned, seen) => dnfDisrupts(specOf(p), planned, seen),
   mayDisrupt: (p) => (p === undefined ? ['node'] : dnfMayDisrupt(specOf(p))),
 });

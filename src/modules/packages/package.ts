@@ -10,11 +10,12 @@ import {
   dnfDisrupts,
   dnfMayDisrupt,
   dnfQueries,
-  dnfRefresh,
   dnfResult,
   dnfReturns,
   planDnf,
+  wrongSubject,
 } from '../lib/dnf.ts';
+import { listHelp } from '../lib/dnf-list.ts';
 import { bool, choice, int, list, optional, text, withDefault } from '../../module/params.ts';
 import { refuse } from '../../module/plan.ts';
 
@@ -47,11 +48,12 @@ const fields = z.strictObject({
   disable_gpg_check: optional(bool(), 'dnf: allow unsigned packages'),
   disablerepo: optional(list(text()), 'dnf: repositories to leave out'),
   enablerepo: optional(list(text()), 'dnf: repositories to use too'),
+  list: optional(text(), `dnf: ${listHelp}`),
 });
 
 const params = fields.superRefine((p, context) => {
-  if (p.name.length > 0 || p.update_cache === true || p.autoremove === true) return;
-  context.addIssue({ code: 'custom', message: 'One of "name", "update_cache" and "autoremove" must be given' });
+  const message = wrongSubject(p);
+  if (message !== undefined) context.addIssue({ code: 'custom', message });
 });
 
 type Params = z.output<typeof params>;
@@ -78,7 +80,7 @@ function stateOf(p: Params): 'absent' | 'present' | 'latest' {
 }
 
 function asApt(p: Params): AptParams {
-  const { name, use: _, enablerepo: _on, disablerepo: _off, disable_gpg_check: _gpg, ...rest } = p;
+  const { name, use: _, enablerepo: _on, disablerepo: _off, disable_gpg_check: _gpg, list: _list, ...rest } = p;
   return aptParams.parse({ ...rest, package: name, state: stateOf(p) });
 }
 
@@ -94,6 +96,8 @@ function asDnf(p: Params): DnfSpec {
     options,
     autoremove: p.autoremove === true,
     lockTimeout: p.lock_timeout ?? 30,
+    updateCache: p.update_cache === true,
+    list: p.list,
   };
 }
 
@@ -106,7 +110,7 @@ const ofApt = [
   'only_upgrade',
   'purge',
 ] as const;
-const ofDnf = ['disable_gpg_check', 'disablerepo', 'enablerepo'] as const;
+const ofDnf = ['disable_gpg_check', 'disablerepo', 'enablerepo', 'list'] as const;
 
 /** Returns the given parameters that the host's package manager does not support. Ansible fails on them too. */
 function unsupported(p: Params, manager: Manager): readonly string[] {
@@ -124,7 +128,7 @@ export default defineModule({
   observe: (p, seen) => {
     const manager = managerOf(p, seen);
     const which = p.use === 'auto' ? [tools.apt, tools.dnf] : [];
-    if (manager === 'apt') return [...which, ...aptObservations(asApt(p), seen)];
+    if (manager === 'apt' && p.list === undefined) return [...which, ...aptObservations(asApt(p), seen)];
     return manager === 'dnf' ? [...which, ...dnfQueries(asDnf(p))] : which;
   },
   plan: (p, seen, _inputs, context) => {
@@ -132,21 +136,22 @@ export default defineModule({
     const [wrong] = manager === 'apt' || manager === 'dnf' ? unsupported(p, manager) : [];
     if (wrong !== undefined) return refuse(`Unsupported parameters for (${manager}) module: ${wrong}`);
     if (manager === 'apt') return planApt(asApt(p), seen, context);
-    if (manager === 'dnf') return planDnf(asDnf(p), seen, context, p.update_cache === true ? dnfRefresh(context) : []);
+    if (manager === 'dnf') return planDnf(asDnf(p), seen, context);
     return refuse('This host has neither apt-get nor dnf', { help: 'Install the package with the command module' });
   },
   result: (p, seen, planned, done, _inputs, context) => {
     const manager = managerOf(p, seen);
     if (manager === 'apt') return aptResult(asApt(p), seen, done, context);
-    return manager === 'dnf' ? dnfResult(asDnf(p), planned, done.at(-1)) : {};
+    return manager === 'dnf' ? dnfResult(asDnf(p), seen, planned, done.at(-1)) : {};
   },
   disrupts: (p, planned, seen, context) => {
     const manager = managerOf(p, seen);
     if (manager === 'apt') return aptDisrupts(asApt(p), planned, seen, context);
-    return manager === 'dnf' ? dnfDisrupts(asDnf(p), planned, seen, p.update_cache === true) : ['nothing'];
+    return manager === 'dnf' ? dnfDisrupts(asDnf(p), planned, seen) : ['nothing'];
   },
   mayDisrupt: (p) => {
     if (p === undefined) return ['node'];
+    if (p.list !== undefined) return ['nothing'];
     return p.use === 'auto' || p.use === 'apt' ? aptMayDisrupt(asApt(p)) : dnfMayDisrupt(asDnf(p));
   },
 });

@@ -1,0 +1,2 @@
+params: { list: socat, use: apt }
+refuse: "Unsupported parameters for (apt) module: list"
