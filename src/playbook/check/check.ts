@@ -16,9 +16,9 @@ import { outside } from './inside.ts';
 import { lookedUp } from './lookups.ts';
 import { checkLoop } from './loops.ts';
 import { checkModelReads } from './model-reads.ts';
-import { checkBehindEnds, checkNever, isEnd } from './never-runs.ts';
-import { loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
-import { reachOf } from './reach.ts';
+import { checkBehindEnds, checkNever, isEnd, isRefusal } from './never-runs.ts';
+import { isCaught, loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
+import { failsAllHosts, reachOf } from './reach.ts';
 import { checkPlaySettings } from './play-settings.ts';
 import { checkRoleArguments } from './role-arguments.ts';
 import { anything, type Sources, templateNames } from './sources.ts';
@@ -105,12 +105,18 @@ function checkTask(reader: Reader, task: Task, templates: TemplateFiles): void {
   checkLoop(view, task, ofName);
   checkConditions(view, task, ofName);
   if (task.notify.length > 0) scope.notifying.push({ view, task });
-  if (isEnd(task)) {
-    // Earlier ends only make a place less certain, which does not matter here.
-    const before: View = { ...view, scope: { ...scope, ends: [] } };
-    scope.ends.push(once(() => reachOf(before, task) !== 'never'));
-  }
+  noteEnd(view, task);
   checkNever(scope.world.loading.report, task);
+}
+
+/** Notes a task that may end the play for a host, or with which the playbook itself refuses this inventory. */
+function noteEnd(view: View, task: Task): void {
+  const { scope } = view;
+  const refuses = isRefusal(task) && task.failedWhen === undefined && !isCaught(view, task);
+  if (!refuses && !isEnd(task)) return;
+  // Earlier ends only make a place less certain, which does not matter here.
+  const before: View = { ...view, scope: { ...scope, ends: [] } };
+  scope.ends.push(once(() => (refuses ? failsAllHosts(before, task) : reachOf(before, task) !== 'never')));
 }
 
 /** Checks a role's arguments once per play, at the role's first task. */

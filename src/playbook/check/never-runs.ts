@@ -55,6 +55,10 @@ function alwaysEnds(task: Task): boolean {
   return module.name === 'fail' || isEnd(task);
 }
 
+export function isRefusal({ module }: Task): boolean {
+  return module.name === 'fail' || module.name === 'assert';
+}
+
 /** Returns true for a `meta` that ends the play or the role for a host. */
 export function isEnd({ module, args }: Task): boolean {
   const action =

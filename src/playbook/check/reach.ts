@@ -31,13 +31,26 @@ type Host = string | undefined;
  * their variables are known before the run. Without a reading, determines whether the task runs at all.
  */
 export function reachOf(view: View, entry: Task | Include, reading?: Reading): Reach {
+  return reachAmong(hostsOf(view), view, entry, reading);
+}
+
+/** Returns true for a `fail` or an `assert` that certainly fails on every host of the play. */
+export function failsAllHosts(view: View, task: Task): boolean {
+  const { module, args } = task;
+  const asserted = formulasOf(args.kind === 'mapping' ? args.entries.get('that') : undefined);
+  const fails = (host: Host): boolean =>
+    module.name === 'fail' || asserted.some((formula) => tryOut(view, task, host, formula).value === false);
+  return hostsOf(view).every((host) => fails(host) && reachAmong([host], view, task) === 'certain');
+}
+
+function reachAmong(hosts: readonly Host[], view: View, entry: Task | Include, reading?: Reading): Reach {
   const around = [...view.includes, entry];
   const all = around.flatMap((one) => one.keywords.when);
   const own = all.findIndex((condition) => condition === reading?.formula);
   const conditions = own === -1 ? all : all.slice(0, own);
   const isOfLoop = reading !== undefined && formulasOf(entry.loop?.term).includes(reading.formula);
   const looping = isOfLoop ? view.includes : around;
-  const onHosts = onSomeHost(view, (host) => {
+  const onHosts = onSomeHost(hosts, (host) => {
     const trial = (formula: Formula): Trial => tryOut(view, entry, host, formula);
     return allOf([
       () => chosenOn(view, host),
@@ -65,9 +78,9 @@ function allOf(steps: readonly (() => Reach)[]): Reach {
   return least;
 }
 
-function onSomeHost(view: View, reachOn: (host: Host) => Reach): Reach {
+function onSomeHost(hosts: readonly Host[], reachOn: (host: Host) => Reach): Reach {
   let best: Reach = 'never';
-  for (const host of hostsOf(view)) {
+  for (const host of hosts) {
     const reach = reachOn(host);
     if (reach === 'certain') return reach;
     if (reach === 'perhaps') best = reach;
@@ -94,8 +107,9 @@ function holds({ value }: Trial): Reach {
   return (isMapping(value) || isList(value) ? !isEmpty(value) : value) ? 'certain' : 'never';
 }
 
+/** A formula that has a value may have read the name in another place than the branch in question. */
 function reads({ asked, isSure, value }: Trial, name: string): Reach {
-  if (asked.has(name)) return isSure ? 'certain' : 'perhaps';
+  if (asked.has(name)) return isSure && value === undefined ? 'certain' : 'perhaps';
   return value === undefined ? 'perhaps' : 'never';
 }
 

@@ -14,6 +14,7 @@ import { checkGroupUse } from './hosts.ts';
 import { loopNames } from './loops.ts';
 import { placeOfKey, placeOfRegister } from './name-place.ts';
 import { typeNames } from './name-types.ts';
+import { isRefusal } from './never-runs.ts';
 import { asReached, isCaught, loadingAt } from './only-if.ts';
 import { reachOf, termsOf } from './reach.ts';
 import { addVariables, type Source, type Sources } from './sources.ts';
@@ -149,7 +150,7 @@ function checkUse(context: Context, use: Use, through: Use | undefined): void {
 function noteOptional({ view, entry, formula }: Context, name: string): void {
   const { optional, demanded } = view.scope.world;
   optional.add(name);
-  if (entry.kind !== 'task' || !['assert', 'fail'].includes(entry.module.name) || formula.kind !== 'expression') return;
+  if (entry.kind !== 'task' || !isRefusal(entry) || formula.kind !== 'expression') return;
   const isAsked = new RegExp(`\\b${name}\\s+is\\s+(not\\s+)?(un)?defined`).test(formula.text);
   if (isAsked && reachOf(view, entry, { formula }) !== 'never') demanded.add(name);
 }

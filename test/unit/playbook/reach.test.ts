@@ -52,6 +52,16 @@ describe.each(failures)('The task %j', (task, code) => {
   });
 });
 
+describe('A host that a group does not have', () => {
+  const task = (flag: string): string =>
+    `- debug: {msg: "{{ groups.web }}{% if ${flag} %}{{ groups.web[7] }}{% endif %}"}`;
+
+  it('is an error only in a branch that is taken, although the template reads another host', () => {
+    expect(ofTasks(task('is_on'))).toEqual(['error playbook/unknown-host']);
+    expect(ofTasks(task('is_off'))).toEqual([]);
+  });
+});
+
 describe('A module that hlb lacks', () => {
   const lacking = '- zypper: {name: a}';
   const warning = ['warning playbook/unknown-module'];
@@ -69,6 +79,22 @@ describe('A module that hlb lacks', () => {
     expect(ofTasks(`- block: [{ping: {}}]\n  rescue:\n${indent(lacking)}`)).toEqual(warning);
     expect(ofTasks(`- meta: end_host\n  when: ${byFact}\n${lacking}`)).toEqual(warning);
     expect(ofTasks(`- meta: end_host\n  when: is_off\n${lacking}`)).toEqual(error);
+  });
+
+  it('is a warning behind a fail or an assert that stops every host', () => {
+    for (const task of ['{fail: {}, when: is_on}', 'assert: {that: [is_on, is_off]}'])
+      expect(ofTasks(`- ${task}\n${lacking}`), task).toEqual(warning);
+  });
+
+  it.each([
+    '{fail: {}, when: is_second is defined}',
+    `{fail: {}, when: "${byFact}"}`,
+    '{fail: {}, when: is_on, ignore_errors: true}',
+    '{block: [{fail: {}}], rescue: [{ping: {}}]}',
+    '{assert: {that: is_off}, failed_when: false}',
+    'assert: {that: is_on}',
+  ])('is an error behind %s, which a host may pass', (task) => {
+    expect(ofTasks(`- ${task}\n${lacking}`)).toEqual(error);
   });
 
   it('is an error in a handler only if a task that certainly runs notifies it', () => {
