@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { parse } from 'yaml';
 import { z } from 'zod';
 import { ansibleCore } from '../test/rig/ansible-core.ts';
 
@@ -29,7 +30,7 @@ const Trees = z.array(
     commit: z.string(),
     /** The trees of a set were chosen together, before any of them was checked. */
     set: z.int(),
-    /** The files that the tree tells its user to copy, and the names of the copies. */
+    /** The files that the tree tells its user to copy, and the names of the copies. `FILE#KEY` is one part of a YAML file. */
     examples: z.record(z.string(), z.string()).default({}),
     /** The folder of the roles, if ansible.cfg expects the tree in another place. */
     roles: z.string().optional(),
@@ -70,6 +71,12 @@ function playbooksIn(folder: string): readonly string[] {
     .sort();
 }
 
+function copyExample(from: string, to: string): void {
+  const [path = from, key] = from.split('#');
+  if (key === undefined) return copyFileSync(path, to);
+  writeFileSync(to, JSON.stringify(z.record(z.string(), z.json()).parse(parse(readFileSync(path, 'utf8')))[key]));
+}
+
 interface Place {
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
@@ -97,7 +104,7 @@ for (const { repository, commit, set, examples, roles, projects } of Trees.parse
 )) {
   if (!new RegExp(values.only).test(repository) || Number(values.set ?? set) !== set) continue;
   const checkout = join(values.trees, repository.replace('/', '+'));
-  for (const [from, to] of Object.entries(examples)) copyFileSync(join(checkout, from), join(checkout, to));
+  for (const [from, to] of Object.entries(examples)) copyExample(join(checkout, from), join(checkout, to));
   const count = { passed: 0, accepted: 0, all: 0 };
   for (const [project, options] of Object.entries(projects)) {
     const cwd = join(checkout, project);
