@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { wordsOf } from '../../src/python/shell-words.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { expectEtcd } from './final-state.ts';
@@ -36,8 +37,9 @@ async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promis
       done.push('by hand');
     }
     for (const command of commands) {
-      // No word of these commands needs quotes.
-      const { code, stdout, stderr } = await hlb([...command.split(' ').slice(1), ...answerFor(command)]);
+      const words = wordsOf(command);
+      if (!words.ok) throw new Error(`A shell cannot read ${command}: ${words.error}`);
+      const { code, stdout, stderr } = await hlb([...words.value.slice(1), ...answerFor(command)]);
       expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
       done.push(command);
     }
