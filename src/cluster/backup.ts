@@ -5,7 +5,7 @@ import { certificateFingerprints } from '../ha/certificate.ts';
 import { parseGoJson } from '../host/go-json.ts';
 import { filesOfOperator } from './kubeadm-config/needed-files.ts';
 import { ClusterModel } from './model.ts';
-import { text } from './state.ts';
+import { count, text } from './state.ts';
 
 /** What a backup contains, and when it may be restored. docs/guide/backups.md describes the format. */
 
@@ -20,6 +20,20 @@ export const BackupManifest = z.object({
   encryption_file: text('Path of the keys that encrypt the Secrets; empty without them'),
 });
 export type BackupManifest = z.output<typeof BackupManifest>;
+
+/** A backup that is unpacked on a host, and intact. */
+export const OpenedBackup = z.object({
+  path: text('With `opened`: its folder on the host'),
+  id: text('With `opened`: a checksum of all its content'),
+  endpoint: text('With `opened`: the address at which the nodes reached the API'),
+  authorities: count('With `opened`: the number of certificates in its ca.crt'),
+  manifest: BackupManifest.meta({
+    description: `With \`opened\`: ${Object.keys(BackupManifest.shape)
+      .map((name) => `\`${name}\``)
+      .join(', ')}`,
+  }),
+});
+export type OpenedBackup = z.output<typeof OpenedBackup>;
 
 /** No other file can replace these. kubeadm issues all other certificates from them. */
 export const authorityFiles: readonly string[] = [

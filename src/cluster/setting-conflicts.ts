@@ -44,6 +44,13 @@ export function settingConflicts(cluster: ClusterModel): readonly SettingProblem
       message: `"lb_placement" is "none" without "control_plane_endpoint", which allows one control plane, and the inventory has ${cluster.control_planes.length}`,
       help: 'Set "lb_placement" to static_pod and run move-endpoint.yml before you add control planes, or set "control_plane_endpoint" to the endpoint that the cluster has',
     });
+  if (cluster.backup_hours > 0 && (cluster.backup_recipients.length === 0 || cluster.external_etcd !== null))
+    problems.push({
+      code: 'cluster/conflict',
+      path: ['backup_hours'],
+      message: `"backup_hours" is ${cluster.backup_hours}, and ${cluster.external_etcd === null ? '"backup_recipients" has no public key' : 'hlb makes no backup of an external etcd'}`,
+      help: 'Scheduled backups need a public key from "age-keygen", and an etcd that kubeadm runs',
+    });
   if (bypassesBalancers(cluster))
     problems.push({
       code: 'cluster/conflict',

@@ -88,6 +88,10 @@ export const unfinished = z.enum(['', 'init', 'join']).default('').meta({
   description: 'The command of kubeadm that has begun on the host and has not finished: init, join or empty',
 });
 
+/** The backup with which a restore has begun: its checksum, and its file on the controller. */
+export const RestoreMark = z.object({ id: z.string(), file: z.string() });
+export type RestoreMark = z.output<typeof RestoreMark>;
+
 export const NodeState = z.object({
   belongs: flag('Whether the host has files of a cluster, of an interrupted join too'),
   joined: flag('Whether its kubelet has joined a cluster, and kubeadm has finished'),
@@ -119,6 +123,9 @@ export const NodeState = z.object({
     .boolean()
     .exactOptional()
     .meta({ description: 'True if an interrupted run has left a stand-in of the balancer' }),
+  restoring: RestoreMark.exactOptional().meta({
+    description: 'If restore-cluster.yml has begun on the host and has not finished: `id` and `file` of its backup',
+  }),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
   kubelet_healthy: flag('Whether the kubelet of a joined host answers 200 to /healthz'),
   reboot_required: flag('Whether a package asks for a reboot'),

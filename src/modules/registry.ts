@@ -33,6 +33,7 @@ import template from './files/template.ts';
 import unarchive from './files/unarchive.ts';
 import apiserver_names from './kubernetes/apiserver_names.ts';
 import apiserver_restart from './kubernetes/apiserver_restart.ts';
+import backup_schedule from './kubernetes/backup_schedule.ts';
 import balancer_migration from './kubernetes/balancer_migration.ts';
 import balancer_stand_in from './kubernetes/balancer_stand_in.ts';
 import cluster_backup from './kubernetes/cluster_backup.ts';
@@ -44,6 +45,7 @@ import cluster_info from './kubernetes/cluster_info.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
 import ca_rotation from './kubernetes/ca_rotation.ts';
 import cluster_trust from './kubernetes/cluster_trust.ts';
+import cluster_restore from './kubernetes/cluster_restore.ts';
 import cluster_survey from './kubernetes/cluster_survey.ts';
 import container_image from './kubernetes/container_image.ts';
 import containerd from './kubernetes/containerd.ts';
@@ -152,7 +154,9 @@ import user from './system/user.ts';
 export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
   kubernetes: [
     apiserver_restart,
+    backup_schedule,
     cluster_backup,
+    cluster_restore,
     cluster_check,
     cluster_findings,
     cluster_info,

@@ -38,7 +38,10 @@ process.stderr.write(
   reason === undefined ? `hlb's output: ${logFile}\n` : `skipped: the stories on real Kubernetes: ${reason}\n`,
 );
 
-const needed = [standard, ...chosen.flatMap(({ from, to }) => [from, to]).filter((one) => typeof one === 'object')];
+const needed = [
+  standard,
+  ...chosen.flatMap(({ from, via, to }) => [from, via, to]).filter((one) => typeof one === 'object'),
+];
 const { lab, newHosts, newCluster } = labWith(needed);
 
 /** Returns the cluster that a failed story or an earlier run has left, if it is healthy and has these hosts. */

@@ -28,6 +28,8 @@ export interface Story {
   readonly from?: Hosts | 'new hosts';
   /** The cluster after the story, which is checked. Default: the standard one. */
   readonly to?: Hosts | 'no cluster';
+  /** A cluster in between, if the lab needs more hosts for it. */
+  readonly via?: Hosts;
   /** Whether the cluster must have the older version before. */
   readonly upgrades?: true;
   /** Whether the playbook discards acknowledged writes by design. */

@@ -229,6 +229,10 @@
   elsewhere: test/lab/cluster-modules.test.ts
 - cluster_backup: {}
   elsewhere: test/k8s/stories/essentials.ts
+- cluster_restore: {}
+  elsewhere: test/k8s/stories/backups.ts
+- backup_schedule: {}
+  elsewhere: test/k8s/stories/backups.ts
 - etcd_data: {}
   elsewhere: test/k8s/stories/recovery.ts
 - etcd_survivor: {}

@@ -1,4 +1,6 @@
 import { join } from 'node:path';
+import { z } from 'zod';
+import { LastBackup } from '../../cluster/rules/scheduled-backups.ts';
 import type { Event } from '../../core/events.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { runPlay } from '../../engine/flow/play.ts';
@@ -17,9 +19,18 @@ export const healthPlay = ({
   vars: {${watch === true ? 'due_patience: 0' : ''}}
   tasks:
     - import_role: {name: ${JSON.stringify(join(shippedFolder, 'roles', 'due'))}, tasks_from: health}
+    - backup_schedule: {state: compared}
+      when: hlb_cluster.backup_hours > 0 and hlb_node.is_control_plane and due_node.joined | default(false)
 `;
 
+/** What `backup_schedule` reports of a control plane. */
+const Schedule = z.object({ last_good: LastBackup.optional() });
+
+/** The last good backup of each control plane that was asked for one; undefined if it has none. */
+type Backups = ReadonlyMap<string, LastBackup | undefined>;
+
 interface Diagnosis {
+  readonly backups: Backups;
   readonly broken: readonly DueWork[];
   /** The hosts on which a task has failed. */
   readonly failed: ClusterStatus['unreachable'];
@@ -28,6 +39,7 @@ interface Diagnosis {
 }
 
 export interface DiagnosedStatus extends ClusterStatus {
+  readonly backups: Backups;
   readonly broken: readonly DueWork[];
 }
 
@@ -39,7 +51,7 @@ export function createDiagnosing(run: RunContext, play: Play | undefined): () =>
   const { clock } = run.options;
   let last: { readonly at: number; readonly found: Diagnosis } | undefined;
   return async () => {
-    if (play === undefined) return { broken: [], failed: [], lost: [] };
+    if (play === undefined) return { backups: new Map(), broken: [], failed: [], lost: [] };
     if (last === undefined || clock.monotonic() - last.at > validMs)
       last = { found: await diagnose(run, play), at: clock.monotonic() };
     return last.found;
@@ -50,8 +62,13 @@ async function diagnose({ options, pool }: RunContext, play: Play): Promise<Diag
   const collector = createDueCollector();
   const failed: { host: string; reason: string }[] = [];
   const lost: string[] = [];
+  const backups = new Map<string, LastBackup | undefined>();
+  let scheduleTask = '';
   const emit = (event: Event): void => {
     collector.emit(event);
+    if (event.type === 'task-start' && event.module === 'backup_schedule') scheduleTask = event.taskId;
+    if (event.type === 'host-result' && event.taskId === scheduleTask && event.outcome === 'ok')
+      backups.set(event.host, Schedule.safeParse(event.result).data?.last_good);
     if (event.type !== 'host-result' || event.failure === undefined) return;
     if (event.ignored) lost.push(event.host);
     else failed.push({ host: event.host, reason: event.failure.message });
@@ -59,7 +76,7 @@ async function diagnose({ options, pool }: RunContext, play: Play): Promise<Diag
   // A new state for each host, since one that has failed would take no part in the next play.
   const done = await runPlay({ ...createRunContext({ ...options, emit }), pool }, play);
   if (!done.ok) failed.push({ host: 'all', reason: done.error.message });
-  return { broken: collector.work().filter(({ kind }) => kind === 'broken'), failed, lost };
+  return { backups, broken: collector.work().filter(({ kind }) => kind === 'broken'), failed, lost };
 }
 
 function verdictOf(
@@ -76,12 +93,13 @@ function verdictOf(
 }
 
 export function withDiagnosis(diagnosis: Diagnosis, status: ClusterStatus): DiagnosedStatus {
-  const { broken, failed } = diagnosis;
+  const { backups, broken, failed } = diagnosis;
   const silent = new Set(status.unreachable.map(({ host }) => host));
   return {
     ...status,
     verdict: verdictOf(diagnosis, status),
     unreachable: [...status.unreachable, ...failed.filter(({ host }) => !silent.has(host))],
     broken,
+    backups,
   };
 }

@@ -8,7 +8,7 @@ import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
 import { createScreen } from './screen.ts';
-import { statusText } from './text.ts';
+import { backupLine, statusText } from './text.ts';
 
 interface Showing {
   readonly options: StatusOptions;
@@ -63,7 +63,10 @@ async function rest({ system, signal }: Showing, ms: number): Promise<void> {
 }
 
 function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
-  const { broken } = status;
+  const { broken, backups } = status;
+  const [newest] = [...backups]
+    .flatMap(([host, last]) => (last === undefined ? [] : [{ host, ...last }]))
+    .toSorted((one, other) => one.age_seconds - other.age_seconds);
   const color = options.color && system.out.color;
   const paint = painter(color, { ...system.out, redact: redactor.text });
   const lines =
@@ -71,10 +74,15 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
       ? [
           JSON.stringify({
             ...statusJson(status, system.clock.now()),
+            ...(backups.size > 0 && { backup: newest ?? null }),
             broken: broken.map((one) => dueJson(one, given)),
           }),
         ]
-      : [...statusText(status, color), ...(broken.length === 0 ? [] : ['', ...dueText(broken, given, paint)])];
+      : [
+          ...statusText(status, color),
+          ...(backups.size === 0 ? [] : [backupLine(newest, paint)]),
+          ...(broken.length === 0 ? [] : ['', ...dueText(broken, given, paint)]),
+        ];
   return lines.map((line) => redactor.text(line));
 }
 

@@ -1,3 +1,4 @@
+import { ageText, type LastBackup } from '../../cluster/rules/scheduled-backups.ts';
 import { type Paint, painter } from '../../core/paint.ts';
 import { someOf } from '../../core/some-of.ts';
 import { textWidth } from '../../core/width.ts';
@@ -32,6 +33,11 @@ export function statusText(status: ClusterStatus, color: boolean): readonly stri
     ),
     line('margin', paint(status.margin.safe ? 'green' : 'red', marginText(status.margin))),
   ];
+}
+
+export function backupLine(last: (LastBackup & { readonly host: string }) | undefined, paint: Paint): string {
+  if (last === undefined) return line('backup', paint('red', 'no control plane has a good one'));
+  return line('backup', `${ageText(last.age_seconds)} old: ${last.file} on ${last.host}`);
 }
 
 interface Cell {

@@ -71,6 +71,7 @@ export function needsOf(cluster: OfflineCluster, node: MachineNode, system: Targ
     kubernetes: cluster.kubernetes_packages ? cluster.kubernetes_version : '',
     packages: [
       ...node.node_packages,
+      ...(node.is_control_plane && cluster.backup_hours > 0 ? ['age'] : []),
       ...ofSystem,
       ...(isPackaged ? [distributionPackage] : []),
       ...balancer,

@@ -5,7 +5,7 @@ import type { NodeState } from '../state.ts';
 /** The traces of a kubeadm cluster on one host, and the readiness of its API server. */
 export type MemberState = Pick<
   NodeState,
-  'belongs' | 'joined' | 'unfinished' | 'api_ready' | 'problem' | 'ca' | 'endpoint_answers'
+  'belongs' | 'joined' | 'unfinished' | 'api_ready' | 'problem' | 'ca' | 'endpoint_answers' | 'restoring'
 >;
 
 export interface Refusal {
@@ -33,6 +33,9 @@ export type Membership =
  * clients of every balancer. Therefore a host that did not answer is assumed to belong to a cluster.
  */
 export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput): Membership {
+  const restoring = [...hosts].find(([, host]) => host.restoring !== undefined && !host.joined)?.[0];
+  if (restoring !== undefined)
+    return refused(`The restore of a backup has not finished on ${restoring}`, 'Run restore-cluster.yml again');
   const members = [...hosts].filter(([, host]) => host.belongs);
   const [first, second] = clustersByCa(members.map(([name, { ca }]) => [name, ca]));
   if (first !== undefined && second !== undefined) {
@@ -56,7 +59,7 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
     const unasked = controlPlanes.filter((name) => !hosts.has(name)).map((name) => `${name}: not asked`);
     return refused(
       `${someOf(members.map(([name]) => name))} ${members.length === 1 ? 'belongs' : 'belong'} to a cluster, and no API server of the inventory is ready (${[...states, ...unasked].join('; ') || 'no control plane belongs to it'})`,
-      'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). To give the cluster up, run "kubeadm reset" on each of its hosts',
+      'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). If all are lost, run restore-cluster.yml. To give the cluster up, run "kubeadm reset" on each of its hosts',
     );
   }
   if (unknown.length > 0) {

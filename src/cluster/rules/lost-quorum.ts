@@ -1,5 +1,5 @@
 import { hasDamagedEtcd } from './etcd-health.ts';
-import type { Finding } from './finding.ts';
+import type { Finding, Work } from './finding.ts';
 import type { NodeView } from './rule.ts';
 
 /**
@@ -30,13 +30,21 @@ export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[
   }));
 }
 
-/** A worker that still reaches the API shows that only hlb cannot reach the control planes. */
 function nothingLeft(views: readonly NodeView[], all: readonly string[]): readonly Finding[] | undefined {
-  if (views.some(({ state }) => state.endpoint_answers)) return undefined;
+  const answering = views.filter(({ node }) => node.is_control_plane);
+  const areNew = answering.every(({ state }) => !state.joined);
+  const isSilent = answering.length < all.length;
+  const onAll = (work: Work): readonly Finding[] => all.map((host) => ({ host, kind: 'broken', ...work }));
+  if (views.some(({ state }) => state.endpoint_answers)) {
+    // A worker that still reaches the API shows that only hlb cannot reach the control planes.
+    if (isSilent || !areNew) return undefined;
+    return onAll({ reason: 'the workers use a control plane that the inventory lacks. Put it into "control_plane"' });
+  }
+  const playbook = 'restore-cluster.yml';
+  if (areNew && !isSilent)
+    return onAll({ playbook, reason: 'all control planes are lost: the workers belong to a cluster that none has' });
   const reason = 'no control plane with the data of etcd answers. Bring them back. If they are lost for good';
-  return all.map((host) => ({
-    host,
-    kind: 'broken',
-    reason: `${reason}, see docs/guide/runbook.md#etcd-has-no-quorum`,
-  }));
+  return areNew
+    ? onAll({ playbook, reason: `${reason}, replace them in the inventory, and restore a backup` })
+    : onAll({ reason: `${reason}, see docs/guide/runbook.md#etcd-has-no-quorum` });
 }

@@ -19,6 +19,8 @@ const playbookOrder: readonly string[] = [
   'defragment-etcd.yml',
   'upgrade.yml',
   'rotate-encryption-key.yml',
+  // Last, so that its backup has the results of the others.
+  'schedule-backups.yml',
 ];
 
 /** Sorts the due work of shipped playbooks. All other work, such as that of an operator's own checks, keeps its place. */

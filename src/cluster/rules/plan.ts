@@ -31,6 +31,7 @@ import { outOfService } from './out-of-service.ts';
 import { outdatedComponents } from './outdated-components.ts';
 import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
+import { unfinishedRestore } from './restore.ts';
 import type { NodeView, Rule, RuleCluster, RuleNode } from './rule.ts';
 import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
 import { rotatingCa } from './unfinished-rotation.ts';
@@ -102,6 +103,8 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const ready = controlPlanes
     .filter(({ state }) => state.api_ready && state.unfinished === '')
     .map(({ node }) => node.name);
+  const restore = unfinishedRestore(controlPlanes);
+  if (restore !== undefined) return { findings: [restore], working: {}, ready, repairs: {} };
   const common = {
     cluster,
     api,

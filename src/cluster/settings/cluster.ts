@@ -8,6 +8,8 @@ import { applied, nextRun, none, refused, setting } from './setting.ts';
 const url = String.raw`https?://[^\s/@{}]+(/([^\s{}#"]|\{(minor|format)\})*)?`;
 const expectedUrl = 'an http or https URL without a login, and with no other braces than {minor} and {format}';
 
+const scheduled = applied('schedule-backups.yml applies it.');
+
 export const cluster = {
   ofCluster: {
     cluster_name: setting(filledText.exactOptional(), {
@@ -80,6 +82,34 @@ export const cluster = {
         secret: true,
       },
     ),
+    backup_identity: setting(text.default(''), {
+      topic: 'Cluster',
+      description:
+        'The file on the controller with the private key that opens backups. Its path begins at the folder of the inventory.',
+      change: nextRun,
+    }),
+    backup_hours: setting(
+      integer(0)
+        .refine((hours) => hours === 0 || 24 % hours === 0, 'one of 0, 1, 2, 3, 4, 6, 8, 12 and 24')
+        .default(0),
+      {
+        topic: 'Cluster',
+        description: 'Hours between the backups that a timer makes on each control plane; 0 for no timer.',
+        change: scheduled,
+      },
+    ),
+    backups_kept: setting(integer(1).default(10), {
+      topic: 'Cluster',
+      description: 'The number of scheduled backups that each control plane keeps.',
+      change: scheduled,
+    }),
+    backup_hook: setting(text.default(''), {
+      topic: 'Cluster',
+      description:
+        'A shell script that ships each scheduled backup, whose path is `$1`. It runs as root on the control plane. If it fails, the backup does not count.',
+      change: scheduled,
+      secret: true,
+    }),
     encrypt_secrets: setting(bool.default(false), {
       topic: 'Cluster',
       description: 'Whether the API servers encrypt Secrets in etcd.',

@@ -1,11 +1,12 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { BackupCluster, BackupManifest, judgeBackup } from '../../cluster/backup.ts';
+import { authorityFiles, BackupCluster, backupPaths, judgeBackup, OpenedBackup } from '../../cluster/backup.ts';
 import { caText, certificateFingerprints, clusterCa, clusterCaQuery } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
-import { quote } from '../../host/quote.ts';
+import { quote, quoteAll } from '../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { adminKubeconfig } from '../../module/kubernetes.ts';
 import type { Inputs } from '../../module/need.ts';
 import { choice, dict, filledText, int, list, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -15,8 +16,8 @@ import { clusterParam } from '../lib/cluster-params.ts';
 const params = z
   .strictObject({
     state: required(
-      choice(['packed', 'fetched', 'opened', 'keys_installed']),
-      '`packed` packs the snapshot in `path` with the files of this control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`. `opened` decrypts `file`, unpacks it into `path` and verifies it. `keys_installed` gives the host the keys of an opened backup that encrypt the Secrets',
+      choice(['packed', 'fetched', 'opened', 'keys_installed', 'authorities_installed', 'files_installed']),
+      '`packed` packs the snapshot in `path` with the files of this control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`. `opened` decrypts `file`, unpacks it into `path` and verifies it. `keys_installed` gives the host the keys of an opened backup that encrypt the Secrets, and `authorities_installed` its CAs and the key of the service accounts as well. `files_installed` adds the files that `kubeadm_config` names and the host lacks',
     ),
     path: required(path(), 'A folder on the host for nothing else. The snapshot in it has the name etcd.db'),
     file: withDefault(text(), '', 'The encrypted backup on the controller'),
@@ -73,6 +74,8 @@ cd -- ${quote(p.path)} || exit
 tar -xpzf backup.tar.gz || exit
 rm -f backup.tar.gz
 cat manifest.json files${clusterCa}
+grep -m 1 ' server: ' files${adminKubeconfig}
+sha256sum SHA256SUMS
 sha256sum -c SHA256SUMS
 exit 0`;
   return plan([
@@ -90,9 +93,24 @@ put() {
 ! cmp -s -- "files$1" "$1" || return 0
 [ ! -e "$1" ] || (umask 077; mkdir -p -- "$kept\${1%/*}" && cp -pL -- "$1" "$kept$1") || return
 (umask 022; mkdir -p -- "\${1%/*}/") && cp -p -- "files$1" "$1.hlb-new" && mv -f -- "$1.hlb-new" "$1"
-}
-keys=$(sed -n 's/.*"encryption_file": "\\([^"]*\\)".*/\\1/p' manifest.json) || exit
+}`;
+
+const putKeys = `keys=$(sed -n 's/.*"encryption_file": "\\([^"]*\\)".*/\\1/p' manifest.json) || exit
 [ -z "$keys" ] || put "$keys" || exit`;
+
+function installing(p: Params, context: Context): Plan {
+  const putting = (script: string, what: string): Plan =>
+    plan([runShell(`${putFunction(p, context)}\n${script}`, { summary: `install the ${what} of the backup` })]);
+  if (p.state === 'keys_installed') return putting(putKeys, 'encryption keys');
+  if (p.state === 'authorities_installed')
+    return putting(`${putKeys}\nfor f in ${authorityFiles.join(' ')}; do put "$f" || exit; done`, 'CAs and keys');
+  // The rest of /etc/kubernetes belongs to the machine that made the backup.
+  const named = backupPaths(p.cluster).filter((one) => one !== '/etc/kubernetes');
+  if (named.length === 0) return plan([], { why: 'no flag names a file' });
+  const script = `for p in ${quoteAll(named)}; do [ ! -e "files$p" ] || find "files$p" -type f || exit; done >list
+while IFS= read -r f; do [ -e "\${f#files}" ] || put "\${f#files}" || exit; done <list`;
+  return putting(script, 'files');
+}
 
 /** The private key stays on the controller, and the content of a backup is never on its disk unencrypted. */
 export default defineModule({
@@ -103,13 +121,11 @@ export default defineModule({
     'cluster_backup:\n  state: opened\n  path: /var/lib/hlb/backup\n  file: /srv/backups/today.tar.gz.age\n  identity: /media/safe/key.txt',
   ],
   params,
-  returns: z.object({
-    manifest: BackupManifest.optional().meta({
-      description: `With \`opened\`: ${Object.keys(BackupManifest.shape)
-        .map((name) => `\`${name}\``)
-        .join(', ')}`,
-    }),
-  }),
+  returns: z.object(
+    Object.fromEntries(
+      Object.entries(OpenedBackup.shape).map(([name, field]) => [name, field.optional().meta({ ...field.meta() })]),
+    ),
+  ),
   convergence: () => 'always',
   needs: (p: Params) => (p.state === 'opened' ? [needOf(p)] : []),
   observe: (p) => (p.state === 'opened' ? [clusterCaQuery] : p.state === 'fetched' ? [archiveQuery(p)] : []),
@@ -117,14 +133,21 @@ export default defineModule({
     if (p.state === 'packed') return packed(p);
     if (p.state === 'fetched') return fetching(p, seen, context);
     if (p.state === 'opened') return opening(p, inputs);
-    return plan([runShell(putFunction(p, context), { summary: 'install the encryption keys of the backup' })]);
+    return installing(p, context);
   },
   result: (p, seen, _plan, done, _inputs, { host }) => {
     const last = done.at(-1);
     if (p.state !== 'opened' || last?.status !== 'done') return {};
     const ca = { ...p.ca, [host]: certificateFingerprints(caText(seen(clusterCaQuery))) };
     const found = judgeBackup(last.stdout, { cluster_name: p.cluster.cluster_name, ca });
-    return found.ok ? { manifest: found.value } : { failed: true, msg: `"${p.file}" ${found.error}` };
+    if (!found.ok) return { failed: true, msg: `"${p.file}" ${found.error}` };
+    return {
+      path: p.path,
+      id: /^(\w{64}) +SHA256SUMS$/m.exec(last.stdout)?.[1] ?? '',
+      endpoint: /^ +server: https:\/\/(\S+)/m.exec(last.stdout)?.[1] ?? '',
+      authorities: certificateFingerprints(last.stdout).length,
+      manifest: found.value,
+    };
   },
   mayDisrupt: () => ['nothing'],
 });

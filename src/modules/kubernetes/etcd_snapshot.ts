@@ -18,18 +18,20 @@ import {
   type Member,
   memberOf,
   restoring,
+  revisionBump,
   statusIn,
 } from '../lib/etcd-files.ts';
 import { complaintOf } from '../lib/kubectl.ts';
 import { savedExternal, savingExternal } from './etcd_snapshot/external.ts';
+import { counting, objectsIn } from './etcd_snapshot/scratch.ts';
 
 const params = z
   .strictObject({
     path: required(path(), 'Path of the snapshot on the host'),
     state: withDefault(
-      choice(['saved', 'verified', 'restored']),
+      choice(['saved', 'verified', 'counted', 'restored']),
       'saved',
-      "`saved`: take a snapshot of the running etcd and verify it; `verified`: only verify the file; `restored`: replace the data of this host's member with it, while etcd is stopped on every host",
+      "`saved`: take a snapshot of the running etcd and verify it; `verified`: only verify the file; `counted`: restore it into a scratch etcd, and count its `objects`; `restored`: replace the data of this host's member with it, while etcd is stopped on every host",
     ),
     source: withDefault(
       choice(['member', 'disk']),
@@ -47,7 +49,7 @@ const params = z
     ),
     bump_revision: withDefault(
       int({ min: 0 }),
-      1_000_000_000,
+      revisionBump,
       'With `restored`: amount to add to the revision, so that no controller sees it decrease; 0 keeps the revision',
     ),
     timeout: withDefault(int({ min: 1 }), 600, 'Time limit in seconds'),
@@ -195,6 +197,7 @@ export default defineModule({
       .meta({ description: 'Whether it is a snapshot of the cluster of this host; not with `saved`' }),
     member: z.string().optional().meta({ description: "Name of this host's member, for `initial_cluster`" }),
     peer: z.string().optional().meta({ description: 'Its peer URL' }),
+    objects: z.record(z.string(), z.int()).optional().meta({ description: 'With `counted`: their number by kind' }),
     kept: z.string().optional().meta({ description: 'Folder with the data that a restore has replaced' }),
   }),
   convergence: (p) => (p.state === 'verified' ? 'reads' : 'always'),
@@ -208,10 +211,12 @@ export default defineModule({
   plan: (p, seen, _inputs, context) => {
     const etcd = memberOf(seen);
     if (etcd === undefined) return planWithoutMember(p, seen);
-    if (p.state !== 'verified') return planFor(p, seen, etcd, context);
+    if (p.state === 'saved' || p.state === 'restored') return planFor(p, seen, etcd, context);
     const fact = seen(statusQuery(p, etcd));
     if (statusIn(fact.stdout) === undefined) return refuse(`"${p.path}" is not a snapshot: ${complaintOf(fact)}`);
-    return plan([], { why: 'a snapshot was only read' });
+    if (p.state === 'verified') return plan([], { why: 'a snapshot was only read' });
+    const summary = `count the objects of ${p.path} in a scratch etcd`;
+    return plan([runShell(counting(p.path, etcd.image), { ...optionsOf(p), summary })]);
   },
   result: (p, seen, _plan, [done], _inputs, context) => {
     const etcd = memberOf(seen);
@@ -221,8 +226,9 @@ export default defineModule({
     }
     if (p.state !== 'saved') {
       const kept = p.state === 'restored' && done?.status === 'done' ? { kept: keptPath(etcd.data, context) } : {};
+      const objects = p.state === 'counted' && done?.status === 'done' ? { objects: objectsIn(done.stdout) } : {};
       const { stdout } = seen(statusQuery(p, etcd));
-      return { ...shown(p, stdout), own: isOwn(stdout), member: etcd.name, peer: etcd.peer, ...kept };
+      return { ...shown(p, stdout), own: isOwn(stdout), member: etcd.name, peer: etcd.peer, ...kept, ...objects };
     }
     if (done?.status !== 'done') return shown(p, '');
     const found = { ...shown(p, done.stdout), member: etcd.name, peer: etcd.peer };

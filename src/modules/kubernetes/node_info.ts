@@ -22,6 +22,7 @@ import {
 } from '../../module/kubernetes.ts';
 import { choice, float, list, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
+import { restoreMarkOf, restoreMarkQuery } from '../lib/backup-archive.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubesprayQuery, kubesprayRefusal } from '../lib/kubespray.ts';
 import { adopting, nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
@@ -140,6 +141,7 @@ export default defineModule({
     podManifest,
     serviceConfig,
     file(standIn.socket),
+    restoreMarkQuery,
     kubeVipManifest,
     file(moveFile),
     file(newCaFile),
@@ -159,6 +161,7 @@ export default defineModule({
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
     const isJoined = hasJoined(seen.maybe);
+    const restoring = restoreMarkOf(seen);
     const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');
     const ready = isControlPlane ? seen(readyQuery(p)) : { met: false, last: 'it runs no API server' };
     return {
@@ -179,6 +182,7 @@ export default defineModule({
       balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
       ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),
       ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
+      ...(restoring !== undefined && { restoring }),
       cgroup_driver: said(/^cgroupDriver: (\S+)/m),
       kube_vip: seen(kubeVipManifest).exists,
       kubelet_healthy: isJoined && seen(kubeletHealth).status === 200,

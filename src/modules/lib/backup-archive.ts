@@ -1,6 +1,11 @@
 import { authorityFiles, type BackupCluster, backupFormat, backupPaths } from '../../cluster/backup.ts';
 import type { Component } from '../../cluster/kubeadm-config/files.ts';
+import { restoreMarkFile } from '../../cluster/rules/restore.ts';
+import { RestoreMark } from '../../cluster/state.ts';
+import { file } from '../../host/ask.ts';
+import { parseGoJson } from '../../host/go-json.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
+import type { Seen } from '../../module/define.ts';
 import { manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
 
 /** A shell word for a value in the manifest of a component, which may be stopped. */
@@ -26,3 +31,10 @@ printf '{"format": ${backupFormat}, "cluster_name": %s, "host": "%s", "created":
 ${quote(JSON.stringify(cluster.cluster_name))} "$(uname -n)" "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$version" "$image" "$keys" >"$w/manifest.json" || exit
 (cd "$w" && find ./manifest.json ./etcd.db ./files -type f -exec sha256sum {} + >SHA256SUMS &&
 tar -czf backup.tar.gz manifest.json SHA256SUMS etcd.db files) || exit`;
+
+export const restoreMarkQuery = file(restoreMarkFile, { contentLimit: 8192 });
+
+export function restoreMarkOf(seen: Seen): RestoreMark | undefined {
+  const fact = seen(restoreMarkQuery);
+  return fact.exists ? RestoreMark.safeParse(parseGoJson(new TextDecoder().decode(fact.content))).data : undefined;
+}

@@ -60,6 +60,9 @@ export function statusIn(stdout: string): z.output<typeof Status> | undefined {
   return Status.safeParse(parseGoJson(line ?? '')).data;
 }
 
+/** More writes than a cluster makes between two snapshots. */
+export const revisionBump = 1_000_000_000;
+
 export interface Restore {
   readonly path: string;
   readonly initial_cluster: Readonly<Record<string, string>>;

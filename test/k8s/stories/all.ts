@@ -1,5 +1,6 @@
 import type { LoneStory, Story } from '../story.ts';
 import { adoption } from './adoption.ts';
+import { backups } from './backups.ts';
 import { essentials } from './essentials.ts';
 import { maintenance } from './maintenance.ts';
 import { membership } from './membership.ts';
@@ -12,6 +13,7 @@ export const stories: readonly Story[] = [
   ...maintenance,
   rotateCa,
   recoverQuorum,
+  ...backups,
   ...membership,
 ];
 

@@ -1,5 +1,8 @@
 import { type Cluster, reinstall, until } from '../../rig/cluster.ts';
+import { backUp, newKey } from '../backups.ts';
 import { kubectl } from '../objects.ts';
+import { set } from '../operator.ts';
+import { standard } from '../story.ts';
 import {
   containerIs,
   etcdPost,
@@ -171,5 +174,15 @@ mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 
     breaks: dying(['cp1', 'cp2']),
     causes: [/^cp1: it cannot be reached/, /^cp2: it cannot be reached/, /^cp3: etcd has lost its quorum/],
     byHand: newMachines(['cp1', 'cp2']),
+  },
+  {
+    name: 'all control planes lost',
+    breaks: async (cluster) => {
+      const key = await newKey();
+      set({ backup_identity: key.file });
+      await backUp(key);
+      await Promise.all(standard.control.map((host) => cluster.ok(host, reinstall)));
+    },
+    causes: standard.control.map((host) => new RegExp(`^${host}: all control planes are lost`)),
   },
 ];

@@ -10,7 +10,7 @@
 - name: Check that an encrypted backup has its key
   assert:
     that: identity | length > 0 or not backup_is_complete
-    fail_msg: "\"{{ snapshot }}\" is encrypted. Name the file with its private key with \"-e identity=FILE\""
+    fail_msg: "\"{{ snapshot }}\" is encrypted. Name the file with its private key with \"-e identity=FILE\", or with the setting \"backup_identity\""
     quiet: true
   run_once: true
 

@@ -2,7 +2,7 @@
   import_role:
     name: encryption
     tasks_from: first_key
-  when: hlb_cluster.encrypt_secrets
+  when: hlb_cluster.encrypt_secrets and not create_cluster_restores
 
 - name: Write kubeadm's configuration, with its files and patches
   import_role:
@@ -28,11 +28,11 @@
     config: "{{ settings_staged.config }}"
     advertise_address: "{{ hlb_node.node_address }}"
     api_port: "{{ hlb_cluster.api_port }}"
-    skip_phases: "{{ hlb_cluster.kubeadm_skip_phases }}"
-    ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
+    skip_phases: "{{ hlb_cluster.kubeadm_skip_phases + create_cluster_skipped }}"
+    ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors + create_cluster_ignored }}"
 
 - name: Record the settings of the node and of the cluster
   import_role:
     name: settings
     tasks_from: record
-  when: not ansible_check_mode
+  when: not ansible_check_mode and not create_cluster_restores

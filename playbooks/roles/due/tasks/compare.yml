@@ -5,6 +5,12 @@
   register: due_encryption
   when: hlb_cluster.encrypt_secrets and hlb_node.is_control_plane
 
+- name: Compare the schedule of backups
+  backup_schedule:
+    state: compared
+  register: due_backups
+  when: hlb_node.is_control_plane
+
 - name: Read the version and the configuration of containerd
   containerd:
     state: compared
@@ -32,9 +38,9 @@
   register: due_service
   when: due_found.working[inventory_hostname].compare_balancer
 
-- name: Report the differences of encryption, containerd and the settings
+- name: Report the differences of encryption, backups, containerd and the settings
   due:
-    findings: "{{ [due_encryption, due_containerd, due_settings] | reject('skipped') | map(attribute='findings') | flatten }}"
+    findings: "{{ [due_encryption, due_backups, due_containerd, due_settings] | reject('skipped') | map(attribute='findings') | flatten }}"
 
 - name: Report a balancer that differs from the inventory
   due:

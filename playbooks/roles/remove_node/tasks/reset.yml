@@ -1,4 +1,9 @@
 # Resets a host. Remove its member from etcd first, or etcd may lose its quorum.
+- name: Remove the timer for backups
+  backup_schedule:
+    state: absent
+  diff: false
+
 - name: Run kubeadm reset
   kubeadm_reset:
     check_quorum: false

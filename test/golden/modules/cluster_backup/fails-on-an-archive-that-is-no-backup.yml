@@ -23,6 +23,8 @@ changes:
       tar -xpzf backup.tar.gz || exit
       rm -f backup.tar.gz
       cat manifest.json files/etc/kubernetes/pki/ca.crt
+      grep -m 1 ' server: ' files/etc/kubernetes/admin.conf
+      sha256sum SHA256SUMS
       sha256sum -c SHA256SUMS
       exit 0
     detach: true

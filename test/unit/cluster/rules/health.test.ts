@@ -145,8 +145,27 @@ describe('without a ready API server', () => {
 
   it('makes no new cluster beside the workers of a lost one', async () => {
     expect(await found(without({ cp1: fresh('cp1'), cp2: fresh('cp2'), cp3: fresh('cp3') }))).toEqual(
-      ['cp1', 'cp2', 'cp3'].map((name) => starting(`broken ${name} \\S+: no control plane with the data of etcd`)),
+      ['cp1', 'cp2', 'cp3'].map((name) => starting(`broken ${name} restore-cluster.yml: all control planes are lost`)),
     );
+  });
+
+  it('advises to bring silent control planes back before a restore', async () => {
+    expect(await found(without({ cp1: fresh('cp1'), cp2: 'unreachable', cp3: 'unreachable' }))).toContainEqual(
+      starting('broken cp1 restore-cluster.yml: no control plane with the data of etcd answers. Bring them back'),
+    );
+  });
+
+  it('advises neither a restore nor a new cluster while the workers use a control plane outside the inventory', async () => {
+    expect(await found(without({ cp1: fresh('cp1'), cp2: fresh('cp2'), cp3: fresh('cp3'), w1: {} }))).toEqual(
+      Array(3).fill(starting('broken cp. -: the workers use a control plane that the inventory lacks')),
+    );
+  });
+
+  it('lists only the unfinished restore, also when the API is back', async () => {
+    const states = { cp1: { restoring: { id: 'a', file: 'b.tar.gz.age' } }, cp2: fresh('cp2') };
+    expect(await found({ states })).toEqual([
+      starting('broken cp1 restore-cluster.yml: .* b.tar.gz.age has not finished'),
+    ]);
   });
 
   it('advises no restore while a worker reaches the API', async () => {

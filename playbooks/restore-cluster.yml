@@ -1,0 +1,200 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Builds new control planes from a complete backup, after all of them are lost. The pods of the workers keep running.
+#
+#   hlb play restore-cluster.yml -i inventory          takes the newest backup, and asks for the cluster's name
+#   hlb play restore-cluster.yml -i inventory -e snapshot=FILE.tar.gz.age -e identity=key.txt -e confirm=prod
+#
+# First put the new machines into the group "control_plane", instead of the lost ones. Names and addresses may differ.
+#
+# 1. No control plane may live, and the backup must be intact and belong to the workers' cluster. Nothing has changed so far.
+# 2. The first control plane gets the keys and the data, and every balancer the new API servers.
+# 3. kubeadm creates a control plane on that data. The Nodes of the lost ones are deleted.
+# 4. bootstrap.yml joins the other control planes, and tests the pod network.
+#
+# All changes to the cluster since the backup are lost. After an interrupted run, run it again.
+
+- name: Restore the first control plane
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  gather_facts: false
+  any_errors_fatal: true
+  vars_prompt:
+    - name: confirm
+      prompt: The lost control planes must stay off, and all changes since the backup are lost. Type the cluster's name
+      private: false
+  vars:
+    is_first: "{{ inventory_hostname == restore.first }}"
+    creates: "{{ is_first and not restore.is_created }}"
+  roles:
+    - role: stacked_etcd
+      stacked_etcd_work: restore the cluster
+    - confirm
+  tasks:
+    - name: Check the clock of the host
+      cluster_check:
+        before: changes
+
+    - name: Wait for a kubeadm that an interrupted run has left at work
+      kubeadm_attempt:
+        state: ended
+
+    - name: Read the state of the host
+      import_role:
+        name: membership
+        tasks_from: node
+
+    - name: Record the answer of the host
+      set_fact:
+        restore_host: {node: "{{ hlb_node }}", state: "{{ membership_node }}"}
+
+    - name: Check that all control planes are lost
+      cluster_restore:
+        state: checked
+        hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'restore_host') | list }}"
+      run_once: true
+      register: restore
+
+    - name: Go on with the backup of an interrupted run
+      set_fact:
+        snapshot: "{{ restore.file }}"
+      when: restore.file != ''
+
+    - name: Choose the backup
+      import_role:
+        name: backup
+        tasks_from: newest
+
+    - name: Check that the backup is a complete one
+      assert:
+        that: snapshot.endswith('.age')
+        fail_msg: "Expected a complete backup, whose name ends with .age, found \"{{ snapshot }}\". A plain snapshot lacks the keys of the cluster"
+        quiet: true
+      run_once: true
+
+    - name: Skip the rest, which needs the backup on the hosts
+      meta: end_play
+      when: ansible_check_mode
+
+    - name: Give the new control planes what the backup has
+      block:
+        - name: Open the backup
+          import_role:
+            name: backup
+          vars:
+            backup_ca: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['membership_node', 'ca']))) }}"
+          when: hlb_node.is_control_plane
+
+        - name: Check the machines
+          import_role:
+            name: preflight
+          when: restore.file == ''
+
+        - name: Compare the backup with the inventory, and mark the restore as begun
+          cluster_restore:
+            state: begun
+            backup: "{{ backup_opened }}"
+            file: "{{ snapshot }}"
+          when: is_first
+
+        - name: Install the files that the flags of the control plane name
+          cluster_backup:
+            state: files_installed
+            path: "{{ backup_folder }}"
+          when: hlb_node.is_control_plane and not membership_node.joined
+
+        - name: Prepare the first control plane
+          when: creates
+          block:
+            - name: Prepare the next attempt where kubeadm has not finished
+              include_role:
+                name: join
+                tasks_from: clean
+              when: membership_node.unfinished != ''
+
+            - name: Install the packages
+              import_role:
+                name: node
+
+            - name: Install the CAs and the keys of the backup
+              cluster_backup:
+                state: authorities_installed
+                path: "{{ backup_folder }}"
+
+            - name: Restore the data of etcd
+              cluster_restore:
+                state: data_restored
+                backup: "{{ backup_opened }}"
+      always:
+        - name: Remove the copy from the hosts
+          import_role:
+            name: backup
+            tasks_from: remove
+          when: hlb_node.is_control_plane
+
+    # Before the API returns: it would evict the pods of workers that do not reach it. No guard, since no API server lives.
+    - name: Give the running balancers the new API servers
+      import_role:
+        name: balancer
+        tasks_from: config
+      vars:
+        balancer_min_up: 0
+      when: not restore.is_created and hlb_node.runs_balancer and (membership_node.joined or not hlb_node.is_node)
+
+    - name: Create a control plane on the restored data
+      when: creates
+      block:
+        - name: Install its balancer
+          import_role:
+            name: balancer
+          when: hlb_node.runs_balancer
+
+        - name: Read the addresses of the host
+          node_network:
+            node_name: "{{ hlb_node.node_name }}"
+            node_address: "{{ hlb_node.node_address }}"
+            node_ips: "{{ hlb_node.node_ips }}"
+          register: network_host
+
+        - name: Run kubeadm
+          import_role:
+            name: create_cluster
+          vars:
+            create_cluster_restores: true
+
+    - name: Record the settings of the first control plane
+      kubeadm_config:
+        state: recorded
+      diff: false
+      when: is_first
+
+    - name: Delete the Nodes of the lost control planes
+      import_role:
+        name: remove_node
+        tasks_from: former-members
+      when: is_first
+
+    # They have cached a newer state of the cluster, and a Node that is younger than the backup must register again.
+    - name: Restart the kubelets of the workers
+      systemd:
+        name: kubelet
+        state: restarted
+      when: membership_node.joined and not hlb_node.is_control_plane
+
+- name: Join the other control planes
+  import_playbook: bootstrap.yml
+  when: not ansible_check_mode
+
+- name: End the restore
+  hosts: control_plane
+  gather_facts: false
+  tasks:
+    - name: Mark the restore as finished
+      cluster_restore:
+        state: finished
+
+    - name: Show the next step
+      debug:
+        msg: >-
+          The cluster has the state of {{ backup_opened.manifest.created }}.
+          Reinstall the lost control planes before they reach the network again, and run "hlb plan"
+      run_once: true
+      when: not ansible_check_mode

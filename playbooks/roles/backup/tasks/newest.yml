@@ -1,0 +1,32 @@
+# Sets "snapshot" to the newest complete backup on this machine, unless it is given.
+- name: Choose the newest backup
+  when: snapshot == ''
+  run_once: true
+  block:
+    - name: List the backups on this machine
+      find:
+        paths: "{{ hlb_cluster.snapshots }}"
+        patterns: ['.*\d{8}T\d{6}Z.*\.tar\.gz\.age$']
+        use_regex: true
+      delegate_to: localhost
+      vars: { ansible_become: false }
+      register: backup_found
+
+    - name: Check that there is a backup
+      assert:
+        that: backup_found.files | length > 0
+        fail_msg: "Expected a complete backup in {{ hlb_cluster.snapshots }}, found none. Name one with \"-e snapshot=FILE\""
+        quiet: true
+
+    # By the time in its name, since a copy has another time than the file.
+    - name: Take the newest backup
+      set_fact:
+        snapshot: "{{ backup_names | select('search', backup_names | map('regex_search', backup_time) | max) | first }}"
+      vars:
+        backup_time: '\d{8}T\d{6}Z'
+        backup_names: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
+
+- name: Show the backup
+  debug:
+    msg: "{{ [hlb_cluster.snapshots, snapshot] | path_join }}"
+  run_once: true

@@ -1,0 +1,68 @@
+# yaml-language-server: $schema=../schemas/playbook.json
+# Restores a backup into a scratch etcd on one control plane, and counts its objects. The cluster is not changed.
+#
+#   hlb play verify-backup.yml -i inventory                takes the newest complete backup
+#   hlb play verify-backup.yml -i inventory -e snapshot=FILE.tar.gz.age -e identity=key.txt
+
+- name: Choose a control plane
+  hosts: control_plane
+  gather_facts: false
+  roles:
+    - role: stacked_etcd
+      stacked_etcd_work: verify a backup
+    - role: living_control_plane
+      living_control_plane_needs_quorum: false
+  tasks:
+    - name: Mark the control plane that runs the scratch etcd
+      add_host:
+        name: "{{ living_control_plane }}"
+        groups: [verifying]
+      changed_when: false
+
+- name: Verify the backup
+  hosts: verifying
+  gather_facts: false
+  tasks:
+    - name: Choose the backup
+      import_role:
+        name: backup
+        tasks_from: newest
+
+    - name: Skip the rest, which needs the backup on the host
+      meta: end_play
+      when: ansible_check_mode
+
+    - name: Read the backup with a scratch etcd
+      block:
+        - name: Open the backup
+          import_role:
+            name: backup
+
+        - name: Restore it into a scratch etcd, and count its objects
+          etcd_snapshot:
+            path: "{{ backup_folder }}/etcd.db"
+            state: counted
+          register: counted
+      always:
+        - name: Remove the copy from the host
+          import_role:
+            name: backup
+            tasks_from: remove
+
+    - name: Check that the data is that of this cluster
+      assert:
+        that: counted.own and counted.objects | length > 0
+        fail_msg: "Expected the objects of this cluster in \"{{ snapshot }}\", but it does not hold the certificate authority of {{ inventory_hostname }}"
+        quiet: true
+
+    - name: Check that restore-cluster.yml would accept its CA
+      assert:
+        that: backup_opened.authorities | default(1) == 1
+        fail_msg: "\"{{ snapshot }}\" was made during a rotation of the CA. Make a new backup when that has ended"
+        quiet: true
+
+    - name: Show the objects
+      debug:
+        msg: |-
+          {{ snapshot }} has {{ counted.objects.values() | sum }} objects at revision {{ counted.revision }}:
+          {% for kind, count in counted.objects.items() %}{{ count }} {{ kind }}{{ '' if loop.last else ', ' }}{% endfor %}
