@@ -86,6 +86,11 @@ const obstacles: readonly (readonly [(host: RotatingHost, ca: string) => boolean
     'Expected --client-ca-file=/etc/kubernetes/pki/ca.crt, found another file in the API server of',
     'That file would still admit the old CA. Rotate this CA by hand',
   ],
+  [
+    ({ found }) => found.done.length > 0,
+    `Expected no ${rotationDirectory}, found what is left of an earlier rotation on`,
+    'Its marks would make the host skip rounds. Remove the folder there',
+  ],
   [({ state }) => state.moving, 'A move of the endpoint has not ended on', 'Run move-endpoint.yml first'],
   [
     ({ node, state }) => node.runs_balancer && state.foreign_balancer === true,

@@ -28,7 +28,9 @@ export const Pods = z.object({
 });
 type Pod = z.output<typeof Pods>['items'][number];
 
-const Strategy = z.object({ type: z.string() }).exactOptional();
+const Strategy = z
+  .object({ type: z.string(), rollingUpdate: z.object({ partition: z.int().default(0) }).exactOptional() })
+  .exactOptional();
 export const Controllers = z.object({
   items: z.array(
     z.object({
@@ -64,6 +66,10 @@ const mountsCa = ({ spec }: Pod): boolean =>
     .flatMap((volume) => volume.projected?.sources ?? [volume])
     .some(({ configMap }) => configMap?.name === 'kube-root-ca.crt');
 
+/** "kubectl rollout status" succeeds although the pods below a partition stay. */
+const replacesAllPods = ({ spec: { paused, updateStrategy } }: Controller): boolean =>
+  !paused && updateStrategy?.type !== 'OnDelete' && (updateStrategy?.rollingUpdate?.partition ?? 0) === 0;
+
 const keyOf = (namespace: string, kind: string, name: string): string => `${namespace} ${kind} ${name}`;
 
 /** A ReplicaSet has the name of its Deployment, followed by the hash in the labels of its pods. */
@@ -85,7 +91,7 @@ export function caReaders(
   const owners = new Set(readers.map(ownerOf));
   const restarting = new Map(
     controllers
-      .filter(({ spec }) => !spec.paused && spec.updateStrategy?.type !== 'OnDelete')
+      .filter(replacesAllPods)
       .filter(({ metadata }) => !keptNamespaces.includes(metadata.namespace))
       .map((one) => [keyOf(one.metadata.namespace, one.kind, one.metadata.name), one] as const)
       .filter(([key]) => owners.has(key)),

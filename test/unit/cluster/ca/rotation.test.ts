@@ -54,6 +54,7 @@ describe('A rotation of the CA', () => {
     ['an external CA', { has_key: false }, 'ca.key'],
     ['a bundle of somebody else', { ca: ['old', 'other'] }, 'single certificate'],
     ['another file for clients', { client_ca: '/etc/ssl/clients.pem' }, '--client-ca-file'],
+    ['the marks of an earlier one, by which the host would skip rounds', { done: ['node-2'] }, 'earlier rotation'],
     ['a move of the endpoint', { moving: true }, 'move of the endpoint'],
     ['a foreign balancer', { foreign_balancer: true }, 'does not manage'],
   ])('is refused for %s', (_, cp2, text) => {

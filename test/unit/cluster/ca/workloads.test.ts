@@ -46,6 +46,20 @@ describe('The pods that must learn a new CA', () => {
     expect(readers(pods, [controller('apps', 'StatefulSet', 'db')])).toEqual({ workloads: [], left: [] });
   });
 
+  it('are named if a partition keeps some pods of their StatefulSet', () => {
+    const db = (partition: number) =>
+      readers(
+        [pod('apps', 'StatefulSet', 'db')],
+        [
+          controller('apps', 'StatefulSet', 'db', {
+            updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition } },
+          }),
+        ],
+      );
+    expect(db(1)).toEqual({ workloads: [], left: ['apps/db-x'] });
+    expect(db(0).left).toEqual([]);
+  });
+
   it('are named if nothing replaces them, or if the operator keeps their namespace', () => {
     const pods = [
       pod('apps', 'Job', 'long'),
