@@ -1,18 +1,22 @@
+import type { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
 import type { BackupCluster, OpenedBackup } from '../backup.ts';
+import { ClusterModel } from '../model.ts';
 import type { NodeState, RestoreMark } from '../state.ts';
 import { addressesRefusal } from './addresses.ts';
 import type { Refusal } from './create-or-join.ts';
 import type { Finding } from './finding.ts';
 import { nodeNamesRefusal } from './node-names.ts';
-import type { RuleCluster, RuleNode } from './rule.ts';
+import { RuleCluster, type RuleNode } from './rule.ts';
 import { settingsRefusal } from './running-settings.ts';
 
 /** When restore-cluster.yml may build new control planes from a backup. */
 
 /** The first new control plane has it from the first change to the last. `kubeadm_reset` removes its folder. */
 export const restoreMarkFile = '/etc/kubernetes/hlb/restoring.json';
+
+export const RestoreCluster = RuleCluster.extend(ClusterModel.pick({ balancer_hosts: true, workers: true }).shape);
 
 interface Host {
   readonly node: RuleNode;
@@ -49,12 +53,25 @@ function livingRefusal(cluster: RuleCluster, hosts: readonly Host[], marked: Hos
 }
 
 /** `hosts` are all hosts of the inventory, in its order. */
-export function judgeRestore(cluster: RuleCluster, hosts: readonly Host[]): Result<Restore, Refusal> {
+export function judgeRestore(
+  cluster: z.output<typeof RestoreCluster>,
+  hosts: readonly Host[],
+): Result<Restore, Refusal> {
   const marked = markedOf(hosts);
   const first = marked ?? hosts.find(({ node }) => node.is_control_plane);
-  const unasked = cluster.control_planes.filter(({ name }) => !hosts.some(({ node }) => node.name === name));
+  // Only the workers can show a control plane that still lives, and the API evicts the pods of one that does not reach it.
+  const all = new Set([
+    ...cluster.control_planes.map(({ name }) => name),
+    ...cluster.workers,
+    ...cluster.balancer_hosts,
+  ]);
+  const asked = new Set(hosts.map(({ node }) => node.name));
+  const unasked = [...all].filter((name) => !asked.has(name));
   if (first === undefined || unasked.length > 0)
-    return err({ message: 'Expected an answer of every control plane', help: 'Run this without --limit' });
+    return err({
+      message: `Expected an answer of every host, found none of ${someOf(unasked)}`,
+      help: 'Run this without --limit',
+    });
   const refusal =
     (marked?.state.joined === true ? undefined : livingRefusal(cluster, hosts, marked)) ??
     addressesRefusal(cluster) ??

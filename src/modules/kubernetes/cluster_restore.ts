@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { BackupCluster, OpenedBackup } from '../../cluster/backup.ts';
-import { backupRefusal, judgeRestore, restoreMarkFile } from '../../cluster/rules/restore.ts';
-import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
+import { backupRefusal, judgeRestore, RestoreCluster, restoreMarkFile } from '../../cluster/rules/restore.ts';
+import { RuleNode } from '../../cluster/rules/rule.ts';
 import { NodeState } from '../../cluster/state.ts';
 import { endpointText } from '../../core/address.ts';
 import { file } from '../../host/ask.ts';
@@ -31,7 +31,7 @@ const params = z.strictObject({
   ),
   file: withDefault(text(), '', 'With `begun`: the backup on the controller, for the next run'),
   timeout: withDefault(int({ min: 1 }), 900, 'Time limit in seconds'),
-  cluster: clusterParam(RuleCluster.extend(BackupCluster.shape)),
+  cluster: clusterParam(RestoreCluster.extend(BackupCluster.shape)),
   node: nodeParam(RuleNode.pick({ node_name: true, node_address: true })),
 });
 type Params = z.output<typeof params>;

@@ -32,6 +32,9 @@ made=${manifestWord('etcd', String.raw`- --data-dir=\(.*\)`)}/.hlb-scheduled.db
 trap 'rm -f -- "$made" "$made.part"' EXIT
 trap 'exit 1' TERM
 rm -rf "$w" && mkdir -p "$w" ${backupFolder} || exit
+# A full disk would stop etcd, on all control planes within minutes.
+need=$((4 * $(du -k "$(dirname "$made")/member/snap/db" | cut -f 1))) || exit
+df -Pk "$(dirname "$made")" "$w" ${backupFolder} | awk -v need="$need" 'NR > 1 && $4 < need { print "Expected " need " KiB free in " $6 ", found " $4; full = 1 } END { exit full }' >&2 || exit
 began=$(date +%s)
 file=${backupFolder}/scheduled-$(date -u +%Y%m%dT%H%M%SZ)-$(uname -n).tar.gz.age
 # A member without a quorum would give a snapshot of old data.
@@ -40,7 +43,7 @@ crictl exec "$c" etcdutl snapshot status "$made" && mv -- "$made" "$w/etcd.db" |
 ${packing(cluster)}
 age ${quoteAll(cluster.backup_recipients.flatMap((key) => ['-r', key]))} -o "$w/encrypted" "$w/backup.tar.gz" || exit
 mv "$w/encrypted" ${backupFolder}/.part && sync ${backupFolder}/.part && mv ${backupFolder}/.part "$file" || exit
-ls -r ${backupFolder}/scheduled-*.tar.gz.age | tail -n +${cluster.backups_kept + 1} | xargs -r rm -f -- || exit
+ls -r ${backupFolder}/scheduled-*.tar.gz.age | grep -vxF "$file" | tail -n +${cluster.backups_kept} | xargs -r rm -f -- || exit
 sh -e ${hookFile} "$file" || { echo "backup_hook has failed for $file" >&2; exit 1; }
 { echo "$began $file"; cat "$w/files${clusterCa}"; } >${recordFile}.new && mv ${recordFile}.new ${recordFile}
 `;

@@ -32,8 +32,9 @@ describe('a restore onto new control planes', () => {
       expect(await judged({ cp1, w1: { endpoint_answers: true } })).toContain('A control plane still lives');
   });
 
-  it('is refused if a control plane was not asked, or if the workers use another endpoint', async () => {
-    expect(await judged({}, ['cp1', 'w1'])).toBe('Expected an answer of every control plane');
+  it('is refused if a host was not asked, or if the workers use another endpoint', async () => {
+    expect(await judged({}, ['cp1', 'w1'])).toContain('found none of cp2, cp3');
+    expect(await judged({}, ['cp1', 'cp2', 'cp3'])).toContain('found none of w1');
     expect(await judged({ w1: { endpoint: '192.0.2.99:6443' } })).toContain('192.0.2.99:6443 on w1');
   });
 
