@@ -86,7 +86,9 @@
         - name: Check the machines
           import_role:
             name: preflight
-          when: restore.file == ''
+          vars:
+            # What an interrupted run has left would be refused.
+            preflight_stops: "{{ restore.file == '' }}"
 
         - name: Compare the backup with the inventory, and mark the restore as begun
           cluster_restore:
