@@ -14,17 +14,21 @@ import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 const params = z.strictObject({
   state: required(
     choice(['listed', 'published', 'restarted']),
-    '`listed` finds the pods that mount the CA. `published` writes the CAs of this control plane into cluster-info, and fails until every namespace has them. `restarted` replaces the pods that do not know them yet',
+    '`listed` finds the pods that mount the CA. `published` writes the CAs of this control plane into cluster-info and extension-apiserver-authentication, and fails until every namespace has them. `restarted` replaces the pods that do not know them yet',
   ),
   keep_pods_in: withDefault(list(filledText()), [], 'Namespaces whose pods are not restarted'),
   timeout: withDefault(int({ min: 1 }), 600, 'Seconds that each workload may take to replace its pods'),
 });
 type Params = z.output<typeof params>;
 
+/** The scheduler, the controller manager and aggregated API servers verify clients by the CAs in this ConfigMap. */
+const authentication = 'extension-apiserver-authentication';
+
 const get = (...words: readonly string[]) => kubectlQuery(adminKubeconfig, ['get', ...words, '--output=json']);
 const pods = get('pods', '--all-namespaces');
 const controllers = get('daemonsets,deployments,statefulsets', '--all-namespaces');
 const clusterInfo = get('configmap', 'cluster-info', '--namespace=kube-public', '--ignore-not-found');
+const delegated = get('configmap', authentication, '--namespace=kube-system', '--ignore-not-found');
 const copies = get('configmaps', '--all-namespaces', '--field-selector=metadata.name=kube-root-ca.crt');
 
 const ConfigMap = z.object({
@@ -69,10 +73,26 @@ function publishing(seen: Seen): Plan {
   if (!info.ok) return refuse(`kubectl did not show the ConfigMap cluster-info: ${info.error}`);
   const stored = info.value?.data['kubeconfig'] ?? '';
   const kubeconfig = stored.replace(/(certificate-authority-data:).*/, `$1 ${btoa(own)}`);
-  if (kubeconfig === stored) return plan([], { why: 'the cluster publishes these CAs' });
-  return plan([
-    patching('kube-public', 'configmap/cluster-info', { data: { kubeconfig } }, 'set the CAs in cluster-info'),
-  ]);
+  const clients = kubectlObject(seen(delegated), ConfigMap);
+  if (!clients.ok) return refuse(`kubectl did not show the ConfigMap ${authentication}: ${clients.error}`);
+  // The API servers add their CAs there, and remove one only when it expires.
+  const accepted = clients.value?.data['client-ca-file'];
+  const changes = [
+    ...(kubeconfig === stored
+      ? []
+      : [patching('kube-public', 'configmap/cluster-info', { data: { kubeconfig } }, 'set the CAs in cluster-info')]),
+    ...(accepted === undefined || idOf(accepted) === idOf(own)
+      ? []
+      : [
+          patching(
+            'kube-system',
+            `configmap/${authentication}`,
+            { data: { 'client-ca-file': own } },
+            `set the CAs in ${authentication}`,
+          ),
+        ]),
+  ];
+  return plan(changes, changes.length === 0 ? { why: 'the cluster publishes these CAs' } : {});
 }
 
 /** It also waits for a workload that has the mark, since an interrupted run may have set it a moment ago. */
@@ -97,7 +117,10 @@ export default defineModule({
     left: z.array(z.string()).meta({ description: 'The other pods that mount the CA, as namespace/name' }),
   }),
   convergence: ({ state }) => (state === 'listed' ? 'reads' : state === 'published' ? 'converges' : 'always'),
-  observe: ({ state }) => [clusterCaQuery, ...(state === 'published' ? [copies, clusterInfo] : [pods, controllers])],
+  observe: ({ state }) => [
+    clusterCaQuery,
+    ...(state === 'published' ? [copies, clusterInfo, delegated] : [pods, controllers]),
+  ],
   plan: (p, seen) => {
     if (p.state === 'published') return publishing(seen);
     const readers = readersOf(p, seen);

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
 import { namesOf } from '../final-state.ts';
+import { kubectl } from '../objects.ts';
 import { changes, clusterName, killedAt, refuses } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, planned } from '../worst-day/advice.ts';
@@ -18,10 +19,18 @@ export const rotateCa: Story = {
 
     // Like the programs in pods, the clients read the CAs when they start, so they restart after the first round.
     const first = await underClients(async () => {
-      await killedAt({ task: 'Round 1: restart the components' }, playbook, '-e', `confirm=${clusterName}`);
+      await killedAt(
+        { task: 'Round 1: restart the components' },
+        playbook,
+        '-e',
+        `confirm=${clusterName}`,
+        '-e',
+        'keep_pods_in=kept',
+      );
       await killedAt({ task: 'Restart the workloads', afterMs: 3000 }, playbook);
     });
     expect.soft(first.filter(({ refused, cut, failed, missed }) => refused + cut + failed + missed > 0)).toEqual([]);
+    expect(await cluster.ok('cp1', 'cat /etc/kubernetes/pki/hlb-rotation/keep_pods_in.json')).toContain('kept');
     expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook}`]);
     await refuses('Run rotate-ca.yml first', 'add-worker.yml');
 
@@ -42,6 +51,8 @@ export const rotateCa: Story = {
       expect(await caOf(cluster, host), host).toBe(now);
       await cluster.ok(host, '[ ! -e /etc/kubernetes/pki/hlb-rotation ]');
     }
+    const accepted = `--namespace=kube-system get configmap extension-apiserver-authentication --output=jsonpath={.data.client-ca-file}`;
+    expect(await kubectl(cluster, 'cp1', accepted)).toBe(now);
     for (const host of standard.control) {
       const leaked = `kubectl --kubeconfig=/root/leaked.conf --insecure-skip-tls-verify --server=https://${cluster.address(host)}:6443`;
       expect(await cluster.run('cp1', `${leaked} get nodes`), host).toMatchObject({

@@ -27,3 +27,12 @@
   loop: "{{ ca_rotation_files.results }}"
   when: hlb_node.is_control_plane or item.item != 'new.key'
   no_log: true
+
+# "hlb plan" and "hlb apply" continue a rotation without the operator's variables.
+- name: Note the namespaces whose pods stay
+  copy:
+    dest: "{{ ca_rotation_found.folder }}/keep_pods_in.json"
+    content: "{{ keep_pods_in | to_json }}\n"
+    mode: "0600"
+    force: "{{ keep_pods_in | length > 0 }}"
+  when: hlb_node.is_control_plane
