@@ -65,4 +65,4 @@
       debug:
         msg: |-
           {{ snapshot }} has {{ counted.objects.values() | sum }} objects at revision {{ counted.revision }}:
-          {% for kind, count in counted.objects.items() %}{{ count }} {{ kind }}{{ '' if loop.last else ', ' }}{% endfor %}
+          {{ counted.objects.values() | zip(counted.objects) | map('join', ' ') | join(', ') }}

@@ -1,4 +1,4 @@
-# Sets "snapshot" to the newest complete backup on this machine, unless it is given.
+# Makes "snapshot" the newest complete backup on this machine, unless it is given.
 - name: Choose the newest backup
   when: snapshot == ''
   run_once: true
@@ -21,7 +21,7 @@
     # By the time in its name, since a copy has another time than the file.
     - name: Take the newest backup
       set_fact:
-        snapshot: "{{ backup_names | select('search', backup_names | map('regex_search', backup_time) | max) | first }}"
+        backup_newest: "{{ backup_names | select('search', backup_names | map('regex_search', backup_time) | max) | first }}"
       vars:
         backup_time: '\d{8}T\d{6}Z'
         backup_names: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
