@@ -111,13 +111,13 @@ export function clusterNetwork(cluster: NetworkCluster): ClusterNetwork {
     ipv4: ranges.split(',').find((one) => !one.includes(':')) ?? '',
     ipv6: ranges.split(',').find((one) => one.includes(':')) ?? '',
   });
-  const any = byFamily(cluster.pod_subnet || cluster.service_subnet);
+  const subnets = byFamily(cluster.pod_subnet || cluster.service_subnet);
   const { mode } = cluster.kube_proxy_config;
   // Only the nodes resolve "vip_name", through their /etc/hosts.
   const isVipName = cluster.vip_name !== '' && hostOfEndpoint(cluster.endpoint) === cluster.vip_name;
   return {
     pods: byFamily(cluster.pod_subnet),
-    has: { ipv4: any.ipv4 !== '', ipv6: any.ipv6 !== '' },
+    has: { ipv4: subnets.ipv4 !== '', ipv6: subnets.ipv6 !== '' },
     proxyMode: hasAddOn(cluster, 'kube-proxy') ? (typeof mode === 'string' ? mode : '') : undefined,
     endpoint: isVipName
       ? endpointText(cluster.vip_address, cluster.endpoint.split(':').at(-1) ?? '')

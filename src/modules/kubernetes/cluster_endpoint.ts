@@ -15,7 +15,7 @@ import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { nodesOf } from '../lib/kube-nodes.ts';
 import { kubeProxyPods, kubeProxyRestarted, readyProxyNodes } from '../lib/kube-proxy.ts';
-import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 
 const params = z.strictObject({
   state: required(
@@ -66,12 +66,6 @@ function queries(p: Params): readonly CommandQuery[] {
   return [...workloadQueries(p).map(([, query]) => query), ...mapQueries(p)];
 }
 
-function listed<T>(query: CommandQuery, schema: z.ZodType<T>, seen: Seen): Result<T, string> {
-  const read = kubectlObject(seen(query), schema);
-  if (!read.ok) return read;
-  return read.value === undefined ? err('it printed nothing') : ok(read.value);
-}
-
 const unanswered = (what: string, why: string): Plan =>
   refuse(`kubectl did not show ${what}: ${why}`, { help: 'See "hlb status"' });
 
@@ -116,7 +110,7 @@ const Services = z.object({
 function comparing(p: Params, seen: Seen): Plan {
   const changes = changesOf(p, seen);
   if (!changes.ok) return changes.error;
-  const [nodes, services] = [nodesOf(seen(get(p, 'nodes'))), listed(everywhere(p, 'services'), Services, seen)];
+  const [nodes, services] = [nodesOf(seen(get(p, 'nodes'))), kubectlList(seen(everywhere(p, 'services')), Services)];
   if (!nodes.ok) return unanswered('the Nodes', nodes.error);
   if (!services.ok) return unanswered('the Services', services.error);
   const known = new Set([...p.nodes, ...p.cluster.skipped_nodes]);
@@ -147,12 +141,12 @@ function checkingCopies(p: Params, seen: Seen): Plan {
   const workloads: [string, z.output<typeof Workloads>][] = [];
   const configMaps: z.output<typeof ConfigMaps>['items'] = [];
   for (const [kind, query] of workloadQueries(p)) {
-    const read = listed(query, Workloads, seen);
+    const read = kubectlList(seen(query), Workloads);
     if (!read.ok) return unanswered(`the ${kind}s`, read.error);
     workloads.push([kind, read.value]);
   }
   for (const query of mapQueries(p)) {
-    const read = listed(query, ConfigMaps, seen);
+    const read = kubectlList(seen(query), ConfigMaps);
     if (!read.ok) return unanswered('the ConfigMaps', read.error);
     configMaps.push(...read.value.items);
   }
@@ -185,7 +179,7 @@ export default defineModule({
   observe: (p) => queries(p),
   plan: (p, seen) => ({ compared: comparing, applied: applying, unused: checkingCopies })[p.state](p, seen),
   result: (p, seen) => {
-    const services = p.state === 'compared' ? listed(everywhere(p, 'services'), Services, seen) : undefined;
+    const services = p.state === 'compared' ? kubectlList(seen(everywhere(p, 'services')), Services) : undefined;
     const announced = (services?.ok === true ? services.value.items : []).filter(
       ({ spec }) => spec.type === 'LoadBalancer',
     );

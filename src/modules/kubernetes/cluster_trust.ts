@@ -9,7 +9,7 @@ import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, filledText, int, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 
 const params = z.strictObject({
   state: required(
@@ -37,11 +37,8 @@ const ConfigMap = z.object({
 });
 
 function listed<T>(query: CommandQuery, schema: z.ZodType<T>, seen: Seen): Result<T, Plan> {
-  const read = kubectlObject(seen(query), schema);
-  if (read.ok && read.value !== undefined) return ok(read.value);
-  return err(
-    refuse(`kubectl gave no answer: ${read.ok ? 'it printed nothing' : read.error}`, { help: 'See "hlb status"' }),
-  );
+  const read = kubectlList(seen(query), schema);
+  return read.ok ? read : err(refuse(`kubectl gave no answer: ${read.error}`, { help: 'See "hlb status"' }));
 }
 
 function readersOf(p: Params, seen: Seen): Result<CaReaders, Plan> {

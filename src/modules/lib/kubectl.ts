@@ -45,6 +45,13 @@ export function kubectlObject<T>(fact: CommandFact, schema: z.ZodType<T>): Resul
   return err(`its answer is not as expected (${issue?.path.join('.') || 'no JSON'}: ${issue?.message ?? ''})`);
 }
 
+/** Parses a list that kubectl printed. An empty list has its JSON too, so no output is an error. */
+export function kubectlList<T>(fact: CommandFact, schema: z.ZodType<T>): Result<T, string> {
+  const read = kubectlObject(fact, schema);
+  if (!read.ok) return read;
+  return read.value === undefined ? err('it printed nothing') : ok(read.value);
+}
+
 /** Log lines, and the advice after an error message. */
 const noise = /^[EIW]\d{4} |^\{"level"|^execing |^To see the stack trace|^See 'kube/;
 
