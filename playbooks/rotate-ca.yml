@@ -31,43 +31,56 @@
 - name: Decide whether the rotation begins or continues
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   roles:
     - ca_rotation
 
-- name: Replace the CA
-  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+- name: Begin the rotation
+  hosts: rotating
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    # The rounds read files that check mode does not write.
-    - name: Leave out the hosts that have nothing to do
-      meta: end_host
-      when: inventory_hostname not in ca_rotation_plan.hosts or ansible_check_mode
+    - name: Ask before a rotation begins
+      import_role:
+        name: ca_rotation
+        tasks_from: ask
+      when: ca_rotation_plan.begins
 
     - name: Give every host both CAs
       import_role:
         name: ca_rotation
         tasks_from: prepare
+      when: not ansible_check_mode
 
-    - name: Trust both CAs
+- name: "Round 1: trust both CAs"
+  hosts: rotating
+  gather_facts: false
+  any_errors_fatal: true
+  vars:
+    ca_rotation_round: 1
+  tasks:
+    - name: Change all hosts
       import_role:
         name: ca_rotation
         tasks_from: round
-      vars:
-        ca_rotation_next_round: 1
 
     - name: Restart the pods that use the API
       import_role:
         name: ca_rotation
         tasks_from: pods
 
-    - name: Sign with the new CA
+- name: "Round 2: sign with the new CA"
+  hosts: rotating
+  gather_facts: false
+  any_errors_fatal: true
+  vars:
+    ca_rotation_round: 2
+  tasks:
+    - name: Change all hosts
       import_role:
         name: ca_rotation
         tasks_from: round
-      vars:
-        ca_rotation_next_round: 2
 
     # After the last round, an API server that verifies kubelets would refuse their old certificates.
     - name: Approve the new serving certificates of kubelets
@@ -81,12 +94,17 @@
       retries: 30
       delay: 3
 
-    - name: Drop the old CA
+- name: "Round 3: drop the old CA"
+  hosts: rotating
+  gather_facts: false
+  any_errors_fatal: true
+  vars:
+    ca_rotation_round: 3
+  tasks:
+    - name: Change all hosts
       import_role:
         name: ca_rotation
         tasks_from: round
-      vars:
-        ca_rotation_next_round: 3
 
     - name: Prove that the old CA is refused, and clean up
       import_role:
@@ -95,12 +113,12 @@
 
 # The next run looks for a rotation on the control planes, so they come last.
 - name: End the rotation
-  hosts: control_plane
+  hosts: rotating:&control_plane
   gather_facts: false
   tasks:
-    - name: Leave out the hosts that have nothing to do
-      meta: end_host
-      when: inventory_hostname not in ca_rotation_plan.hosts | default([]) or ansible_check_mode
+    - name: Skip the rest, which follows the rounds
+      meta: end_play
+      when: ansible_check_mode
 
     - name: Remove the folder with the old key
       file:

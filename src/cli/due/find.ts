@@ -1,4 +1,4 @@
-import { previewMisleads } from '../../cluster/rules/order.ts';
+import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor, type Redactor } from '../../core/redact.ts';
@@ -7,7 +7,6 @@ import { run } from '../../engine/flow/run.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
-import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { Passwords } from '../play/passwords.ts';
@@ -15,6 +14,7 @@ import type { ReachOptions } from '../reach-options.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
+import type { System } from '../../system/system.ts';
 import { blockingIn, createDueCollector, type DueWork } from './collect.ts';
 import { type Margin, marginIn } from './margins.ts';
 import { duePath, duePlayText } from './play-text.ts';
@@ -63,9 +63,8 @@ export async function findDue(
       }
       const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
       if (hasErrors(diagnostics)) return refuse(diagnostics);
-      const earlier = work.map((other) => other.playbook);
-      const hasNoPreview = isBlocked || previewMisleads(one.playbook, earlier);
-      work.push(hasNoPreview ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
+      const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
+      work.push(isBlocked || isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
     }
     found = { work, warnings, passwords, redactor };
     return exitCodes.ok;

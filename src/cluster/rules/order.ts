@@ -32,9 +32,5 @@ export function inOrderOfWork<T extends { readonly kind: string; readonly playbo
   return work.map((one) => (rank(one) < 0 ? one : (sorted.shift() ?? one)));
 }
 
-/**
- * Reports whether a preview of the guards would mislead. Those of a rotation need the CAs that its own run writes, and those
- * after a move of the endpoint need its result.
- */
-export const previewMisleads = (playbook: string, earlier: readonly (string | undefined)[]): boolean =>
-  playbook === 'rotate-ca.yml' || earlier.includes('move-endpoint.yml');
+/** Reports whether the guards of later playbooks need the result of this one, so that a preview of them would mislead. */
+export const changesWhatGuardsCount = (playbook: string | undefined): boolean => playbook === 'move-endpoint.yml';

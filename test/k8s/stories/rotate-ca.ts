@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
 import { namesOf } from '../final-state.ts';
 import { kubectl } from '../objects.ts';
-import { changes, clusterName, killedAt, refuses } from '../operator.ts';
+import { changes, changesNothing, clusterName, hlb, killedAt, refuses } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, planned } from '../worst-day/advice.ts';
 
@@ -16,6 +16,8 @@ export const rotateCa: Story = {
     const old = await caOf(cluster, 'cp1');
     await cluster.ok('cp1', 'cp /etc/kubernetes/admin.conf /root/leaked.conf');
     await refuses('-e confirm=NAME', playbook);
+    await changesNothing(playbook, '--check');
+    expect.soft(await hlb(['plan', playbook])).toMatchObject({ code: 0, stdout: expect.stringContaining('Round 3') });
 
     // Like the programs in pods, the clients read the CAs when they start, so they restart after the first round.
     const first = await underClients(async () => {
@@ -32,6 +34,7 @@ export const rotateCa: Story = {
     expect.soft(first.filter(({ refused, cut, failed, missed }) => refused + cut + failed + missed > 0)).toEqual([]);
     expect(await cluster.ok('cp1', 'cat /etc/kubernetes/pki/hlb-rotation/keep_pods_in.json')).toContain('kept');
     expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook}`]);
+    expect.soft((await hlb(['plan'])).stdout).toContain('lowest margin: 2');
     await refuses('Run rotate-ca.yml first', 'add-worker.yml');
 
     await measured(async () => {

@@ -1,4 +1,4 @@
-# Sets "ca_rotation_plan" and "ca_rotation_found", and changes nothing. The rules are in src/cluster/ca/rotation.ts.
+# Sets "ca_rotation_plan", "ca_rotation_found" and the group "rotating", and changes nothing. The rules are in src/cluster/ca/rotation.ts.
 - name: Leave out the hosts of "allow_unknown"
   meta: end_host
   when: hlb_node.skipped
@@ -23,36 +23,12 @@
   run_once: true
   register: ca_rotation_plan
 
-- name: Ask before a rotation begins
-  when: ca_rotation_plan.begins
-  block:
-    - name: Find the pods that use the API
-      cluster_trust:
-        state: listed
-        keep_pods_in: "{{ keep_pods_in }}"
-      delegate_to: "{{ ca_rotation_plan.holder }}"
-      run_once: true
-      register: ca_rotation_readers
+- name: Mark the hosts that take part
+  group_by:
+    key: rotating
+  changed_when: false
+  when: inventory_hostname in ca_rotation_plan.hosts
 
-    - name: Say what the rotation will do
-      debug:
-        msg: |-
-          Every kubeconfig with a certificate of the present CA will stop working.
-          The control planes and kubelets restart three times, one after another.
-          These workloads replace their pods once: {{ ca_rotation_readers.workloads | join(', ') or 'none' }}.
-          These pods keep running, and lose the API until you restart them: {{ ca_rotation_readers.left | join(', ') or 'none' }}.
-      run_once: true
-
-    - name: Ask for the name of the cluster
-      pause:
-        prompt: Type the cluster's name to replace its CA
-      run_once: true
-      register: ca_rotation_answer
-      when: confirm is not defined and not ansible_check_mode
-
-    - name: Compare it with the inventory
-      import_role:
-        name: confirm
-      vars:
-        confirm: "{{ ca_rotation_answer.user_input | default('') }}"
-      when: not ansible_check_mode
+# "hlb plan" runs no task of the rounds, and its preview of the balancers needs the CAs.
+- name: Read the trusted CAs
+  import_tasks: trusted.yml

@@ -1,11 +1,9 @@
-# Runs the round "ca_rotation_next_round" on the hosts that have not ended it.
+# Runs the round "ca_rotation_round" on the hosts that have not ended it.
+- name: Skip the round, which reads files that check mode does not write
+  meta: end_play
+  when: ansible_check_mode
 
-# The condition of a rollout sees facts, and no variables of an import.
-- name: Begin the round
-  set_fact:
-    ca_rotation_round: "{{ ca_rotation_next_round }}"
-
-- name: Change the control planes
+- name: "Round {{ ca_rotation_round }}: change the control planes"
   rolling:
     when: hlb_node.is_control_plane and 'control-plane-' ~ ca_rotation_round not in ca_rotation_found.done
     batch: 1
@@ -35,14 +33,10 @@
     repair_signer: "{{ ca_rotation_plan.holder }}"
   when: ca_rotation_round == 2 and hlb_node.is_node and 'node-2' not in ca_rotation_found.done
 
-- name: Read the CAs that the control planes trust now
-  slurp:
-    src: /etc/kubernetes/pki/ca.crt
-  delegate_to: "{{ ca_rotation_plan.holder }}"
-  run_once: true
-  register: ca_rotation_trusted
+- name: Read the trusted CAs
+  import_tasks: trusted.yml
 
-- name: Change the kubelets and the balancers
+- name: "Round {{ ca_rotation_round }}: change the kubelets and the balancers"
   rolling:
     when: "'node-' ~ ca_rotation_round not in ca_rotation_found.done"
     batch: [1, "25%"]

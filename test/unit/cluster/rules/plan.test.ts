@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decideOperation, type Operation } from '../../../../src/cluster/rules/operations.ts';
-import { inOrderOfWork, previewMisleads } from '../../../../src/cluster/rules/order.ts';
+import { inOrderOfWork } from '../../../../src/cluster/rules/order.ts';
 import {
   answered,
   type ClusterState,
@@ -325,13 +325,5 @@ describe('a node that is not what the inventory says', () => {
     expect(await found({ api: moved, groups: 'named: {hosts: {w1: {node_address: 192.0.2.11}}}' })).toEqual([
       starting('drift w1 -: its Node has the address 10.0.2.15, and the inventory says 192.0.2.11'),
     ]);
-  });
-});
-
-describe('The preview of a due playbook', () => {
-  it('is left out for a rotation of the CA, and after a move of the endpoint', () => {
-    expect(previewMisleads('rotate-ca.yml', [])).toBe(true);
-    expect(previewMisleads('configure.yml', ['move-endpoint.yml'])).toBe(true);
-    expect(previewMisleads('move-endpoint.yml', ['migrate-balancers.yml'])).toBe(false);
   });
 });
