@@ -24,6 +24,9 @@ const basePackages = [
 /** The packages that hlb's playbooks install. */
 const nodePackages = ['containerd', 'runc', 'iptables', 'socat', 'conntrack', 'ethtool', 'haproxy'];
 
+/** The packages that only some real clusters have: for scheduled backups, and for an endpoint of the operator. */
+const optionalPackages = ['age', 'keepalived'];
+
 /** The packages that the test doubles and the tests of modules need. */
 const toolPackages = [
   'containernetworking-plugins',
@@ -219,7 +222,7 @@ export function recipeOf(debian: DebianRelease, doubles: boolean): Recipe {
       suite,
       packages: basePackages,
       files: commonFiles,
-      script: setupScript([...nodePackages, ...samplePackages]),
+      script: setupScript([...nodePackages, ...optionalPackages, ...samplePackages]),
     };
   return {
     suite,

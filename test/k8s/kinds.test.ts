@@ -3,11 +3,23 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Document, parseDocument } from 'yaml';
 import { startClients } from '../../src/lab/clients/steady.ts';
+import { deployWorkload } from '../../src/lab/clients/workload.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { unchanged } from '../rig/unchanged.ts';
 import { expectOwnSettings, type HandMade, madeByHand } from './by-hand/cluster.ts';
-import { apiName, type kinds, pointName, runBalancer, vipOf } from './by-hand/kinds.ts';
+import {
+  apiName,
+  importKubeVip,
+  keepalivedEndpoint,
+  type kinds,
+  kubeVipImage,
+  kubeVipManifest,
+  pointName,
+  runBalancer,
+  vipOf,
+} from './by-hand/kinds.ts';
 import { nodesOf } from './objects.ts';
+import { io } from './operator.ts';
 import { versions } from './story.ts';
 
 // Each kind of cluster that hlb did not make is adopted, and upgraded as it is. "-t KIND" runs one row. With HLB_KEEP_LAB set,
@@ -45,7 +57,7 @@ async function takesOverBalancers(made: HandMade): Promise<void> {
   expect(plan).toContain('hlb has not taken over its balancer yet');
   expect(plan).not.toContain('cannot be known in advance');
   const requests = { url: 'https://127.0.0.1:16443/readyz', perSecond: 10, tlsEvery: 5 };
-  const clients = startClients(made.cluster.lab, namesOf(made), requests, { say: () => {}, env: process.env });
+  const clients = startClients(made.cluster.lab, namesOf(made), requests, io);
   const moved = await made.hlb(['play', 'migrate-balancers.yml']);
   const saw = await clients.stop();
   expect(moved.code, moved.stdout + moved.stderr).toBe(0);
@@ -181,6 +193,41 @@ const movesToBalancers: Step = (made) => movesTo(made, '127.0.0.1:16443', { lb_p
 const movesToAnotherPort: Step = (made) => movesTo(made, '127.0.0.1:17443', { lb_port: 17443 });
 const movesToServices: Step = (made) => movesTo(made, '127.0.0.1:16443', { lb_placement: 'service' });
 
+async function movesToBalancerHost(made: HandMade): Promise<void> {
+  const address = made.cluster.address('lb1');
+  editInventory(made, (inventory) => inventory.setIn(['balancers', 'hosts', 'lb1'], { ansible_host: address }));
+  await movesTo(made, `${address}:16443`, { lb_placement: 'external' });
+}
+
+async function movesToKubeVip(made: HandMade): Promise<void> {
+  const vip = vipOf(made.cluster);
+  await importKubeVip(made.cluster, made.hosts.control);
+  writeFileSync(join(made.project, 'kube-vip.yaml'), kubeVipManifest(vip));
+  await movesTo(made, `${apiName}:6443`, {
+    lb_placement: 'kube_vip',
+    vip_address: vip,
+    vip_name: apiName,
+    kube_vip_image: kubeVipImage,
+    kube_vip_manifest: 'kube-vip.yaml',
+  });
+}
+
+function movesBackToKeepalived(made: HandMade): Promise<void> {
+  const endpoint = keepalivedEndpoint(made.cluster);
+  return movesTo(made, endpoint, { lb_placement: 'none', control_plane_endpoint: endpoint });
+}
+
+const runsWorkload: Step = ({ cluster }) => deployWorkload(cluster.lab, io);
+
+async function rebootsOnlyIfTheAddressCanMove(made: HandMade): Promise<void> {
+  const reboot = ['plan', 'reboot-nodes.yml', '-e', 'reboot_all=true'];
+  const onOthers = (script: string) => Promise.all(['cp2', 'cp3'].map((host) => made.cluster.ok(host, script)));
+  await onOthers('systemctl stop keepalived');
+  expect(await said(made, [3], ...reboot)).toContain('move-endpoint.yml');
+  await onOthers('systemctl start keepalived');
+  await said(made, [0], ...reboot);
+}
+
 interface Row {
   readonly kind: keyof typeof kinds;
   readonly size: Parameters<typeof madeByHand>[2];
@@ -208,6 +255,12 @@ const rows: readonly Row[] = [
     size: { controlPlanes: 2, workers: 0 },
     before: [judgesTheUsedEndpoint, movesWhatWasLeftBehind],
     after: [removesOnlyWhatNoNodeNeeds, movesToBalancers],
+  },
+  {
+    kind: 'keepalived',
+    size: { controlPlanes: 3, workers: 1 },
+    before: [runsWorkload, rebootsOnlyIfTheAddressCanMove],
+    after: [movesToBalancerHost, movesToKubeVip, movesBackToKeepalived],
   },
   { kind: 'external-etcd', size: { controlPlanes: 1, workers: 0 }, before: [usesExternalEtcd] },
 ];

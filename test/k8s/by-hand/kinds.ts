@@ -40,15 +40,20 @@ const named: Kind = {
   beforeInit: (cluster, { control, workers }) => pointName(cluster, [...control, ...workers], cluster.address('cp1')),
 };
 
-/** Runs the operator's haproxy on lb1, with these control planes behind it. */
-export async function runBalancer(cluster: Cluster, servers: readonly string[]): Promise<void> {
+/** Runs the operator's haproxy with these control planes behind it. */
+export async function runBalancer(
+  cluster: Cluster,
+  servers: readonly string[],
+  on = 'lb1',
+  port = 6443,
+): Promise<void> {
   await cluster.ok(
-    'lb1',
+    on,
     `set -e
 command -v haproxy || { apt-get update -qq; apt-get install -qy --no-install-recommends haproxy; }
 cat > /etc/haproxy/haproxy.cfg <<END
 listen kubernetes
-  bind :6443
+  bind :${port}
   mode tcp
   timeout connect 5s
   timeout client 1h
@@ -70,6 +75,35 @@ const balancer: Kind = {
   },
 };
 
+const keepalivedAddress = (cluster: Cluster): string => cluster.address('cp1').replace(/\d+$/, '249');
+export const keepalivedEndpoint = (cluster: Cluster): string => `${keepalivedAddress(cluster)}:8443`;
+
+/** The layout of https://github.com/kubernetes/kubeadm/blob/main/docs/ha-considerations.md; lb1 is a spare host. */
+const keepalived: Kind = {
+  otherHosts: 1,
+  configuration: (cluster) => ({ controlPlaneEndpoint: keepalivedEndpoint(cluster) }),
+  beforeInit: async (cluster, { control }) => {
+    for (const [at, host] of control.entries()) {
+      await runBalancer(cluster, control, host, 8443);
+      await cluster.ok(
+        host,
+        `set -e; apt-get install -qy --no-install-recommends keepalived
+cat > /etc/keepalived/keepalived.conf <<END
+vrrp_instance api {
+  interface host0
+  virtual_router_id 51
+  priority ${100 - at}
+  virtual_ipaddress {
+    ${keepalivedAddress(cluster)}
+  }
+}
+END
+systemctl restart keepalived`,
+      );
+    }
+  },
+};
+
 const haproxy: Kind = {
   configuration: () => ({ controlPlaneEndpoint: '127.0.0.1:16443' }),
   beforeInit: async (cluster, { control, workers }) => {
@@ -87,11 +121,11 @@ const haproxy: Kind = {
   },
 };
 
-const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.0.2';
+export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.0.2';
 export const vipOf = (cluster: Cluster): string => cluster.address('cp1').replace(/\d+$/, '250');
 
 /** As "kube-vip manifest pod" prints it. The last volume has the runtime of the double. */
-const kubeVipManifest = (address: string): string => `apiVersion: v1
+export const kubeVipManifest = (address: string): string => `apiVersion: v1
 kind: Pod
 metadata:
   creationTimestamp: null
@@ -150,7 +184,7 @@ status: {}
 `;
 
 /** No source of the lab has kube-vip, so the hosts get the image of its double. */
-async function importKubeVip(cluster: Cluster, hosts: readonly string[]): Promise<void> {
+export async function importKubeVip(cluster: Cluster, hosts: readonly string[]): Promise<void> {
   const images = doubleImages(await hostImage(places, recipeOf(12, true), () => {}));
   const folder = mkdtempSync(join(tmpdir(), 'hlb-kube-vip-'));
   for (const image of images.filter(({ references }) => references.includes(kubeVipImage)))
@@ -238,6 +272,8 @@ export const kinds = {
   named,
   /** The endpoint is a name of a haproxy on another host. */
   balancer,
+  /** The control planes share an address through keepalived, and each runs a haproxy as a service. */
+  keepalived,
   /** haproxy-apiserver-lb on every node, as a static pod that mounts a single file. */
   haproxy,
   'kube-vip': kubeVip,
