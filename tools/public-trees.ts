@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
@@ -30,6 +30,8 @@ const Trees = z.array(
     commit: z.string(),
     /** The trees of a set were chosen together, before any of them was checked. */
     set: z.int(),
+    /** What the tree's README asks for besides copies. The tool does not provide it. */
+    needs: z.string().optional(),
     /** The files that the tree tells its user to copy, and the names of the copies. `FILE#KEY` is one part of a YAML file. */
     examples: z.record(z.string(), z.string()).default({}),
     /** The folder of the roles, if ansible.cfg expects the tree in another place. */
@@ -73,7 +75,7 @@ function playbooksIn(folder: string): readonly string[] {
 
 function copyExample(from: string, to: string): void {
   const [path = from, key] = from.split('#');
-  if (key === undefined) return copyFileSync(path, to);
+  if (key === undefined) return cpSync(path, to, { recursive: true });
   writeFileSync(to, JSON.stringify(z.record(z.string(), z.json()).parse(parse(readFileSync(path, 'utf8')))[key]));
 }
 
