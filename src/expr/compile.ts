@@ -154,7 +154,7 @@ function checked<T extends Template | Expression>(
   return (place) => ({ ok: false, diagnostics: diagnosticsOf(problems, place) });
 }
 
-const ofCalls = /^expr\/(unknown-(filter|test|lookup)|arguments|constant-regex)$/;
+const ofCalls = /^expr\/(unknown-(filter|test|lookup|function)|arguments|constant-regex)$/;
 
 function isBadCall(problem: SyntaxProblem): boolean {
   return ofCalls.test(problem.code) && !isSlip(problem);

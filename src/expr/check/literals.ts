@@ -30,6 +30,7 @@ const samples: ReadonlyMap<string, Sample> = new Map(
     hash: text,
     human_readable: { input: 1n },
     human_to_bytes: { input: '1' },
+    hwaddr: { input: '02:00:00:00:00:01' },
     ipaddr: network,
     ipv4: network,
     ipv6: { input: '2001:db8::1/64' },

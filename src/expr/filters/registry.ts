@@ -9,6 +9,7 @@ import { htmlFilters } from './html.ts';
 import { ipFilters } from './ip.ts';
 import { jsonFilters } from './json.ts';
 import { listFilters } from './list.ts';
+import { macFilters } from './mac.ts';
 import { numberFilters } from './number.ts';
 import { otherFilters } from './other.ts';
 import { pathFilters } from './path.ts';
@@ -67,6 +68,7 @@ export const filters = registry<Filter>(
     ...jsonFilters,
     ...yamlFilters,
     ...ipFilters,
+    ...macFilters,
     ...otherFilters,
   ].map(undefinedByItems),
 );

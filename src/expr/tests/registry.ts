@@ -1,4 +1,5 @@
 import { registry, type Test } from '../define.ts';
+import { ipTests } from './ip.ts';
 import { otherTests } from './other.ts';
 import { pathTests } from './path.ts';
 import { regexTests } from './regex.ts';
@@ -6,4 +7,11 @@ import { resultTests } from './result.ts';
 import { valueTests } from './value.ts';
 
 /** Every test that templates can use after `is`. */
-export const tests = registry<Test>([...valueTests, ...resultTests, ...regexTests, ...otherTests, ...pathTests]);
+export const tests = registry<Test>([
+  ...valueTests,
+  ...resultTests,
+  ...regexTests,
+  ...otherTests,
+  ...pathTests,
+  ...ipTests,
+]);
