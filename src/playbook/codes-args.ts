@@ -37,6 +37,7 @@ export const argsCodes = {
   },
   'args/mixed-forms': {
     title: 'Arguments come from a template and from a mapping',
-    explanation: 'The result of the template would decide which of them wins. Write all arguments in one mapping.',
+    explanation:
+      'A template after the name of a module must return all arguments. A template in `args` may add to a mapping.',
   },
 } as const satisfies CodeTable;

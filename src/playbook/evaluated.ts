@@ -125,7 +125,7 @@ const taskRules: Rules<Task> = {
   action: nothing,
   module: nothing,
   errors: nothing,
-  args: (args) => terms('item')(args.kind === 'dynamic' ? [args.term] : [...args.entries.values()]),
+  args: (args) => terms('item')([...(args.kind === 'dynamic' ? [args.term] : []), ...args.entries.values()]),
   loop: (loop) => readsBy(loopRules, loop),
   register: nothing,
   until: formulas('after'),

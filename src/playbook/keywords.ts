@@ -169,7 +169,7 @@ export const keywords: readonly Keyword[] = [
     'collections',
     everywhereAndInclude,
     'literal-texts',
-    'With `ansible_modules`, the collections in which short names of modules are searched.',
+    'The collections in which short names of roles are searched, and with `ansible_modules` those of modules.',
   ),
   keyword('debugger', everywhereAndInclude, 'refused', 'a run cannot stop for a debugger'),
 ];

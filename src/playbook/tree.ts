@@ -104,7 +104,7 @@ export interface Keywords {
   readonly delegateTo?: Term;
   readonly delegateFacts?: Term;
   readonly timeout?: Term;
-  /** The collections in which short names of bridged modules are searched. */
+  /** The collections in which short names of roles and bridged modules are searched. */
   readonly collections?: readonly string[];
   /** Default arguments by module name, outermost first. */
   readonly moduleDefaults: readonly ReadonlyMap<string, Term>[];
@@ -154,12 +154,12 @@ export interface Task extends Named {
 export type Handler = (Task | Include) & { readonly listen: readonly string[] };
 
 /**
- * Arguments as a mapping, or as one template that yields a mapping (`copy: "{{ args }}"`). Free-form text is already
- * stored under its parameter.
+ * Arguments as a mapping, or as one template that yields a mapping (`copy: "{{ args }}"`), which `entries` override.
+ * Free-form text is already stored under its parameter.
  */
 export type Args =
   | { readonly kind: 'mapping'; readonly entries: ReadonlyMap<string, Term>; readonly at: Location }
-  | { readonly kind: 'dynamic'; readonly term: Term };
+  | { readonly kind: 'dynamic'; readonly term: Term; readonly entries: ReadonlyMap<string, Term> };
 
 export interface Loop {
   /** `loop`, or the name of Ansible's older `with_*` without `with_`. */

@@ -182,7 +182,7 @@ describe('a module of Ansible', () => {
         '    - {acme.tools.welcome: {}, register: redirected}',
         '    - acme.tools.say: {msg: native}',
         '    - {of_role: {value: [yes, 0644, 2.0]}, register: role}',
-        `    - ${holds("short.said == 'hello you'", "redirected.said == 'hello all'", `role.value | to_json == '[true, "0644", 2.0]'`)}`,
+        `    - ${holds("short.said == 'hello you'", "redirected.said == 'hello all'", `role.value | to_json == '[true, 420, 2.0]'`)}`,
       ),
       { 'roles/provider/library/of_role.py': echo, 'roles/provider/tasks/main.yml': '- of_role:\n' },
     );
@@ -215,6 +215,16 @@ describe('a module of Ansible', () => {
     const { succeeds } = await project(
       play('{kubernetes.core.k8s_scale: {value: 3}, register: scaled}', holds('scaled.value == 3')),
       { [`${plugins}/modules/k8s_scale.py`]: echo, [`${plugins}/action/k8s_scale.py`]: '' },
+    );
+    await succeeds('play');
+  });
+
+  it('has a complete result with check_mode: true', async () => {
+    const { succeeds } = await project(
+      play(
+        '{note: {path: out}, check_mode: true, register: tried}',
+        holds("'diff' in tried | to_json", 'tried.rc is undefined'),
+      ),
     );
     await succeeds('play');
   });

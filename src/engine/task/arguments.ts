@@ -53,7 +53,7 @@ export async function evaluateArguments(
     mappings.push(whole.value);
   }
   const named = new Map<string, Value>();
-  for (const [name, term] of task.args.kind === 'mapping' ? task.args.entries : []) {
+  for (const [name, term] of task.args.entries) {
     const value = term.kind === 'constant' ? ok(term.value) : await evaluateArgument(term, env, answers);
     if (!value.ok) return err({ kind: 'expression', error: value.error });
     named.set(name, value.value);

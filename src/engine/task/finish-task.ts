@@ -179,7 +179,7 @@ function factsOwners(call: Call, { batch, registerOn }: Surroundings): readonly 
 }
 
 /** Creates a scope for what is evaluated after a call. It answers lookups again, since the call may have changed the files. */
-function afterCall(task: Task, call: Call, around: Surroundings): AfterCall {
+function afterCall(task: Task, call: { readonly item?: Call['item'] }, around: Surroundings): AfterCall {
   const { keywords, role, register } = task;
   const answers = createAnswers(answererFor(around.batch.play, task));
   const withResult: AfterCall['withResult'] = (result) => {
@@ -226,7 +226,10 @@ async function finishCall(
   around: Surroundings,
 ): Promise<CallResult | Lost> {
   if (one.kind === 'skipped') return skippedCall(one.item, one.note);
-  if (one.kind === 'failed') return failedCall(one.item, one.failure);
+  if (one.kind === 'failed') {
+    const failed = failedCall(one.item, one.failure);
+    return one.isResult === true ? judge(task, failed, afterCall(task, one, around)) : failed;
+  }
   if (one.kind === 'unknown') {
     markUncertain(task, around.host, one.note);
     return unknownCall(one.item, one.note);

@@ -48,7 +48,7 @@ export async function knownArguments(
     if (!whole.ok) for (const name of fields) note(name, undefined);
     else if (isMapping(whole.value)) for (const [name, value] of whole.value) note(toText(name), value);
   }
-  for (const [name, term] of task.args.kind === 'mapping' ? task.args.entries : []) {
+  for (const [name, term] of task.args.entries) {
     const value = await evaluateArgument(term, env, answers);
     note(name, value.ok ? value.value : undefined);
     if (value.ok && value.value === OMIT) texts.delete(parameterName(task.module, name));

@@ -58,7 +58,14 @@ export type PreparedCall =
   | { readonly kind: 'call'; readonly call: Call; readonly inputs: boolean }
   | { readonly kind: 'skipped'; readonly item: Item | undefined; readonly note: string }
   | { readonly kind: 'unknown'; readonly item: Item | undefined; readonly note: string; readonly inputs: boolean }
-  | { readonly kind: 'failed'; readonly item: Item | undefined; readonly failure: Failure; readonly inputs: boolean };
+  | {
+      readonly kind: 'failed';
+      readonly item: Item | undefined;
+      readonly failure: Failure;
+      readonly inputs: boolean;
+      /** Set if the failure counts as a result of the module, which `failed_when` judges. */
+      readonly isResult?: true;
+    };
 
 export function itemOf(one: PreparedCall): Item | undefined {
   return one.kind === 'call' ? one.call.item : one.item;
@@ -101,7 +108,10 @@ export async function prepareCall(
   };
   const needs = task.module.needs?.(params, context) ?? [];
   const inputs = needs.length === 0 ? noInputs : await resolveInputs(needs, env, preparation);
-  if (!inputs.ok) return notPrepared(inputs.error, item, { check, inputs: true });
+  if (!inputs.ok) {
+    const stopped = notPrepared(inputs.error, item, { check, inputs: true });
+    return stopped.kind === 'failed' && task.module.name === 'include_vars' ? { ...stopped, isResult: true } : stopped;
+  }
   const limits = [timeout, background].filter((seconds) => seconds > 0);
   return {
     kind: 'call',

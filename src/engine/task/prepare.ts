@@ -63,7 +63,8 @@ export async function prepareTask(task: Task, index: number, host: HostState, ba
   const one = await prepareCall(preparation, { setting, env }, undefined);
   if (one.kind === 'skipped') return { kind: 'skipped', note: one.note, ...common };
   if (one.kind === 'unknown') return { kind: 'unknown', note: one.note, ...common };
-  if (one.kind === 'failed') return { kind: 'failed', failure: one.failure, ...common, inputs: one.inputs };
+  if (one.kind === 'failed' && one.isResult !== true)
+    return { kind: 'failed', failure: one.failure, ...common, inputs: one.inputs };
   return { kind: 'calls', calls: [one], loop: false, ignoreErrors, hidden, inputs: one.inputs };
 }
 

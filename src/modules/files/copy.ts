@@ -58,10 +58,9 @@ const params = z
       issue('Only one of "src" and "content" can be given', 'content');
     if (p.content !== undefined && p.dest.endsWith('/'))
       issue('"content" needs a file, and "dest" is a directory', 'dest');
-    if (p.remote_src && (p.follow || p.validate !== undefined)) {
+    if (p.remote_src && p.src !== undefined && (p.follow || p.validate !== undefined)) {
       issue('"follow" and "validate" are not supported with "remote_src"', p.follow ? 'follow' : 'validate');
     }
-    if (p.content !== undefined && p.remote_src) issue('"remote_src" needs "src"', 'remote_src');
   });
 
 type Params = z.output<typeof params>;

@@ -1,3 +1,5 @@
+import type { Diagnostic } from '../../core/diagnostic.ts';
+import type { Location } from '../../core/source.ts';
 import type { Term } from '../../vars/term.ts';
 import { folderOf, resolvePath } from '../files.ts';
 import type { Loading } from '../loading.ts';
@@ -25,14 +27,20 @@ export function possibleFiles(
 export function reportUnread({ report }: Loading, name: Term, what: 'tasks' | 'role' | 'variables' | 'template'): void {
   // A name that cannot be computed was reported for that.
   if (name.kind === 'template' && name.template.badCalls !== undefined) return;
-  const written = name.at.source.text.slice(name.at.start, name.at.end).replace(/^(["'])(.*)\1$/s, '$2');
   const subject = { tasks: 'file of tasks', role: 'role', variables: 'file of variables', template: 'template' }[what];
-  report.warning(
-    'playbook/unchecked-file',
-    name.at,
-    `The ${subject} "${written}" was not checked, since only a run can find it`,
-    'What hlb cannot do in it fails a host that gets there',
-  );
+  report.add([unread(subject, name.at)]);
+}
+
+/** Returns the warning for the file whose name stands at a place. */
+export function unread(subject: string, at: Location, because = 'only a run can find it'): Diagnostic {
+  const written = at.source.text.slice(at.start, at.end).replace(/^(["'])(.*)\1$/s, '$2');
+  return {
+    code: 'playbook/unchecked-file',
+    severity: 'warning',
+    at,
+    message: `The ${subject} "${written || at.source.path}" was not checked, since ${because}`,
+    help: 'What hlb cannot do in it fails a host that gets there',
+  };
 }
 
 function filesNamed(loading: Loading, from: SearchFrom, kind: string, term: Term): readonly string[] | undefined {

@@ -1,7 +1,7 @@
 import { ifReached } from '../../core/diagnostic.ts';
 import { findFile } from '../search.ts';
 import type { Task } from '../tree.ts';
-import { possibleFiles, reportUnread } from './computed-files.ts';
+import { possibleFiles, reportUnread, unread } from './computed-files.ts';
 import { computedTemplateOf } from './files.ts';
 import { possibleTexts } from './literal-arguments.ts';
 import { reachOf, valuesOf } from './reach.ts';
@@ -17,7 +17,10 @@ export function checkComputedInputs(view: View, task: Task, templates: TemplateF
 /** `define` reads the files that it finds. */
 function checkComputedVariables(view: View, task: Task): void {
   const { play, world } = view.scope;
-  const name = task.args.kind === 'mapping' ? task.args.entries.get('file') : undefined;
+  const folder = task.args.entries.get('dir');
+  if (folder?.kind === 'template' && reachOf(view, task) !== 'never')
+    world.loading.report.add([unread('folder of variables', folder.at)]);
+  const name = task.args.entries.get('file');
   if (name?.kind !== 'template' || possibleTexts(name, task.loop) !== undefined) return;
   const from = { file: task.file, role: task.role, baseDir: play.baseDir };
   if (possibleFiles(world.loading, from, 'vars', name, task) === undefined && reachOf(view, task) !== 'never')
@@ -28,7 +31,7 @@ function checkComputedVariables(view: View, task: Task): void {
 function checkComputedTemplates(view: View, task: Task, templates: TemplateFiles): void {
   const { play, world } = view.scope;
   const { loading } = world;
-  const name = task.args.kind === 'mapping' ? task.args.entries.get('src') : undefined;
+  const name = task.args.entries.get('src');
   const options = name?.kind === 'template' ? computedTemplateOf(task) : undefined;
   if (name?.kind !== 'template' || options === undefined || reachOf(view, task) === 'never') return;
   const from = { file: task.file, role: task.role, baseDir: play.baseDir };

@@ -6,6 +6,7 @@ import { isLocalhost } from '../../inventory/address.ts';
 import type { Term } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
 import { namedFactsOf } from '../named-facts.ts';
+import { variableFiles } from '../read/role/role-files.ts';
 import { literalOfTerm } from '../read/text.ts';
 import { readVariablesFile } from '../read/variables.ts';
 import { findFile, meant, type SearchFrom, similarFile } from '../search.ts';
@@ -62,6 +63,8 @@ function mayWriteHere(scope: PlayScope, task: Task): boolean {
   const isHere = (term: Term): boolean => isLocalhost(literalOfTerm(term) ?? 'localhost');
   if (delegateTo !== undefined) return isHere(delegateTo);
   if (connection !== undefined && literalOfTerm(connection) !== 'local') return false;
+  const isLocal = scope.inventory?.get('ansible_connection')?.some(({ term }) => literalOfTerm(term) === 'local');
+  if (isLocal === true && task.args.entries.has('dest')) return true;
   const { hosts } = scope.play;
   return connection !== undefined || (hosts.kind === 'list' ? hosts.items : [hosts]).some(isHere);
 }
@@ -76,7 +79,7 @@ export function ownResult(task: Task): Sources {
 }
 
 function argument(task: Task, name: string): string | undefined {
-  return task.args.kind === 'mapping' ? literalOfTerm(task.args.entries.get(name)) : undefined;
+  return literalOfTerm(task.args.entries.get(name));
 }
 
 function setFacts(world: World, task: Task, ofName: TypeOfName): void {
@@ -107,15 +110,21 @@ function argumentsOf({ args }: Task): readonly (readonly [string | undefined, Te
 function includeVars({ world, play }: PlayScope, task: Task): void {
   const { loading } = world;
   const args = task.args.kind === 'mapping' ? task.args.entries : new Map<string, Term>();
+  const from = { file: task.file, role: task.role, baseDir: play.baseDir };
+  const term = args.get('file');
+  const dir = literalOfTerm(args.get('dir'));
+  const folder = dir === undefined ? undefined : findFile(loading.options, from, 'vars', dir);
+  // These files are read only for what hlb lacks in them.
+  for (const path of folder === undefined ? [] : variableFiles(loading, folder)) addFile(loading, new Map(), path);
   const into = args.get('name');
   if (into !== undefined) {
+    for (const path of (term && possibleFiles(loading, from, 'vars', term, task)) ?? [])
+      addFile(loading, new Map(), path);
     const name = literalOfTerm(into);
     if (name === undefined) world.open = true;
     else addSource(world.global, name, anything);
     return;
   }
-  const from = { file: task.file, role: task.role, baseDir: play.baseDir };
-  const term = args.get('file');
   const literal = term === undefined ? undefined : possibleTexts(term, task.loop);
   for (const name of literal ?? []) {
     const path = findFile(loading.options, from, 'vars', name);

@@ -55,13 +55,16 @@ export function ungatheredReads({ text, syntax }: Formula): readonly UngatheredR
   });
 }
 
-/** Returns the names along `a.b[c]`. A computed one is empty. */
+/** Returns the names along `a.b[c].get(d)`. A computed one is empty. */
 function pathOf(node: Expr): readonly string[] {
   if (node.kind === 'name') return [node.name];
   if (node.kind === 'attribute') return [...pathOf(node.object), node.name];
-  if (node.kind !== 'item') return [''];
-  return [...pathOf(node.object), node.key.kind === 'const' ? String(node.key.value) : ''];
+  if (node.kind === 'call' && node.callee.kind === 'attribute' && node.callee.name === 'get')
+    return [...pathOf(node.callee.object), keyOf(node.args.positional[0])];
+  return node.kind === 'item' ? [...pathOf(node.object), keyOf(node.key)] : [''];
 }
+
+const keyOf = (key: Expr | undefined): string => (key?.kind === 'const' ? String(key.value) : '');
 
 function factAt(path: readonly string[]): string | undefined {
   const [first = '', ...rest] = path[0] === 'hostvars' ? path.slice(2) : path;

@@ -1,10 +1,11 @@
+import { expressionsIn } from '../../expr/check/walk.ts';
+import type { Expr } from '../../expr/syntax/ast.ts';
+import { unread } from './computed-files.ts';
 import { findFile, meant, type SearchFrom, similarFile } from '../search.ts';
 import type { TemplateFile, TemplateFiles } from './templates.ts';
 import type { Formula } from '../evaluated.ts';
 import type { World } from './world.ts';
 
-const pattern =
-  /\b(?:lookup|query|q)\(\s*(['"])(?:ansible\.builtin\.)?(template|file)\1\s*,\s*(['"])([^'"{}]+)\3\s*(?:,([^)]*))?\)/g;
 const options = { trimBlocks: true, lstripBlocks: false, newlineSequence: '\n' } as const;
 
 /**
@@ -18,21 +19,38 @@ export function lookedUp(
   templates: TemplateFiles,
 ): readonly TemplateFile[] {
   if (!formula.names.lookups) return [];
-  return [...formula.text.matchAll(pattern)].flatMap((match) => {
-    const [whole, , plugin, , name = '', rest = ''] = match;
+  return expressionsIn(formula.syntax).flatMap((node) => {
+    if (node.kind !== 'call' || node.callee.kind !== 'name' || !/^(lookup|query|q)$/.test(node.callee.name)) return [];
+    const [first, file] = node.args.positional;
+    const plugin = textOf(first)?.replace('ansible.builtin.', '');
+    if (file === undefined || (plugin !== 'template' && plugin !== 'file')) return [];
+    const has = (option: RegExp): boolean => node.args.named.some((one) => option.test(one.name));
+    const unchecked = (because?: string): readonly TemplateFile[] => {
+      if (plugin === 'template') loading.report.add([unread('template', formula.place(file.from, file.to), because)]);
+      return [];
+    };
+    const name = textOf(file);
+    if (name === undefined) return unchecked();
     const kind = plugin === 'template' ? 'templates' : 'files';
     const path = findFile(loading.options, from, kind, name);
-    // A template with its own delimiters or variables would be misread here.
-    const isRead = plugin === 'template' && !/(_(start|end)_string|template_vars)\s*=/.test(rest);
-    if (path !== undefined) return isRead ? [templates.read(path, options, from)] : [];
-    const start = match.index + whole.indexOf(name, whole.indexOf(','));
-    if (/\berrors\s*=/.test(rest)) return [];
+    if (path !== undefined) {
+      if (plugin === 'file') return [];
+      if (has(/_(start|end)_string$/)) return unchecked('it has its own delimiters');
+      const read = templates.read(path, options, from);
+      // With `template_vars`, any variable may be defined.
+      return [has(/^template_vars$/) ? { ...read, template: undefined, includes: [] } : read];
+    }
+    if (has(/^errors$/)) return [];
     const similar = similarFile(loading.options, from, kind, name);
-    const at = formula.place(start, start + name.length);
+    const at = formula.place(file.from + 1, file.to - 1);
     const message = `There is no file "${name}" in ${kind}/ or beside the playbook`;
     // An earlier task may create the file, unless a similar one exists.
     const severity = writesHere && similar === undefined ? 'warning' : 'error';
     loading.report[severity]('playbook/file-not-found', at, message, meant(similar));
     return [];
   });
+}
+
+function textOf(node: Expr | undefined): string | undefined {
+  return node?.kind === 'const' && typeof node.value === 'string' && !node.value.includes('{') ? node.value : undefined;
 }

@@ -29,7 +29,10 @@ export function loadingAt(view: View, entry: Task | Include, reading?: Reading):
   const { loading } = scope.world;
   const change = (error: Diagnostic): Diagnostic => {
     const reach = reachOf(view, entry, reading);
-    const isExpected = reach === 'certain' && error.code === 'playbook/file-not-found' && isCaught(view, entry);
+    // Trees make a file of variables optional with `failed_when: false`.
+    const isJudged = entry.kind === 'task' && entry.module.name === 'include_vars' && entry.failedWhen !== undefined;
+    const isExpected =
+      reach === 'certain' && error.code === 'playbook/file-not-found' && (isJudged || isCaught(view, entry));
     return asReached(scope, isExpected ? 'perhaps' : reach, error, view.includes.length > 0);
   };
   return { ...loading, report: changingErrors(loading.report, change) };

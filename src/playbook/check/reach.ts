@@ -37,7 +37,7 @@ export function reachOf(view: View, entry: Task | Include, reading?: Reading): R
 /** Returns true for a `fail` or an `assert` that certainly fails on every host of the play. */
 export function failsAllHosts(view: View, task: Task): boolean {
   const { module, args } = task;
-  const asserted = formulasOf(args.kind === 'mapping' ? args.entries.get('that') : undefined);
+  const asserted = formulasOf(args.entries.get('that'));
   const fails = (host: Host): boolean =>
     module.name === 'fail' || asserted.some((formula) => tryOut(view, task, host, formula).value === false);
   return hostsOf(view).every((host) => fails(host) && reachAmong([host], view, task) === 'certain');

@@ -8,6 +8,7 @@ import { firstThatExists, folderOf, resolvePath } from '../files.ts';
 import type { Loading } from '../loading.ts';
 import { createReport } from '../read/report.ts';
 import { candidatePaths, type SearchFrom } from '../search.ts';
+import { unread } from './computed-files.ts';
 
 /** A template file, together with the files that it includes. */
 export interface TemplateFile {
@@ -69,13 +70,18 @@ function familyOf(
   from: SearchFrom,
 ): { readonly sources: readonly Source[]; readonly missing: readonly Diagnostic[] } {
   const found = new Map<string, Source>();
-  const { error, all } = createReport();
+  const { add, error, all } = createReport();
   const visit = (one: string): void => {
-    const text = found.has(one) ? undefined : loading.options.readFile(one);
-    if (text === undefined) return;
-    const source: Source = { path: one, text };
+    if (found.has(one)) return;
+    const text = loading.options.readFile(one);
+    const source: Source = { path: one, text: text ?? '' };
+    if (text === undefined) return add([unread('template', { source, start: 0, end: 0 }, 'it cannot be read')]);
     found.set(one, source);
     for (const { name, at, optional } of includedBy(source)) {
+      if (name === undefined) {
+        add([unread('template', at)]);
+        continue;
+      }
       const candidates = [...candidatePaths(from, 'templates', name), resolvePath(folderOf(one), name)];
       const inner = firstThatExists(loading.options, candidates);
       if (inner !== undefined) visit(inner);
@@ -88,18 +94,22 @@ function familyOf(
 }
 
 interface Included {
-  readonly name: string;
+  /** Absent if it is computed. */
+  readonly name: string | undefined;
   readonly at: Location;
   readonly optional: boolean;
 }
 
-/** Returns the literal names in include, import, from and extends tags. */
+const includingTag =
+  /(\{%[-+]?\s*(?:include|import|from|extends)\s+)(.+?)(\s+(?:ignore|with|without|as|import)\s[^%]*|\s*[-+]?)%\}/gs;
+
+/** Returns the names in include, import, from and extends tags. */
 function includedBy(source: Source): readonly Included[] {
-  const pattern = /\{%[-+]?\s*(?:include|import|from|extends)\s+(['"])([^'"]+)\1([^%]*)%\}/g;
-  return [...source.text.matchAll(pattern)].map((match) => {
-    const [whole, , name = '', rest = ''] = match;
-    const start = match.index + whole.indexOf(name);
-    return { name, at: { source, start, end: start + name.length }, optional: /\bignore\s+missing\b/.test(rest) };
+  return [...source.text.matchAll(includingTag)].map(({ 1: head = '', 2: written = '', 3: rest = '', index }) => {
+    const name = /^(['"])([^'"]+)\1$/.exec(written)?.[2];
+    const start = index + head.length + (name === undefined ? 0 : 1);
+    const at = { source, start, end: start + (name ?? written).length };
+    return { name, at, optional: /\bignore\s+missing\b/.test(rest) };
   });
 }
 

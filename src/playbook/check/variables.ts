@@ -189,7 +189,7 @@ function checkGathered(context: Context, formula: Formula): void {
       at,
       help,
     } as const;
-    if (use === undefined || use.guarded || context.own.guarded.has(use.name))
+    if (use === undefined || node.kind === 'call' || use.guarded || context.own.guarded.has(use.name))
       world.loading.report.add([{ ...found, severity: 'warning' }]);
     else reportAsReached(context, { ...found, severity: 'error' }, use.conditional);
   }

@@ -12,18 +12,14 @@ export function collectionsIn(fields: Fields): readonly string[] {
 }
 
 /** Finds a module of Ansible for the task with these fields. Finds none without `ansible_modules`. */
-export function findBridged(
-  { loading, role, inherited }: Where,
-  fields: Fields,
-  name: string,
-): Module | Unavailable | undefined {
-  const collections = [
-    ...collectionsIn(fields),
-    ...(role?.collection === undefined ? [] : [role.collection]),
-    ...(role?.collections ?? []),
-    ...(inherited.keywords.collections ?? []),
-  ];
-  return loading.options.bridge?.find(name, { collections, first: role?.path });
+export function findBridged(where: Where, fields: Fields, name: string): Module | Unavailable | undefined {
+  const collections = [...collectionsIn(fields), ...collectionsAround(where)];
+  return where.loading.options.bridge?.find(name, { collections, first: where.role?.path });
+}
+
+/** Returns the collections in which the short name of a module or role is searched first. */
+export function collectionsAround({ role, inherited }: Where): readonly string[] {
+  return [role?.collection ?? [], role?.collections ?? [], inherited.keywords.collections ?? []].flat();
 }
 
 /** Returns whether a name is certainly not a misspelt module of hlb: it names a collection, or a file of `library/`. */

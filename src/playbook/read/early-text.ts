@@ -7,6 +7,7 @@ import { termOf } from '../../vars/term-of.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { YamlNode } from '../../yaml/node.ts';
 import type { Loading } from '../loading.ts';
+import { findFile } from '../search.ts';
 import { bareRoleName } from './role/role-files.ts';
 import { isTemplated, readTerm } from './text.ts';
 import type { Role } from '../tree.ts';
@@ -39,6 +40,12 @@ export function earlyText(
     magic: (name) => magic(early, name),
     answer: (request) => {
       if (request.kind === 'env') return { kind: 'text', text: env?.(request.name) ?? '' };
+      if (request.kind === 'file') {
+        const from = { file: node.at.source.path, role: undefined, baseDir: early.baseDir };
+        const path = findFile(loading.options, from, request.search ?? 'files', request.path);
+        const text = path === undefined ? undefined : loading.options.readFile(path);
+        if (text !== undefined) return { kind: 'text', text };
+      }
       return { kind: 'error', message: `${request.kind} cannot be looked up before the play runs` };
     },
     now: () => 0,

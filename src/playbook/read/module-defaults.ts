@@ -97,7 +97,7 @@ function defaultsOf(loading: Loading, module: Module, node: YamlNode): Term {
       unknownParameter(loading, module, scalarText(key), key.at, module.name);
       return [];
     }
-    const meant = schema === undefined ? value : argumentNode(loading, value, schema);
+    const meant = schema === undefined ? value : argumentNode(loading, value, schema, 'bridged' in module);
     fieldProblems(loading, { name, schema, literal: literalOf(meant), node: meant, key: key.at }, module.name);
     const written: Term = { kind: 'constant', value: name, at: key.at };
     return [{ key: written, value: readTerm(loading, meant) }];

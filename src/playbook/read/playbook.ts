@@ -8,6 +8,7 @@ import type { Loading } from '../loading.ts';
 import { whereIsPlaybook } from './no-playbook.ts';
 import { ownKeywords } from './own-keywords.ts';
 import { type PlaySetting, readPlay } from './play.ts';
+import { findInCollections } from './role/role-files.ts';
 import { meant, similarFile } from '../search.ts';
 import { isNothing } from './text.ts';
 import type { Play, Playbook } from '../tree.ts';
@@ -106,7 +107,8 @@ function importPlaybook(
   const early = { layers: [...(vars ?? []), setting.vars], baseDir: folderOf(path) };
   const name = earlyText(loading, target, 'import_playbook', early);
   if (name === undefined) return [];
-  const file = resolvePath(folderOf(path), name);
+  const installed = findCollectionPlaybook(loading, name, folderOf(path));
+  const file = installed?.file ?? resolvePath(folderOf(path), name);
   if (!loading.options.exists(file)) {
     loading.report.error(
       'playbook/file-not-found',
@@ -121,10 +123,22 @@ function importPlaybook(
     return [];
   }
   return readPlays(loading, file, id, {
-    keywords: { ...inherit({ ...noKeywords, ...setting.keywords }, own) },
+    keywords: {
+      ...inherit({ ...noKeywords, ...setting.keywords }, own),
+      ...(installed && { collections: [installed.collection] }),
+    },
     vars: merged(vars?.[0], setting.vars),
     trail: [...setting.trail, file],
   });
+}
+
+/** Finds a playbook by a name such as `kubernetes_sigs.kubespray.cluster`. Further dots stand for folders. */
+function findCollectionPlaybook(loading: Loading, name: string, baseDir: string) {
+  const [, collection, rest = ''] = /^(\w+\.\w+)\.([\w.]+?)(?:\.ya?ml)?$/.exec(name) ?? [];
+  if (collection === undefined) return undefined;
+  const inside = `${collection}.playbooks.${rest}`.replaceAll('.', '/');
+  const [file] = ['yml', 'yaml'].flatMap((ending) => findInCollections(loading, `${inside}.${ending}`, baseDir) ?? []);
+  return file === undefined ? undefined : { file, collection };
 }
 
 /** Merges variables. Those of outer imports win, because they are applied last. */

@@ -121,3 +121,78 @@
     roles/first/tasks/main.yml: |
       - debug: { msg: first of the top }
   args: [-e, book=c]
+- name: a playbook of a collection is imported by its name, and short names of roles are searched in collections
+  files:
+    site.yml: |
+      - import_playbook: ns.col.cluster
+      - import_playbook: ns.col.more.reset
+      - hosts: h1
+        gather_facts: false
+        collections: [ns.col]
+        roles: [web]
+        tasks:
+          - include_role: { name: web }
+    collections/ansible_collections/ns/col/playbooks/cluster.yml: |
+      - import_playbook: inner.yml
+    collections/ansible_collections/ns/col/playbooks/inner.yml: |
+      - hosts: h1
+        gather_facts: false
+        roles: [web]
+    collections/ansible_collections/ns/col/playbooks/more/reset.yaml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - debug: { msg: reset }
+    collections/ansible_collections/ns/col/roles/web/tasks/main.yml: |
+      - debug: { msg: web }
+- name: the name of an import is read from a file
+  files:
+    site.yml: |
+      - import_playbook: "{{ (lookup('file', 'profile.yml') | from_yaml).name }}.yml"
+    profile.yml: "name: basic"
+    basic.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - debug: { msg: basic }
+- name: written arguments override those that args computes
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        vars: { more: { chdir: /usr }, other: { msg: computed } }
+        tasks:
+          - command: pwd
+            args: "{{ more }}"
+          - debug: { msg: written }
+            args: "{{ other }}"
+          - set_fact: { own: 1 }
+            args: "{{ other }}"
+          - debug: { msg: "{{ own }} {{ msg }}" }
+- name: an octal number inside a mapping of arguments is a number
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - debug: { msg: { volumes: [{ defaultMode: 0400 }] } }
+- name: what fails only where it is evaluated, or is excused, does not stop the play
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        vars: { unread: "{{ default(omit) }}" }
+        tasks:
+          - include_vars: optional.yml
+            failed_when: false
+            no_log: true
+          - debug: { msg: reached }
+- name: remote_src has no effect on content
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - copy: { content: a, dest: "{{ playbook_dir }}/out", remote_src: true, validate: "true %s" }
+            no_log: true
+          - debug: { msg: "{{ lookup('file', 'out') }}" }

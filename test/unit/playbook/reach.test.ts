@@ -261,3 +261,39 @@ describe('A file with a computed name', () => {
     expect(ofTasks('- template: {src: "{{ ansible_os_family }}.j2", dest: /a}', { files })).toEqual(warning);
   });
 });
+
+describe('A file that a run reads', () => {
+  const own = {
+    ...files,
+    'templates/outer.j2': '{% include ansible_os_family ~ ".j2" %}',
+    'templates/prefixed.j2': '{% include "os/" ~ ansible_os_family %}',
+    'settings/a.yml': 'sum: "{{ 1 | acme.tools.total }}"',
+  };
+
+  it.each([
+    'include_vars: {dir: "{{ ansible_os_family }}"}',
+    'template: {src: outer.j2, dest: /a}',
+    'template: {src: prefixed.j2, dest: /a}',
+    'template: {src: settings, dest: /a}',
+    `debug: {msg: "{{ lookup('template', ansible_os_family ~ '.j2') }}"}`,
+    `debug: {msg: "{{ lookup('template', 'gap.j2', variable_start_string='[[') }}"}`,
+  ])('is named if the check has not read it: %s', (task) => {
+    expect(ofTasks(`- ${task}`, { files: own })).toEqual(['warning playbook/unchecked-file']);
+  });
+
+  it.each([
+    'include_vars: {dir: settings}',
+    'include_vars: {file: settings/a.yml, name: all}',
+    `debug: {msg: "{{ lookup('template', 'gap.j2', template_vars={}) }}"}`,
+  ])('is checked for what hlb lacks: %s', (task) => {
+    expect(ofTasks(`- ${task}`, { files: own })).toEqual(['warning expr/unknown-filter']);
+  });
+});
+
+describe('A fact that hlb does not gather', () => {
+  it('is reported behind get too', () => {
+    expect(ofTasks(`- debug: {msg: "{{ ansible_facts.get('lvm', {}) }}"}`)).toEqual([
+      'warning playbook/ungathered-fact',
+    ]);
+  });
+});

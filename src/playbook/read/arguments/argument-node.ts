@@ -14,20 +14,22 @@ const words: ReadonlyMap<string, boolean> = new Map([
 ]);
 
 /**
- * Converts a value to what it means as an argument. `0644` keeps its text, because it is a file mode. A plain `yes`
- * becomes a boolean, as in Ansible's YAML 1.1, with a warning.
+ * Converts a value to what it means as an argument. `0644` keeps its text, because it is a file mode. In data that hlb
+ * only passes on, such as a manifest, it is the number 420. A plain `yes` becomes a boolean, as in Ansible's YAML 1.1, with a
+ * warning.
  */
-export function argumentNode(loading: Loading, node: YamlNode, schema: Schema): YamlNode {
-  if (node.kind === 'scalar') return meantScalar(loading, node, schema);
+export function argumentNode(loading: Loading, node: YamlNode, schema: Schema, isData = false): YamlNode {
+  if (node.kind === 'scalar') return meantScalar(loading, node, schema, isData);
   if (node.kind === 'sequence')
-    return { ...node, items: node.items.map((item) => argumentNode(loading, item, schema)) };
-  const entries = node.entries.map(({ key, value }) => ({ key, value: argumentNode(loading, value, schema) }));
+    return { ...node, items: node.items.map((item) => argumentNode(loading, item, schema, isData)) };
+  const entries = node.entries.map(({ key, value }) => ({ key, value: argumentNode(loading, value, schema, true) }));
   return { ...node, entries };
 }
 
-function meantScalar(loading: Loading, node: YamlScalar, schema: Schema): YamlScalar {
+function meantScalar(loading: Loading, node: YamlScalar, schema: Schema, isData: boolean): YamlScalar {
   if (node.style !== 'plain' || node.tag !== undefined) return node;
-  if (/^0[0-7]+$/.test(node.text)) return { ...node, value: node.text, style: 'single' };
+  if (/^0[0-7]+$/.test(node.text))
+    return isData ? { ...node, value: BigInt(`0o${node.text}`) } : { ...node, value: node.text, style: 'single' };
   const boolean = words.get(node.text);
   if (boolean === undefined) return node;
   // If the parameter accepts the word itself, as in `state: on`, the value is that word and not a boolean.

@@ -26,9 +26,8 @@ export function readArguments(
   action: { readonly name: string; readonly at: Location },
   defaulted: ReadonlySet<string>,
 ): Args {
-  if (raw.dynamic !== undefined) return { kind: 'dynamic', term: readTerm(loading, raw.dynamic) };
-  if (isOpen(module) && raw.entries.some(({ key }) => isTemplated(key))) {
-    return { kind: 'dynamic', term: computedNames(loading, raw) };
+  if (raw.dynamic === undefined && isOpen(module) && raw.entries.some(({ key }) => isTemplated(key))) {
+    return { kind: 'dynamic', term: computedNames(loading, raw), entries: new Map() };
   }
   const { shape } = module.params;
   const entries = new Map<string, Term>();
@@ -60,7 +59,8 @@ export function readArguments(
       if (before.written === name) continue;
     }
     const isExpression = metaOf(schema)?.['expression'] === true;
-    const node = isExpression || schema === undefined ? value : argumentNode(loading, value, schema);
+    const node =
+      isExpression || schema === undefined ? value : argumentNode(loading, value, schema, 'bridged' in module);
     // If a parameter is given under several names, the run uses the one that is not omitted.
     entries.set(
       before === undefined ? parameter : name,
@@ -71,6 +71,7 @@ export function readArguments(
     given.set(parameter, { field, written: name });
     if (fieldProblems(loading, field, action.name)) sound = false;
   }
+  if (raw.dynamic !== undefined) return { kind: 'dynamic', term: readTerm(loading, raw.dynamic), entries };
   const fields = [...given.values()].map((one) => one.field);
   const unknown = raw.entries
     .map(({ name }) => name)
@@ -96,7 +97,7 @@ function fromVariables(
   defaulted: ReadonlySet<string>,
 ): RawArguments['entries'] {
   const { fromVariables } = parametersOf(module);
-  if (fromVariables.length === 0) return [];
+  if (fromVariables.length === 0 || raw.dynamic !== undefined) return [];
   const given = new Set(raw.entries.map(({ name }) => parameterName(module, name)));
   return fromVariables.flatMap(({ name, variable }) => {
     if (given.has(name) || defaulted.has(name)) return [];

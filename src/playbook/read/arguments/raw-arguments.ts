@@ -9,7 +9,7 @@ import { kindOf, scalarText } from '../values.ts';
 export interface RawArguments {
   readonly at: Location;
   readonly entries: readonly RawArgument[];
-  /** A single template that returns all arguments. */
+  /** A single template that returns arguments. `entries` override them. */
   readonly dynamic?: YamlScalar;
 }
 
@@ -42,21 +42,20 @@ export function rawArguments(
   const more = args === undefined ? undefined : argumentsOf(loading, args, { ...form, freeForm: undefined });
   if (own === undefined || (args !== undefined && more === undefined)) return undefined;
   if (more === undefined) return own;
-  if (own.dynamic === undefined && more.dynamic === undefined) return merged(own, more);
-  if (more.dynamic !== undefined && own.dynamic === undefined && own.entries.length === 0) return more;
-  if (own.dynamic !== undefined && more.dynamic === undefined && more.entries.length === 0) return own;
+  if (own.dynamic === undefined) return merged(own, more);
+  if (more.dynamic === undefined && more.entries.length === 0) return own;
   loading.report.error(
     'args/mixed-forms',
-    (own.dynamic ?? more.dynamic)?.at ?? own.at,
+    own.dynamic.at,
     `Arguments of ${form.what} come from a template and from a mapping at once`,
-    'Write them all in one mapping, or all in the template',
+    'Write the mapping after the module, and the template after "args:"',
   );
   return undefined;
 }
 
 function merged(own: RawArguments, more: RawArguments): RawArguments {
   const names = new Set(own.entries.map((entry) => entry.name));
-  return { ...own, entries: [...own.entries, ...more.entries.filter((entry) => !names.has(entry.name))] };
+  return { ...more, ...own, entries: [...own.entries, ...more.entries.filter((entry) => !names.has(entry.name))] };
 }
 
 function argumentsOf(loading: Loading, node: YamlNode, form: ArgumentForm): RawArguments | undefined {

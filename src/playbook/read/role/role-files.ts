@@ -37,10 +37,16 @@ export function bareRoleName({ name, collection }: Pick<Role, 'name' | 'collecti
  */
 export function findCollectionRole(loading: Loading, name: string, baseDir: string): string | undefined {
   const [, namespace, collection, role] = /^(\w+)\.(\w+)\.(\w+)$/.exec(name) ?? [];
-  if (role === undefined) return undefined;
-  const { options } = loading;
-  const folders = [resolvePath(baseDir, 'collections'), ...(options.collectionsPaths ?? [])];
-  const inside = `${namespace}/${collection}/roles/${role}`;
+  return role === undefined
+    ? undefined
+    : findInCollections(loading, `${namespace}/${collection}/roles/${role}`, baseDir);
+}
+
+/** Returns the place of a path such as `namespace/name/playbooks/site.yml`. */
+export function findInCollections({ options }: Loading, inside: string, baseDir: string): string | undefined {
+  // The playbook may itself belong to a collection.
+  const around = /^.*\bansible_collections(?=\/)/.exec(baseDir) ?? [];
+  const folders = [resolvePath(baseDir, 'collections'), ...around, ...(options.collectionsPaths ?? [])];
   return firstThatExists(
     options,
     folders.map((folder) =>
@@ -133,7 +139,7 @@ export function roleVariables(
 }
 
 /** Returns the YAML files in a folder and its subfolders, sorted by name. */
-function variableFiles(loading: Loading, folder: string): readonly string[] {
+export function variableFiles(loading: Loading, folder: string): readonly string[] {
   return [...loading.options.list(folder)]
     .sort()
     .filter((name) => !name.startsWith('.') && !name.endsWith('~'))

@@ -8,6 +8,7 @@ import { fieldsOf, refuseKeywords } from '../fields.ts';
 import type { Disruption, OwnKeywords } from '../../inherit.ts';
 import { keywordsOf } from '../../keywords.ts';
 import { ownKeywords } from '../own-keywords.ts';
+import { collectionsAround } from '../bridged.ts';
 import { findCollectionRole, findRole, reportNoRole } from './role-files.ts';
 import { roleKey } from './role-key.ts';
 import { readRolling } from '../rolling.ts';
@@ -78,8 +79,10 @@ export function readRoleUse(where: Where, node: YamlNode): RoleUse | undefined {
 export function named(where: Where, name: string, at: Location): RoleUse | undefined {
   const { loading, baseDir } = where;
   const beside = where.role?.path;
-  // Inside a role of a collection, a bare name refers first to a role of the same collection.
-  const full = where.role?.collection === undefined || name.includes('.') ? name : `${where.role.collection}.${name}`;
+  const full =
+    collectionsAround(where)
+      .map((collection) => `${collection}.${name}`)
+      .find((one) => findCollectionRole(loading, one, baseDir) !== undefined) ?? name;
   const ofCollection = findCollectionRole(loading, full, baseDir);
   const path = ofCollection ?? findRole(loading, name, baseDir, beside);
   if (path === undefined) {

@@ -2,9 +2,9 @@
   hosts: web
   tasks:
     - name: Both
-      copy:
+      args:
         dest: /etc/hello
-      args: "{{ more }}"
+      copy: "{{ more }}"
       vars:
         more:
           content: hello
