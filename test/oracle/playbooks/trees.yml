@@ -196,3 +196,13 @@
           - copy: { content: a, dest: "{{ playbook_dir }}/out", remote_src: true, validate: "true %s" }
             no_log: true
           - debug: { msg: "{{ lookup('file', 'out') }}" }
+- name: a role of a collection has a dash and a folder in its name, as in Kubespray
+  files:
+    site.yml: |
+      - import_playbook: ns.col.cluster
+    collections/ansible_collections/ns/col/playbooks/cluster.yml: |
+      - hosts: h1
+        gather_facts: false
+        roles: [kubernetes/control-plane]
+    collections/ansible_collections/ns/col/roles/kubernetes/control-plane/tasks/main.yml: |
+      - debug: { msg: found }

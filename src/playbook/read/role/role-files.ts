@@ -36,7 +36,7 @@ export function bareRoleName({ name, collection }: Pick<Role, 'name' | 'collecti
  * the configured folders.
  */
 export function findCollectionRole(loading: Loading, name: string, baseDir: string): string | undefined {
-  const [, namespace, collection, role] = /^(\w+)\.(\w+)\.(\w+)$/.exec(name) ?? [];
+  const [, namespace, collection, role] = /^(\w+)\.(\w+)\.([\w/-]+)$/.exec(name) ?? [];
   return role === undefined
     ? undefined
     : findInCollections(loading, `${namespace}/${collection}/roles/${role}`, baseDir);
