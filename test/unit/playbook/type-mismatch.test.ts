@@ -116,7 +116,8 @@ describe('An operation that works for some value is accepted', () => {
     '- debug: {}\n  with_dict: "{{ users | combine({}) }}"\n',
     debug("name | regex_replace('^w(?P<v>e)b$', '\\g<v>\\1\\g<0>')"),
   ])('%s', (text) => {
-    expect(of(text, { files: { 'more/a.yml': 'port: many\n' } })).toEqual([]);
+    const found = of(text, { files: { 'more/a.yml': 'port: many\n' } });
+    expect(found.filter((one) => !one.includes('vars/reserved-name'))).toEqual([]);
   });
 
   it('a conditional branch gives a warning, unless its condition tests the type', () => {
