@@ -57,6 +57,17 @@ describe('hlb plan without a playbook', () => {
     expect((await hlb(['plan', '-i', 'hosts', '--exit-code'])).code).toBe(10);
   });
 
+  it('prints a repair whose command has a setting', async () => {
+    const { hlb } = await setupHlb({
+      hosts: lines('[control_plane]', 'a ansible_connection=local ansible_host=192.0.2.1'),
+      'due.yml': play(
+        'due: {kind: broken, playbook: defragment-etcd.yml, reason: full, vars: {accept_downtime: true}}',
+      ),
+    });
+    const { code, stdout, stderr } = await hlb(['plan', '-i', 'hosts']);
+    expect([code, stdout], stderr).toEqual([3, expect.stringContaining('accept_downtime')]);
+  });
+
   it('begins with bootstrap.yml if there is no cluster yet', async () => {
     const { hlb } = await setupHlb({ hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]') });
     const { code, stdout, stderr } = await hlb(['plan', '-i', 'hosts']);

@@ -57,14 +57,15 @@ export async function findDue(
     const work: PreviewedWork[] = [];
     const warnings = collector.work().filter(({ kind }) => kind === 'warning');
     for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
-      if (one.playbook === undefined) {
+      // The operator types the command of a repair, so its variables may be settings, which an import cannot have.
+      if (one.playbook === undefined || isBlocked) {
         work.push(one);
         continue;
       }
       const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
       if (hasErrors(diagnostics)) return refuse(diagnostics);
       const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
-      work.push(isBlocked || isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
+      work.push(isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
     }
     found = { work, warnings, passwords, redactor };
     return exitCodes.ok;
