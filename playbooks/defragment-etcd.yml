@@ -5,6 +5,7 @@
 #   hlb play defragment-etcd.yml -i inventory -e defragment_all=true
 #
 # It changes nothing unless etcd has that alarm, is near its quota or is fragmented. "defragment_all" defragments in any case.
+# With the alarm and "-e accept_downtime=true", it asks no guard, and leaves out the members that do not answer.
 # After an interrupted run, run it again.
 
 - name: Find out whether etcd needs a defragmentation
@@ -20,22 +21,40 @@
     - role: stacked_etcd
       stacked_etcd_work: defragment etcd
   tasks:
-    - name: Find the Node of the host
-      node_identity: {}
-
     - name: Read the sizes and the alarms of etcd
       etcd_defragment: {}
-      run_once: true
       register: etcd_before
+      ignore_unreachable: "{{ hlb_cluster.accept_downtime }}"
+      ignore_errors: "{{ hlb_cluster.accept_downtime }}"
+
+    - name: Check that a member answers
+      assert:
+        that: ansible_play_hosts | map('extract', hostvars, 'etcd_before') | selectattr('sizes', 'defined') | list | length > 0
+        fail_msg: etcd answers on no control plane. See "hlb plan"
+        quiet: true
+      run_once: true
+
+    - &leave_out
+      name: Leave out a member that does not answer
+      meta: end_host
+      when: etcd_before.sizes is not defined
+
+    - name: Find the Node of the host
+      node_identity: {}
 
     - name: Read the members of etcd
       etcd_member: {}
       run_once: true
       register: etcd_members
 
-    - name: Record whether the member is defragmented, and when
+    - name: Record whether etcd is defragmented, and how
       set_fact:
         defragment_due: "{{ defragment_all | bool or etcd_before.reason != '' }}"
+        defragment_guarded: "{{ not (etcd_before.no_space and hlb_cluster.accept_downtime) }}"
+      run_once: true
+
+    - name: Record whether the member leads
+      set_fact:
         defragment_last: "{{ etcd_members.leader == hlb_node.node_name }}"
 
 - name: Defragment etcd
@@ -43,15 +62,26 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - *leave_out
+
     - name: Drop the old revisions
       etcd_defragment:
         state: compacted
       run_once: true
       when: defragment_due
 
+    # A member that is down cannot be removed or replaced while etcd refuses writes, so the guards would never pass.
+    - name: Defragment the members that answer, the leader last
+      etcd_defragment:
+        state: defragmented
+      delegate_to: "{{ item }}"
+      loop: "{{ ansible_play_hosts | map('extract', hostvars) | sort(attribute='defragment_last') | map(attribute='inventory_hostname') | list }}"
+      run_once: true
+      when: not defragment_guarded
+
     - name: Defragment the members that follow
       rolling:
-        when: defragment_due and not defragment_last
+        when: defragment_due and defragment_guarded and not defragment_last
         batch: 1
         guard: &guards
           - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
@@ -63,7 +93,7 @@
 
     - name: Defragment the leader
       rolling:
-        when: defragment_due and defragment_last
+        when: defragment_due and defragment_guarded and defragment_last
         batch: 1
         guard: *guards
       block:

@@ -11,7 +11,7 @@ export const maintenance = {
     accept_downtime: setting(bool.default(false), {
       topic: 'Maintenance',
       description:
-        'Whether maintenance may take the API down, which it has to with fewer than three control planes. Pods keep running.',
+        'Whether maintenance may take the API down, which it has to with fewer than three control planes. Pods keep running. During the alarm NOSPACE, defragment-etcd.yml then asks no guard.',
       change: nextRun,
     }),
     worker_batch: setting(

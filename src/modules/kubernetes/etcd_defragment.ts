@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defragmentationReason, moreRoom, sizeText } from '../../cluster/rules/etcd-health.ts';
+import { defragmentationReason, sizeText } from '../../cluster/rules/etcd-health.ts';
 import type { EtcdStorage } from '../../cluster/state.ts';
 import { etcdctlFunction } from '../../ha/etcdctl.ts';
 import { runShell } from '../../module/change.ts';
@@ -28,7 +28,7 @@ function disarming(p: Params, { no_space: isArmed, members, quota }: EtcdStorage
   const full = members.find(({ size }) => size >= quota);
   if (full === undefined) return etcdctl(p, 'disarm the alarm NOSPACE', (e) => `${e} alarm disarm`);
   return refuse(`Expected less than the quota of ${sizeText(quota)} on ${full.address}, found ${sizeText(full.size)}`, {
-    help: `${moreRoom}. Then run this again`,
+    help: 'Delete objects, such as Events, which works in spite of the alarm. Then run this again',
   });
 }
 
