@@ -183,6 +183,8 @@ const EtcdStorage = z.object({
   quota: z.int(),
   revision: z.int(),
   no_space: z.boolean(),
+  /** How many clusters of etcd answer at the addresses of the members. */
+  clusters: z.int(),
   /** Those that answer. `used` is the part of `size` that a defragmentation keeps. */
   members: z.array(z.object({ address: z.string(), size: z.int(), used: z.int() })),
 });

@@ -10,6 +10,7 @@ export const expiredCertificates: Rule = ({ node, state: { api_ready: isReady, c
 export const apiServerDown: Rule = ({ node, state }) => {
   if (!node.is_control_plane || state.api_ready) return undefined;
   const crashed = ['etcd', 'kube-apiserver'].find((name) => state.health?.crashes[name] !== undefined);
-  const cause = crashed === undefined ? state.problem : `${crashed} has ended with: ${state.health?.crashes[crashed]}`;
+  const problem = state.health?.etcd_problem ? `its etcd does not serve: ${state.health.etcd_problem}` : state.problem;
+  const cause = crashed === undefined ? problem : `${crashed} has ended with: ${state.health?.crashes[crashed]}`;
   return { kind: 'broken', playbook: 'restart-control-plane.yml', reason: `its API server is not ready: ${cause}` };
 };

@@ -1,7 +1,7 @@
 import type { EtcdStorage, NodeState } from '../state.ts';
 import { membersWithoutVote } from './etcd-obstacles.ts';
 import type { Work } from './finding.ts';
-import type { Rule } from './rule.ts';
+import type { NodeView, Rule } from './rule.ts';
 
 /** How etcd and its database end at the start if the data directory is damaged or emptied. */
 const damage =
@@ -49,15 +49,18 @@ export function defragmentationReason(storage: EtcdStorage): string | undefined 
   return isWasteful ? `etcd is fragmented: ${numbers}` : undefined;
 }
 
-export const moreRoom =
+const moreRoom =
   'Delete objects, such as Events, or raise "quota-backend-bytes" in kubeadm_config.etcd.local.extraArgs';
 
 /** A ready API server proves only that etcd answers reads. */
-export const etcdRefusesWrites: Rule = ({ cluster, node, contact, api: { etcd, storage } }) => {
+export function etcdRefusesWrites(
+  { cluster, node, contact, api: { etcd, storage } }: NodeView,
+  { isDegraded }: { readonly isDegraded: boolean },
+): Work | undefined {
   if (node.name !== contact) return undefined;
   if (storage?.answered === true && storage.value.no_space) {
-    // The guards refuse to block one of fewer than three members, and the cluster is out of order already.
-    const vars = cluster.control_planes.length < 3 ? { accept_downtime: true } : {};
+    // The guards would refuse to block a member, and the repair of other faults may need writes.
+    const vars = isDegraded || cluster.control_planes.length < 3 ? { accept_downtime: true } : {};
     return {
       kind: 'broken',
       playbook: 'defragment-etcd.yml',
@@ -71,7 +74,7 @@ export const etcdRefusesWrites: Rule = ({ cluster, node, contact, api: { etcd, s
     kind: 'broken',
     reason: `etcd has only ${etcd.value.healthy} healthy of ${etcd.value.voting} voting members: ${problems.join(', ')}`,
   };
-};
+}
 
 function storageWork(storage: EtcdStorage): Work | undefined {
   const reason = defragmentationReason(storage);

@@ -33,6 +33,7 @@ import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
 import { unfinishedRestore } from './restore.ts';
 import type { NodeView, Rule, RuleCluster, RuleNode } from './rule.ts';
+import { splitEtcd } from './split-etcd.ts';
 import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
 import { rotatingCa } from './unfinished-rotation.ts';
 import { unknownEtcdMembers } from './unknown-etcd-members.ts';
@@ -116,12 +117,15 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     const kubeNode = node.is_node && api.nodes.answered ? api.nodes.value[node.node_name] : undefined;
     return { ...common, node, state, kubeNode };
   });
+  const foreign = otherCluster(views);
+  const split = findingsOf([foreign], views).length === 0 ? findingsOf([splitEtcd(views)], views) : [];
+  if (split.length > 0) return { findings: split, working: {}, ready, repairs: {} };
   // Workers first, since remove-control-plane.yml needs all other hosts of the inventory to answer.
   const workersFirst = lost
     .map((host) => ({ ...common, ...host }))
     .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
   const start: Passing = { findings: findingsOf([unreachableHost], workersFirst), passed: views };
-  const ofHosts = passing([[otherCluster(views)], ...hostSteps], start);
+  const ofHosts = passing([[foreign], ...hostSteps], start);
   const { findings, passed } = ready.length === 0 ? withoutApi(ofHosts, views) : withApi(ofHosts, views);
   const repairs = new Map<string, Repair[]>();
   for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
@@ -145,17 +149,18 @@ function withoutApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
 }
 
 function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
-  // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
-  const ofEtcd = findingsOf([etcdRefusesWrites], views);
-  if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
   const served = passing([[apiServerDown]], ofHosts);
+  const isDegraded = isBroken(served.findings) || views.some(({ state }) => state.health?.endpoint_silent === true);
+  // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
+  const ofEtcd = findingsOf([(view) => etcdRefusesWrites(view, { isDegraded })], views);
+  if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
   // A question to the cluster may have gone to a broken host, or through it.
   const lacksAnswer = views.some(({ api }) =>
     [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
   );
   if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
   const { findings, passed } = passing([[contestedAddress(views)], ...apiSteps], served);
-  const all = [...findings, ...ofEtcd, ...findingsOf(dueRules, passed)];
+  const all = [...findings, ...findingsOf(dueRules, passed)];
   if (isBroken(all)) return { findings: all, passed };
   const leaderless = noLeader(passed);
   return { findings: [...all, ...(leaderless.length > 0 ? leaderless : noDns(passed))], passed };

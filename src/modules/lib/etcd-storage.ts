@@ -25,7 +25,7 @@ const Statuses = z
     z.object({
       Endpoint: z.url(),
       Status: z.object({
-        header: z.object({ revision: z.int() }),
+        header: z.object({ revision: z.int(), cluster_id: z.number().optional() }),
         dbSize: z.int(),
         dbSizeInUse: z.int(),
         errors: z.array(z.string()).default([]),
@@ -42,6 +42,7 @@ export function storageOf({ stdout, stderr }: CommandFact): Answer<EtcdStorage> 
     quota: quota > 0 ? quota : defaultQuota,
     revision: Math.min(...data.map(({ Status }) => Status.header.revision)),
     no_space: data.some(({ Status }) => Status.errors.some((error) => error.includes('NOSPACE'))),
+    clusters: new Set(data.map(({ Status }) => Status.header.cluster_id)).size,
     members: data.map(({ Endpoint, Status }) => ({
       address: hostOf(new URL(Endpoint)),
       size: Status.dbSize,

@@ -29,6 +29,7 @@ const storage = (size: number, used: number, hasAlarm = false) =>
     quota: 2048 * mebibyte,
     revision: 9,
     no_space: hasAlarm,
+    clusters: 1,
     members: [{ address: '192.0.2.1', size: size * mebibyte, used: used * mebibyte }],
   });
 
@@ -75,6 +76,7 @@ describe('a host with a fault and all that follows from it', () => {
     [{ damaged_manifests: ['etcd'] }, '-: .*etcd.yaml is not the YAML of a pod'],
     [{ crashes: { etcd: 'discovery failed: walpb: crc mismatch' } }, 'remove-control-plane.yml: the data of its etcd'],
     [{ crashes: { etcd: 'bind: address already in use' } }, 'restart-control-plane.yml: .*etcd has ended with: bind'],
+    [{ etcd_problem: 'Connection refused' }, 'restart-control-plane.yml: .*its etcd does not serve: Connection'],
     [{ etcd_problem: '{"health":"false","reason":"ALARM CORRUPT"}' }, '-: etcd has the alarm CORRUPT'],
   ])('says why its API server is down: %o', async (health, text) => {
     expect(await found({ states: { cp1: { ...down, ...having(health) } } })).toEqual([starting(`broken cp1 ${text}`)]);
@@ -186,6 +188,26 @@ describe('etcd', () => {
     expect(await found({ states, api })).toEqual([
       starting('broken cp1 defragment-etcd.yml: etcd has the alarm NOSPACE'),
     ]);
+  });
+
+  it.each<readonly [NonNullable<Case['states']>, object]>([
+    [{}, {}],
+    [{ cp1: 'unreachable' }, { accept_downtime: true }],
+    [{ cp1: down }, { accept_downtime: true }],
+    [{ w1: having({ endpoint_silent: true }) }, { accept_downtime: true }],
+  ])('with the alarm NOSPACE is defragmented without guards if they would refuse: %#', async (states, vars) => {
+    const [first] = (await judged({ states, api: { storage: storage(2050, 300, true) } })).findings;
+    expect([first?.playbook, first?.vars]).toEqual(['defragment-etcd.yml', vars]);
+  });
+
+  const leaderless = { ...down, ...having({ etcd_problem: 'RAFT NO LEADER' }) };
+  it.each<readonly [string, Case]>([
+    ['serve', { api: { etcd: etcd([1]) } }],
+    ['wait for a quorum', { states: { cp2: 'unreachable', cp3: leaderless }, api: { etcd: etcd([1]) } }],
+    ['are down', { states: { cp2: down, cp3: down }, api: { etcd: etcd([1]), version: unanswered('Forbidden') } }],
+    ['are listed as members', { api: { storage: answered({ ...storage(9, 9).value, clusters: 2 }) } }],
+  ])('that has split advises no removal of the other hosts, which %s', async (_, one) => {
+    expect(await found(one)).toEqual([starting('broken cp1 recover-quorum.yml: .* more than one cluster of etcd')]);
   });
 
   it.each([
