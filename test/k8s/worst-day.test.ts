@@ -21,8 +21,8 @@ process.stderr.write(reason === undefined ? `hlb's output: ${logFile}\n` : `skip
 const mostRounds = 5;
 
 /** These playbooks ask for the name of the cluster, and the test has no terminal to type it. */
-const answerFor = (command: string): readonly string[] =>
-  /recover-quorum|restore-cluster/.test(command) ? ['-e', `confirm=${clusterName}`] : [];
+const answerFor = (command: string, { decides = [] }: Fault): readonly string[] =>
+  /recover-quorum|restore-cluster/.test(command) ? ['-e', `confirm=${clusterName}`, ...decides] : [];
 
 /** Runs the printed playbooks until nothing is due. Returns what was done. */
 async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promise<readonly string[]> {
@@ -39,7 +39,7 @@ async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promis
     for (const command of commands) {
       const words = wordsOf(command);
       if (!words.ok) throw new Error(`A shell cannot read ${command}: ${words.error}`);
-      const { code, stdout, stderr } = await hlb([...words.value.slice(1), ...answerFor(command)]);
+      const { code, stdout, stderr } = await hlb([...words.value.slice(1), ...answerFor(command, fault)]);
       expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
       done.push(command);
     }

@@ -25,6 +25,8 @@ export interface Fault {
   readonly causes: readonly RegExp[];
   /** What only a person can do. It is done once, when hlb prints no playbook. */
   readonly byHand?: Step;
+  /** The arguments with which the operator decides what a recovery asks. */
+  readonly decides?: readonly string[];
   /** Further checks, and whatever gives the next fault the cluster as it was. */
   readonly afterwards?: Step;
 }
@@ -50,6 +52,7 @@ const leaseAge = async (cluster: Cluster): Promise<number> =>
   Date.now() -
   Date.parse(await kubectl(cluster, 'cp1', "-n kube-system get lease kube-scheduler -o 'jsonpath={.spec.renewTime}'"));
 
+const noSpace = etcdPost('maintenance/alarm', `'{"action": "ACTIVATE", "alarm": "NOSPACE"}'`);
 const dnsPods = '--namespace=kube-system deployment/coredns';
 
 export const faults: readonly Fault[] = [
@@ -79,7 +82,7 @@ export const faults: readonly Fault[] = [
     name: 'NOSPACE',
     breaks: async (cluster) => {
       await wasteSpace(cluster);
-      await cluster.ok('cp1', etcdPost('maintenance/alarm', `'{"action": "ACTIVATE", "alarm": "NOSPACE"}'`));
+      await cluster.ok('cp1', noSpace);
       // By then, the scheduler and the controller manager have lost their leases.
       await until('the lease of the scheduler to end', 60_000, async () => (await leaseAge(cluster)) > 15_000);
     },
@@ -117,6 +120,16 @@ cp /root/crt $name.crt
 done; sleep 2`,
     ),
     causes: [/^cp1: its API server is not ready, and its certificates have expired/],
+  },
+  {
+    name: 'no leader of the schedulers',
+    breaks: async (cluster) => {
+      // An API server creates both again when it starts.
+      const bindings = 'clusterrolebinding/system:kube-scheduler rolebinding/system::leader-locking-kube-scheduler';
+      await kubectl(cluster, 'cp1', `--namespace=kube-system delete ${bindings}`);
+      await until('the time of an election to pass', 150_000, async () => (await leaseAge(cluster)) > 90_000);
+    },
+    causes: [/^cp1: kube-scheduler has had no leader/],
   },
   {
     name: 'no DNS',
@@ -162,6 +175,29 @@ mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 
       await containerIs(cluster, 'etcd', 'exited');
     },
     causes: [/^cp1: the data of its etcd is damaged/],
+  },
+  {
+    name: 'an emptied etcd that begins a second cluster',
+    // The token gives it another id than the others have, as after any restore. With the same id it crashes instead.
+    breaks: on(
+      `systemctl stop kubelet; crictl stop -t 0 $(crictl ps -q --name '^(etcd|kube-apiserver)$'); rm -r /var/lib/etcd/member
+sed -i -e '/--initial-cluster/d' -e '/--name=/a\\    - --initial-cluster-token=other' ${manifests}/etcd.yaml
+systemctl start kubelet`,
+      (cluster) =>
+        until(
+          'the API server of the empty cluster',
+          120_000,
+          async () => (await cluster.run('cp1', 'curl -fskm 3 https://127.0.0.1:6443/readyz')).code === 0,
+        ),
+    ),
+    causes: [/^cp1: the control planes have more than one cluster of etcd/],
+    decides: ['-e', 'survivor=cp2'],
+  },
+  {
+    name: 'a full etcd and a dead control plane',
+    breaks: on(noSpace, dying(['cp1'])),
+    causes: [/^cp2: etcd has the alarm NOSPACE/, /^cp1: it cannot be reached/],
+    byHand: newMachines(['cp1']),
   },
   {
     name: 'one dead control plane',
