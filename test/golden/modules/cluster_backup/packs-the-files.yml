@@ -5,6 +5,8 @@ changes:
       umask 077
       w='/b'
       rm -rf -- "$w/files"
+      grep -qaF /configmaps/kube-system/kubeadm-config "$w/etcd.db" ||
+      { echo 'Expected the ConfigMap kubeadm-config in the snapshot: this etcd has lost the data of the cluster. See "hlb plan"' >&2; exit 1; }
       for f in /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/etcd/ca.crt /etc/kubernetes/pki/etcd/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub; do
       [ -s "$f" ] || { echo "A backup needs $f, which this host lacks" >&2; exit 1; }
       done
