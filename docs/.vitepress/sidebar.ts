@@ -28,6 +28,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'status',
     'plan',
     'runbook',
+    'worst-day',
     'network',
     'containerd',
     'running-settings',
