@@ -4,7 +4,8 @@
 #   hlb play restart-control-plane.yml -i inventory
 #   hlb play restart-control-plane.yml -i inventory -e restart_all=true
 #
-# A component restarts only if one of its certificates has changed since it started. "restart_all" restarts all components.
+# A component restarts if it does not run, or if one of its certificates has changed since it started; an API server also if
+# it is not ready. "restart_all" restarts all components.
 
 - name: Find the control planes that need a restart
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"

@@ -9,17 +9,21 @@ const damage =
 
 export const hasDamagedEtcd = ({ health }: NodeState): boolean => damage.test(health?.crashes['etcd'] ?? '');
 
-export const damagedEtcd: Rule = ({ node, state, contact }) => {
-  if (!hasDamagedEtcd(state)) return undefined;
-  const reason = `the data of its etcd is damaged: ${state.health?.crashes['etcd']}`;
-  if (contact === undefined) return { kind: 'broken', reason };
+/** Advises to replace the member of etcd, if the API server of another host shows that etcd works without it. */
+export function replacingMember({ node, contact }: NodeView, reason: string): Work {
+  if (contact === undefined || contact === node.name) return { kind: 'broken', reason };
   return {
     kind: 'broken',
     playbook: 'remove-control-plane.yml',
     vars: { node: node.name },
-    reason: `${reason}. The other members have all data. Take it out of the cluster; add-control-plane.yml joins it again`,
+    reason: `${reason}. The other members have all data, so you can take the host out of the cluster; add-control-plane.yml joins it again`,
   };
-};
+}
+
+export const damagedEtcd: Rule = (view) =>
+  hasDamagedEtcd(view.state)
+    ? replacingMember(view, `the data of its etcd is damaged: ${view.state.health?.crashes['etcd']}`)
+    : undefined;
 
 /** Which member has the right data is the operator's decision. */
 export const corruptionAlarm: Rule = ({ state: { health } }) =>

@@ -1,4 +1,5 @@
 import type { ComponentState } from '../state.ts';
+import { replacingMember } from './etcd-health.ts';
 import { Repair, repairing } from './finding.ts';
 import type { NodeView, Rule } from './rule.ts';
 
@@ -29,7 +30,7 @@ export const brokenManifest: Rule = (view) => {
     if (problem === undefined) return [];
     const { data: repair } = Repair.safeParse(component.name);
     return repair === undefined
-      ? { kind: 'broken', reason: `${problem}. Put the right one back, or replace the control plane` }
+      ? replacingMember(view, `${problem}. Put the right one back if you have it`)
       : repairing(repair, `${problem}. Correct that, or let hlb write it again from the inventory`);
   });
 };

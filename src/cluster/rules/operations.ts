@@ -14,7 +14,7 @@ export type Operation = (typeof operations)[number];
 export interface OperationView {
   readonly cluster: RuleCluster;
   readonly node: RuleNode;
-  readonly state: Pick<NodeState, 'certificates' | 'components' | 'versions' | 'reboot_required'>;
+  readonly state: Pick<NodeState, 'api_ready' | 'certificates' | 'components' | 'versions' | 'reboot_required'>;
   readonly api: ClusterState;
   /** Whether the operator asks for a restart or a reboot regardless of the state. */
   readonly all: boolean;
@@ -53,7 +53,8 @@ function restart(
   if (!components.answered) return err(components.reason);
   const obstacle = manifestObstacle(components.value);
   if (obstacle !== undefined) return err(obstacle);
-  const names = all ? components.value.map(({ name }) => name) : componentsToRestart(components.value);
+  const due = [...componentsToRestart(components.value), ...(state.api_ready ? [] : ['kube-apiserver'])];
+  const names = components.value.map(({ name }) => name).filter((name) => all || due.includes(name));
   return ok({
     ...nothing,
     due: names.length > 0 || (renews && certificatesToRenew(cluster, certificates.value).length > 0),

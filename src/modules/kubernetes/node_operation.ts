@@ -2,6 +2,9 @@ import { z } from 'zod';
 import { decideOperation, operations } from '../../cluster/rules/operations.ts';
 import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
 import { notAsked } from '../../cluster/state.ts';
+import { endpointText } from '../../core/address.ts';
+import { ofThisCluster } from '../../ha/certificate.ts';
+import { http } from '../../host/ask.ts';
 import { type Context, defineModule, type Seen } from '../../module/define.ts';
 import { bool, choice, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -20,8 +23,17 @@ type Params = z.output<typeof params>;
 
 const restarts = ({ operation }: Params): boolean => operation === 'restart' || operation === 'renew_certificates';
 
+const readyQuery = ({ cluster, node }: Params) =>
+  http(`https://${endpointText(node.node_address, cluster.api_port)}/readyz`, { ...ofThisCluster, timeoutMs: 10_000 });
+
+function queriesOf(p: Params) {
+  if (restarts(p)) return [...componentQueries, readyQuery(p)];
+  return p.operation === 'upgrade' ? versionQueries : [rebootQuery];
+}
+
 function decide(p: Params, seen: Seen, { now }: Context) {
   const state = {
+    api_ready: restarts(p) && seen(readyQuery(p)).status === 200,
     certificates: restarts(p) ? certificatesOf(seen, now) : notAsked,
     components: restarts(p) ? componentsOf(seen) : notAsked,
     versions: p.operation === 'upgrade' ? versionsOf(seen) : notAsked,
@@ -47,7 +59,7 @@ export default defineModule({
     command: z.string().meta({ description: 'For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`' }),
   }),
   convergence: () => 'reads',
-  observe: (p) => (restarts(p) ? componentQueries : p.operation === 'upgrade' ? versionQueries : [rebootQuery]),
+  observe: queriesOf,
   plan: (p, seen, _inputs, context) => {
     const decision = decide(p, seen, context);
     if (!decision.ok) return refuse(decision.error);

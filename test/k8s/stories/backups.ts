@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -60,14 +59,6 @@ const scheduleBackups: Story = {
     const settings = { backup_hours: 6, backups_kept: 2, backup_recipients: [key.recipient], backup_hook: hook };
     const args = ['-e', JSON.stringify(settings)];
     const due = async (): Promise<string> => (await hlb(['plan', ...args])).stdout;
-    // The lab's repository has no package of age.
-    const copy = {
-      src: execFileSync('sh', ['-c', 'command -v age']).toString().trim(),
-      dest: '/usr/local/bin/age',
-      mode: '0755',
-    };
-    writeFileSync(join(projectFolder, 'age.yml'), JSON.stringify([{ hosts: 'control_plane', tasks: [{ copy }] }]));
-    expect(await hlb(['play', 'age.yml'])).toMatchObject({ code: 0 });
     try {
       expect(await due()).toContain('its timer for backups is missing');
       await measured(async () =>

@@ -31,21 +31,39 @@ export async function withoutEtcd(cluster: Cluster, script: string): Promise<voi
   await cluster.ok('cp1', `mv /root/etcd.yaml ${manifests}/`);
 }
 
-/** Returns a script that signs a certificate again, valid for no time. */
-export const expired = (certificate: string, key: string, ca: string): string =>
-  `openssl x509 -x509toreq -in ${certificate} -signkey ${key} -copy_extensions copyall -out /root/csr
-openssl x509 -req -in /root/csr -CA ${ca}.crt -CAkey ${ca}.key -days 0 -copy_extensions copyall -out /root/crt`;
+/** Defines `expire FILE CA`, which signs the certificate in a file again, valid for no time. A key in the file stays. */
+const defineExpire = `cd /etc/kubernetes/pki
+expire() {
+openssl x509 -in $1 -pubkey -noout >/root/public
+openssl x509 -x509toreq -in $1 -signkey $2.key -copy_extensions copyall |
+openssl x509 -req -force_pubkey /root/public -CA $2.crt -CAkey $2.key -days 0 -copy_extensions copyall -out /root/crt
+sed -n '/BEGIN.*KEY/,/END.*KEY/p' $1 >>/root/crt; cat /root/crt >$1; sleep 1
+}`;
+
+export const expiredServers = `${defineExpire}
+expire apiserver.crt ca
+for name in apiserver-etcd-client etcd/server etcd/peer; do expire $name.crt etcd/ca; done`;
+
+const expiredKubelet = 'expire /var/lib/kubelet/pki/kubelet-client-current.pem ca';
 
 /** As after a long time without power: kubelet starts with a certificate that has expired. */
 export async function expireKubelet(cluster: Cluster): Promise<void> {
-  const pem = '/var/lib/kubelet/pki/kubelet-client-current.pem';
   await cluster.ok(
     'cp1',
-    `set -e; systemctl stop kubelet
-${expired(pem, pem, '/etc/kubernetes/pki/ca')}
-openssl pkey -in ${pem} >>/root/crt; cat /root/crt >${pem}; sleep 2; systemctl start kubelet`,
+    `set -e; systemctl stop kubelet\n${defineExpire}\n${expiredKubelet}; sleep 1; systemctl start kubelet`,
   );
 }
+
+/** A control plane starts after more than a year without power. */
+export const yearLater = `systemctl stop kubelet; crictl rmp -f $(crictl pods -q)
+${expiredServers}
+${expiredKubelet}
+expire apiserver-kubelet-client.crt ca; expire front-proxy-client.crt front-proxy-ca; expire etcd/healthcheck-client.crt etcd/ca
+for file in $(grep -l client-certificate-data ../*.conf); do
+sed -n 's/.*client-certificate-data: //p' $file | base64 -d >/root/client; expire /root/client ca
+sed -i "s|client-certificate-data: .*|client-certificate-data: $(base64 -w0 /root/client)|" $file
+done
+systemctl start kubelet`;
 
 /** Sends a request to the JSON gateway of etcd. `body` is an argument of curl. */
 export const etcdPost = (path: string, body: string): string =>

@@ -7,12 +7,13 @@ import {
   containerIs,
   etcdPost,
   expectNoWaste,
-  expired,
+  expiredServers,
   expireKubelet,
   manifests,
   nodeNotReady,
   wasteSpace,
   withoutEtcd,
+  yearLater,
 } from './damage.ts';
 
 type Step = (cluster: Cluster) => Promise<unknown>;
@@ -111,15 +112,18 @@ export const faults: readonly Fault[] = [
   },
   {
     name: 'expired control plane certificates',
-    breaks: on(
-      `cd /etc/kubernetes/pki
-for one in apiserver:ca apiserver-etcd-client:etcd/ca etcd/server:etcd/ca etcd/peer:etcd/ca; do
-name=\${one%:*} ca=\${one#*:}
-${expired('$name.crt', '$name.key', '$ca')}
-cp /root/crt $name.crt
-done; sleep 2`,
-    ),
+    breaks: on(expiredServers),
     causes: [/^cp1: its API server is not ready, and its certificates have expired/],
+  },
+  {
+    name: 'a year without power for all control planes',
+    breaks: onEach(yearLater)(standard.control),
+    causes: standard.control.map((host) => new RegExp(`^${host}: the certificate of its kubelet has expired`)),
+  },
+  {
+    name: 'an API server that hangs',
+    breaks: on('kill -STOP $(pgrep -x kube-apiserver)'),
+    causes: [/^cp1: its API server is not ready/],
   },
   {
     name: 'no leader of the schedulers',
@@ -175,6 +179,11 @@ mv /root/member /var/lib/etcd/; ! dd if=/dev/zero of=/var/lib/etcd/filler bs=1M 
       await containerIs(cluster, 'etcd', 'exited');
     },
     causes: [/^cp1: the data of its etcd is damaged/],
+  },
+  {
+    name: 'a deleted manifest of etcd',
+    breaks: on(`rm ${manifests}/etcd.yaml`, (cluster) => containerIs(cluster, 'etcd', 'running', false)),
+    causes: [/^cp1: \S+ has no manifest of etcd/],
   },
   {
     name: 'an emptied etcd that begins a second cluster',

@@ -110,6 +110,13 @@ describe('what is broken', () => {
     ]);
   });
 
+  it('advises a new member for an etcd without a manifest, since the others have its data', async () => {
+    const cp1 = { api_ready: false, components: components({ name: 'etcd', manifest: 'absent' }) };
+    expect(await found({ states: { cp1 } })).toEqual([
+      starting('broken cp1 remove-control-plane.yml: /etc/kubernetes/manifests has no manifest of etcd'),
+    ]);
+  });
+
   it('names once the members of etcd that the inventory does not have', async () => {
     expect(await found({ api: { etcd: etcd([1, 2, 3, 4]) } })).toEqual([
       starting('broken cp1 -: etcd has members that are not in the group "control_plane": 192.0.2.4. '),
@@ -243,6 +250,7 @@ describe('hlb plan and the playbook of an operation', () => {
     ['all started after their certificates', 'restart', 'cp1', {}, {}, false],
     ['a certificate changed at the start', 'restart', 'cp1', renewed, {}, true],
     ['no container runs', 'restart', 'cp1', { components: components({ started_at: null }) }, {}, true],
+    ['the API server runs and is not ready', 'restart', 'cp1', { api_ready: false }, {}, true],
     ['a restart was interrupted', 'restart', 'cp1', { components: components({ manifest: 'stopped' }) }, {}, true],
     ['all versions are the wanted one', 'upgrade', 'cp1', {}, {}, false],
     ['the cluster is older', 'upgrade', 'cp1', {}, { version: answered('v1.34.1') }, true],
