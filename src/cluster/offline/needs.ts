@@ -55,7 +55,7 @@ export interface Beside {
 }
 
 export function needsOf(cluster: OfflineCluster, node: MachineNode, system: TargetSystem, beside: Beside): Needs {
-  const balancer = node.runs_balancer && cluster.lb_placement !== 'static_pod' ? ['haproxy'] : [];
+  const balancer = node.runs_balancer && cluster.lb_placement !== 'static_pod' ? ['haproxy', 'socat'] : [];
   const common = { system, isNode: node.is_node };
   if (!node.is_node) return { ...common, kubernetes: '', packages: balancer, downloads: [], images: [], lists: [] };
   const isPackaged = system.family === 'debian' && node.containerd_version === '';

@@ -6,3 +6,8 @@
   command:
     argv: [ctr, --namespace, k8s.io, run, --rm, "{{ hlb_cluster.lb_image }}", hlb-image-test, haproxy, -v]
   changed_when: false
+
+# An adopted node may lack it, since the package of kubelet no longer depends on it.
+- name: Install socat for the socket of haproxy
+  host_packages:
+    names: [socat]

@@ -6,9 +6,9 @@
 - name: Keep installations from restarting the balancer
   package_restarts: {}
 
-- name: Install haproxy
+- name: Install haproxy, and socat for its socket
   host_packages:
-    names: [haproxy]
+    names: [haproxy, socat]
 
 # A service that was there before is the operator's, and keeps running beside the balancer.
 - name: Disable the haproxy service of the new package
