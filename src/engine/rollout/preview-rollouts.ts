@@ -31,7 +31,10 @@ export async function previewRollouts(
     const { checkMode } = play.keywords;
     const isChecked = checkMode !== undefined && constantOf(checkMode) === true;
     if (isChecked && play.rolling === undefined) {
-      await runPlay({ ...run, options: { ...run.options, emit: () => undefined } }, play);
+      const quiet = { ...run, options: { ...run.options, emit: () => undefined } };
+      await runPlay(quiet, play);
+      // A later play may select the groups that this one has made.
+      run.inventory = quiet.inventory;
       for (const host of run.states.values()) host.stopped = undefined;
     }
     const opened = await openPlay(run, play);
