@@ -138,7 +138,7 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
     expect(
       await made.cluster.ok(host, 'cd /etc/kubernetes; grep -s server: admin.conf || grep server: kubelet.conf'),
     ).toContain(endpoint);
-  expect(await said(made, [0], 'plan')).not.toContain('move-endpoint.yml');
+  expect(await said(made, [0], 'plan')).not.toMatch(/move-endpoint.yml|Drift/);
   await said(made, [0], 'status');
 }
 

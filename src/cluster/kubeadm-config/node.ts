@@ -19,7 +19,9 @@ import {
   podEntries,
   podIn,
 } from './fields.ts';
-import { type Component, filesReadBy, type ShippedFile } from './files.ts';
+import { type Component, filesReadBy, hlbDirectory, type ShippedFile } from './files.ts';
+
+export const recordPath = (target: NodeTarget): string => `${hlbDirectory}/applied/${target}.json`;
 
 /** The certificates whose names are settings. `phase` is that of `kubeadm init phase certs`. */
 export const namedCertificates = [
@@ -116,6 +118,17 @@ interface Subject {
   readonly files: readonly ShippedFile[];
 }
 
+/** Returns the fields for those names of a certificate that are settings. */
+export const nameEntries = (
+  { cluster, node }: Omit<Subject, 'files'>,
+  phase: CertificatePhase,
+  names: readonly string[],
+): readonly Entry[] =>
+  names
+    .map(plainAddress)
+    .filter((name) => !isNameOfKubeadm(cluster, node, name))
+    .map((name) => [['certificate', phase, name], true]);
+
 const hashEntries = (hashes: Documents['hashes']): readonly Entry[] =>
   [...hashes].map(([path, hash]) => [['file', path], hash]);
 
@@ -131,12 +144,7 @@ export function nodeFields(
     const read = filesReadBy(cluster, component, files).map(({ path }) => path);
     const names = namedCertificates
       .filter((certificate) => certificate.component === component)
-      .flatMap(({ phase }) =>
-        (documents.certificateNames.get(phase) ?? [])
-          .map(plainAddress)
-          .filter((name) => !isNameOfKubeadm(cluster, node, name))
-          .map((name): Entry => [['certificate', phase, name], true]),
-      );
+      .flatMap(({ phase }) => nameEntries({ cluster, node }, phase, documents.certificateNames.get(phase) ?? []));
     const hashes = hashEntries(new Map([...documents.hashes].filter(([path]) => read.includes(path))));
     all.set(component, fieldsOf([...podEntries(pod), ...names, ...hashes]));
   }

@@ -1,11 +1,14 @@
 import { z } from 'zod';
 import { certificateInput } from '../../cluster/kubeadm-config/documents.ts';
+import { fieldsOf, recordIn, recordText } from '../../cluster/kubeadm-config/fields.ts';
+import { nameEntries, recordPath } from '../../cluster/kubeadm-config/node.ts';
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { endpointText, hostOfEndpoint, plainAddress } from '../../core/address.ts';
 import { certificateNames, clusterCa } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change, WaitUntil } from '../../host/change.ts';
-import { removePath, runShell } from '../../module/change.ts';
+import { contentOf } from '../../host/content.ts';
+import { removePath, runShell, writeFile } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
@@ -21,6 +24,7 @@ const next = `${pki}/.hlb-next`;
 const certificate = file(`${pki}/apiserver.crt`, { follow: true, contentLimit: 256 * 1024 });
 const caKey = file(`${pki}/ca.key`, { follow: true });
 const manifest = manifestQueryOf('kube-apiserver');
+const record = file(recordPath('kube-apiserver'), { contentLimit: 256 * 1024 });
 
 function textOf(query: typeof certificate, seen: Seen): string {
   const fact = seen(query);
@@ -29,10 +33,22 @@ function textOf(query: typeof certificate, seen: Seen): string {
 
 const presentNames = (seen: Seen): readonly string[] => certificateNames(textOf(certificate, seen)).map(plainAddress);
 
-function missingNames({ cluster }: Params, seen: Seen): readonly string[] {
+function wantedNames({ cluster }: Params): readonly string[] {
   const shared = cluster.lb_placement === 'kube_vip' ? [cluster.vip_address] : [];
-  const wanted = new Set([hostOfEndpoint(cluster.endpoint), ...shared].map(plainAddress));
-  return [...wanted].filter((name) => !presentNames(seen).includes(name));
+  return [...new Set([hostOfEndpoint(cluster.endpoint), ...shared].map(plainAddress))];
+}
+
+const missingNames = (p: Params, seen: Seen): readonly string[] =>
+  wantedNames(p).filter((name) => !presentNames(seen).includes(name));
+
+/** A name that the record lacks would count as a hand edit after the next move. */
+function recording(p: Params, seen: Seen): readonly Change[] {
+  const recorded = recordIn(textOf(record, seen));
+  if (recorded === undefined) return [];
+  const all = new Map([...recorded, ...fieldsOf(nameEntries(p, 'apiserver', wantedNames(p)))]);
+  return all.size === recorded.size
+    ? []
+    : [writeFile(record.path, contentOf(recordText(all)), { mode: 0o600, quiet: true })];
 }
 
 function issuing({ cluster, node }: Params, seen: Seen, names: readonly string[]): Change {
@@ -84,7 +100,7 @@ export default defineModule({
   params,
   returns: z.object({ added: z.array(z.string()).meta({ description: 'The names that the certificate lacked' }) }),
   convergence: () => 'converges',
-  observe: () => [certificate, caKey, manifest, kubeadmVersion, file(next)],
+  observe: () => [certificate, caKey, manifest, record, kubeadmVersion, file(next)],
   plan: (p, seen) => {
     const [present, missing] = [presentNames(seen), missingNames(p, seen)];
     const used = flagIn(textOf(manifest, seen), 'tls-cert-file') ?? certificate.path;
@@ -92,7 +108,7 @@ export default defineModule({
       return plan([], { why: `the API server has the certificate ${used}, which belongs to the operator` });
     if (present.length === 0) return refuse(`Expected a certificate with names in ${certificate.path}, found none`);
     // An interrupted run has left the old key there.
-    if (missing.length === 0 && seen(file(next)).exists) return plan([removePath(next)]);
+    if (missing.length === 0 && seen(file(next)).exists) return plan([...recording(p, seen), removePath(next)]);
     if (missing.length === 0) return plan([], { why: 'the certificate has the name of the endpoint' });
     if (!seen(caKey).exists)
       return refuse(
@@ -111,6 +127,7 @@ export default defineModule({
         verify: missing.map((name) => served(p, name)),
         undo: [installing(`${next}/old`, 'restore the old certificate')],
       },
+      ...recording(p, seen),
       { ...removePath(next), quiet: true },
     ]);
   },

@@ -8,6 +8,7 @@ import {
   kubeletFlagsText,
   namedCertificates,
   nodeFields,
+  recordPath,
 } from '../../cluster/kubeadm-config/node.ts';
 import { fixedSetting } from '../../cluster/rules/fixed-settings.ts';
 import { overriddenFields, settingsObstacles } from '../../cluster/rules/settings.ts';
@@ -153,7 +154,7 @@ function staging(p: Params, sources: Sources, seen: Seen): Plan {
 function record(target: NodeTarget, fields: Comparison['live'], seen: Seen): readonly Change[] {
   const next = recordText(fields);
   if (next === observed.recordedText(seen, target)) return [];
-  return reconfigure.written(observed.recordPath(target), contentOf(next)).map((one) => ({ ...one, quiet: true }));
+  return reconfigure.written(recordPath(target), contentOf(next)).map((one) => ({ ...one, quiet: true }));
 }
 
 function recording(p: Params, sources: Sources, seen: Seen): Plan {

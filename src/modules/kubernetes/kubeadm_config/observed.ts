@@ -10,6 +10,7 @@ import {
   kubeletFlagsIn,
   namedCertificates,
   nodeFields,
+  recordPath,
   runningKubeletFlags,
   wantedCertificateNames,
   wantedKubeletFlags,
@@ -27,8 +28,6 @@ import type { Seen } from '../../../module/define.ts';
 import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../module/kubernetes.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../lib/control-plane.ts';
 import { kubeadmVersion, rejected, renderQuery, type SettingsParams, type Sources } from '../../lib/kubeadm-render.ts';
-
-export const recordPath = (target: NodeTarget): string => `${hlbDirectory}/applied/${target}.json`;
 
 const withText = (path: string): FileQuery => file(path, { follow: true, contentLimit: 256 * 1024 });
 const withHash = (path: string): FileQuery => file(path, { follow: true, hashes: ['sha256'] });
