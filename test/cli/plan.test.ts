@@ -63,6 +63,12 @@ async function cluster(worker = all, playbook = restart): Promise<Cluster> {
 takeTurns();
 
 describe('hlb plan', () => {
+  it('previews a rollout on a group that a play in check mode makes', async () => {
+    const grouping = '- {hosts: cp2, gather_facts: false, check_mode: true, tasks: [{group_by: {key: due}}]}\n';
+    const { plan } = await cluster(all, grouping + restart.replace('control_plane', 'due'));
+    expect(await plan()).toMatchObject({ code: 0, stdout: expect.stringContaining('batch 1: cp2') });
+  });
+
   it('shows every batch with its numbers, and what alone would stop it; nothing is changed', async () => {
     const { plan, untouched } = await cluster();
     const { code, stdout, stderr } = await plan();
