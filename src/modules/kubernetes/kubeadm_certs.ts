@@ -26,7 +26,7 @@ const params = z.strictObject({
     [],
     'Names as kubeadm has them, such as "apiserver" or "admin.conf"; all when left out',
   ),
-  timeout: withDefault(int({ min: 1 }), 120, 'Seconds until a renewal fails'),
+  timeout: withDefault(int({ min: 1 }), 120, 'Seconds that each call of kubeadm may take'),
 });
 type Params = z.output<typeof params>;
 
@@ -62,13 +62,15 @@ function planFor(p: Params, found: Expiration, now: number): Plan {
     .filter((ca) => daysLeft(ca, now) < 365)
     .map((ca) => `The certificate authority "${ca.name}" expires on ${dayOf(ca)}, and with it all that it has signed`);
   const names = due.map((one) => one.name);
-  const each = `for n in ${names.map(quote).join(' ')}; do kubeadm certs renew "$n" || exit; done`;
+  // Each call of kubeadm waits more than ten seconds for an API that is down, as it is after an expiry.
+  const calls = found.certificates.every((one) => one.missing || due.includes(one)) ? ['all'] : names;
+  const each = `for n in ${calls.map(quote).join(' ')}; do kubeadm certs renew "$n" || exit; done`;
   return plan(
     [
       runShell(`${each}\n${expirationWords.join(' ')}`, {
         summary: `renew ${names.join(', ')}`,
         detach: true,
-        timeoutMs: p.timeout * 1000,
+        timeoutMs: calls.length * p.timeout * 1000,
         touches: ['file:/etc/kubernetes'],
       }),
     ],

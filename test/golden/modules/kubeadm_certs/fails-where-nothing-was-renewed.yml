@@ -5,7 +5,7 @@ host:
 changes:
   - kind: run
     shell: |-
-      for n in 'apiserver' 'etcd-server'; do kubeadm certs renew "$n" || exit; done
+      for n in 'all'; do kubeadm certs renew "$n" || exit; done
       kubeadm certs check-expiration -o json
     detach: true
     summary: renew apiserver, etcd-server
