@@ -6,8 +6,10 @@
   static_pod:
     name: kube-vip
     state: absent
-    if_interrupted: "{{ lookup('template', kube_vip_template) if kube_vip_returns else omit }}"
+    if_interrupted: "{{ kube_vip_lasting_manifest if kube_vip_returns else omit }}"
   register: kube_vip_yielded
+  vars:
+    kube_vip_lasting_manifest: "{{ lookup('template', kube_vip_template) }}"
 
 - name: Wait until the shared address has left this host
   command: ip -o address show to {{ hlb_cluster.vip_address }}
