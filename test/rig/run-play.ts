@@ -94,7 +94,7 @@ export async function runPlay(dir: string, options: PlayOptions = {}): Promise<P
     extraVarNames: Object.keys(options.extra ?? {}),
     readFile: (path) => (existsSync(path) && statSync(path).isFile() ? readFileSync(path, 'utf8') : undefined),
     exists: (path) => existsSync(path),
-    list: (path) => (existsSync(path) ? readdirSync(path) : []),
+    list: (path) => (existsSync(path) && statSync(path).isDirectory() ? readdirSync(path) : []),
     rolesPaths: [],
     decrypt: options.decrypt,
   };
