@@ -182,7 +182,7 @@ describe('"No mistakes"', () => {
     const folder = copyOf('include-by-a-path-from-the-environment');
     const survey = (env: Readonly<Record<string, string>>) =>
       ranHere(folder, ['check', '--explain-unsupported', folder], env);
-    expect((await hlb(folder, 'check')).said).toContain('Unknown filter "community.general.version_sort"');
+    expect((await hlb(folder, 'check')).said).toContain('Unknown filter "community.general.counter"');
     expect((await survey({ PWD: folder })).out).toMatch(/play\.yml .*: 1 filter/);
     expect((await survey({})).out).toMatch(/play\.yml +runs unchanged as far as it could be read: 1 unchecked file/);
   });

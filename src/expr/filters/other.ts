@@ -1,8 +1,10 @@
+import { compareVersions } from '../../python/version.ts';
 import { defineFilter, type Filter } from '../define.ts';
 import { methodOf, undefinedBecause } from '../runtime/access.ts';
-import { asText } from '../runtime/coerce.ts';
+import { asOption, asText } from '../runtime/coerce.ts';
 import { known, settle } from '../runtime/force.ts';
-import { required } from '../runtime/signature.ts';
+import { itemsOf } from '../runtime/iterate.ts';
+import { optional, required } from '../runtime/signature.ts';
 import { repr } from '../runtime/text.ts';
 import { typeName } from '../runtime/type-name.ts';
 import { isDict, type Val } from '../runtime/value.ts';
@@ -21,6 +23,17 @@ export const otherFilters: readonly Filter[] = [
         () => `For an item write ["${wanted}"]`,
         undefined,
       );
+    },
+  }),
+  defineFilter({
+    name: 'version_sort',
+    collection: 'community.general',
+    summary: 'Sorts versions, so that 1.10 comes after 1.9',
+    params: [optional('reverse', false)],
+    run(value, [reverse], rt) {
+      const sign = asOption(reverse) ? -1 : 1;
+      const versions = itemsOf(value, rt).map((one) => asText(one, 'Each version'));
+      return versions.sort((a, b) => sign * compareVersions(a, b, 'loose'));
     },
   }),
   defineFilter({

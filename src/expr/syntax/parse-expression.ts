@@ -1,5 +1,6 @@
 import type { Arguments, BinaryOperator, CompareOperator, Expr, FilterCall, Name, Span } from './ast.ts';
 import { type Cursor, SyntaxBreak, spanTo, unexpected } from './cursor.ts';
+import { withEmbedded } from './lookup-terms.ts';
 import { parsePrimary } from './parse-primary.ts';
 import type { Token } from './token.ts';
 
@@ -120,7 +121,13 @@ function parsePostfix(at: Cursor, start: Expr): Expr {
   for (;;) {
     if (at.at('.')) node = parseDot(at, node);
     else if (at.at('[')) node = parseSubscript(at, node);
-    else if (at.at('(')) node = { kind: 'call', callee: node, args: parseArguments(at), ...spanTo(at, node.from) };
+    else if (at.at('('))
+      node = {
+        kind: 'call',
+        callee: node,
+        args: withEmbedded(node, parseArguments(at), parseExpression),
+        ...spanTo(at, node.from),
+      };
     else return node;
   }
 }
