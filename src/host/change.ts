@@ -172,6 +172,8 @@ export interface Systemctl extends Common {
   /** Counts as a change only if systemctl reports that it created or removed a link. */
   readonly mayBeDone?: true;
   readonly noBlock?: boolean;
+  /** Replaces links that are in the way. */
+  readonly force?: true;
   readonly scope: 'system' | 'user' | 'global';
 }
 
@@ -248,6 +250,8 @@ export interface Download extends Common, Attributes {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly verifyTls: boolean;
+  /** Ignores the proxy of the environment. */
+  readonly direct?: true;
   readonly timeoutMs: number;
   readonly checksum?: { readonly hash: HashName; readonly value: string };
   readonly backup: boolean;

@@ -20,7 +20,6 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     download_dir: 'hlb installs packages; use dnf download with the command module',
     download_only: 'hlb installs packages; use dnf download with the command module',
     installroot: 'hlb looks at the packages of the running system',
-    update_only: 'Name only packages that package_facts found',
     validate_certs: 'Use sslverify, which is for repositories',
   },
   find: {
@@ -35,11 +34,9 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     client_cert: connection,
     client_key: connection,
     decompress: 'hlb saves the response without decompressing it',
-    tmp_dest: 'The new file is always written beside the old one, and then replaces it',
     unredirected_headers: connection,
     use_gssapi: connection,
     use_netrc: connection,
-    use_proxy: connection,
   },
   git: {
     archive: 'Use git archive with the command module',
@@ -66,7 +63,6 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     _substitute_controller: internal,
     link_dest: 'hlb writes every file separately; create links with the file module and state: hard',
   },
-  systemd: { force: 'Remove the link that is in the way with the file module' },
   unarchive: { io_buffer_size: 'hlb unpacks with tar or unzip, which need no buffer size' },
   uri: {
     ciphers: connection,
@@ -100,4 +96,24 @@ export function refusedParameter(module: string, parameter: string): string | un
 /** Returns the unsupported parameters of a module, for the test that compares the modules with Ansible's. */
 export function refusedParametersOf(module: string): readonly string[] {
   return Object.keys(refused[module] ?? {});
+}
+
+/** The values with which switches that hlb lacks ask for what it does anyway. */
+const usual: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
+  assemble: { decrypt: true },
+  dnf: { download_only: false, validate_certs: true },
+  find: { follow: false },
+  get_url: { decompress: false, use_gssapi: false, use_netrc: false },
+  git: { verify_commit: false },
+  group: { local: false },
+  k8s: { append_hash: false },
+  script: { decrypt: true },
+  template: { decrypt: true, remote_src: false },
+  uri: { decompress: false, use_gssapi: false, use_netrc: false },
+  user: { local: false },
+};
+
+/** Returns the value with which a task may have a parameter that hlb lacks, if there is one. */
+export function usualValue(module: string, parameter: string): boolean | undefined {
+  return usual[module]?.[parameter];
 }

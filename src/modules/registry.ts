@@ -13,6 +13,7 @@ import include_vars from './control/include_vars.ts';
 import meta from './control/meta.ts';
 import pause from './control/pause.ts';
 import set_fact from './control/set_fact.ts';
+import set_stats from './control/set_stats.ts';
 import validate_argument_spec from './control/validate_argument_spec.ts';
 import archive from './files/archive.ts';
 import assemble from './files/assemble.ts';
@@ -304,6 +305,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     meta,
     pause,
     set_fact,
+    set_stats,
     validate_argument_spec,
   ],
 };

@@ -298,6 +298,8 @@
   law: always
 - group_by: { key: law_group }
   law: always
+- set_stats: { data: { law: 1 } }
+  law: reads
 - pause: { seconds: 0 }
   law: reads
 - validate_argument_spec: { argument_spec: { law: { type: int } }, provided_arguments: { law: 1 } }

@@ -24,10 +24,11 @@ function fetched(change: Download): string {
   const limit = Math.max(1, Math.ceil(change.timeoutMs / 1000));
   const headers = Object.entries(change.headers).map(([name, value]) => `${name}: ${value}`);
   const config = [curlOption('url', url), ...headers.map((header) => curlOption('header', header))];
+  if (change.direct) config.push(curlOption('noproxy', '*'));
   // The time limit applies to periods without data, not to the whole download, as in Ansible.
   const byCurl = curl(config, `-sS -f -L ${verifyTls ? '' : '-k '}--connect-timeout ${limit} -y ${limit} -Y 1 -o "$t"`);
   const wgetHeaders = headers.map((header) => `--header ${quote(header)} `).join('');
-  const flags = `-q $w ${verifyTls ? '' : '--no-check-certificate '}`;
+  const flags = `-q $w ${verifyTls ? '' : '--no-check-certificate '}${change.direct ? '-Y off ' : ''}`;
   const plain = `wget ${flags}${wgetHeaders}-O "$t" ${quote(url)}`;
   const secret = `case $(wget --version 2>/dev/null) in *GNU*) ${secretWget(url, headers, `${flags}-O "$t"`)};; *) ${plain};; esac`;
   const byWget = `${wgetLimit(limit)}; ${holdsSecret(url, headers) ? secret : plain}`;

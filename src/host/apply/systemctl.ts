@@ -4,9 +4,10 @@ import { quote } from '../quote.ts';
 export function systemctl(change: Systemctl): string {
   const scope = change.scope === 'system' ? '' : ` --${change.scope}`;
   const block = change.noBlock === true ? ' --no-block' : '';
+  const force = change.force === true ? ' --force' : '';
   const unit = change.unit === undefined ? '' : ` -- ${quote(change.unit)}`;
   const runtime = change.runtime === true ? ' --runtime' : '';
-  const command = `systemctl${scope}${block}${runtime} ${change.verb}${unit}`;
+  const command = `systemctl${scope}${block}${force}${runtime} ${change.verb}${unit}`;
   if (change.mayBeDone !== true) return `exec ${command}\n`;
   return `o=$(${command} 2>&1) || { c=$?; printf '%s\\n' "$o" >&2; exit $c; }
 printf '%s\\n' "$o" >&2

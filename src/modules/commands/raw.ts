@@ -18,6 +18,7 @@ export default defineModule({
   examples: ['raw: apt-get install -y python3'],
   params,
   freeForm: 'cmd',
+  ignoresUnknown: true,
   returns: z.object(outputReturns),
   farReaching: true,
   convergence: () => 'always',

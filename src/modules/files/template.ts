@@ -1,12 +1,29 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { perObject } from '../../core/memo.ts';
-import { attributeParamsOfCopies, attributeReturns, attributesOf, identityQueries } from '../lib/attributes.ts';
+import {
+  attributeParamsOfCopies,
+  attributeReturns,
+  attributesOf,
+  identityQueries,
+  newAttributes,
+  newDirectoryMode,
+} from '../lib/attributes.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../lib/destination.ts';
 import type { Inputs, Need, TemplateOptions } from '../../module/need.ts';
-import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
+import {
+  bool,
+  choice,
+  filledText,
+  modeOrSwitch,
+  optional,
+  path,
+  required,
+  text,
+  withDefault,
+} from '../../module/params.ts';
 import { backupFields, type FileSpec, fileFields, planFile } from '../lib/put-file.ts';
 
 const params = z.strictObject({
@@ -16,6 +33,10 @@ const params = z.strictObject({
   force: withDefault(bool(), true, 'Replace an existing file'),
   validate: optional(text(), 'Command that must accept the new file before it replaces the old one; %s is its path'),
   follow: withDefault(bool(), false, 'Write through a symlink at `dest` rather than replace it'),
+  directory_mode: optional(
+    modeOrSwitch(),
+    'Permission bits of the directories that a `dest` with a final slash creates',
+  ),
   trim_blocks: withDefault(bool(), true, 'Remove the line end after a block tag'),
   lstrip_blocks: withDefault(bool(), false, 'Remove white space from the line start to a block tag'),
   newline_sequence: withDefault(choice(['\n', '\r', '\r\n', '\\n', '\\r', '\\r\\n']), '\n', 'Line ending of the file'),
@@ -102,7 +123,8 @@ const module = defineModule({
   plan: (p, seen, inputs, context) => {
     const spec = specOf(p, inputs, seen);
     const fact = seen(targetQuery(spec.path, p.follow));
-    return planFile(spec, fact, seen, context, p.dest.endsWith('/') ? {} : undefined);
+    const above = newAttributes({ ...attributesOf(p), mode: p.directory_mode }, newDirectoryMode(seen), true);
+    return planFile(spec, fact, seen, context, p.dest.endsWith('/') ? above : undefined);
   },
   result: (p, seen, _plan, done, inputs) => {
     const spec = specOf(p, inputs, seen);

@@ -59,11 +59,6 @@ export const aptParams = z
       context.addIssue({ code: 'custom', message, path: [field] });
     const sources = [p.deb !== undefined, p.package.length > 0, p.upgrade !== 'no'].filter(Boolean).length;
     if (sources > 1) issue('Only one of "deb", "package" and "upgrade" can be given', 'package');
-    const isIdle =
-      sources === 0 && !p.update_cache && p.cache_valid_time === 0 && !p.autoremove && !p.autoclean && !p.clean;
-    if (isIdle && p.state !== 'fixed') {
-      issue('One of "package", "deb", "upgrade", "update_cache", "autoremove" and "clean" is required', 'package');
-    }
     for (const spec of p.package) {
       if (!/^[A-Za-z0-9*?[][^\s=/]*([=/]\S+)?$/.test(spec)) issue(`"${spec}" is not a package name`, 'package');
       else if (/[<>]/.test(spec)) issue(`"${spec}": only "=" can ask for a version`, 'package');

@@ -166,7 +166,11 @@ export function attributeFields(
   const size = made.size ?? (isMeasured ? kept.size : undefined);
   return {
     state: made.type,
-    mode: modeText(p.mode === undefined ? base : resolveMode(p.mode, base, isDirectory, made.sourceMode)),
+    // Unlike `stat`, these modules of Ansible put a zero before 1777 too.
+    mode: modeText(p.mode === undefined ? base : resolveMode(p.mode, base, isDirectory, made.sourceMode)).replace(
+      /^(?!0)/,
+      '0',
+    ),
     ...ownerFields(p.owner, kept, seen),
     ...groupFields(p.group, kept, fact, seen),
     ...(size === undefined ? {} : { size }),

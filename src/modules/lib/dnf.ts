@@ -17,6 +17,8 @@ export interface DnfSpec {
   /** Options such as `--enablerepo=x`. */
   readonly options: readonly string[];
   readonly autoremove: boolean;
+  /** Upgrades the named packages that are installed, and installs none. */
+  readonly updateOnly?: boolean;
   readonly lockTimeout: number;
   readonly updateCache: boolean;
   /** If it is given, the task only asks. */
@@ -31,12 +33,8 @@ function listingOf({ list, options, updateCache }: DnfSpec): Listing | undefined
 export function wrongSubject(p: {
   readonly name: readonly string[];
   readonly list?: string | undefined;
-  readonly update_cache?: boolean | undefined;
-  readonly autoremove?: boolean | undefined;
 }): string | undefined {
-  if (p.list !== undefined) return p.name.length > 0 ? '"name" and "list" exclude each other' : undefined;
-  if (p.name.length > 0 || p.update_cache === true || p.autoremove === true) return undefined;
-  return 'One of "name", "list", "update_cache" and "autoremove" is required';
+  return p.list !== undefined && p.name.length > 0 ? '"name" and "list" exclude each other' : undefined;
 }
 
 /** Groups, files, patterns and URLs, which only dnf can resolve. */
@@ -52,7 +50,7 @@ const trialQuery = (spec: DnfSpec, words: readonly string[]): CommandQuery =>
     timeoutMs: 300_000,
     answers: [
       { code: 0, lines: `^(Package|No match|Nothing|Dependencies|Complete|Group|Module|${remark})` },
-      { code: 1, says: 'aborted|Nothing to do|No packages marked for removal' },
+      { code: 1, says: 'aborted|Nothing to do|No packages marked for (removal|upgrade)' },
     ],
   });
 const updatesQuery = (spec: DnfSpec): CommandQuery =>
@@ -63,7 +61,8 @@ const updatesQuery = (spec: DnfSpec): CommandQuery =>
 const packageQuery = (spec: DnfSpec, name: string): ReturnType<typeof pkg> =>
   pkg(name, 'dnf', { candidate: spec.state === 'latest' });
 
-const verb = (spec: DnfSpec): string => (spec.state === 'absent' ? 'remove' : 'install');
+const verb = (spec: DnfSpec): string =>
+  spec.state === 'absent' ? 'remove' : spec.updateOnly === true ? 'upgrade' : 'install';
 const autoremoveWords = ['autoremove'] as const;
 
 export function dnfQueries(spec: DnfSpec): readonly Observation[] {
@@ -84,7 +83,7 @@ export function dnfRefresh(context: Context): readonly Change[] {
 /** Reports whether dnf would change something. With --assumeno it exits with 1 in that case. */
 function wouldAct(spec: DnfSpec, words: readonly string[], seen: Seen): boolean {
   const { code, stdout, stderr } = seen(trialQuery(spec, words));
-  return code !== 0 && !/Nothing to do|No packages marked for removal/i.test(`${stdout}\n${stderr}`);
+  return code !== 0 && !/Nothing to do|No packages marked for (removal|upgrade)/i.test(`${stdout}\n${stderr}`);
 }
 
 function dnf(spec: DnfSpec, words: readonly string[]): Run {
@@ -109,6 +108,7 @@ export function planDnf(spec: DnfSpec, seen: Seen, context: Context): Plan {
       continue;
     }
     const fact = seen(packageQuery(spec, name));
+    if (spec.updateOnly === true && !fact.installed) continue;
     if (spec.state === 'absent' ? fact.installed : isMissing(spec, fact)) concerned.push(name);
     if (spec.state === 'absent' || fact.installed || fact.candidate !== undefined) continue;
     const reason = `No package ${name} available.`;

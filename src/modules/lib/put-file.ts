@@ -120,7 +120,7 @@ export function setAttributes(path: string, attributes: Attributes, follow: bool
 
 /** Splits a `validate` command into words. Returns a string if the command is invalid. */
 export function validateWords(validate: string | undefined): readonly string[] | string | undefined {
-  if (validate === undefined) return undefined;
+  if (validate === undefined || validate === '') return undefined;
   const words = wordsOf(validate);
   if (!words.ok) return `Cannot split "validate" into words: ${words.error}`;
   if (!words.value.some((word) => word.includes('%s')))

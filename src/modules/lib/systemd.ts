@@ -16,6 +16,7 @@ export interface UnitSpec {
   readonly daemonReexec: boolean;
   readonly scope: 'system' | 'user' | 'global';
   readonly noBlock: boolean;
+  readonly force?: boolean;
 }
 
 /** The result for a unit, for `returns`. */
@@ -42,6 +43,7 @@ function act(spec: UnitSpec, verb: Systemctl['verb']): Change {
     scope: spec.scope,
     ...(spec.name === undefined || forDaemon ? {} : { unit: queryOf(spec, spec.name).name }),
     ...(spec.noBlock && !forDaemon ? { noBlock: true } : {}),
+    ...(spec.force === true && !forDaemon ? { force: true } : {}),
     ...(forDaemon ? { quiet: true } : {}),
   };
 }

@@ -35,6 +35,7 @@ export const unitShape = {
     'system',
     'Which systemd to use: that of the system or of the user',
   ),
+  force: withDefault(bool(), false, 'With `enabled` and `masked`: replace links that are in the way'),
   no_block: withDefault(bool(), false, 'Do not wait until the unit has that state'),
 };
 
@@ -53,9 +54,9 @@ export function checkUnit(p: UnitParams, context: z.RefinementCtx): void {
 }
 
 function unitSpec(p: UnitParams): UnitSpec {
-  const { name, state, enabled, masked, scope } = p;
+  const { name, state, enabled, masked, scope, force } = p;
   const { daemon_reload: daemonReload, daemon_reexec: daemonReexec, no_block: noBlock } = p;
-  return { name, state, enabled, masked, scope, daemonReload, daemonReexec, noBlock };
+  return { name, state, enabled, masked, scope, force, daemonReload, daemonReexec, noBlock };
 }
 
 /** All that `systemd` and `service` do. */

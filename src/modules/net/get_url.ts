@@ -60,6 +60,8 @@ const params = z
       false,
       'Accepted for compatibility; hlb always sends credentials with the first request',
     ),
+    use_proxy: withDefault(bool(), true, 'Use the proxy that the environment names'),
+    tmp_dest: optional(path(), 'Accepted for compatibility; hlb writes the new file beside the old one'),
     http_agent: withDefault(text(), 'hlb', 'Value of the User-Agent header'),
     ...attributeParams,
   })
@@ -96,9 +98,13 @@ function headersOf(p: Params): Readonly<Record<string, string>> {
   return { 'User-Agent': p.http_agent, ...credentials, ...p.headers };
 }
 
+function connectionOf(p: Params): Pick<Download, 'verifyTls' | 'direct'> {
+  return { verifyTls: p.validate_certs, ...(!p.use_proxy && { direct: true }) };
+}
+
 function listQuery(p: Params, sum: Sum): HttpQuery {
   const timeoutMs = p.timeout * 1000;
-  return http(sum.value, { headers: headersOf(p), timeoutMs, verifyTls: p.validate_certs });
+  return http(sum.value, { headers: headersOf(p), timeoutMs, ...connectionOf(p) });
 }
 
 /** Finds the hash of a file in a list of hashes: on the line that ends with its name, or the only hash in the list. */
@@ -132,7 +138,7 @@ function newerQuery(p: Params, mtime: number): HttpQuery {
     method: 'HEAD',
     headers: { ...headersOf(p), 'If-Modified-Since': since },
     timeoutMs: p.timeout * 1000,
-    verifyTls: p.validate_certs,
+    ...connectionOf(p),
   });
 }
 
@@ -220,7 +226,7 @@ const module = defineModule({
       url: p.url,
       path: at,
       headers: headersOf(p),
-      verifyTls: p.validate_certs,
+      ...connectionOf(p),
       timeoutMs: p.timeout * 1000,
       backup: p.backup,
       ...(wanted === undefined ? {} : { checksum: wanted }),

@@ -16,8 +16,36 @@ import {
   wrongSubject,
 } from '../lib/dnf.ts';
 import { listHelp } from '../lib/dnf-list.ts';
+import { dnfParams, specOf } from '../lib/dnf-params.ts';
 import { bool, choice, int, list, optional, text, withDefault } from '../../module/params.ts';
 import { refuse } from '../../module/plan.ts';
+
+const ofApt = {
+  allow_change_held_packages: optional(bool(), 'apt: change packages that are on hold'),
+  allow_unauthenticated: optional(bool(), 'apt: allow unsigned packages'),
+  cache_valid_time: optional(int({ min: 0 }), 'apt: seconds for which a fetched index is new enough'),
+  default_release: optional(text(), 'apt: release to prefer'),
+  dpkg_options: optional(text(), 'apt: options for dpkg'),
+  force: optional(bool(), 'apt: allow downgrades, and held and unsigned packages'),
+  force_apt_get: optional(bool(), 'apt: accepted for compatibility'),
+  install_recommends: optional(bool(), 'apt: install recommended packages too'),
+  only_upgrade: optional(bool(), 'apt: only upgrade installed packages'),
+  purge: optional(bool(), 'apt: also remove configuration'),
+};
+
+const ofDnf = {
+  allowerasing: optional(bool(), 'dnf: remove packages that conflict'),
+  disable_excludes: optional(text(), 'dnf: excludes of the configuration to ignore'),
+  disable_gpg_check: optional(bool(), 'dnf: allow unsigned packages'),
+  disablerepo: optional(list(text()), 'dnf: repositories to leave out'),
+  enablerepo: optional(list(text()), 'dnf: repositories to use too'),
+  exclude: optional(list(text()), 'dnf: packages to leave out'),
+  install_weak_deps: optional(bool(), 'dnf: install recommended packages too'),
+  list: optional(text(), `dnf: ${listHelp}`),
+  nobest: optional(bool(), 'dnf: accept an older version if the newest cannot be installed'),
+  skip_broken: optional(bool(), 'dnf: skip packages that cannot be installed'),
+  update_only: optional(bool(), 'dnf: with "latest", leave out packages that are not installed'),
+};
 
 const fields = z.strictObject({
   name: withDefault(list(text()), [], 'Packages', { aliases: ['pkg'] }),
@@ -38,17 +66,8 @@ const fields = z.strictObject({
   }),
   allow_downgrade: optional(bool(), 'Allow an older version', { aliases: ['allow_downgrades'] }),
   lock_timeout: optional(int({ min: 0 }), "Seconds to wait for another package manager's lock"),
-  cache_valid_time: optional(int({ min: 0 }), 'apt: seconds for which a fetched index is new enough'),
-  default_release: optional(text(), 'apt: release to prefer'),
-  dpkg_options: optional(text(), 'apt: options for dpkg'),
-  force: optional(bool(), 'apt: allow downgrades, and held and unsigned packages'),
-  install_recommends: optional(bool(), 'apt: install recommended packages too'),
-  only_upgrade: optional(bool(), 'apt: only upgrade installed packages'),
-  purge: optional(bool(), 'apt: also remove configuration'),
-  disable_gpg_check: optional(bool(), 'dnf: allow unsigned packages'),
-  disablerepo: optional(list(text()), 'dnf: repositories to leave out'),
-  enablerepo: optional(list(text()), 'dnf: repositories to use too'),
-  list: optional(text(), `dnf: ${listHelp}`),
+  ...ofApt,
+  ...ofDnf,
 });
 
 const params = fields.superRefine((p, context) => {
@@ -79,42 +98,21 @@ function stateOf(p: Params): 'absent' | 'present' | 'latest' {
   return p.state === 'installed' ? 'present' : p.state;
 }
 
+function givenOf(p: Params, shape: z.ZodRawShape): Readonly<Record<string, unknown>> {
+  return Object.fromEntries(Object.entries(p).filter(([name, value]) => name in shape && value !== undefined));
+}
+
 function asApt(p: Params): AptParams {
-  const { name, use: _, enablerepo: _on, disablerepo: _off, disable_gpg_check: _gpg, list: _list, ...rest } = p;
-  return aptParams.parse({ ...rest, package: name, state: stateOf(p) });
+  return aptParams.parse({ ...givenOf(p, aptParams.shape), package: p.name, state: stateOf(p) });
 }
 
 function asDnf(p: Params): DnfSpec {
-  const options = [
-    ...(p.enablerepo ?? []).map((repo) => `--enablerepo=${repo}`),
-    ...(p.disablerepo ?? []).map((repo) => `--disablerepo=${repo}`),
-    ...(p.disable_gpg_check === true ? ['--nogpgcheck'] : []),
-  ];
-  return {
-    name: p.name,
-    state: stateOf(p),
-    options,
-    autoremove: p.autoremove === true,
-    lockTimeout: p.lock_timeout ?? 30,
-    updateCache: p.update_cache === true,
-    list: p.list,
-  };
+  return specOf(dnfParams.parse(givenOf(p, dnfParams.shape)));
 }
-
-const ofApt = [
-  'cache_valid_time',
-  'default_release',
-  'dpkg_options',
-  'force',
-  'install_recommends',
-  'only_upgrade',
-  'purge',
-] as const;
-const ofDnf = ['disable_gpg_check', 'disablerepo', 'enablerepo', 'list'] as const;
 
 /** Returns the given parameters that the host's package manager does not support. Ansible fails on them too. */
 function unsupported(p: Params, manager: Manager): readonly string[] {
-  return (manager === 'apt' ? ofDnf : ofApt).filter((name) => p[name] !== undefined);
+  return Object.keys(givenOf(p, manager === 'apt' ? ofDnf : ofApt));
 }
 
 export default defineModule({

@@ -49,7 +49,6 @@ const params = z
   .superRefine((p, context) => {
     const issue = (message: string, field: string): void =>
       context.addIssue({ code: 'custom', message, path: [field] });
-    if (p.append && p.groups === undefined) issue('"append" needs "groups"', 'append');
     if (p.password !== undefined && /[:\n]/.test(p.password))
       issue('A hash has neither ":" nor a line end', 'password');
     if (p.comment?.includes(':') === true) issue('A comment cannot hold ":"', 'comment');

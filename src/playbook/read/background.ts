@@ -18,6 +18,7 @@ const attended = new Set([
   'reboot',
   'script',
   'set_fact',
+  'set_stats',
   'synchronize',
   'template',
   'unarchive',

@@ -78,9 +78,6 @@ describe('Arguments that Ansible converts', () => {
 
   it('fetch an index without a package', () => {
     expect(saidOf('- package: {update_cache: true, cache_valid_time: 600}')).toEqual([]);
-    expect(saidOf('- package: {state: present}')[0]).toContain(
-      'one of "name", "list", "update_cache" and "autoremove"',
-    );
   });
 
   it('set times of directories as of files', () => {

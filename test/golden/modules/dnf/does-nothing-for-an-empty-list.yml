@@ -1,0 +1,3 @@
+params: { name: [] }
+changes: []
+why: as asked
