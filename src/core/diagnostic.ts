@@ -30,6 +30,12 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some((diagnostic) => diagnostic.severity === 'error');
 }
 
+/** Makes errors of the mistakes that Ansible runs with a wrong result. Work on a cluster does not start with them. */
+export function strictly(diagnostic: Diagnostic): Diagnostic {
+  const isMistake = diagnostic.code === 'yaml/duplicate-key' || diagnostic.code === 'args/decimal-mode';
+  return isMistake ? { ...diagnostic, severity: 'error' } : diagnostic;
+}
+
 /** Returns an error as the warning that it is while no host certainly gets there. */
 export function ifReached(diagnostic: Diagnostic): Diagnostic {
   return diagnostic.severity === 'error' ? { ...diagnostic, severity: 'warning', conditional: true } : diagnostic;

@@ -11,6 +11,7 @@ import { checkCalls } from './check/calls.ts';
 import { checkLoopFields } from './check/loop-fields.ts';
 import { freeNames } from './check/names.ts';
 import { assignedIn } from './check/scope.ts';
+import { EvaluationError } from './runtime/failure.ts';
 import type { Body } from './syntax/ast.ts';
 import { lexCode } from './syntax/code-lexer.ts';
 import { HEADER, readHeader } from './syntax/header.ts';
@@ -169,6 +170,15 @@ function withBadCalls<T extends Template | Expression>(formula: T, problems: rea
     })),
   );
   return { ok: true, value: { ...formula, badCalls }, warnings: diagnosticsOf(problems, formula.place).map(ifReached) };
+}
+
+/** Returns an expression that fails with an error when it is evaluated, like a bad call. */
+export function failingExpression(text: string, place: Place, error: Diagnostic): Expression {
+  const body = (): never => {
+    throw new EvaluationError('syntax', error.message, error.at, error.help);
+  };
+  const names = freeNames([])(place);
+  return { kind: 'expression', text, place, body, names, syntax: [], badCalls: [{ error, conditional: false }] };
 }
 
 /** Returns true if a text contains any template syntax. */

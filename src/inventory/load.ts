@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
-import type { Diagnostic } from '../core/diagnostic.ts';
+import { clusterGroups } from '../cluster/topology.ts';
+import { type Diagnostic, strictly } from '../core/diagnostic.ts';
 import type { Location } from '../core/source.ts';
 import type { Decrypt } from '../vars/vault.ts';
 import { namedFiles } from './cluster/named-files.ts';
@@ -44,7 +45,8 @@ export async function loadInventory(options: LoadOptions): Promise<LoadedInvento
   const named = namedFiles(all.inventory);
   const isSource = (path: string): boolean => !named.some((one) => `${path}/`.startsWith(`${one}/`));
   const { inventory, diagnostics } = all.paths.every(isSource) ? all : await loadSources(options, isSource);
-  return { inventory, diagnostics };
+  const isCluster = inventory.groups.has(clusterGroups.controlPlane);
+  return { inventory, diagnostics: isCluster ? diagnostics.map(strictly) : diagnostics };
 }
 
 async function loadSources(

@@ -2,7 +2,8 @@ import { applySymbolic } from '../host/symbolic-mode.ts';
 
 /** Permission bits as written in a playbook. */
 export type ModeSpec =
-  | { readonly kind: 'octal'; readonly bits: number }
+  /** `isDecimal`: the digits of an octal mode were probably given as a decimal number. */
+  | { readonly kind: 'octal'; readonly bits: number; readonly isDecimal?: true }
   | { readonly kind: 'symbolic'; readonly text: string }
   /** The mode of the source file. */
   | { readonly kind: 'preserve' };
@@ -14,7 +15,7 @@ const symbolic = new RegExp(`^${clause}(,${clause})*$`);
 /** Returns the reason why a value is not a valid mode; undefined if it is valid. */
 export function modeProblem(value: string | number, preserve: boolean): string | undefined {
   if (typeof value === 'number') {
-    if (isLikelyMode(value)) return undefined;
+    if (Number.isInteger(value) && value >= 0 && value <= 0o7777) return undefined;
     const meant = octal.test(String(value)) ? `write "0${value}" in quotes` : 'write it in quotes, with digits up to 7';
     return `A mode is octal text such as "0644"; the bare number ${value} is decimal, ${meant}`;
   }
@@ -30,7 +31,7 @@ export function modeProblem(value: string | number, preserve: boolean): string |
  */
 function isLikelyMode(bits: number): boolean {
   // Its bits are 0764, which is rare, while 0500 is not.
-  if (bits === 500 || !Number.isInteger(bits) || bits < 0 || bits > 0o7777) return false;
+  if (bits === 500) return false;
   const [owner, ofGroup, others] = [(bits >> 6) & 7, (bits >> 3) & 7, bits & 7];
   const isNested = (owner | ofGroup) === owner && (ofGroup | others) === ofGroup;
   return bits === 0 || (isNested && owner >= 4 && (ofGroup & 6) !== 2);
@@ -38,12 +39,29 @@ function isLikelyMode(bits: number): boolean {
 
 /** Parses a mode that `modeProblem` has accepted. */
 export function parseMode(value: string | number): ModeSpec {
-  if (typeof value === 'number') return { kind: 'octal', bits: value };
+  if (typeof value === 'number')
+    return { kind: 'octal', bits: value, ...(!isLikelyMode(value) && { isDecimal: true }) };
   const written = value;
   if (written === 'preserve') return { kind: 'preserve' };
   return octal.test(written)
     ? { kind: 'octal', bits: Number.parseInt(written.replace('o', ''), 8) }
     : { kind: 'symbolic', text: written };
+}
+
+/** Returns a warning for each decimal mode among parsed parameters. As in Ansible, the file gets the bits of the number. */
+export function modeWarnings(params: unknown): readonly string[] {
+  if (typeof params !== 'object' || params === null) return [];
+  const modes = ['mode' in params && params.mode, 'directory_mode' in params && params.directory_mode];
+  return modes.filter(isDecimal).map(({ bits }) => {
+    const letters = 'rwxrwxrwx'.replace(/./g, (letter, at: number) => (bits & (0o400 >> at) ? letter : '-'));
+    const risk = bits & 0o2 ? ', which lets everyone write' : '';
+    const meant = octal.test(String(bits)) ? `"${String(bits).padStart(4, '0')}"` : 'octal digits';
+    return `The decimal number ${bits} gives the mode ${modeText(bits)} (${letters})${risk}; write ${meant} in quotes`;
+  });
+}
+
+function isDecimal(mode: unknown): mode is Extract<ModeSpec, { kind: 'octal' }> {
+  return typeof mode === 'object' && mode !== null && 'isDecimal' in mode && 'bits' in mode;
 }
 
 /** Formats permission bits with at least four octal digits, as Ansible does. */

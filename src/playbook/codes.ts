@@ -186,7 +186,8 @@ export const playbookCodes = {
   },
   'playbook/bad-batch': {
     title: 'A batch of no hosts',
-    explanation: 'serial and rolling.batch take numbers of hosts from 1 on, and percentages above 0.',
+    explanation:
+      'serial and rolling.batch take numbers of hosts from 1 on, and percentages above 0. As in Ansible, serial: 0 means all hosts.',
   },
   'playbook/serial-and-rolling': {
     title: 'A play with both serial and rolling',

@@ -4,6 +4,8 @@ import { dirname, join, normalize } from 'node:path';
  * Synchronous access to the controller's files. Paths are as the user wrote them, relative to the working directory.
  */
 export interface Files {
+  /** The folder that `~` stands for. */
+  readonly home?: string;
   /** Returns the text of a file, or `undefined` if it does not exist. */
   readonly readFile: (path: string) => string | undefined;
   /** Reads a file whose values no output shows, so that those of a vault need not be hidden. `readFile` serves without it. */

@@ -31,7 +31,8 @@ export function candidatePaths(from: SearchFrom, kind: string, name: string): re
 }
 
 export function findFile(files: Files, from: SearchFrom, kind: string, name: string): string | undefined {
-  return firstThatExists(files, candidatePaths(from, kind, name));
+  const path = name.replace(/^~(?=\/)/, files.home ?? '~');
+  return firstThatExists(files, candidatePaths(from, kind, path));
 }
 
 /** Returns the file with the most similar name in the searched folders, for a suggestion. */

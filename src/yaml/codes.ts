@@ -25,7 +25,7 @@ export const yamlCodes = {
   'yaml/duplicate-key': {
     title: 'A key appears twice in one mapping',
     explanation:
-      'Only one of the two values can count, and which one is easy to get wrong when reading. Remove one, or rename it.',
+      'Only the last value counts, as in Ansible. Remove one, or rename it. It is an error in hlb.yml, in an inventory with the group control_plane, and in a playbook that works on the cluster.',
   },
   'yaml/tab-indent': {
     title: 'A line is indented with a tab',

@@ -178,7 +178,7 @@ export function convertDocument(
       checkClosed(at, '{', '}');
     }
     const entries: { readonly entry: YamlEntry; readonly isMerge: boolean }[] = [];
-    const first = new Map<unknown, Location>();
+    const first = new Map<unknown, number>();
     for (const pair of node.items) {
       const key = keyOf(pair, depth);
       const value = isNode(pair.value)
@@ -186,15 +186,16 @@ export function convertDocument(
         : emptyAt(key === undefined ? at : location(key.at.end, key.at.end));
       if (key === undefined) continue;
       const isMerge = key.style === 'plain' && key.text === '<<' && key.tag === undefined;
-      const known = first.get(key.value);
-      if (known !== undefined && !isMerge) {
+      const index = (isMerge ? undefined : first.get(key.value)) ?? entries.length;
+      const known = entries[index]?.entry.key.at;
+      if (known !== undefined) {
         const twice = problem('yaml/duplicate-key', `Key "${key.text}" appears twice in this mapping`, key.at);
         const related = [{ message: 'the first one is here', at: known }];
-        findings.push({ diagnostic: { ...twice, related }, fromParser: false });
-        continue;
+        const help = 'Only the last value counts; remove the other';
+        findings.push({ diagnostic: { ...twice, severity: 'warning', help, related }, fromParser: false });
       }
-      first.set(key.value, key.at);
-      entries.push({ entry: { key, value }, isMerge });
+      first.set(key.value, index);
+      entries[index] = { entry: { key, value }, isMerge };
     }
     const merged = mergeEntries(entries, (where) =>
       report('yaml/bad-merge', 'Expected a mapping or a list of mappings to merge', where),

@@ -77,6 +77,7 @@ export async function loadInput(
   const registry = createModules(own.modules);
   const loadOptions: LoadOptions = {
     ...files,
+    home: system.home,
     decrypt,
     env: (name) => system.env[name],
     registry,

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import type { Diagnostic } from '../../core/diagnostic.ts';
+import { type Diagnostic, strictly } from '../../core/diagnostic.ts';
 import type { Location, Source } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { YamlNode } from '../../yaml/node.ts';
@@ -28,7 +28,7 @@ const keys = ['inventory', 'vault_password_file', 'become', 'forks', 'ansible_mo
 /** Reads the text of `hlb.yml` and reports all errors in it. */
 export function readProjectFile(source: Source, home: string): Read {
   const { root, diagnostics: found } = parseYaml(source);
-  const diagnostics = [...found];
+  const diagnostics = found.map(strictly);
   const wrong = (message: string, at: Location, help?: string): undefined => {
     const code: CliCode = 'cli/settings';
     diagnostics.push({ code, severity: 'error', message, at, ...(help === undefined ? {} : { help }) });

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { createMemo } from '../../core/memo.ts';
-import type { Play, Role, Task } from '../../playbook/tree.ts';
+import type { Role, Task } from '../../playbook/tree.ts';
+import type { PlayContext } from '../context.ts';
 
 /**
  * Returns the paths where Ansible looks for a file of a task, best first: in the role and the roles that included it,
@@ -8,11 +9,12 @@ import type { Play, Role, Task } from '../../playbook/tree.ts';
  * comes first.
  */
 export function candidates(
-  play: Play,
+  { play, run }: Pick<PlayContext, 'play' | 'run'>,
   task: Pick<Task, 'role' | 'file'>,
   kind: 'files' | 'templates' | 'vars' | 'tasks' | undefined,
   name: string,
 ): readonly string[] {
+  if (name.startsWith('~/')) return [join(run.options.controller.home, name.slice(1))];
   if (isAbsolute(name)) return [name];
   return lastPaths(task, [play, kind, name], () => {
     const folders = [...rolesAround(task.role), dirname(task.file), play.baseDir];

@@ -2,6 +2,7 @@ import pLimit from 'p-limit';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isList, type Value } from '../../core/value.ts';
+import { OMIT } from '../../expr/api.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { type BatchContext, outermost, type RunContext } from '../context.ts';
 import { reportHandlersNotRun } from '../events/emit.ts';
@@ -42,7 +43,7 @@ async function runOpened(
   for (const term of play.serial) {
     const value = await evaluate(term);
     if (!value.ok) return value;
-    serial.push(...(isList(value.value) ? value.value : [value.value]));
+    if (value.value !== OMIT) serial.push(...(isList(value.value) ? value.value : [value.value]));
   }
   const batches = batchesOf(ordered, serial);
   if (!batches.ok) return err({ reason: 'module-refused', message: batches.error, retry: 'permanent', at: play.at });

@@ -37,7 +37,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
   const prompts = await loadPrompts(play, options, alone);
   if (!prompts.ok) return prompts;
   const answered = playEvaluator(run, play, prompts.value);
-  const files = createVarsFiles(play, options);
+  const files = createVarsFiles(play, run);
   const bare = playEvaluator(run, play, [...prompts.value, ...(await loadPlayFiles(play, files, answered))]);
   const name = play.name === undefined ? undefined : await bare(play.name);
   const pattern = await bare(play.hosts);
@@ -85,7 +85,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
     const isPlain =
       task.args.kind === 'mapping' && ![...task.args.entries.keys()].some((name) => name.endsWith('_string'));
     return src?.kind === 'constant' && isPlain
-      ? templateFileNames(run.inputs, candidates(play, task, 'templates', toText(src.value)))
+      ? templateFileNames(run.inputs, candidates({ play, run }, task, 'templates', toText(src.value)))
       : undefined;
   };
   const readsNow = perKey((_included: number) => createReads(definitionsOf(run, play, fileVars), templateNames));

@@ -47,8 +47,5 @@ export async function checkOnHost(call: Call, shell: Shell): Promise<Result<Call
   if (!results.ok) return results;
   const outcomes = compiled.map((one, index) => one.decode(results.value[index] ?? { status: 'skipped' }));
   const result = finishedCall({ ...first, plan }, { changes: plan.changes, outcomes }, []);
-  if (result.outcome === 'failed') return noted(orUnknown(result));
-  // With `check_mode: true` on the task, no run would give a fuller result.
-  const { unknown: _fields, ...complete } = result;
-  return noted(task.keywords.checkMode === undefined ? result : complete);
+  return noted(result.outcome === 'failed' ? orUnknown(result) : result);
 }

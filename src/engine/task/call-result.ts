@@ -4,6 +4,7 @@ import { type DataObject, fromData, isDataList } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
 import type { Plan } from '../../module/define.ts';
+import { modeWarnings } from '../../module/mode.ts';
 import { seenIn } from '../../module/seen.ts';
 import { withReported } from './bridged-result.ts';
 import type { Call, CallResult } from './call.ts';
@@ -43,6 +44,7 @@ function resultOf(planned: Planned, applied: Applied, diffs: readonly Diff[]): C
   const warnings = [
     ...(isDataList(own['warnings']) ? own['warnings'] : []),
     ...plan.warnings,
+    ...modeWarnings(call.params),
     ...(applied.warnings ?? []),
   ];
   const warned = warnings.length === 0 ? {} : { warnings };
@@ -86,7 +88,9 @@ function resultOf(planned: Planned, applied: Applied, diffs: readonly Diff[]): C
     return { ...common, result: { ...result, skipped: true }, outcome: 'skipped', effects: [], ...why };
   }
   const unknown = call.context.check ? (plan.unknown ?? applied.unknown) : undefined;
-  const open = call.context.check && (unknown !== undefined || changed) ? { unknown: dependsOn(call.task) } : {};
+  // With `check_mode: true` on the task, no run would give a fuller result.
+  const isPartial = changed && call.task.keywords.checkMode === undefined;
+  const open = call.context.check && (unknown !== undefined || isPartial) ? { unknown: dependsOn(call.task) } : {};
   if (unknown !== undefined) return { ...common, ...open, outcome: 'unknown', effects: plan.effects, note: unknown };
   const why = plan.why === undefined ? {} : { note: plan.why };
   return { ...common, ...open, outcome: changed ? 'changed' : 'ok', effects: plan.effects, ...why };

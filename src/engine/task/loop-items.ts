@@ -6,6 +6,7 @@ import { evaluateExpression } from '../../expr/evaluate.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Loop } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
+import type { Term } from '../../vars/term.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 import { type Evaluated, optional } from './keyword.ts';
 
@@ -15,7 +16,8 @@ export async function loopItems(
   env: Environment,
   answers: Answers,
 ): Promise<Result<readonly Value[], ExprError>> {
-  const list = await settle(() => evaluateTerm(loop.term, env), answers);
+  const term = loop.kind === 'first_found' ? await withoutUndefined(loop.term, env, answers) : loop.term;
+  const list = await settle(() => evaluateTerm(term, env), answers);
   if (list.kind === 'failed') return err(list.error);
   if (loop.kind === 'loop') {
     if (isList(list.value)) return ok(list.value);
@@ -42,6 +44,25 @@ export async function loopItems(
   const items = await settle(() => evaluateExpression(query.value, inner), searching);
   if (items.kind === 'failed') return err(items.error);
   return ok(isList(items.value) ? items.value : [items.value]);
+}
+
+/** `with_first_found` passes over a name with an undefined variable. */
+async function withoutUndefined(term: Term, env: Environment, answers: Answers): Promise<Term> {
+  if (term.kind === 'mapping') {
+    const entries = term.entries.map(async ({ key, value }) => ({
+      key,
+      value: await withoutUndefined(value, env, answers),
+    }));
+    return { ...term, entries: await Promise.all(entries) };
+  }
+  if (term.kind !== 'list') return term;
+  const items: Term[] = [];
+  for (const written of term.items) {
+    const item = await withoutUndefined(written, env, answers);
+    const outcome = await settle(() => evaluateTerm(item, env), answers);
+    if (outcome.kind === 'value' || outcome.error.reason !== 'undefined') items.push(item);
+  }
+  return { ...term, items };
 }
 
 /**

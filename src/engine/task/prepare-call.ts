@@ -277,7 +277,7 @@ async function resolveInputs(
   env: Environment,
   { task, batch, answers }: Preparation,
 ): Promise<Result<ResolvedInputs, Failure>> {
-  const { run, play } = batch.play;
+  const { run } = batch.play;
   const inputs = new Map<string, Resolved>();
   for (const need of needs) {
     const resolved = await resolveNeed(need, {
@@ -285,7 +285,7 @@ async function resolveInputs(
       unread: isUnread(task, run.options),
       env,
       answers,
-      search: (kind, name) => candidates(play, task, kind, name),
+      search: (kind, name) => candidates(batch.play, task, kind, name),
     });
     if (!resolved.ok) {
       const { error } = resolved;

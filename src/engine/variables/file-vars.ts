@@ -9,6 +9,7 @@ import { evaluateTerm } from '../../vars/evaluate.ts';
 import type { Variables } from '../../vars/term.ts';
 import type { BatchContext, PlayEvaluator } from '../context.ts';
 import type { HostState } from '../host-state.ts';
+import type { RunContext } from '../context.ts';
 import type { RunOptions } from '../options.ts';
 import { refused, templateFailure } from '../failures.ts';
 import { answererFor } from '../controller/answerer.ts';
@@ -64,10 +65,10 @@ export async function loadPrompts(
 type VarsFiles = (name: string) => Result<Variables, string> | undefined;
 
 /** Creates a reader that reads each file once for the play and all its hosts. */
-export function createVarsFiles(play: Play, options: Pick<RunOptions, 'readFile' | 'decrypt'>): VarsFiles {
+export function createVarsFiles(play: Play, run: RunContext): VarsFiles {
   return perKey((name) => {
-    const path = candidates(play, { file: play.at.source.path }, 'vars', name).find((one) => existsSync(one));
-    return path === undefined ? undefined : readVariables(path, 'vars-file', `vars_files ${name}`, options);
+    const path = candidates({ play, run }, { file: play.at.source.path }, 'vars', name).find((one) => existsSync(one));
+    return path === undefined ? undefined : readVariables(path, 'vars-file', `vars_files ${name}`, run.options);
   });
 }
 

@@ -166,9 +166,11 @@ export function freeNames(body: Body): (place: Place) => FreeNames {
       case 'filter': {
         if (filters.get(node.name)?.asksController === true || mapsToController(node)) controller = true;
         const isDefault = /(?:^|\.)(?:d|default)$/.test(node.name);
-        if (node.input) read(node.input, { ...around, tolerant: around.tolerant || isDefault });
-        // The default is read only if the value is missing, so its names are conditional.
-        const beside = isDefault ? { ...around, conditional: true } : around;
+        // A filter such as `first` or `select('defined')` may leave out an undefined item.
+        const conditional = around.conditional || node.input?.kind === 'list';
+        if (node.input) read(node.input, { ...around, conditional, tolerant: around.tolerant || isDefault });
+        // The default is read only if the value is missing, and only one argument of `ternary` is.
+        const beside = isDefault || node.name.endsWith('ternary') ? { ...around, conditional: true } : around;
         for (const argument of argumentsOf(node.args)) read(argument, beside);
         return undefined;
       }
@@ -254,7 +256,7 @@ export function freeNames(body: Body): (place: Place) => FreeNames {
       } else steps.unshift(step);
       at = at.object;
     }
-    if (at.kind !== 'name') return read(at, around);
+    if (at.kind !== 'name') return read(at, at.kind === 'dict' ? { ...around, conditional: true } : around);
     const [first, ...others] = steps;
     if (at.name === 'vars' && first !== undefined && !around.bound.has('vars'))
       return found(first, others, node, around);

@@ -12,6 +12,7 @@ export function checkConditions(view: View, entry: Task | Include, ofName: TypeO
 }
 
 function checkCondition(loading: Loading, condition: Expression, ofName: TypeOfName): void {
+  if (condition.badCalls !== undefined) return;
   const type = infer(condition, ofName).type;
   const written = condition.text.trim();
   const at = () => condition.place(0, condition.text.length);

@@ -64,8 +64,9 @@ function mayWriteHere(scope: PlayScope, task: Task): boolean {
   if (delegateTo !== undefined) return isHere(delegateTo);
   if (connection !== undefined && literalOfTerm(connection) !== 'local') return false;
   const isLocal = scope.inventory?.get('ansible_connection')?.some(({ term }) => literalOfTerm(term) === 'local');
-  if (isLocal === true && task.args.entries.has('dest')) return true;
+  if (isLocal === true && (task.args.entries.has('dest') || task.module.farReaching === true)) return true;
   const { hosts } = scope.play;
+  if (scope.hosts?.some(isLocalhost) === true) return true;
   return connection !== undefined || (hosts.kind === 'list' ? hosts.items : [hosts]).some(isHere);
 }
 

@@ -1,7 +1,9 @@
+import { isSlip } from '../../core/diagnostic.ts';
+import type { Location } from '../../core/source.ts';
 import type { Context } from '../../module/define.ts';
 import type { Need, TemplateOptions } from '../../module/need.ts';
 import { unknownText } from '../read/cases.ts';
-import { findFile, meant, similarFile } from '../search.ts';
+import { findFile, meant, type SearchFrom, similarFile } from '../search.ts';
 import type { Task } from '../tree.ts';
 import { possibleParams } from './literal-arguments.ts';
 import type { World } from './world.ts';
@@ -31,15 +33,27 @@ export function checkFiles({ loading, writesHere }: World, task: Task, baseDir: 
     const kind = need.kind === 'template' ? 'templates' : need.kind === 'vars' ? 'vars' : 'files';
     const path = findFile(loading.options, from, kind, need.src);
     if (path !== undefined) return [{ need, path }];
-    const similar = similarFile(loading.options, from, kind, need.src);
-    const message = `There is no file "${need.src}" in ${kind}/ or beside the playbook`;
-    // Only a warning if a condition may skip the loop item with this file, or if an earlier task may create it. The
-    // latter does not apply if a similar file exists, because then the name is probably misspelt.
     const isLeftOut = task.loop !== undefined && task.keywords.when.length > 0;
-    const severity = isLeftOut || (writesHere && similar === undefined) ? 'warning' : 'error';
-    loading.report[severity]('playbook/file-not-found', placeOf(task, need.src), message, meant(similar));
+    reportMissing({ loading, writesHere }, { from, kind, name: need.src, at: placeOf(task, need.src) }, isLeftOut);
     return [];
   });
+}
+
+/** Reports a missing file. That is a warning if a condition may leave it out, or if an earlier task may create it. */
+export function reportMissing(
+  { loading, writesHere }: Pick<World, 'loading' | 'writesHere'>,
+  {
+    from,
+    kind,
+    name,
+    at,
+  }: { readonly from: SearchFrom; readonly kind: string; readonly name: string; readonly at: Location },
+  isLeftOut: boolean,
+): void {
+  const message = `There is no file "${name}" in ${kind}/ or beside the playbook`;
+  const help = meant(similarFile(loading.options, from, kind, name));
+  const mayBeWritten = writesHere && (help === undefined || !isSlip({ message, help, at }));
+  loading.report[isLeftOut || mayBeWritten ? 'warning' : 'error']('playbook/file-not-found', at, message, help);
 }
 
 /** Returns the options of a template whose name only a run computes; `undefined` if the task reads no such template. */

@@ -41,7 +41,11 @@ function addName(names: HandlerNames, name: Term | undefined, role: string | und
 export function checkNotify(view: View, task: Task): void {
   const { scope } = view;
   const { names, patterns, open } = scope.handlers;
-  const { report, excusedHandlers, gaps } = loadingAt(view, task);
+  // Only a task that has changed something looks for its handlers.
+  const { report, excusedHandlers, gaps } = loadingAt(
+    task.changedWhen === undefined ? view : { ...view, isLedTo: () => 'perhaps' },
+    task,
+  );
   if (open || gaps.size > 0) return;
   for (const term of task.notify) {
     const text = literalOfTerm(term);

@@ -15,7 +15,7 @@ import type { TemplateFiles } from './templates.ts';
 import type { Tools } from './tools.ts';
 import { readsOfInclude } from '../evaluated.ts';
 import { checkReads, readerOf } from './variables.ts';
-import { type Brought, computedFrom, contentsOf, tasksBelow, type Visitor, walk } from './walk.ts';
+import { type Brought, choosing, computedFrom, contentsOf, tasksBelow, type Visitor, walk } from './walk.ts';
 import { addRole, type PlayScope, readsModel, type View } from './world.ts';
 
 /** Checks an include and records the variables and handlers it adds. Returns the context for the included tasks. */
@@ -34,7 +34,7 @@ export function enterInclude(
   checkReads(reader, readsOfInclude(include));
   checkLoop(view, include, reader.own.outsideLoop.ofName);
   if (include.register !== undefined) addSource(world.global, include.register, anything);
-  for (const { target, found } of brought ?? []) reportFound(view, include, found, target.chosenBy !== undefined);
+  for (const { target, found } of brought ?? []) reportFound(choosing(view, include, target), include, found);
   const inner: Inside = {
     ...inside,
     locals: new Map([...inside.locals, ...reader.own.loop]),

@@ -1,7 +1,9 @@
+import { isInBranch } from '../../expr/check/branches.ts';
 import { expressionsIn } from '../../expr/check/walk.ts';
 import type { Expr } from '../../expr/syntax/ast.ts';
 import { unread } from './computed-files.ts';
-import { findFile, meant, type SearchFrom, similarFile } from '../search.ts';
+import { findFile, type SearchFrom } from '../search.ts';
+import { reportMissing } from './files.ts';
 import type { TemplateFile, TemplateFiles } from './templates.ts';
 import type { Formula } from '../evaluated.ts';
 import type { World } from './world.ts';
@@ -41,12 +43,8 @@ export function lookedUp(
       return [has(/^template_vars$/) ? { ...read, template: undefined, includes: [] } : read];
     }
     if (has(/^errors$/)) return [];
-    const similar = similarFile(loading.options, from, kind, name);
     const at = formula.place(file.from + 1, file.to - 1);
-    const message = `There is no file "${name}" in ${kind}/ or beside the playbook`;
-    // An earlier task may create the file, unless a similar one exists.
-    const severity = writesHere && similar === undefined ? 'warning' : 'error';
-    loading.report[severity]('playbook/file-not-found', at, message, meant(similar));
+    reportMissing({ loading, writesHere }, { from, kind, name, at }, isInBranch(formula.syntax, node));
     return [];
   });
 }

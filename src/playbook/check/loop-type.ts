@@ -50,6 +50,9 @@ export function itemType(loop: Loop, typeOfName: TypeOfName): Type {
     case 'template':
     case 'pipe':
     case 'varnames':
+    case 'ini':
+    case 'password':
+    case 'url':
       return text;
     case 'indexed_items':
       return listOf(unionOf([integer, unknown]));

@@ -37,7 +37,9 @@ export function typeNames(view: View, layers: readonly Sources[]): TypeOfName {
     const sources = sourcesOf(view, layers, name);
     // A task that could not be read may set the variable too.
     const isExcused = view.scope.world.loading.excused.has(name);
-    const type = sources.length === 0 || isExcused ? unknown : unionOfSources(name, sources);
+    // So may a task or a file that sets variables whose names only a run knows.
+    const mayBeReplaced = (view.scope.open || view.scope.world.open) && sources.some(({ term }) => term !== undefined);
+    const type = sources.length === 0 || isExcused || mayBeReplaced ? unknown : unionOfSources(name, sources);
     open.delete(name);
     known.set(name, type);
     return type;

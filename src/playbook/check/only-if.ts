@@ -1,4 +1,4 @@
-import { type Diagnostic, ifReached, isSlip } from '../../core/diagnostic.ts';
+import { type Diagnostic, ifReached, isSlip, strictly } from '../../core/diagnostic.ts';
 import { constantOf } from '../../vars/constant.ts';
 import type { Loading } from '../loading.ts';
 import { changingErrors } from '../read/report.ts';
@@ -31,27 +31,27 @@ export function loadingAt(view: View, entry: Task | Include, reading?: Reading):
     const reach = reachOf(view, entry, reading);
     // Trees make a file of variables optional with `failed_when: false`.
     const isJudged = entry.kind === 'task' && entry.module.name === 'include_vars' && entry.failedWhen !== undefined;
-    const isExpected =
-      reach === 'certain' && error.code === 'playbook/file-not-found' && (isJudged || isCaught(view, entry));
+    const isExpected = reach === 'certain' && ofCaught.test(error.code) && (isJudged || isCaught(view, entry));
     return asReached(scope, isExpected ? 'perhaps' : reach, error, view.includes.length > 0);
   };
   return { ...loading, report: changingErrors(loading.report, change) };
 }
 
-/** Reports the findings in a file that an entry reads at run time. `isChosen`: the entry may read another one. */
-export function reportFound(view: View, entry: Task | Include, found: readonly Diagnostic[], isChosen = false): void {
+/** Reports the findings in a file that an entry reads at run time. */
+export function reportFound(view: View, entry: Task | Include, found: readonly Diagnostic[]): void {
   const { scope } = view;
   const reach = found.some(({ severity }) => severity === 'error') ? reachOf(view, entry) : 'never';
   const note = { message: 'Read only where a condition leads here', at: entry.at };
   for (const one of found) {
-    const reported = asReached(scope, isChosen && reach === 'certain' ? 'perhaps' : reach, one, true);
+    const reported = asReached(scope, reach, one, true);
     scope.world.loading.report.add([reported === one ? one : { ...reported, related: [...(one.related ?? []), note] }]);
   }
 }
 
 /** A play that works on the cluster must not stop halfway, so a mistake that a host may get to is an error there. */
 export function refuseMistakesOnCluster(scope: PlayScope): void {
-  if (readsModel(scope)) scope.world.loading.report.add(scope.mayFail);
+  const { report } = scope.world.loading;
+  if (readsModel(scope)) report.add([...scope.mayFail, ...report.all().map(strictly)]);
 }
 
 /** Codes of what an included file for another distribution or an option may need, and hlb does not have. */
@@ -61,6 +61,12 @@ const ofPlugins = /^(playbook\/(unknown-module|ungathered-fact)|expr\/unknown-(f
 const ofSyntax =
   /^(yaml\/|expr\/(?!unknown-|arguments|constant-regex)|playbook\/(unknown-keyword|misplaced-|no-action|not-a-task|several-))/;
 
+/** Codes of failures that a playbook may expect, since Ansible has them too. */
+const ofCaught = /^playbook\/(file-not-found|no-boolean|constant-condition|type-mismatch|loop-not-list)$/;
+
+/** Files and roles often have names that differ in one character, such as those for two versions. */
+const ofFiles = /^playbook\/(file-not-found|unknown-role)$/;
+
 function isTypo(error: Diagnostic): boolean {
-  return ofSyntax.test(error.code) || isSlip(error);
+  return ofSyntax.test(error.code) || (isSlip(error) && !ofFiles.test(error.code));
 }

@@ -117,10 +117,12 @@ function reads({ asked, isSure, value }: Trial, name: string): Reach {
 const searching: ReadonlySet<Loop['kind']> = new Set([
   'fileglob',
   'filetree',
+  'ini',
   'inventory_hostnames',
   'lines',
   'nested',
   'subelements',
+  'url',
   'varnames',
 ]);
 

@@ -158,12 +158,15 @@ function noteOptional({ view, entry, formula }: Context, name: string): void {
 /** Checks what a variable reads that `use` reads. */
 function checkSource(context: Context, { term }: Source, use: Use, conditional: boolean): void {
   if (term === undefined) return;
+  const part = partOf(term, use.path);
+  // The parts of a list or mapping are evaluated only if they are read.
+  const isLazy = (part?.kind === 'list' || part?.kind === 'mapping') && !readsModel(context.view.scope);
   const inner = conditional && !context.conditional ? { ...context, conditional: true } : context;
-  for (const formula of formulasOf(partOf(term, use.path))) {
+  for (const formula of formulasOf(part)) {
     if (!context.visited.has(formula.names)) checkTypes(inner, formula, use);
     checkCalls(inner, formula);
     checkGathered(inner, formula);
-    checkNames(inner, formula.names, use);
+    checkNames(isLazy ? { ...inner, conditional: true } : inner, formula.names, use);
   }
 }
 
@@ -237,11 +240,19 @@ function severityOf(context: Context, use: Use, isMisspelt: boolean, isSlip = fa
     isIncluded ? undefined : { formula, ...(conditional && { branchName: use.name }) },
   );
   if (reach === 'never') return isSlip ? 'warning' : 'none';
-  if (moment === 'shown') return 'warning';
+  if (moment === 'shown' || (!isMisspelt && toleratesUndefined(entry, formula))) return 'warning';
   const isCertain = readsModel(view.scope)
     ? reach === 'certain' || isUnconditional(context, use)
     : reach === 'certain' && !isCaught(view, entry);
   return (isCertain && !isIncluded) || isMisspelt ? 'error' : 'warning';
+}
+
+/** `debug` prints that its `var` is undefined, and `with_first_found` goes on to the next name. */
+function toleratesUndefined(entry: Task | Include, formula: Formula): boolean {
+  const shown = entry.kind === 'task' && entry.module.name === 'debug' ? entry.args.entries.get('var') : undefined;
+  const searched =
+    entry.loop?.kind === 'first_found' && entry.loop.term.kind !== 'template' ? entry.loop.term : undefined;
+  return [shown, searched].flatMap(formulasOf).includes(formula);
 }
 
 /** Returns true if no condition stands between the play and the read. */
@@ -264,7 +275,9 @@ function undefinedVariable(context: Context, use: Use, through: Use | undefined)
   const { loading, optional, demanded } = context.view.scope.world;
   const { report, excused } = loading;
   if (excused.has(use.name)) return;
-  const known = knownNames(context.view, context.layers);
+  // `dns2` beside `dns1` is another variable.
+  const stem = use.name.replace(/\d/g, '');
+  const known = knownNames(context.view, context.layers).filter((name) => name.replace(/\d/g, '') !== stem);
   const near = closest(use.name, known);
   // The variables of a role share a long prefix, so a similar name alone is no sign of a typo.
   const isSlip = !optional.has(use.name) && oneSlipAway(use.name, known) !== undefined;

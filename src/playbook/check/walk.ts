@@ -111,13 +111,14 @@ function enter(include: Include, visitor: Visitor, expander: Expander, inside: I
   const brought = isInside ? [] : targets === undefined ? undefined : expander.read(include, targets);
   const inner = visitor.include(include, inside, brought);
   if (contentsOf(brought) === undefined) return;
-  for (const { target, contents } of brought ?? []) {
-    const choices =
-      target.chosenBy === undefined
-        ? inner.choices
-        : [...inner.choices, { include, formula: target.chosenBy, value: target.name }];
-    walk(contents?.entries ?? [], visitor, expander, { ...inner, choices }, [...trail, key]);
-  }
+  for (const { target, contents } of brought ?? [])
+    walk(contents?.entries ?? [], visitor, expander, choosing(inner, include, target), [...trail, key]);
+}
+
+/** Narrows a context to the hosts on which an include chooses this target. */
+export function choosing<T extends Inside>(inside: T, include: Include, { chosenBy, name }: Target): T {
+  if (chosenBy === undefined) return inside;
+  return { ...inside, choices: [...inside.choices, { include, formula: chosenBy, value: name }] };
 }
 
 /**

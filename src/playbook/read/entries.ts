@@ -28,6 +28,7 @@ export const readers: Readers = {
 
 /** Reads one entry. `where.id` is the id of the entry. */
 function readEntry(where: Where, node: YamlNode): readonly Entry[] {
+  if (isNothing(node)) return [];
   if (node.kind !== 'mapping') {
     where.loading.report.error(
       'playbook/not-a-task',

@@ -108,7 +108,8 @@ function refused(loading: Loading, name: string, entry: YamlEntry, reason: strin
 export function refuseKeywords(loading: Loading, fields: Fields): void {
   for (const [name, entry] of fields.entries) {
     const keyword = findKeyword(name);
-    if (keyword?.type === 'refused') refused(loading, name, entry, keyword.summary);
+    const isOff = entry.value.kind === 'scalar' && (entry.value.value ?? 'never') === 'never';
+    if (keyword?.type === 'refused' && !isOff) refused(loading, name, entry, keyword.summary);
   }
 }
 

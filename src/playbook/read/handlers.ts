@@ -53,6 +53,7 @@ function readBlockOfHandlers(where: Where, written: Fields, read: Readers): read
 
 function readHandler(where: Where, node: YamlNode, read: Readers): readonly Handler[] {
   const { loading } = where;
+  if (isNothing(node)) return [];
   if (node.kind !== 'mapping') {
     loading.report.error(
       'playbook/not-a-task',

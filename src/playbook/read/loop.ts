@@ -30,6 +30,9 @@ export const olderLoops: ReadonlyMap<string, Loop['kind']> = new Map([
   ['with_random_choice', 'random_choice'],
   ['with_lines', 'lines'],
   ['with_inventory_hostnames', 'inventory_hostnames'],
+  ['with_ini', 'ini'],
+  ['with_password', 'password'],
+  ['with_url', 'url'],
   ['with_env', 'env'],
   ['with_vars', 'vars'],
 ]);

@@ -7,7 +7,7 @@ import type { OwnKeywords } from '../inherit.ts';
 import type { Loading } from '../loading.ts';
 import { readModuleDefaults } from './module-defaults.ts';
 import { isNothing, isTemplated, readTerm } from './text.ts';
-import { booleanTerm, conditions, literalTexts, numberTerm, textTerm, wrongType } from './values.ts';
+import { booleanTerm, conditions, kindOf, literalTexts, numberTerm, textTerm } from './values.ts';
 import { readVariables } from './variables.ts';
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
@@ -58,10 +58,16 @@ export function ownKeywords(loading: Loading, fields: Fields, level: Level, orig
     const term = keyword.read(loading, value, name);
     if (term !== undefined) own[keyword.key] = term;
   }
-  checkWords(loading, fields);
 
   const when = fields.get('when');
-  if (when !== undefined) own.when = conditions(loading, when, 'when');
+  if (when !== undefined && isNothing(when))
+    loading.report.warning(
+      'playbook/empty-condition',
+      when.at,
+      'when has no condition',
+      'Write one or remove the keyword',
+    );
+  else if (when !== undefined) own.when = conditions(loading, when, 'when');
   const tags = fields.get('tags');
   if (tags !== undefined) own.tags = literalTexts(loading, tags, 'tags', true).map((tag) => tag.text);
   const collections = collectionsIn(fields);
@@ -89,16 +95,17 @@ const words = [
   ['connection', ['ssh', 'openssh', 'local', 'smart', 'paramiko', 'paramiko_ssh', 'auto']],
 ] as const;
 
-function checkWords(loading: Loading, fields: Fields): void {
+/** Reports a way to reach a host that hlb does not have. */
+export function checkWords(loading: Loading, keywords: OwnKeywords): void {
   for (const [name, known] of words) {
-    const node = fields.get(name);
-    if (node?.kind !== 'scalar' || typeof node.value !== 'string' || isTemplated(node)) continue;
-    const text = node.value.replace(/^ansible\.(builtin|legacy)\./, '').replace(/^community\.general\./, '');
+    const term = keywords[texts[name]];
+    if (term?.kind !== 'constant' || typeof term.value !== 'string') continue;
+    const text = term.value.replace(/^ansible\.(builtin|legacy)\./, '').replace(/^community\.general\./, '');
     if (known.some((word) => word === text)) continue;
     loading.report.error(
       'playbook/unknown-value',
-      node.at,
-      `${name} expects one of ${known.map((word) => `"${word}"`).join(', ')}, found "${node.value}"`,
+      term.at,
+      `${name} expects one of ${known.map((word) => `"${word}"`).join(', ')}, found "${term.value}"`,
       didYouMean(text, known),
     );
   }
@@ -110,7 +117,8 @@ function environmentTerms(loading: Loading, node: YamlNode): readonly Term[] {
   const nodes = node.kind === 'sequence' ? node.items : [node];
   return nodes.flatMap((item) => {
     if (item.kind === 'mapping' || isTemplated(item)) return [readTerm(loading, item)];
-    wrongType(loading, item, 'environment', 'a mapping from names to values');
+    const message = `environment expects a mapping from names to values, found ${kindOf(item)}`;
+    loading.report.warning('playbook/wrong-type', item.at, message, 'As in Ansible, it has no effect');
     return [];
   });
 }

@@ -49,6 +49,8 @@ export function readBatch(loading: Loading, fields: Fields, name: string): reado
   const nodes = node.kind === 'sequence' ? node.items : [node];
   return nodes.flatMap((item) => {
     const term = numberTerm(loading, item, name, 'percentage');
+    // As in Ansible, `serial: 0` means all hosts.
+    if (name === 'serial' && term?.kind === 'constant' && term.value === 0n) return term;
     if (term?.kind === 'constant' && isNone(term.value)) {
       const expected = typeof term.value === 'number' ? 'a number of hosts' : 'at least one host';
       loading.report.error('playbook/bad-batch', item.at, `${name} expects ${expected}, found ${scalarOf(item)}`);

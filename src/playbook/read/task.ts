@@ -14,7 +14,7 @@ import type { Loading } from '../loading.ts';
 import { changingErrors } from './report.ts';
 import { readLoop } from './loop.ts';
 import { withGroupDefaults } from './module-defaults.ts';
-import { ownKeywords } from './own-keywords.ts';
+import { checkWords, ownKeywords } from './own-keywords.ts';
 import { type RawArguments, rawArguments } from './arguments/raw-arguments.ts';
 import { isNothing, literalOfTerm, readTerm } from './text.ts';
 import type { Task } from '../tree.ts';
@@ -99,6 +99,7 @@ export function readModuleTask(
   const held = holdingErrors(loading, () => true);
   const all = withGroupDefaults(module, inherit(inherited.keywords, { ...keywordsHere, ...local }));
   const keywords = withoutDelegation(held.loading, module, all);
+  checkWords(held.loading, keywords);
   const defaulted = new Set([
     ...keywords.moduleDefaults.flatMap((defaults) => defaultedBy(defaults.get(module.name))),
     ...action.beside.map((one) => parameterName(module, one)),
@@ -112,10 +113,11 @@ export function readModuleTask(
   });
   const raw = action.computed === undefined ? own : withModule(own, action.computed);
   const register = fields.get('register');
-  const registered = register === undefined ? undefined : readVariableName(loading, register, 'register');
+  const registered =
+    register === undefined || isNothing(register) ? undefined : readVariableName(loading, register, 'register');
   const loop = readLoop(loading, fields);
   const rest = readRest(where, fields);
-  checkBackground(where.loading, action.name, module.name, rest.async);
+  checkBackground(held.loading, action.name, module.name, rest.async);
   const args: Task['args'] =
     raw === undefined
       ? { kind: 'mapping', entries: new Map(), at: action.at }

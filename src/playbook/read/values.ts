@@ -1,6 +1,8 @@
+import { ifReached } from '../../core/diagnostic.ts';
 import type { Location } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { Expression } from '../../expr/api.ts';
+import { failingExpression } from '../../expr/compile.ts';
 import { truthOf } from '../../python/truth.ts';
 import type { Term } from '../../vars/term.ts';
 import type { YamlNode, YamlScalar } from '../../yaml/node.ts';
@@ -127,6 +129,8 @@ export function literalTexts(loading: Loading, node: YamlNode, what: string, com
   const nodes = node.kind === 'sequence' ? node.items : [node];
   return nodes.flatMap((item) => {
     if (isNothing(item)) return [];
+    if (what === 'tags' && item.kind === 'sequence') return literalTexts(loading, item, what, commas);
+    if (what === 'tags' && item.kind === 'scalar' && item.value === '') return [];
     if (what === 'tags' && isTemplated(item)) {
       const message = 'A tag that is computed cannot be selected: hlb knows tags before it knows variables';
       loading.report.warning('playbook/computed-keyword', item.at, message, 'Write the value itself');
@@ -192,8 +196,9 @@ export function condition(loading: Loading, node: YamlNode, what: string): Expre
     const help = 'Name the variable without braces and quotes, such as x == y';
     if (unfolded === undefined) {
       const message = `${what} is an expression; outside of texts it cannot hold "{{ }}" or "{% %}"`;
-      loading.report.error('playbook/template-in-condition', node.at, message, help);
-      return undefined;
+      const error = { code: 'playbook/template-in-condition', severity: 'error', at: node.at, message, help } as const;
+      loading.report.add([ifReached(error)]);
+      return failingExpression(text, node.place, error);
     }
     const message = `${what} is an expression; templates inside its texts are deprecated in Ansible`;
     loading.report.warning('playbook/template-in-condition', node.at, message, help);

@@ -206,3 +206,149 @@
         roles: [kubernetes/control-plane]
     collections/ansible_collections/ns/col/roles/kubernetes/control-plane/tasks/main.yml: |
       - debug: { msg: found }
+- name: the result of a task in check mode can be read as a whole
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - copy: { content: a, dest: "{{ scratch }}/a" }
+            check_mode: true
+            register: dry
+          - set_fact: { kept: "{{ dry }}" }
+            no_log: true
+          - debug: { msg: "{{ kept.changed }} {{ dry.backup_file | default('none') }}" }
+- name: set_stats returns its data
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - set_stats: { data: { phase: "{{ 1 + 1 }}" }, per_host: true }
+            register: stats
+          - debug: { var: stats.ansible_stats }
+- name: a decimal mode gives the bits of the number
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - copy: { content: a, dest: "{{ scratch }}/a", mode: 777 }
+          - stat: { path: "{{ scratch }}/a" }
+            register: made
+            no_log: true
+          - debug: { var: made.stat.mode }
+- name: the last of two equal keys counts, in the place of the first
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - debug: { msg: first, msg: "{{ ports | dict2items }}" }
+            when: false
+            when: true
+    group_vars/all.yml: |
+      ports: { a: 1, b: 2, a: 3 }
+- name: an undefined variable fails nothing where its value is not needed
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        vars: { key: a, urls: { a: 1, b: "{{ absent }}" } }
+        tasks:
+          - debug: { msg: "{{ true | ternary(1, absent) }} {{ [key, absent] | select('defined') | list }}" }
+          - debug: { msg: "{{ {'a': 1, 'b': absent}[key] }} {{ urls[key] }} {{ urls | length }}" }
+          - debug: { var: absent }
+            no_log: true
+          - include_tasks: "{{ item }}"
+            with_first_found: ["{{ absent }}.yml", more.yml]
+          - include_tasks: "{{ item }}"
+            with_first_found: [{ files: ["{{ absent }}.yml", more.yml] }]
+          - debug: { msg: "{{ lookup('file', 'absent') if key == 'b' else 1 }}" }
+    more.yml: |
+      - debug: { msg: included }
+- name: keywords without a value or an effect are passed over
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        serial: 0
+        tasks:
+          - debug: { msg: a }
+            when:
+            register:
+            debugger: never
+            tags: [[a, b], ""]
+          -
+          - command: "true"
+            environment: A=b
+            changed_when: false
+            notify: Nobody
+          - ping:
+            connection: winrm
+            when: [false, "{{ count }} == 1"]
+- name: a condition that cannot be evaluated fails only its task
+  exit: failed
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - debug: { msg: a }
+            when: inventory_hostname | upper
+            ignore_errors: true
+          - command: "true"
+            register: first
+          - debug: { msg: b }
+            when: [first.rc == 0, "{{ first.rc }} == 0"]
+- name: rare forms of arguments and loops
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - include_tasks: " more.yml"
+          - include_vars: >
+              values.yml
+          - shell: { _raw_params: "echo {{ port }}" }
+          - raw: "true"
+            args: { creates: / }
+          - template: { src: values.yml, dest: "{{ scratch }}/new/", directory_mode: "0750", remote_src: false }
+          - stat: { path: "{{ scratch }}/new" }
+            register: made
+            no_log: true
+          - debug: { msg: "{{ item }} {{ made.stat.mode }}" }
+            with_ini: a section=main file=values.ini
+          - debug: { msg: "{{ item | length }}" }
+            with_password: /dev/null length=7
+            no_log: true
+    more.yml: |
+      - debug: { msg: included }
+    values.yml: |
+      port: 80
+    values.ini: |
+      [main]
+      a=1
+- name: a variable with a computed name replaces one of another type
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        vars: { enabled: "", nodes: "", api: {} }
+        tasks:
+          - set_fact: { "{{ item.key }}": "{{ item.value }}" }
+            with_dict: { enabled: true, nodes: [a], api: { port: 1 } }
+          - debug: { msg: "{{ api.port }}" }
+            loop: "{{ nodes }}"
+            when: enabled
+- name: templates inside the literal terms of a lookup are evaluated, and those in data are not
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        serial: "{{ batch | default(omit) }}"
+        vars: { key: a, data: !unsafe "{{ key }}" }
+        tasks:
+          - copy: { content: a, dest: "{{ scratch }}/a.pub", validate: "" }
+          - debug: { msg: "{{ lookup('file', '{{ scratch }}/{{ key | lower }}.pub') }}" }
+          - debug: { msg: "{{ query('list', '{{ 1 + 1 }}', ['x{{ key }}'], {'k': '{{ key }}'}, data, '{{ key }}' ~ key) }}" }

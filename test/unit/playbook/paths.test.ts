@@ -54,7 +54,7 @@ describe('An include whose name is computed', () => {
   it('is followed into the branches that a condition chooses between', () => {
     const branch = `- include_tasks: "{{ 'pod.yml' if placement == 'pod' else 'service.yml' }}"\n- debug: {msg: "{{ by_pod.rc }} {{ by_service.rc }}"}\n`;
     expect(of(branch, { files })).toEqual([
-      expect.stringMatching(/^service.yml:4:3 playbook\/unknown-keyword/),
+      expect.stringMatching(/^service.yml:4:3 warning playbook\/unknown-keyword/),
       expect.stringMatching(/^pod.yml:1:20 .*"lost"/),
     ]);
   });

@@ -23,13 +23,16 @@ const files = { 'templates/gap.j2': '{{ 1 | acme.tools.total }}' };
 const failures: readonly (readonly [task: string, code: string])[] = [
   ['zypper: {name: a}', 'playbook/unknown-module'],
   ['find: {paths: /a, follow: true}', 'args/unknown-parameter'],
-  ['file: {path: /a, mode: 644}', 'args/bad-value'],
+  ['file: {path: /a, mode: rw}', 'args/bad-value'],
   ['file: {state: directory}', 'args/missing-parameter'],
   ['debug: {msg: "{{ 1 | acme.tools.total }}"}', 'expr/unknown-filter'],
   [`debug: {msg: "{{ text | password_hash('md5', text) }}"}`, 'expr/arguments'],
   ['debug: {msg: "{{ ansible_lvm }}"}', 'playbook/ungathered-fact'],
   ['template: {src: gap.j2, dest: /a}', 'expr/unknown-filter'],
   ['copy: {src: absent.txt, dest: /a}', 'playbook/file-not-found'],
+  ['template: {src: gapp.j2, dest: /a}', 'playbook/file-not-found'],
+  ['ping: {}\n  connection: winrm', 'playbook/unknown-value'],
+  [`assert: {that: '{{ text }} == 1'}`, 'playbook/template-in-condition'],
   ['include_tasks: absent.yml', 'playbook/file-not-found'],
   ['include_role: {name: absent}', 'playbook/unknown-role'],
   ['ping: {}\n  notify: Nobody', 'playbook/unknown-handler'],
@@ -136,9 +139,13 @@ describe('A typo', () => {
     ['debug: {msg: "{{ text | uper }}"}', 'expr/unknown-filter'],
     ['debug: {msg: "{{ text | }}"}', 'expr/unexpected-token'],
     ['debug: {msg: "{{ is_secnd }}"}', 'playbook/undefined-variable'],
-    ['template: {src: gapp.j2, dest: /a}', 'playbook/file-not-found'],
   ])('such as %j stays an error where a host may get', (task, code) => {
     expect(ofTasks(`- ${task}\n  when: ${byFact}`, { files })).toContain(`error ${code}`);
+  });
+
+  it('is not assumed in a name with another number', () => {
+    const task = `- debug: {msg: "{{ server2 }}"}\n  vars: {server1: a}\n  when: ${byFact}`;
+    expect(ofTasks(task)).toEqual(['warning playbook/undefined-variable']);
   });
 
   it.each(['webs', 'wbe', 'WEB'])('in the group %s stays an error', (group) => {
@@ -152,6 +159,7 @@ describe('A play that reads the settings of the cluster', () => {
   it('is refused for a mistake that a host may get to', () => {
     const severities = (task: string) => load(play(task)).diagnostics.map((one) => one.severity);
     expect(severities('file: {path: /a, mode: 644}')).toEqual(['error']);
+    expect(severities('file: {path: /a, path: /b}')).toEqual(['error']);
     expect(severities('zypper: {name: a}')).toEqual(['error']);
   });
 });
@@ -295,5 +303,18 @@ describe('A fact that hlb does not gather', () => {
     expect(ofTasks(`- debug: {msg: "{{ ansible_facts.get('lvm', {}) }}"}`)).toEqual([
       'warning playbook/ungathered-fact',
     ]);
+  });
+});
+
+describe('A file that an earlier task may write', () => {
+  it('is a warning, although another file has a similar name', () => {
+    const play = '- hosts: localhost\n  tasks: [{command: ./sign}, {copy: {src: server.pem, dest: /a}}]';
+    expect(found(play, { files: { 'server.pem.j2': '' } })).toEqual(['warning playbook/file-not-found']);
+  });
+});
+
+describe('A parameter without an effect', () => {
+  it.each(['find: {paths: /a, follow: false}', 'user: {name: a, append: true}'])('is accepted in %s', (task) => {
+    expect(ofTasks(`- ${task}`)).toEqual([]);
   });
 });

@@ -181,14 +181,15 @@ const cases: readonly {
     name: 'a key that stands twice',
     text: lines('port: 1', 'b: 2', 'port: 3'),
     says: lines(
-      'test.yml:3:1 error yaml/duplicate-key: Key "port" appears twice in this mapping',
+      'test.yml:3:1 warning yaml/duplicate-key: Key "port" appears twice in this mapping',
       '  port: 3',
       '  ~~~~',
       '  test.yml:1:1 the first one is here',
       '    port: 1',
       '    ~~~~',
+      '  help: Only the last value counts; remove the other',
     ),
-    reads: { port: 1n, b: 2n },
+    reads: { port: 3n, b: 2n },
   },
   {
     name: 'a tab as indentation',

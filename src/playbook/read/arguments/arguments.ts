@@ -2,7 +2,7 @@ import { oneSlipAway } from '../../../core/near.ts';
 import type { Location } from '../../../core/source.ts';
 import { closest } from '../../../core/suggest.ts';
 import { aliasesOf, metaOf, type Parameterized, parameterName } from '../../../module/arguments.ts';
-import { refusedParameter } from '../../../module/refused-parameters.ts';
+import { refusedParameter, usualValue } from '../../../module/refused-parameters.ts';
 import type { Term } from '../../../vars/term.ts';
 import { argumentNode, literalOf } from './argument-node.ts';
 import { expressionTerm } from '../expression-term.ts';
@@ -11,7 +11,8 @@ import type { Loading } from '../../loading.ts';
 import { parametersOf } from './parameters.ts';
 import type { RawArguments } from './raw-arguments.ts';
 import { isTemplated, readTerm } from '../text.ts';
-import type { YamlScalar } from '../../../yaml/node.ts';
+import { booleanOf } from '../values.ts';
+import type { YamlNode, YamlScalar } from '../../../yaml/node.ts';
 import type { Args } from '../../tree.ts';
 import { type Field, fieldProblems, isOpen, moduleProblems } from './validate.ts';
 
@@ -37,6 +38,7 @@ export function readArguments(
   for (const { key, name, value } of [...raw.entries, ...fromVariables(module, raw, action.at, defaulted)]) {
     const own = parameterName(module, name);
     const isUnknown = shape[own] === undefined && !isOpen(module);
+    if (isUnknown && isUsual(loading, action.name, name, value)) continue;
     if (isUnknown && isIgnored(module, name)) {
       const message = `"${action.name}" has no parameter "${name}"`;
       loading.report.warning('args/unknown-parameter', key.at, message, 'As in Ansible, it has no effect. Remove it');
@@ -81,6 +83,11 @@ export function readArguments(
   if (missingParameters(loading, module, action, new Set([...given.keys(), ...defaulted, ...meant]))) sound = false;
   if (sound && defaulted.size === 0 && parametersOf(module).haveRules) moduleProblems(loading, module, fields, action);
   return { kind: 'mapping', entries, at: raw.at };
+}
+
+function isUsual(loading: Loading, action: string, name: string, value: YamlNode): boolean {
+  const usual = usualValue(loading.options.registry.find(action)?.name ?? '', name);
+  return usual !== undefined && booleanOf(loading, value) === usual;
 }
 
 /** A misspelt parameter and an indented keyword are meant to have an effect, so they stay errors. */

@@ -1,6 +1,6 @@
 import type { Location } from '../../../core/source.ts';
 import type { YamlNode, YamlScalar } from '../../../yaml/node.ts';
-import { parseKeyValues } from '../../key-value.ts';
+import { parseKeyValues, part } from '../../key-value.ts';
 import type { Loading } from '../../loading.ts';
 import { isNothing, isTemplated } from '../text.ts';
 import { kindOf, scalarText } from '../values.ts';
@@ -60,7 +60,10 @@ function merged(own: RawArguments, more: RawArguments): RawArguments {
 
 function argumentsOf(loading: Loading, node: YamlNode, form: ArgumentForm): RawArguments | undefined {
   if (node.kind === 'mapping') {
-    const entries = node.entries.map(({ key, value }) => ({ key, name: scalarText(key), value }));
+    const entries = node.entries.map(({ key, value }) => {
+      const name = scalarText(key);
+      return { key, name: name === '_raw_params' ? (form.freeForm ?? name) : name, value };
+    });
     return { at: node.at, entries };
   }
   if (isNothing(node)) return { at: node.at, entries: [] };
@@ -96,5 +99,12 @@ function textArguments(loading: Loading, node: YamlScalar, form: ArgumentForm): 
     );
     return undefined;
   }
-  return { at: node.at, entries: [{ key: rest, name: form.freeForm, value: rest }, ...entries] };
+  // The name of a file may stand in a folded block, which ends with a line break.
+  const value = form.freeForm === 'file' ? trimmed(rest) : rest;
+  return { at: node.at, entries: [{ key: rest, name: form.freeForm, value }, ...entries] };
+}
+
+function trimmed(node: YamlScalar): YamlScalar {
+  const text = scalarText(node);
+  return text === text.trim() ? node : part(node, text, text.length - text.trimStart().length, text.trimEnd().length);
 }

@@ -9,7 +9,7 @@
       copy:
         content: hello
         dest: /etc/hello
-        mode: 644
+        mode: 6440
     - name: Together
       copy:
         content: hello

@@ -1,6 +1,6 @@
 - name: Demo
   hosts: web
-  serial: [0, "50%"]
+  serial: [1.5, "50%"]
   tasks:
     - name: Change
       command: change

@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { setupHlb } from '../rig/hlb.ts';
+
+const play = (tasks: string): string => `- {hosts: localhost, gather_facts: false, tasks: [${tasks}]}`;
+
+describe('A tree that was written for Ansible', () => {
+  it('reads files below ~ of the controller', async () => {
+    const rig = await setupHlb({
+      'key.pub': 'from home',
+      'tree/site.yml': play(`
+        {copy: {src: ~/key.pub, dest: ~/copied}},
+        {debug: {msg: "{{ lookup('file', '~/copied') }}"}}`),
+    });
+    const { code, stdout } = await rig.hlb(['play', 'tree/site.yml', '-i', 'other,']);
+    expect(stdout).toContain('from home');
+    expect(code).toBe(0);
+  });
+
+  it('gets a warning for a decimal mode that only the run computes', async () => {
+    const rig = await setupHlb({ 'site.yml': play('{copy: {content: a, dest: ~/a, mode: "{{ 666 }}"}}') });
+    const { stdout, stderr } = await rig.hlb(['play', 'site.yml', '-i', 'other,']);
+    expect(stdout + stderr).toContain('666 gives the mode 1232 (-w--wx-w-), which lets everyone write');
+  });
+
+  it('may repeat a key in its inventory, unless that describes a cluster', async () => {
+    const rig = await setupHlb({
+      'web.yml': 'web: {hosts: {a: {}, a: {}}}',
+      'cluster.yml': 'control_plane: {hosts: {a: {}, a: {}}}',
+    });
+    expect((await rig.hlb(['inventory', '--list', '-i', 'web.yml'])).code).toBe(0);
+    expect((await rig.hlb(['inventory', '--list', '-i', 'cluster.yml'])).code).toBe(5);
+  });
+});

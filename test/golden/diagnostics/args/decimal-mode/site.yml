@@ -1,0 +1,5 @@
+- name: Demo
+  hosts: web
+  tasks:
+    - name: Folder
+      file: { path: /srv/www, state: directory, mode: 755 }
