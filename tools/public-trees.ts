@@ -36,7 +36,9 @@ const Trees = z.array(
     examples: z.record(z.string(), z.string()).default({}),
     /** The folder of the roles, if ansible.cfg expects the tree in another place. */
     roles: z.string().optional(),
-    /** The options of a run, by the folder in which it starts. */
+    /** A pattern of the playbooks that belong to other trees. */
+    without: z.string().default('^$'),
+    /** The options of a run, by the folder in which it starts. A playbook belongs to the innermost one. */
     projects: z.record(z.string(), z.array(z.string())),
   }),
 );
@@ -101,7 +103,7 @@ function errorsOf(place: Place, args: readonly string[]): readonly string[] {
 }
 
 const total = { passed: 0, accepted: 0 };
-for (const { repository, commit, set, examples, roles, projects } of Trees.parse(
+for (const { repository, commit, set, examples, roles, without, projects } of Trees.parse(
   JSON.parse(readFileSync('tools/public-trees.json', 'utf8')),
 )) {
   if (!new RegExp(values.only).test(repository) || Number(values.set ?? set) !== set) continue;
@@ -110,8 +112,11 @@ for (const { repository, commit, set, examples, roles, projects } of Trees.parse
   const count = { passed: 0, accepted: 0, all: 0 };
   for (const [project, options] of Object.entries(projects)) {
     const cwd = join(checkout, project);
-    const place = { cwd, env: { ...env, ...(roles === undefined ? {} : { ANSIBLE_ROLES_PATH: roles }) } };
+    const place = { cwd, env: { ...env, PWD: cwd, ...(roles === undefined ? {} : { ANSIBLE_ROLES_PATH: roles }) } };
     for (const playbook of playbooksIn(cwd)) {
+      const isInner = (other: string): boolean =>
+        other.length > project.length && join(project, playbook).startsWith(`${other}/`);
+      if (new RegExp(without).test(playbook) || Object.keys(projects).some(isInner)) continue;
       const args = [playbook, ...options];
       count.all++;
       if (!isAccepted([repository, commit, project, ...args].join(' '), place, args)) continue;
