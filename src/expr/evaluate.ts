@@ -29,6 +29,8 @@ export function evaluateTemplate(
 
 export function evaluateExpression(expression: Expression, env: Environment): Outcome {
   const { body } = expression;
+  if (isProgram(body))
+    return evaluateTemplate({ ...expression, kind: 'template', native: false }, env, { native: true });
   if (!isEval(body)) throw new Error('The expression was not made by compileExpression');
   return attempt(expression, env, body);
 }

@@ -191,6 +191,11 @@ export function condition(loading: Loading, node: YamlNode, what: string): Expre
     );
     return readExpression(loading, inner, (from, to) => node.place(from + offset, to + offset));
   }
+  // A template such as `{% set a = 1 %}{{ a == 1 }}` may give a boolean too.
+  if (/^\{%.*%\}\{\{[^{]*\}\}$/s.test(text)) {
+    const term = readTerm(loading, node);
+    if (term.kind === 'template') return { ...term.template, kind: 'expression' };
+  }
   if (/\{\{|\{%/.test(text)) {
     const unfolded = unfoldTemplates(text, node.place);
     const help = 'Name the variable without braces and quotes, such as x == y';

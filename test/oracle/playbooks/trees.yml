@@ -352,3 +352,13 @@
           - copy: { content: a, dest: "{{ scratch }}/a.pub", validate: "" }
           - debug: { msg: "{{ lookup('file', '{{ scratch }}/{{ key | lower }}.pub') }}" }
           - debug: { msg: "{{ query('list', '{{ 1 + 1 }}', ['x{{ key }}'], {'k': '{{ key }}'}, data, '{{ key }}' ~ key) }}" }
+- name: a condition may be a template with statements
+  files:
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - assert: { that: "{% set word %}a{% endset %}{{ word == 'a' }}" }
+          - debug: { msg: reached }
+            when: "{% set limit = 1 %}{{ item > limit }}"
+            loop: [1, 2]
