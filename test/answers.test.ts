@@ -118,8 +118,9 @@ describe('a host whose programs', () => {
     // A stand-in that does not respond serves no client, so hlb starts one.
     // A key that is only renewed stays as it is, with a warning.
     // If containerd has mirrors or credentials that ctr cannot use, a failed lookup of an image is a warning.
+    // An API server that does not respond is due for a restart; the guards decide whether it may stop.
     const expected =
-      /^kube_packages: attempt .*|^container_image: attempt .*MainPID|^haproxy_config: http .*hlb-config|^balancer_stand_in: http .*:16445/;
+      /^node_operation: http |^kube_packages: attempt .*|^container_image: attempt .*MainPID|^haproxy_config: http .*hlb-config|^balancer_stand_in: http .*:16445/;
     expect([...new Set(misled)].filter((one) => !expected.test(one)).sort()).toEqual([]);
   });
 

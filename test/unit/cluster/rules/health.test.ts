@@ -73,7 +73,7 @@ describe('a host with a fault and all that follows from it', () => {
   it.each<readonly [Partial<NodeHealth>, string]>([
     [{ damaged_manifests: ['kube-apiserver'] }, 'repair-nodes.yml: .*kube-apiserver.yaml is not the YAML of a pod'],
     [{ crashes: { 'kube-apiserver': 'Error: unknown flag: --x' } }, 'repair-nodes.yml: kube-apiserver rejects a flag'],
-    [{ damaged_manifests: ['etcd'] }, '-: .*etcd.yaml is not the YAML of a pod'],
+    [{ damaged_manifests: ['etcd'] }, 'remove-control-plane.yml: .*etcd.yaml is not the YAML of a pod'],
     [{ crashes: { etcd: 'discovery failed: walpb: crc mismatch' } }, 'remove-control-plane.yml: the data of its etcd'],
     [{ crashes: { etcd: 'bind: address already in use' } }, 'restart-control-plane.yml: .*etcd has ended with: bind'],
     [{ etcd_problem: 'Connection refused' }, 'restart-control-plane.yml: .*its etcd does not serve: Connection'],
