@@ -52,7 +52,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'secrets',
     'transports',
   ],
-  'Is hlb for you?': ['when-not-hlb', 'from-kubespray', 'coming-from-ansible', 'errors-and-warnings'],
+  'Is hlb for you?': ['when-not-hlb', 'from-kubespray', 'coming-from-ansible', 'errors-and-warnings', 'public-trees'],
   Tools: ['editor', 'lab', 'lab-clients', 'ansible-modules', 'writing-a-module', 'library'],
 };
 
