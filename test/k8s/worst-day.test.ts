@@ -87,6 +87,11 @@ describe.skipIf(reason !== undefined)('hlb names the cause, and its advice works
       log(`=== ${fault.name}`);
       const expectData = await lastWrite(cluster);
       await fault.breaks(cluster);
+      for (const [args, why] of Object.entries(fault.refuses ?? {})) {
+        const { code, stdout, stderr } = await hlb(['play', ...args.split(' ')]);
+        expect(stdout + stderr, args).toMatch(why);
+        expect(code, args).not.toBe(0);
+      }
 
       const began = Date.now();
       const done = await followAdvice(cluster, fault, await expectCauses(fault.causes));

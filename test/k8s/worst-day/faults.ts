@@ -24,6 +24,8 @@ export interface Fault {
   readonly breaks: Step;
   /** All that `hlb plan` may list as broken, in its order, each as "host: reason". */
   readonly causes: readonly RegExp[];
+  /** Arguments of `hlb play` that would do harm now, each with the reason for which hlb must refuse them. */
+  readonly refuses?: Readonly<Record<string, RegExp>>;
   /** What only a person can do. It is done once, when hlb prints no playbook. */
   readonly byHand?: Step;
   /** The arguments with which the operator decides what a recovery asks. */
@@ -200,6 +202,10 @@ systemctl start kubelet`,
         ),
     ),
     causes: [/^cp1: the control planes have more than one cluster of etcd/],
+    refuses: {
+      'etcd-snapshot.yml': /Expected one cluster of etcd/,
+      'remove-control-plane.yml -e node=cp2': /Expected one cluster of etcd/,
+    },
     decides: ['-e', 'survivor=cp2'],
   },
   {

@@ -15,12 +15,25 @@
     living_control_plane_own:
       name: "{{ inventory_hostname }}"
       answers: "{{ living_control_plane_answer.etcd.answered | default(false) }}"
+      members: "{{ living_control_plane_answer.etcd.value.members | default([]) | map(attribute='id') | list }}"
 
 - name: Choose a control plane that answers
   set_fact:
     living_control_plane: "{{ living_control_plane_all | selectattr('answers') | map(attribute='name') | first | default('') }}"
   vars:
     living_control_plane_all: "{{ ansible_play_hosts | map('extract', hostvars, 'living_control_plane_own') | list }}"
+  run_once: true
+
+# The chosen one may have begun an empty cluster: its snapshot would be empty, and it would let the hosts with the data be reset.
+- name: Check that all control planes have the same cluster of etcd
+  assert:
+    that: living_control_plane_lists | map('intersect', living_control_plane_lists[0]) | map('length') | min > 0
+    fail_msg: >-
+      Expected one cluster of etcd, but another control plane has no member in common with {{ living_control_plane }}.
+      Run recover-quorum.yml, which compares the clusters and asks which one stays
+  vars:
+    living_control_plane_lists: "{{ ansible_play_hosts | map('extract', hostvars, ['living_control_plane_own', 'members']) | select | list }}"
+  when: living_control_plane != ''
   run_once: true
 
 - name: Look for the newest data
