@@ -12,6 +12,7 @@
       stacked_etcd_work: verify a backup
     - role: living_control_plane
       living_control_plane_needs_quorum: false
+      living_control_plane_needs_one_cluster: false
   tasks:
     - name: Mark the control plane that runs the scratch etcd
       add_host:

@@ -10,6 +10,7 @@ import { runShell } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { choice, dict, filledText, int, optional, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { holdsCluster } from '../lib/backup-archive.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../lib/control-plane.ts';
 import {
   databaseIn,
@@ -92,6 +93,7 @@ trap ${quote(`rm -f -- ${quoteAll([made, `${made}.part`, `${p.path}.part`])}`)} 
 mkdir -p -- ${quote(folderOf(p))} || exit
 ${etcdutlFunction(image, [folderOf(p)])}
 e --command-timeout=${p.timeout}s snapshot save ${quote(made)} >&2 || exit
+${holdsCluster(quote(made))}
 mv -f -- ${quote(made)} ${quote(`${p.path}.part`)} || exit
 u snapshot status ${quote(`${p.path}.part`)} -w json || exit
 mv -f -- ${quote(`${p.path}.part`)} ${quote(p.path)}`;

@@ -12,15 +12,17 @@ import { manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
 export const manifestWord = (component: Component, pattern: string): string =>
   String.raw`"$(cat ${manifestQueryOf(component).path} ${stoppedQueryOf(component).path} 2>/dev/null | sed -n 's/^ *${pattern}/\1/p' | head -n 1)"`;
 
-/** Backups of an etcd that has begun again without data would replace the good ones. */
-export const holdsCluster = `grep -qaF /configmaps/kube-system/kubeadm-config "$w/etcd.db" ||
+/** Backups of an etcd that has begun again without data would replace the good ones. `snapshot` is a shell word. */
+export const holdsCluster = (
+  snapshot: string,
+): string => `grep -qaF /configmaps/kube-system/kubeadm-config ${snapshot} ||
 { echo 'Expected the ConfigMap kubeadm-config in the snapshot: this etcd has lost the data of the cluster. See "hlb plan"' >&2; exit 1; }`;
 
 /**
  * Adds the files and the manifest to the folder `$w`, which holds the snapshot as etcd.db, and packs all of it into
  * `$w/backup.tar.gz`. It reads the versions on the host, so that it stays right after an upgrade.
  */
-export const packing = (cluster: BackupCluster): string => String.raw`${holdsCluster}
+export const packing = (cluster: BackupCluster): string => String.raw`${holdsCluster('"$w/etcd.db"')}
 for f in ${authorityFiles.join(' ')}; do
 [ -s "$f" ] || { echo "A backup needs $f, which this host lacks" >&2; exit 1; }
 done

@@ -10,7 +10,7 @@ it('a backup refuses the snapshot of an etcd that has begun again without data',
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const codeWith = (configMap: string): number | null => {
     writeFileSync(join(folder, 'etcd.db'), `\0/registry/configmaps/kube-system/${configMap}\0`);
-    return spawnSync('sh', ['-c', `w=.\n${holdsCluster}`], { cwd: folder }).status;
+    return spawnSync('sh', ['-c', holdsCluster('etcd.db')], { cwd: folder }).status;
   };
   expect(['kube-root-ca.crt', 'kubeadm-config'].map(codeWith)).toEqual([1, 0]);
 });

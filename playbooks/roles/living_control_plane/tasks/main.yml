@@ -33,7 +33,7 @@
       Run recover-quorum.yml, which compares the clusters and asks which one stays
   vars:
     living_control_plane_lists: "{{ ansible_play_hosts | map('extract', hostvars, ['living_control_plane_own', 'members']) | select | list }}"
-  when: living_control_plane != ''
+  when: living_control_plane != '' and living_control_plane_needs_one_cluster
   run_once: true
 
 - name: Look for the newest data

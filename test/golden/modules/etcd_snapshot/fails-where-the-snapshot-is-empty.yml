@@ -19,6 +19,8 @@ changes:
       elif command -v ctr >/dev/null; then u() { 'ctr' '--namespace=k8s.io' 'run' '--rm' '--mount=type=bind,src=/b,dst=/b,options=rbind:rw' 'registry.k8s.io/etcd:3.6.5-0' "hlb-etcdutl-$$" etcdutl "$@"; }
       else echo 'Nothing here reads a snapshot: install etcdutl' >&2; exit 69; fi
       e --command-timeout=600s snapshot save '/var/lib/etcd/.hlb-snapshot.db' >&2 || exit
+      grep -qaF /configmaps/kube-system/kubeadm-config '/var/lib/etcd/.hlb-snapshot.db' ||
+      { echo 'Expected the ConfigMap kubeadm-config in the snapshot: this etcd has lost the data of the cluster. See "hlb plan"' >&2; exit 1; }
       mv -f -- '/var/lib/etcd/.hlb-snapshot.db' '/b/x.db.part' || exit
       u snapshot status '/b/x.db.part' -w json || exit
       mv -f -- '/b/x.db.part' '/b/x.db'
