@@ -12,8 +12,10 @@
   gather_facts: false
   vars_schema:
     snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
+    allow_two_cas: { type: bool, description: Save a snapshot although a rotation of the CA has not ended }
   vars:
     snapshots_kept: 10
+    allow_two_cas: false
     on_host: /var/lib/hlb/snapshot
     is_complete: "{{ hlb_cluster.backup_recipients | length > 0 }}"
   tasks:
@@ -28,6 +30,20 @@
         name: living_control_plane
       vars:
         living_control_plane_needs_quorum: false
+
+    - name: Look for a rotation of the CA
+      cluster_ca: {}
+      delegate_to: "{{ living_control_plane }}"
+      run_once: true
+      register: rotation
+
+    - name: Check that the cluster has one CA
+      assert:
+        that: rotation.next == '' or allow_two_cas | bool
+        fail_msg: >-
+          A rotation of the CA has not ended, and a restore of this snapshot would bring the old CA back.
+          Run rotate-ca.yml first, or pass "-e allow_two_cas=true"
+      run_once: true
 
     - name: Save a snapshot and copy it to this machine
       run_once: true

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { someOf } from '../../core/some-of.ts';
 import type { Refusal } from '../rules/create-or-join.ts';
 import { flag, NodeState, text } from '../state.ts';
+import { escapesRotation } from './used-files.ts';
 
 // The three rounds follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/
 
@@ -22,7 +23,9 @@ export const HostCa = z.object({
   next: text('SHA-256 fingerprint of the new CA; empty if the host takes part in no rotation'),
   done: z.array(z.string()).meta({ description: 'The steps that have ended on the host, such as "node-1"' }),
   has_key: flag('Whether the host has the key of the CA'),
-  client_ca: text('The file by which its API server verifies clients; empty without an API server'),
+  used_files: z.array(z.string()).meta({
+    description: 'The flags and fields by which its API server, controller manager and kubelet name certificates',
+  }),
 });
 
 export const RotatingHost = z.object({
@@ -69,6 +72,17 @@ function leftOut(members: readonly RotatingHost[], { nodes, balancers }: Rotatio
   };
 }
 
+function withOtherFiles(members: readonly RotatingHost[]): Refusal | undefined {
+  const settings = members.flatMap(({ node, found }) =>
+    [...new Set(found.used_files)].filter(escapesRotation).map((setting) => `"${setting}" on ${node.name}`),
+  );
+  if (settings.length === 0) return undefined;
+  return {
+    message: `Expected the certificates where kubeadm puts them, found ${someOf(settings)}`,
+    help: 'The component would keep the old CA, or be cut off in round 3. Give it the files of kubeadm, or rotate this CA by hand',
+  };
+}
+
 /** What forbids a rotation to begin: which hosts it applies to, what is wrong with them, and what helps. */
 const obstacles: readonly (readonly [(host: RotatingHost, ca: string) => boolean, string, string])[] = [
   [
@@ -80,11 +94,6 @@ const obstacles: readonly (readonly [(host: RotatingHost, ca: string) => boolean
     ({ node, state }, ca) => node.is_node && state.ca.join() !== ca,
     'Expected the same single certificate in /etc/kubernetes/pki/ca.crt on every node, found others on',
     'Finish a rotation that was begun by hand. hlb cannot replace a CA that has a chain',
-  ],
-  [
-    ({ node, found }) => node.is_control_plane && found.client_ca !== '/etc/kubernetes/pki/ca.crt',
-    'Expected --client-ca-file=/etc/kubernetes/pki/ca.crt, found another file in the API server of',
-    'That file would still admit the old CA. Rotate this CA by hand',
   ],
   [
     ({ found }) => found.done.length > 0,
@@ -120,6 +129,8 @@ export function rotationOf(input: RotationInput): Rotation | Refusal {
     const hosts = members.filter((host) => applies(host, holder.state.ca[0] ?? ''));
     if (hosts.length > 0) return { message: `${message} ${namesOf(hosts)}`, help };
   }
+  const otherFiles = next === '' ? withOtherFiles(members) : undefined;
+  if (otherFiles !== undefined) return otherFiles;
 
   // The folders go only after the last round has ended on all hosts. A balancer has no ca.crt to show that.
   const isEnding = holder.found.done.includes('node-3');

@@ -3,15 +3,16 @@ import { HostCa, newCaFile, type Round, rotationDirectory } from '../../cluster/
 import { text } from '../../cluster/state.ts';
 import { endpointText } from '../../core/address.ts';
 import { caText, certificateFingerprints } from '../../ha/certificate.ts';
-import { directory, file } from '../../host/ask.ts';
+import { command, directory, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { runShell } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { caKeyQuery } from '../../module/kubeadm-progress.ts';
+import { kubeletConfig, kubeletKubeconfig } from '../../module/kubernetes.ts';
 import { choice, int, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
-import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
+import { manifestQueryOf, stoppedQueryOf } from '../lib/control-plane.ts';
 import { generating, ofControlPlane, ofNode, proving } from './cluster_ca/scripts.ts';
 
 const params = z.strictObject({
@@ -32,6 +33,22 @@ type Params = z.output<typeof params>;
 
 const newCa = file(newCaFile, { contentLimit: 64 * 1024 });
 const marks = directory(rotationDirectory, { depth: 1 });
+const manifests = (['kube-apiserver', 'kube-controller-manager'] as const).flatMap((component) => [
+  manifestQueryOf(component).path,
+  stoppedQueryOf(component).path,
+]);
+/** Prints only paths, since kubelet.conf may hold a key. A worker has no manifests. */
+const usedFiles = command(
+  [
+    'grep',
+    '-shoE',
+    '[A-Za-z-]*([Ff]ile|certificate|authority)(=|: )/[^"]*',
+    ...manifests,
+    kubeletKubeconfig,
+    kubeletConfig,
+  ],
+  { answers: [{ code: 0 }, { code: 1 }, { code: 2 }] },
+);
 
 const roundOf = ({ round }: Params): Round => (round === 1 || round === 2 ? round : 3);
 
@@ -64,17 +81,17 @@ export default defineModule({
   params,
   returns: HostCa.extend({ folder: text('The folder that holds both CAs while the rotation lasts') }),
   convergence: ({ state }) => (state === 'read' ? 'reads' : state === 'generated' ? 'converges' : 'always'),
-  observe: () => [newCa, marks, caKeyQuery, manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')],
+  observe: ({ state }) => [newCa, marks, caKeyQuery, ...(state === 'read' ? [usedFiles] : [])],
   plan: (p, seen) => {
     const changes = changesOf(p, seen);
     return plan(changes, changes.length === 0 ? { why: 'no file has to change' } : {});
   },
-  result: (_p, seen) => ({
+  result: ({ state }, seen) => ({
     folder: rotationDirectory,
     next: certificateFingerprints(caText(seen(newCa)))[0] ?? '',
     done: seen(marks).entries.flatMap(({ path }) => /^(.+)\.done$/.exec(path)?.[1] ?? []),
     has_key: seen(caKeyQuery).exists,
-    client_ca: flagIn(manifestText('kube-apiserver', seen) ?? '', 'client-ca-file') ?? '',
+    used_files: state === 'read' ? seen(usedFiles).stdout.split('\n').filter(Boolean) : [],
   }),
   disrupts: () => ['nothing'],
   mayDisrupt: () => ['nothing'],

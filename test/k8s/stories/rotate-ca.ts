@@ -15,6 +15,9 @@ export const rotateCa: Story = {
   run: async ({ cluster, underClients, measured }) => {
     const old = await caOf(cluster, 'cp1');
     await cluster.ok('cp1', 'cp /etc/kubernetes/admin.conf /root/leaked.conf');
+    await cluster.ok('w1', 'sed -i.usual s#/pki/ca.crt#/pki/other.crt# /var/lib/kubelet/config.yaml');
+    await refuses('/etc/kubernetes/pki/other.crt', playbook);
+    await cluster.ok('w1', 'cd /var/lib/kubelet && mv config.yaml.usual config.yaml');
     await refuses('-e confirm=NAME', playbook);
     await changesNothing(playbook, '--check');
     expect.soft(await hlb(['plan', playbook])).toMatchObject({ code: 0, stdout: expect.stringContaining('Round 3') });
@@ -29,13 +32,14 @@ export const rotateCa: Story = {
         '-e',
         'keep_pods_in=kept',
       );
-      await killedAt({ task: 'Restart the workloads', afterMs: 3000 }, playbook);
+      await killedAt({ task: 'Restart the workloads', afterMs: 3000 }, playbook, '-e', 'keep_pods_in=two,more');
     });
     expect.soft(first.filter(({ refused, cut, failed, missed }) => refused + cut + failed + missed > 0)).toEqual([]);
-    expect(await cluster.ok('cp1', 'cat /etc/kubernetes/pki/hlb-rotation/keep_pods_in.json')).toContain('kept');
+    expect(await cluster.ok('cp1', 'cat /etc/kubernetes/pki/hlb-rotation/keep_pods_in')).toMatch(/kept\ntwo more/);
     expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook}`]);
     expect.soft((await hlb(['plan'])).stdout).toContain('lowest margin: 2');
     await refuses('Run rotate-ca.yml first', 'add-worker.yml');
+    await refuses('Run rotate-ca.yml first', 'etcd-snapshot.yml');
 
     await measured(async () => {
       for (const task of [

@@ -1,3 +1,26 @@
+- name: Create the folder of the rotation
+  file:
+    path: "{{ ca_rotation_found.folder }}"
+    state: directory
+    mode: "0700"
+
+# Once the new CA exists, a run continues without a question and without the operator's variables. So this comes first.
+- name: Remember the namespaces whose pods stay
+  when: hlb_node.is_control_plane
+  block:
+    - name: Begin the list of namespaces
+      copy:
+        dest: "{{ ca_rotation_found.folder }}/keep_pods_in"
+        content: ""
+        mode: "0600"
+        force: "{{ ca_rotation_plan.begins }}"
+
+    - name: Add the namespaces of this run
+      lineinfile:
+        path: "{{ ca_rotation_found.folder }}/keep_pods_in"
+        line: "{{ [keep_pods_in] | flatten | join(' ') | replace(',', ' ') }}"
+      when: keep_pods_in | length > 0
+
 - name: Make the new CA
   cluster_ca:
     state: generated
@@ -12,12 +35,6 @@
   register: ca_rotation_files
   no_log: true
 
-- name: Create the folder of the rotation
-  file:
-    path: "{{ ca_rotation_found.folder }}"
-    state: directory
-    mode: "0700"
-
 # new.crt comes last, because it marks a host that has all files.
 - name: Write both CAs, and the new key on control planes
   copy:
@@ -27,12 +44,3 @@
   loop: "{{ ca_rotation_files.results }}"
   when: hlb_node.is_control_plane or item.item != 'new.key'
   no_log: true
-
-# "hlb plan" and "hlb apply" continue a rotation without the operator's variables.
-- name: Note the namespaces whose pods stay
-  copy:
-    dest: "{{ ca_rotation_found.folder }}/keep_pods_in.json"
-    content: "{{ keep_pods_in | to_json }}\n"
-    mode: "0600"
-    force: "{{ keep_pods_in | length > 0 }}"
-  when: hlb_node.is_control_plane

@@ -8,5 +8,5 @@ params:
   hosts:
     - node: { name: cp1, node_name: cp1, is_node: true, is_control_plane: true, runs_balancer: true }
       state: { joined: true, ca: [old] }
-      found: { next: "", done: [], has_key: true, client_ca: /etc/kubernetes/pki/ca.crt }
+      found: { next: "", done: [], has_key: true, used_files: [--client-ca-file=/etc/kubernetes/pki/ca.crt] }
 result: { begins: true, holder: cp1, hosts: [cp1] }

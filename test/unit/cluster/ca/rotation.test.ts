@@ -9,13 +9,13 @@ function host(name: string, changes: Changes = {}): RotatingHost {
     next = '',
     done = [],
     has_key = isControlPlane,
-    client_ca = '/etc/kubernetes/pki/ca.crt',
+    used_files = ['--client-ca-file=/etc/kubernetes/pki/ca.crt', '--etcd-cafile=/etc/etcd/ca.crt'],
     ...state
   } = changes;
   return {
     node: { name, node_name: name, is_node: isNode, is_control_plane: isControlPlane, runs_balancer: true },
     state: { joined: isNode, ca: isNode ? ['old'] : [], moving: false, ...state },
-    found: { next, done, has_key, client_ca },
+    found: { next, done, has_key, used_files },
   };
 }
 
@@ -53,7 +53,11 @@ describe('A rotation of the CA', () => {
   it.each<[string, Changes, string]>([
     ['an external CA', { has_key: false }, 'ca.key'],
     ['a bundle of somebody else', { ca: ['old', 'other'] }, 'single certificate'],
-    ['another file for clients', { client_ca: '/etc/ssl/clients.pem' }, '--client-ca-file'],
+    ['another file for clients', { used_files: ['--client-ca-file=/etc/ssl/clients.pem'] }, '--client-ca-file'],
+    ['another CA for pods', { used_files: ['--root-ca-file=/etc/ssl/pods.pem'] }, '--root-ca-file'],
+    ['another signer', { used_files: ['--cluster-signing-kubelet-client-key-file=/k'] }, '--cluster-signing'],
+    ['a kubelet with another folder', { used_files: ['client-certificate: /srv/kubelet.pem'] }, '/srv/kubelet.pem'],
+    ['an etcd that the CA has signed', { used_files: ['--etcd-cafile=/etc/kubernetes/pki/ca.crt'] }, '--etcd-cafile'],
     ['the marks of an earlier one, by which the host would skip rounds', { done: ['node-2'] }, 'earlier rotation'],
     ['a move of the endpoint', { moving: true }, 'move of the endpoint'],
     ['a foreign balancer', { foreign_balancer: true }, 'does not manage'],
