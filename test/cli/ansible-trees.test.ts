@@ -22,6 +22,16 @@ describe('A tree that was written for Ansible', () => {
     expect(stdout + stderr).toContain('666 gives the mode 1232 (-w--wx-w-), which lets everyone write');
   });
 
+  it('may have a play for the former name of a group, if it puts those hosts into the present one', async () => {
+    const rig = await setupHlb({
+      'hosts.yml': 'web_servers: {hosts: {a: {}}}',
+      'alias.yml': '- {hosts: web-servers, tasks: [{group_by: {key: web_servers}}]}',
+      'typo.yml': '- {hosts: web-servers, tasks: [{group_by: {key: other}}]}',
+    });
+    expect((await rig.hlb(['check', 'alias.yml', '-i', 'hosts.yml'])).code).toBe(0);
+    expect((await rig.hlb(['check', 'typo.yml', '-i', 'hosts.yml'])).code).toBe(5);
+  });
+
   it('may repeat a key in its inventory, unless that describes a cluster', async () => {
     const rig = await setupHlb({
       'web.yml': 'web: {hosts: {a: {}, a: {}}}',

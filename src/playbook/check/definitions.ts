@@ -79,7 +79,7 @@ export function ownResult(task: Task): Sources {
   return own;
 }
 
-function argument(task: Task, name: string): string | undefined {
+export function argument(task: Task, name: string): string | undefined {
   return literalOfTerm(task.args.entries.get(name));
 }
 

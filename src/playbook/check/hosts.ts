@@ -11,6 +11,7 @@ import type { Term } from '../../vars/term.ts';
 import { literalOfTerm } from '../read/text.ts';
 import type { Play, Task } from '../tree.ts';
 import type { Use } from '../evaluated.ts';
+import { argument } from './definitions.ts';
 import { isEmpty, type World } from './world.ts';
 
 /**
@@ -24,7 +25,7 @@ export function checkHosts(world: World, play: Play): boolean {
   const wrong = terms.flatMap((term) => {
     const text = literalOfTerm(term) ?? computedOf(world, inventory, play, term);
     const parts = text === undefined ? [] : splitPattern(text);
-    return parts.filter((part) => checkPart(world, inventory, part, partOf(term.at, part)));
+    return parts.filter((part) => checkPart(world, inventory, play, part, partOf(term.at, part)));
   });
   return wrong.length > 0;
 }
@@ -54,12 +55,19 @@ function partOf(at: Location, part: string): Location {
   return index === -1 ? at : { source: at.source, start: at.start + index, end: at.start + index + part.length };
 }
 
-function checkPart(world: World, inventory: Inventory, part: string, at: Location): boolean {
+/** Reports whether a play puts its hosts into a group, as Kubespray does for inventories with the former name of that group. */
+function fillsGroup(play: Play, group: string): boolean {
+  return play.sections.some(({ entries }) =>
+    entries.some((one) => one.kind === 'task' && one.module.name === 'group_by' && argument(one, 'key') === group),
+  );
+}
+
+function checkPart(world: World, inventory: Inventory, play: Play, part: string, at: Location): boolean {
   const isExcluded = part.startsWith('!');
   const name = part.replace(/^[!&]/, '').replace(/\[-?\d+(?:[:-]-?\d*)?\]$/, '');
   if (name.startsWith('~') || /[*?[\]@]/.test(name) || isKnown(world, inventory, name)) return false;
   const message = `No host or group of the inventory is named "${name}"`;
-  const names = [...inventory.groups.keys(), ...inventory.hosts.keys()];
+  const names = [...inventory.groups.keys(), ...inventory.hosts.keys()].filter((one) => !fillsGroup(play, one));
   const help = didYouMean(name, names);
   // A play for a group that some inventories lack is skipped, as in Ansible. Excluding an unknown name has no effect.
   const isTypo = oneSlipAway(name, names, 3) !== undefined || isOtherSpelling(name, names);
