@@ -112,8 +112,9 @@ describe('hlb explain', () => {
       stdout: lines(
         'yaml/duplicate-key: A key appears twice in one mapping',
         '',
-        'Only one of the two values can count, and which one is easy to get wrong when',
-        'reading. Remove one, or rename it.',
+        'Only the last value counts, as in Ansible. Remove one, or rename it. It is an',
+        'error in hlb.yml, in an inventory with the group control_plane, and in a',
+        'playbook that works on the cluster.',
       ),
     });
   });
