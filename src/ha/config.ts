@@ -100,6 +100,11 @@ export function bindsIn(text: string): readonly string[] {
   return [...lines.matchAll(/bind (\S+)/g)].map(([, place = '']) => place);
 }
 
+/** While no server is up, a connection goes to one that is only slow. `force-persist` admits a server that is down. */
+const lastResort = ['force-persist', 'use-server %[lua.slow_server]'].map(
+  (rule) => `  ${rule} if { nbsrv(${backendName}) eq 0 }`,
+);
+
 const hashPlace = '#hash#';
 const servedLine = /^ {2}http-request return .* if \{ path \/hlb-config \}$/;
 
@@ -150,6 +155,7 @@ function linesOf(config: BalancerConfig): readonly string[] {
     `  default_backend ${backendName}`,
     `backend ${backendName}`,
     '  balance leastconn',
+    ...(config.scriptFile === undefined ? [] : lastResort),
     '  option httpchk',
     '  http-check send meth GET uri /readyz',
     `  http-check expect error-status ${shuttingDown} ! string [-]shutdown`,

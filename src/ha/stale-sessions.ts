@@ -17,6 +17,11 @@ export const shuttingDown = 'L7RSP';
  * only broken connections (kubernetes/kubernetes#108107).
  *
  * An API server that is shutting down keeps its sessions: it still serves them, and then moves them with a GOAWAY.
+ *
+ * The program also defines the fetch `slow_server`: one of the servers that accept connections and have not failed a check
+ * other than by answering late, or an empty string. Overload makes all checks late at once, and haproxy would then refuse
+ * every connection although the API servers still answer. Envoy's panic mode has the same purpose:
+ * https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/load_balancing/panic_threshold
  */
 export function staleSessionsScript(backend: string): string {
   return `-- Written by hlb: ends the sessions of a server that stays down while another one is up.
@@ -40,6 +45,17 @@ core.register_task(function()
       end
     end
   end
+end)
+
+core.register_fetches("slow_server", function()
+  local slow = {}
+  for name, server in pairs(core.backends["${backend}"].servers) do
+    local stats = server:get_stats()
+    local check = stats.check_status or ""
+    local answers = string.find(check, "L[67]TOUT") or string.find(check, "L7OK")
+    if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+  end
+  return #slow > 0 and slow[math.random(#slow)] or ""
 end)
 `;
 }

@@ -30,8 +30,9 @@ export interface ApiServers {
 }
 
 /**
- * Starts them on the machine, at the lab's bridge, which takes their addresses with it when the lab goes. One process that
- * goes before the other work of the machine: what is measured are the balancers.
+ * Starts them on the machine, at the lab's bridge, which takes their addresses with it when the lab goes. They share one
+ * process, which therefore gets the highest priority. With that of the five clients, it fell behind on a slow machine, and all
+ * health checks of all balancers timed out together.
  */
 export async function apiServersIn(lab: TestLab, names: readonly string[]): Promise<ApiServers> {
   const base = lab.hosts[0]?.address.replace(/\d+$/, '') ?? '';
@@ -43,7 +44,7 @@ export async function apiServersIn(lab: TestLab, names: readonly string[]): Prom
   const entry = join(import.meta.dirname, 'api-server-program.ts');
   await build({ entryPoints: [entry], outfile, bundle: true, platform: 'node', format: 'esm', logLevel: 'error' });
   const setting = JSON.stringify(settingFor(all));
-  const child = spawn('nice', ['-n', '-10', process.execPath, outfile, setting], {
+  const child = spawn('nice', ['-n', '-20', process.execPath, outfile, setting], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   const closed = new Promise<void>((resolve) => child.on('close', () => resolve()));

@@ -16,7 +16,7 @@ host:
           hard-stop-after 10m
           stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
           server-state-file /etc/haproxy-apiserver-lb/servers.state
-          lua-load /etc/haproxy-apiserver-lb/sessions-ab7c370846df.lua
+          lua-load /etc/haproxy-apiserver-lb/sessions-0b2585e612bb.lua
         defaults
           log global
           mode tcp
@@ -33,13 +33,15 @@ host:
           timeout client 10s
           monitor-uri /healthz
           monitor fail if { nbsrv(apiservers) lt 1 }
-          http-request return status 200 content-type text/plain string "1cf20e605a5ddddfa15e81752922ce9ab57631bef0588ed8c967fd46131a5f44" if { path /hlb-config }
+          http-request return status 200 content-type text/plain string "1a8529aaec2e323068e414aafd8b9b60674dd18fe793ddbc750f209c0f70da6e" if { path /hlb-config }
           http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
         frontend api
           bind 127.0.0.1:16443
           default_backend apiservers
         backend apiservers
           balance leastconn
+          force-persist if { nbsrv(apiservers) eq 0 }
+          use-server %[lua.slow_server] if { nbsrv(apiservers) eq 0 }
           option httpchk
           http-check send meth GET uri /readyz
           http-check expect error-status L7RSP ! string [-]shutdown

@@ -15,7 +15,7 @@ changes:
     mode: "0644"
     quiet: true
   - kind: write-file
-    path: /etc/haproxy-apiserver-lb/sessions-ab7c370846df.lua
+    path: /etc/haproxy-apiserver-lb/sessions-0b2585e612bb.lua
     content: |
       -- Written by hlb: ends the sessions of a server that stays down while another one is up.
       local down = {}
@@ -39,6 +39,17 @@ changes:
           end
         end
       end)
+
+      core.register_fetches("slow_server", function()
+        local slow = {}
+        for name, server in pairs(core.backends["apiservers"].servers) do
+          local stats = server:get_stats()
+          local check = stats.check_status or ""
+          local answers = string.find(check, "L[67]TOUT") or string.find(check, "L7OK")
+          if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+        end
+        return #slow > 0 and slow[math.random(#slow)] or ""
+      end)
     mode: "0644"
     quiet: true
   - kind: write-file
@@ -52,7 +63,7 @@ changes:
         hard-stop-after 10m
         stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
         server-state-file /etc/haproxy-apiserver-lb/servers.state
-        lua-load /etc/haproxy-apiserver-lb/sessions-ab7c370846df.lua
+        lua-load /etc/haproxy-apiserver-lb/sessions-0b2585e612bb.lua
       defaults
         log global
         mode tcp
@@ -69,7 +80,7 @@ changes:
         timeout client 10s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "86c8345413c8b3b45a144b8f5a72455368125943133efe1cd937a80bb787fed0" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "151fe05a146dfc68e8a315b71c932adc5662c5db5cfe96e3d9db04c565a3342e" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
@@ -77,6 +88,8 @@ changes:
         default_backend apiservers
       backend apiservers
         balance leastconn
+        force-persist if { nbsrv(apiservers) eq 0 }
+        use-server %[lua.slow_server] if { nbsrv(apiservers) eq 0 }
         option httpchk
         http-check send meth GET uri /readyz
         http-check expect error-status L7RSP ! string [-]shutdown
