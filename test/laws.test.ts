@@ -5,7 +5,9 @@ import { parametersOf } from '../src/module/params-schema.ts';
 import { createRegistry } from '../src/module/registry.ts';
 import { builtinModules } from '../src/modules/registry.ts';
 import { laws } from '../src/testing/api.ts';
+import { stories } from './k8s/stories/all.ts';
 import { readLaws } from './rig/laws.ts';
+import { project, suiteOf } from './runner/suites.ts';
 
 /** What holds of every module, whoever wrote it, and the cases that it brings. */
 
@@ -29,8 +31,17 @@ describe('every module', () => {
     const known = readLaws();
     const named = known.flatMap(({ task }) => Object.keys(task));
     expect([...new Set(named)].sort()).toEqual(registry.names());
-    const tests = known.flatMap(({ elsewhere }) => elsewhere ?? []);
-    expect(tests.filter((path) => !existsSync(join(import.meta.dirname, '..', path)))).toEqual([]);
+  });
+
+  it('leaves its law only to a story, or to a test that CI runs', () => {
+    const known = readLaws();
+    const isInCi = (path: string): boolean =>
+      existsSync(join(project, path)) && (suiteOf(path)?.tier ?? 'all') !== 'all';
+    expect(known.filter(({ elsewhere }) => elsewhere !== undefined && !isInCi(elsewhere))).toEqual([]);
+    expect(isInCi('test/lab/lifecycle.test.ts')).toBe(false);
+    expect(stories.map(({ playbook }) => playbook)).toEqual(
+      expect.arrayContaining(known.flatMap(({ story }) => story ?? [])),
+    );
   });
 
   it('keeps its laws when it has been described and used', () => {

@@ -4,6 +4,8 @@ import { createProgram } from '../src/cli/program.ts';
 import { explanations } from '../src/cli/explanations.ts';
 import { generatedFiles } from '../src/reference/generated.ts';
 import { createSystem } from '../src/system/system.ts';
+import { writeRecord } from '../test/runner/page.ts';
+import { readRows } from '../test/runner/record.ts';
 
 /** `npm run docs` generates docs/reference, schemas and the manual page from the definitions in the code. */
 const root = process.cwd();
@@ -16,3 +18,5 @@ for (const [path, text] of generatedFiles(program, explanations())) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), text);
 }
+// The ages of its rows change with every commit.
+writeRecord(root, readRows(root));

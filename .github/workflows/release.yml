@@ -11,13 +11,17 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The age of the track record is counted in commits.
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 20
       - name: Compare the tag with package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
-      # Without root, the suites on lab hosts are skipped.
+      - name: Refuse a row of the track record that is missing, has failed or is stale
+        run: npm run track-record
       - run: npm run check
       # npm accepts a provenance only for the repository that the package names.
       - run: npm pkg set repository.type=git repository.url="git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"

@@ -10,6 +10,7 @@ import { helmArchive } from '../rig/charts.ts';
 import { noCollectorReason } from '../rig/docker-registry.ts';
 import { setupHlb } from '../rig/hlb.ts';
 import { noKubernetesReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 import { pushImage, rpmPrograms, type SmallInternet, smallInternet } from '../rig/small-internet.ts';
 
 const inventoryOf = (vars: object): string =>
@@ -45,7 +46,7 @@ describe('hlb collect refuses', () => {
 const reason = process.getuid?.() === 0 ? noCollectorReason(rpmPrograms) : 'dnf needs root';
 if (reason !== undefined) process.stderr.write(`Skipping the downloads of hlb collect: ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('hlb collect', () => {
+describe('hlb collect', skipFor(reason), () => {
   let net: SmallInternet;
   const usual = [
     'registry.k8s.io/kube-apiserver:v1.34.3',
@@ -127,29 +128,26 @@ describe.skipIf(reason !== undefined)('hlb collect', () => {
     expect(contents().downloads.map(({ file }) => basename(file.path))).toEqual([basename(archive), 'runc.amd64']);
   });
 
-  it.skipIf(noKubernetesReason() !== undefined)(
-    'collects helm, a chart, and the images that its values choose',
-    async () => {
-      const { archive, helm } = await helmArchive(4);
-      const digest = await pushImage(net, 'quay.io/own/agent:2');
-      put(net.home, 'chart/Chart.yaml', 'apiVersion: v2\nname: own\nversion: 1.0.0\n');
-      put(net.home, 'chart/values.yaml', 'agent: quay.io/own/agent:1\n');
-      put(net.home, 'chart/templates/pod.yaml', 'kind: Pod\nspec: {containers: [{image: "{{ .Values.agent }}"}]}\n');
-      await must(helm, ['package', join(net.home, 'chart'), '--destination', join(net.www, 'charts')]);
-      await must(helm, ['repo', 'index', join(net.www, 'charts')]);
-      symlinkSync(archive, join(net.www, 'helm.tar.gz'));
-      const { collect, contents } = await project({
-        helm_archive: { url: `${net.url}/helm.tar.gz`, sha256: hash('sha256', readFileSync(archive)) },
-        network_plugin: 'own',
-        network_plugin_repository: `${net.url}/charts`,
-        network_plugin_version: '1.0.0',
-        network_plugin_values: { agent: `quay.io/own/agent:2@${digest}` },
-      });
-      expect(await collect('debian-12-amd64')).toMatchObject({ code: 0, stderr: '' });
-      expect(contents().downloads.map(({ file }) => basename(file.path))).toEqual(['helm.tar.gz', 'own-1.0.0.tgz']);
-      expect(contents().images.map(({ name }) => name)).toContain(`quay.io/own/agent@${digest}`);
-    },
-  );
+  it('collects helm, a chart, and the images that its values choose', skipFor(noKubernetesReason()), async () => {
+    const { archive, helm } = await helmArchive(4);
+    const digest = await pushImage(net, 'quay.io/own/agent:2');
+    put(net.home, 'chart/Chart.yaml', 'apiVersion: v2\nname: own\nversion: 1.0.0\n');
+    put(net.home, 'chart/values.yaml', 'agent: quay.io/own/agent:1\n');
+    put(net.home, 'chart/templates/pod.yaml', 'kind: Pod\nspec: {containers: [{image: "{{ .Values.agent }}"}]}\n');
+    await must(helm, ['package', join(net.home, 'chart'), '--destination', join(net.www, 'charts')]);
+    await must(helm, ['repo', 'index', join(net.www, 'charts')]);
+    symlinkSync(archive, join(net.www, 'helm.tar.gz'));
+    const { collect, contents } = await project({
+      helm_archive: { url: `${net.url}/helm.tar.gz`, sha256: hash('sha256', readFileSync(archive)) },
+      network_plugin: 'own',
+      network_plugin_repository: `${net.url}/charts`,
+      network_plugin_version: '1.0.0',
+      network_plugin_values: { agent: `quay.io/own/agent:2@${digest}` },
+    });
+    expect(await collect('debian-12-amd64')).toMatchObject({ code: 0, stderr: '' });
+    expect(contents().downloads.map(({ file }) => basename(file.path))).toEqual(['helm.tar.gz', 'own-1.0.0.tgz']);
+    expect(contents().images.map(({ name }) => name)).toContain(`quay.io/own/agent@${digest}`);
+  });
 
   it('refuses a key with another fingerprint, and a version that the repository lacks', async () => {
     const { collect } = await project();

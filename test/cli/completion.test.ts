@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { setupHlb } from '../rig/hlb.ts';
+import { needs } from '../rig/selection.ts';
 
 /** What bash offers behind some words, the last of which is being written. */
 async function offered(...words: readonly string[]): Promise<readonly string[]> {
@@ -61,7 +62,7 @@ describe.each(['zsh', 'fish'])('hlb completion %s', (shell) => {
   });
 
   const isThere = spawnSync(shell, ['-c', 'true']).status === 0;
-  it.skipIf(!isThere)(`offers words in ${shell}${isThere ? '' : ' (skipped: it is not installed)'}`, async () => {
+  it(`offers words in ${shell}`, needs(shell, isThere), async () => {
     const { hlb, dir } = await setupHlb();
     writeFileSync(join(dir, 'completion'), (await hlb(['completion', shell])).stdout);
     const { stdout, stderr } = spawnSync(shell, ['-c', inShell[shell] ?? ''], { cwd: dir, encoding: 'utf8' });

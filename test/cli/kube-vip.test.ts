@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { bin, type HlbRig, lines, setupHlb } from '../rig/hlb.ts';
+import { needs } from '../rig/selection.ts';
 import { isRoot } from '../rig/users.ts';
 
 /** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl and ip. */
@@ -68,7 +69,7 @@ const healthy = {
 
 describe('hlb plan', () => {
   // The manifest has one place on a node, so this machine gets another /etc for a moment.
-  it.skipIf(!isRoot)('notices a kube-vip with other settings than the inventory', async () => {
+  it('notices a kube-vip with other settings than the inventory', needs('root', isRoot), async () => {
     const { dir, write } = await project('yield');
     await write('make.yml', '- hosts: control_plane\n  gather_facts: false\n  roles: [kube_vip]\n');
     await write('found.json', JSON.stringify(healthy));

@@ -7,13 +7,13 @@ import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../src/core/result.ts';
 import { bin, setupHlb } from '../rig/hlb.ts';
+import { skipFor } from '../rig/selection.ts';
 
 const run = promisify(execFile);
 /** The oldest that "engines" in package.json allows, and the newest with long support. */
 const versions = ['20.19.0', '24'];
 
 const other = process.platform === 'linux' && process.arch === 'x64' ? undefined : 'the package is of Linux on x64';
-if (other !== undefined) process.stderr.write(`skipped: hlb on other versions of Node, because ${other}\n`);
 
 /** Node as npm's package has it, fetched once a machine. */
 async function nodeOf(version: string): Promise<string> {
@@ -58,7 +58,7 @@ export default defineModule({
 });
 `;
 
-describe.skipIf(other !== undefined)('hlb', () => {
+describe('hlb', skipFor(other), () => {
   it.for(versions)('runs on Node %s, with compiled code that it kept and without', async (version, { skip }) => {
     const node = await nodeOf(version).catch((error: unknown) => {
       // On CI nobody would notice.

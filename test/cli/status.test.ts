@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { apiServer, balancer, servedHash } from '../rig/answering.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
 import { takeTurns } from '../rig/machine-balancer.ts';
+import { needs } from '../rig/selection.ts';
 
 const hasScript = spawnSync('script', ['--version']).status === 0;
 
@@ -128,18 +129,22 @@ describe('hlb status', () => {
   });
 
   // util-linux has it; elsewhere there is no way to give a test a terminal.
-  it.skipIf(!hasScript)('draws over a terminal, and gives it back as it was at Ctrl-C', async () => {
-    const { onTerminal } = await setupHlb({ hosts: inventory((await balancer('cp1=1')).port) });
-    const { child, said, ended } = onTerminal(['status', '-i', 'hosts', '--watch', '--interval', '1']);
-    await said('margin');
-    child.stdin?.write('\u0003');
-    const { stdout } = await ended;
-    const enter = stdout.indexOf('\u001b[?1049h');
-    const leave = stdout.lastIndexOf('\u001b[?7h\u001b[?25h\u001b[?1049l');
-    expect(enter).toBeGreaterThan(-1);
-    expect(leave).toBeGreaterThan(enter);
-    expect(stdout.slice(leave)).toContain('margin');
-  });
+  it(
+    'draws over a terminal, and gives it back as it was at Ctrl-C',
+    needs('the program "script"', hasScript),
+    async () => {
+      const { onTerminal } = await setupHlb({ hosts: inventory((await balancer('cp1=1')).port) });
+      const { child, said, ended } = onTerminal(['status', '-i', 'hosts', '--watch', '--interval', '1']);
+      await said('margin');
+      child.stdin?.write('\u0003');
+      const { stdout } = await ended;
+      const enter = stdout.indexOf('\u001b[?1049h');
+      const leave = stdout.lastIndexOf('\u001b[?7h\u001b[?25h\u001b[?1049l');
+      expect(enter).toBeGreaterThan(-1);
+      expect(leave).toBeGreaterThan(enter);
+      expect(stdout.slice(leave)).toContain('margin');
+    },
+  );
 
   it('refuses an inventory that describes no cluster, before it asks anybody', async () => {
     const { hlb } = await setupHlb({

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { lines, setupHlb } from '../rig/hlb.ts';
+import { needs } from '../rig/selection.ts';
 
 const hasScript = spawnSync('script', ['--version']).status === 0;
 
@@ -29,7 +30,7 @@ function keptLines(stdout: string): readonly string[] {
 const full = 'not one of the five disks of this store has more than three percent of its space left';
 
 // util-linux has it; elsewhere there is no way to give a test a terminal.
-describe.skipIf(!hasScript)(`on a terminal${hasScript ? '' : ' (skipped: no "script" command)'}`, () => {
+describe('on a terminal', needs('the program "script"', hasScript), () => {
   it('each task has one line, and a failure is shown whole', async () => {
     const { onTerminal } = await setupHlb({ 'site.yml': site });
     const { code, stdout } = await onTerminal(['play', 'site.yml', '-i', 'h1,h2,h3,', '--connection', 'local']).ended;

@@ -10,6 +10,7 @@ import { selfSigned } from '../rig/certificate.ts';
 import { until } from '../rig/cluster.ts';
 import { setupHlb } from '../rig/hlb.ts';
 import { takeTurns } from '../rig/machine-balancer.ts';
+import { skipFor } from '../rig/selection.ts';
 
 const haproxy = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
 /** Where a balancer's socket is on every node. */
@@ -22,7 +23,6 @@ const reason =
       : existsSync(sockets)
         ? `this machine has a balancer of its own in ${sockets}`
         : undefined;
-if (reason !== undefined) process.stdout.write(`skipped: ${reason}\n`);
 
 function freePort(): Promise<number> {
   return new Promise((resolve) => {
@@ -66,7 +66,7 @@ describe('an inventory of control planes and workers alone', () => {
 });
 
 /** This machine as a node: a haproxy before two API servers that answer /readyz. */
-describe.skipIf(reason !== undefined)('playbooks/update-backends.yml', () => {
+describe('playbooks/update-backends.yml', skipFor(reason), () => {
   let directory = '';
   const servers: Server[] = [];
   const processes: ChildProcess[] = [];
@@ -141,7 +141,7 @@ describe.skipIf(reason !== undefined)('playbooks/update-backends.yml', () => {
       'guard api_backends: refuse: The new list keeps 0 of 2 live backends on w1, needs 1: half answers 403, dead does not answer (',
     );
     expect(ran.stdout).not.toContain('BATCH');
-    expect(ran.stdout).not.toContain('changed:');
+    expect(ran.stdout).not.toMatch(/\bchanged=[1-9]/);
     expect(ran.code).toBe(3);
   }, 60_000);
 

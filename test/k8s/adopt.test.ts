@@ -1,9 +1,11 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { type Cluster, until } from '../rig/cluster.ts';
+import { labGone, noKubernetesReason } from '../rig/lab.ts';
+import { onlyInAll, skipFor } from '../rig/selection.ts';
 import { unchanged } from '../rig/unchanged.ts';
 import { expectOwnSettings, type HandMade, madeByHand } from './by-hand/cluster.ts';
 import { kubectl } from './objects.ts';
@@ -81,7 +83,7 @@ hostname machine-7; echo machine-7 > /etc/hostname; systemctl restart kubelet`,
   await until('all pods', 240_000, isSettled);
 }
 
-describe('hlb adopt on a cluster with years of hand edits', () => {
+describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetesReason()), () => {
   let made: HandMade;
   const adopt = (host: string, ...more: readonly string[]) =>
     made.hlb(['adopt', `ops@${made.cluster.address(host)}`, ...more, '-e', `@${made.labVars}`]);
@@ -95,7 +97,10 @@ describe('hlb adopt on a cluster with years of hand edits', () => {
   beforeAll(async () => {
     made = await madeByHand('adopt', 'single', { controlPlanes: 1, workers: 1 });
     await made.once('aged', () => age(made.cluster));
-  }, 1_800_000);
+  });
+  afterAll(async () => {
+    if (process.env['HLB_KEEP_LAB'] === undefined) await labGone('adopt');
+  });
 
   it('names a worker as no control plane', async () => {
     const folder = emptyFolder();
@@ -175,7 +180,7 @@ describe('hlb adopt on a cluster with years of hand edits', () => {
     });
   });
 
-  it('keeps all of it in an upgrade that is the first playbook', async () => {
+  it('keeps all of it in an upgrade that is the first playbook', onlyInAll, async () => {
     const { cluster, hosts } = made;
     const newer = ['-e', `kubernetes_version=${versions.newer}`];
     const ran = await made.hlb(['play', 'upgrade.yml', ...newer, '-e', 'accept_downtime=true']);
@@ -187,6 +192,7 @@ describe('hlb adopt on a cluster with years of hand edits', () => {
     const pod = await kubectl(cluster, 'cp1', '-n kube-system get pod kube-controller-manager-cp1 -o yaml');
     for (const text of [versions.newer, 'cpu: 150m', token]) expect(pod).toContain(text);
     const plan = await made.hlb(['plan', ...newer]);
+    expect(plan.code, plan.stdout + plan.stderr).toBe(0);
     expect(plan.stdout).not.toMatch(/Drift|Broken|restarts kube/);
   });
 });

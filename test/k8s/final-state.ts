@@ -1,6 +1,5 @@
 import { expect, vi } from 'vitest';
 import { namespace } from '../../src/lab/clients/workload.ts';
-import type { ClientReport } from '../../src/lab/clients/report.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import { kubectl, nodesOf, podsOf } from './objects.ts';
@@ -74,20 +73,4 @@ export async function expectCluster(cluster: Cluster, hosts: Hosts, limitMs = 24
     expectNothingDue,
   ])
     await vi.waitFor(check, { timeout: Math.max(end - Date.now(), 60_000), interval: 2000 });
-}
-
-/** What etcd answers to the reads and writes that are open when its leader changes: https://github.com/kubernetes/kubernetes/issues/112152 */
-const changeOfLeader = /status 500 \(.*(leader changed|raft proposal dropped|etcdserver: request timed out)/;
-/** A rollout moves the leadership at most twice, and each move takes so little time that it meets a request or two. */
-const mostAtChangesOfLeader = 4;
-
-export function expectNoLoss(reports: readonly ClientReport[]): void {
-  for (const { kind, host, refused, cut, failed, missed, examples } of reports) {
-    const client = `${kind} on ${host}: ${examples.join('; ')}`;
-    expect({ refused, cut, missed }, client).toEqual({ refused: 0, cut: 0, missed: 0 });
-    const reasons = examples.filter((one) => one.includes(' failed: '));
-    expect(failed === 0 || (reasons.length > 0 && reasons.every((one) => changeOfLeader.test(one))), client).toBe(true);
-  }
-  const failed = reports.reduce((sum, one) => sum + one.failed, 0);
-  expect(failed, 'the requests that met a change of the leader').toBeLessThanOrEqual(mostAtChangesOfLeader);
 }

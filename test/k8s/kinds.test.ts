@@ -2,9 +2,10 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Document, parseDocument } from 'yaml';
-import { startClients } from '../../src/lab/clients/steady.ts';
 import { deployWorkload } from '../../src/lab/clients/workload.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
+import { losesNone } from '../rig/lose-none.ts';
+import { selected, skipFor } from '../rig/selection.ts';
 import { unchanged } from '../rig/unchanged.ts';
 import { expectOwnSettings, type HandMade, madeByHand } from './by-hand/cluster.ts';
 import {
@@ -22,11 +23,10 @@ import { nodesOf } from './objects.ts';
 import { io } from './operator.ts';
 import { versions } from './story.ts';
 
-// Each kind of cluster that hlb did not make is adopted, and upgraded as it is. "-t KIND" runs one row. With HLB_KEEP_LAB set,
+// Each kind of cluster that hlb did not make is adopted, and upgraded as it is. "kinds:KIND" selects one row. With --keep,
 // its lab stays, and the next run goes on after the last step that has passed.
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: clusters that hlb did not make: ${reason}\n`);
 
 type Step = (made: HandMade) => Promise<void>;
 
@@ -56,21 +56,19 @@ async function takesOverBalancers(made: HandMade): Promise<void> {
   const plan = await said(made, [0], 'plan');
   expect(plan).toContain('hlb has not taken over its balancer yet');
   expect(plan).not.toContain('cannot be known in advance');
-  const requests = { url: 'https://127.0.0.1:16443/readyz', perSecond: 10, tlsEvery: 5 };
-  const clients = startClients(made.cluster.lab, namesOf(made), requests, io);
-  const moved = await made.hlb(['play', 'migrate-balancers.yml']);
-  const saw = await clients.stop();
-  expect(moved.code, moved.stdout + moved.stderr).toBe(0);
-  expect(saw.flatMap(({ lost }) => lost)).toEqual([]);
+  const migrates = async () => void (await said(made, [0], 'play', 'migrate-balancers.yml'));
+  await losesNone(made.cluster.lab, namesOf(made), migrates, { perSecond: 10 });
   for (const host of namesOf(made))
     await made.cluster.ok(
       host,
-      'curl -sf http://127.0.0.1:16444/hlb-config && ! iptables -t nat -S OUTPUT | grep 16446',
+      'curl -sf http://127.0.0.1:16444/hlb-config && rules=$(iptables -t nat -S OUTPUT) && ! echo "$rules" | grep 16446',
     );
 }
 
 async function configuresWithoutDowntime(made: HandMade): Promise<void> {
-  expect(await said(made, [0], 'plan')).not.toContain('would be refused');
+  const plan = await said(made, [0], 'plan');
+  expect(plan).toMatch(/\d\. configure\.yml/);
+  expect(plan).not.toContain('would be refused');
   await said(made, [0], 'apply', '--yes');
   expect(await said(made, [0], 'plan')).toContain('Nothing is due');
 }
@@ -131,7 +129,7 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
   const before = await servers();
   await said(made, [0], 'play', 'move-endpoint.yml', '--check');
   expect(await said(made, [0], 'play', 'move-endpoint.yml')).toMatch(
-    /API requests during the run: [\d,]+, none failed/,
+    /API requests during the run: [1-9][\d,]*, none failed/,
   );
   expect(await servers()).toEqual(before);
   for (const host of nodes)
@@ -265,14 +263,16 @@ const rows: readonly Row[] = [
   { kind: 'external-etcd', size: { controlPlanes: 1, workers: 0 }, before: [usesExternalEtcd] },
 ];
 
-for (const { kind, size, before = [], after = [] } of rows) {
-  describe.skipIf(reason !== undefined)(`the kind ${kind}:`, () => {
+for (const { kind, size, before = [], after = [] } of selected(rows, (row) => row.kind)) {
+  describe(`the kind ${kind}:`, skipFor(reason), () => {
     const lab = `kinds-${kind}`;
     afterAll(async () => {
       if (process.env['HLB_KEEP_LAB'] === undefined) await labGone(lab);
     });
 
-    it('is adopted without a change, has no drift, and keeps its settings in an upgrade', async () => {
+    it('is adopted without a change, has no drift, and keeps its settings in an upgrade', {
+      meta: { part: kind },
+    }, async () => {
       const made = await madeByHand(lab, kind, size);
       const { cluster, hosts, labVars, once } = made;
       await once('adopted', async () => {
@@ -298,5 +298,5 @@ for (const { kind, size, before = [], after = [] } of rows) {
 async function expectNoDrift({ hlb }: HandMade, ...words: readonly string[]): Promise<void> {
   const { stdout, stderr } = await hlb(['plan', '--json', ...words]);
   expect(stdout, stderr).toContain('"due"');
-  expect(stdout).not.toMatch(/"kind": ?"(drift|broken)"/);
+  expect(stdout).not.toMatch(/"kind": ?"(drift|broken|refused)"/);
 }

@@ -10,6 +10,7 @@ import { type Cluster, clusterOn } from '../rig/cluster.ts';
 import { bin } from '../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
 import { type Issuer, startIssuer } from '../rig/oidc-issuer.ts';
+import { skipFor } from '../rig/selection.ts';
 import { readPage } from '../unit/docs/pages.ts';
 
 // Creates one cluster on real Kubernetes from all files of docs/guide/recipes.md, and checks the effect of each recipe.
@@ -17,13 +18,12 @@ import { readPage } from '../unit/docs/pages.ts';
 const name = 'recipes';
 const { fences } = readPage('docs/guide/recipes.md');
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: the recipes of the guide: ${reason}\n`);
 
 const Resources = z.object({ cpu: z.string(), memory: z.string() });
 const NodeObject = z.object({ status: z.object({ capacity: Resources, allocatable: Resources }) });
 const millicores = (text: string): number => Number.parseInt(text, 10) * (text.endsWith('m') ? 1 : 1000);
 
-describe.skipIf(reason !== undefined)('the recipes of the guide', () => {
+describe('the recipes of the guide', skipFor(reason), () => {
   const project = mkdtempSync(join(tmpdir(), 'hlb-recipes-'));
   let cluster: Cluster;
   let issuer: Issuer;

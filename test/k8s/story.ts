@@ -1,6 +1,7 @@
 import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
-import type { Figures, Row } from './track-record.ts';
+import type { Evidence } from '../runner/record.ts';
+import type { Survivor, Tolerance } from './losses.ts';
 
 /** The versions of Kubernetes in the lab's repository. */
 export const versions = { older: 'v1.33.4', newer: 'v1.34.3' } as const;
@@ -12,8 +13,8 @@ export interface Stage {
   readonly cluster: Cluster;
   /** Records the duration of the work. */
   readonly timed: (work: () => Promise<unknown>) => Promise<void>;
-  /** Runs all clients during the work, on these nodes or on all, and records their figures even if the work fails. */
-  readonly underClients: (work: () => Promise<unknown>, nodes?: readonly string[]) => Promise<readonly Figures[]>;
+  /** Runs all clients during the work, on these nodes or on all, and records their figures. The end of the story judges them. */
+  readonly underClients: (work: () => Promise<unknown>, nodes?: readonly string[]) => Promise<void>;
   /** Both of the above. */
   readonly measured: Stage['underClients'];
 }
@@ -32,16 +33,20 @@ export interface Story {
   readonly via?: Hosts;
   /** Whether the cluster must have the older version before. */
   readonly upgrades?: true;
-  /** Whether the playbook discards acknowledged writes by design. */
-  readonly discardsWrites?: true;
-  /** Whether clients may lose requests. `does` says why. */
-  readonly isNoticed?: true;
+  /** Whether only `npm run test:all` runs the story. */
+  readonly isLong?: true;
+  /** The control planes whose API server every balancer must see drained and stopped. */
+  readonly stops?: readonly string[];
+  /** Default: no client may lose a request. */
+  readonly tolerates?: Tolerance;
+  /** For a playbook that stops the API by design. `does` says why. */
+  readonly outage?: { readonly keeps: Survivor } | 'without clients';
   readonly run: (stage: Stage) => Promise<void>;
 }
 
-/** A story whose cluster hlb has not made. It checks the end itself, and writes its figures into the row. */
+/** A story whose cluster hlb has not made. It checks the end itself, and writes its figures into the evidence. */
 export interface LoneStory extends Pick<Story, 'playbook' | 'does'> {
   /** The name of its lab. */
   readonly lab: string;
-  readonly run: (row: Row) => Promise<void>;
+  readonly run: (evidence: Evidence) => Promise<void>;
 }

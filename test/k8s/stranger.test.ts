@@ -8,6 +8,7 @@ import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { inBrowser, noBrowserReason } from '../rig/browser.ts';
 import { type Cluster, clusterOn } from '../rig/cluster.ts';
 import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 // Follows the guides word for word, like a reader who has never used hlb: installs the package into an empty folder, then runs
 // their commands on a lab with real Kubernetes. Only replaces addresses, the user and the version.
@@ -17,8 +18,6 @@ const [firstVersion, nextVersion] = ['1.33.4', '1.34.3'];
 const root = join(import.meta.dirname, '..', '..');
 const execute = promisify(execFile);
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: a stranger's first cluster: ${reason}\n`);
-else if (noBrowserReason !== undefined) process.stderr.write(`skipped: the report in a browser: ${noBrowserReason}\n`);
 
 /** Returns the blocks of commands of a guide, in their order. */
 function stepsOf(page: string): readonly string[] {
@@ -26,7 +25,7 @@ function stepsOf(page: string): readonly string[] {
   return Array.from(text.matchAll(/```sh\n(.*?)```/gs), ([, code = '']) => code);
 }
 
-describe.skipIf(reason !== undefined)('a stranger', () => {
+describe('a stranger', skipFor(reason), () => {
   const home = mkdtempSync(join(tmpdir(), 'hlb-stranger-'));
   const labPrograms = dirname(labFiles(labPlaces(process.env), name).kubectl);
   let cluster: Cluster;
@@ -104,43 +103,40 @@ describe.skipIf(reason !== undefined)('a stranger', () => {
     expect(report).toMatch(/^Wrote run-\S+\.html$/m);
   });
 
-  it.skipIf(noBrowserReason !== undefined)(
-    'reads the report in a browser, with the keyboard and on a phone',
-    async () => {
-      const [, file = ''] = /^Wrote (\S+)$/m.exec(await types('hlb runs report')) ?? [];
-      await inBrowser(`file://${join(folder, file)}`, async ({ evaluate, send, errors }) => {
-        expect(await evaluate('document.querySelector("h1").textContent')).toBe('bootstrap.yml: passed');
-        const shown = '[...document.querySelectorAll("details")].filter((one) => one.checkVisibility()).length';
-        const all = Number(await evaluate(shown));
-        for (const text of ['/', 'k', 'u', 'b', 'e', 'a', 'd', 'm']) {
-          await send('Input.dispatchKeyEvent', { type: 'keyDown', key: text, text });
-          await send('Input.dispatchKeyEvent', { type: 'keyUp', key: text });
-        }
-        expect(await evaluate('document.querySelector("input").value')).toBe('kubeadm');
-        const found = Number(await evaluate(shown));
-        expect(found).toBeGreaterThan(0);
-        expect(found).toBeLessThan(all);
+  it('reads the report in a browser, with the keyboard and on a phone', skipFor(noBrowserReason), async () => {
+    const [, file = ''] = /^Wrote (\S+)$/m.exec(await types('hlb runs report')) ?? [];
+    await inBrowser(`file://${join(folder, file)}`, async ({ evaluate, send, errors }) => {
+      expect(await evaluate('document.querySelector("h1").textContent')).toBe('bootstrap.yml: passed');
+      const shown = '[...document.querySelectorAll("details")].filter((one) => one.checkVisibility()).length';
+      const all = Number(await evaluate(shown));
+      for (const text of ['/', 'k', 'u', 'b', 'e', 'a', 'd', 'm']) {
+        await send('Input.dispatchKeyEvent', { type: 'keyDown', key: text, text });
+        await send('Input.dispatchKeyEvent', { type: 'keyUp', key: text });
+      }
+      expect(await evaluate('document.querySelector("input").value')).toBe('kubeadm');
+      const found = Number(await evaluate(shown));
+      expect(found).toBeGreaterThan(0);
+      expect(found).toBeLessThan(all);
 
-        const background = 'getComputedStyle(document.body).backgroundColor';
-        const light = await evaluate(background);
-        await send('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: 'dark' }] });
-        expect(await evaluate(background)).not.toBe(light);
-        await send('Emulation.setDeviceMetricsOverride', {
-          width: 360,
-          height: 740,
-          deviceScaleFactor: 2,
-          mobile: true,
-        });
-        expect(await evaluate('document.documentElement.scrollWidth')).toBe(360);
-        expect(errors).toEqual([]);
+      const background = 'getComputedStyle(document.body).backgroundColor';
+      const light = await evaluate(background);
+      await send('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: 'dark' }] });
+      expect(await evaluate(background)).not.toBe(light);
+      await send('Emulation.setDeviceMetricsOverride', {
+        width: 360,
+        height: 740,
+        deviceScaleFactor: 2,
+        mobile: true,
       });
-    },
-  );
+      expect(await evaluate('document.documentElement.scrollWidth')).toBe(360);
+      expect(errors).toEqual([]);
+    });
+  });
 
   // The upgrade itself takes several minutes, and is a story of test/k8s.
   it('checks an upgrade', async () => {
     const [check = ''] = stepsOf('upgrading.md').flatMap((step) => step.split('\n'));
-    expect(check).toContain('--check');
-    expect((await follows([check])).join('')).toContain(nextVersion);
+    expect(check).toContain('hlb plan upgrade.yml');
+    expect((await follows([check])).join('')).toContain(`Upgrade from v${firstVersion} to v${nextVersion}`);
   });
 });

@@ -3,6 +3,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { wordsOf } from '../../src/python/shell-words.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
+import { selected, skipFor } from '../rig/selection.ts';
 import { expectEtcd } from './final-state.ts';
 import { labWith } from './new-cluster.ts';
 import { kubectl } from './objects.ts';
@@ -12,11 +13,11 @@ import { commandsOf, expectCauses, linesOf, planned, status, type Work } from '.
 import { type Fault, faults } from './worst-day/faults.ts';
 
 // Breaks one real cluster in many ways, and repairs it each time with the commands that `hlb plan` prints.
-// With HLB_KEEP_LAB, the lab of an earlier run or of the stories is used, and stays.
+// With --keep, the lab of an earlier run or of the stories is used, and stays.
 const keeps = process.env['HLB_KEEP_LAB'] !== undefined;
 
 const reason = noKubernetesReason();
-process.stderr.write(reason === undefined ? `hlb's output: ${logFile}\n` : `skipped: the worst day: ${reason}\n`);
+process.stderr.write(`hlb's output: ${logFile}\n`);
 
 const mostRounds = 5;
 
@@ -62,7 +63,7 @@ async function lastWrite(cluster: Cluster): Promise<() => Promise<void>> {
   };
 }
 
-describe.skipIf(reason !== undefined)('hlb names the cause, and its advice works', () => {
+describe('hlb names the cause, and its advice works', skipFor(reason), () => {
   // The stories that may use the kept lab need a spare host.
   const { lab, newCluster } = labWith([{ ...standard, control: [...standard.control, 'cp4'] }]);
   const table = ['| fault | what was done | time |', '| --- | --- | --- |'];
@@ -75,8 +76,8 @@ describe.skipIf(reason !== undefined)('hlb names the cause, and its advice works
     if (!keeps) await labGone(labName);
   });
 
-  for (const fault of faults) {
-    it(`after ${fault.name}`, async () => {
+  for (const fault of selected(faults, ({ name }) => name)) {
+    it(`after ${fault.name}`, { meta: { part: fault.name } }, async () => {
       made ??= keeps && hasProject() ? lab(false) : newCluster(standard, versions.newer);
       const cluster = await made;
       if (!isHealthy)
@@ -95,6 +96,7 @@ describe.skipIf(reason !== undefined)('hlb names the cause, and its advice works
 
       const began = Date.now();
       const done = await followAdvice(cluster, fault, await expectCauses(fault.causes));
+      expect(done, 'the repairs').not.toEqual([]);
       table.push(`| ${fault.name} | ${done.join('; ')} | ${Math.round((Date.now() - began) / 1000)} s |`);
       log(`=== ${table.at(-1)}`);
 

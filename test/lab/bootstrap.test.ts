@@ -4,10 +4,10 @@ import { clusterOn } from '../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { play, shipped } from '../rig/shipped.ts';
+import { skipFor } from '../rig/selection.ts';
+import { expectChanges, play, shipped } from '../rig/shipped.ts';
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: bootstrap on lab hosts, because ${reason}\n`);
 
 /** Whether the API answers on every node where the node reaches it. */
 async function answers(lab: TestLab, endpoint: string): Promise<readonly string[]> {
@@ -41,18 +41,8 @@ async function bootstraps(
   return lab;
 }
 
-describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
-  it('makes a cluster with the balancer as a static pod, by way of the standalone kubelet', async () => {
-    const lab = await bootstraps('static_pod', { controlPlanes: 2 }, () => '127.0.0.1:16443');
-    for (const { name } of lab.hosts) {
-      const left = await lab.sh(
-        name,
-        'ls /etc/systemd/system/kubelet.service.d/20-standalone.conf; systemctl is-active kubelet; crictl ps -q --name "^haproxy$" | wc -l',
-      );
-      expect(left.stdout.trim().split('\n'), name).toEqual(['active', '1']);
-    }
-  });
-
+describe('playbooks/bootstrap.yml', skipFor(reason), () => {
+  // The story of bootstrap.yml has the balancer as a static pod, on real Kubernetes.
   it('makes a cluster with the balancer as a service of every node', async () => {
     const settings = { node_labels: { disk: 'ssd' }, pods_on_control_planes: true };
     const lab = await bootstraps('service', { controlPlanes: 1 }, () => '127.0.0.1:16443', settings);
@@ -90,7 +80,7 @@ describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
     const killed = rig.start(args);
     await killed.said('Run kube-vip with /etc/kubernetes/super-admin.conf');
     killed.child.kill('SIGKILL');
-    await killed.ended;
+    expect((await killed.ended).code).toBeNull();
     expect(await manifest()).toContain('path: /etc/kubernetes/super-admin.conf');
     const next = await rig.hlb([...args, '--tags', 'none']);
     expect(next.stdout + next.stderr).toContain('pod kube-vip with a manifest that must not last');
@@ -120,13 +110,12 @@ describe.skipIf(reason !== undefined)('playbooks/bootstrap.yml', () => {
         ['remove-control-plane.yml', '-e', 'node=cp2'],
       ]) {
         const [name = '', ...more] = args;
-        const ran = await play(shipped(name), lab.inventory, [...placed, ...more]);
-        expect(ran, ran.text).toMatchObject({ code: 0 });
+        expectChanges(await play(shipped(name), lab.inventory, [...placed, ...more]));
       }
     };
     // The address moves up to twice, which ends the connections that are open then, as with the real kube-vip. An outage
     // would cost 20 requests a second.
     await losesNone(lab, ['w1'], work, { address, port: 6443, mayLose: 4 });
     await lab.down();
-  }, 600_000);
+  });
 });

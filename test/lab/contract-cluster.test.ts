@@ -2,15 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Cluster, clusterOn, until } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 // What was observed of a running control plane (API server, etcd, kubectl), compared with whatever the lab runs (see
 // contract-kubelet.test.ts). The tests are one story on one cluster, in this order.
 
 const name = 'contract-b';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: the control plane's contract: ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('a control plane', () => {
+describe('a control plane', skipFor(reason), () => {
   let cluster: Cluster;
   const own = (host: string): string => `https://${cluster.address(host)}:6443`;
   const ready = (host: string): Promise<number> => cluster.status(host, `${own(host)}/readyz`);

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Cluster, clusterOn, until } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 // What was observed of kube-vip in ARP mode, compared with whatever the lab runs (see contract-kubelet.test.ts).
 
 const name = 'contract-v';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: kube-vip's contract: ${reason}\n`);
 
 const manifestPath = '/etc/kubernetes/manifests/kube-vip.yaml';
 
@@ -47,7 +47,7 @@ ${env.join('')}    image: ghcr.io/kube-vip/kube-vip:v1.0.2
 `;
 }
 
-describe.skipIf(reason !== undefined)('kube-vip', () => {
+describe('kube-vip', skipFor(reason), () => {
   let cluster: Cluster;
   let vip = '';
   const holds = async (host: string): Promise<boolean> =>

@@ -2,13 +2,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Ran } from '../../src/lab/run.ts';
 import { type Cluster, clusterOn, identity, until } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 // What was observed of a real kubeadm 1.34, compared with the doubles (see contract-kubelet.test.ts). The tests
 // are one story: a cluster is made, joined, interrupted, reset and joined again, in this order.
 
 const name = 'contract-a';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: kubeadm's contract: ${reason}\n`);
 
 /** The errors of a preflight, by name, in the order in which they are printed. */
 const errorsOf = (ran: Ran): readonly string[] =>
@@ -16,7 +16,7 @@ const errorsOf = (ran: Ran): readonly string[] =>
 
 const wrongPin = `sha256:${'0'.repeat(64)}`;
 
-describe.skipIf(reason !== undefined)('kubeadm', () => {
+describe('kubeadm', skipFor(reason), () => {
   let cluster: Cluster;
   let pin = '';
   let balancer = '';

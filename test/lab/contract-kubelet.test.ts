@@ -2,15 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { balancerManifest, type Cluster, clusterOn, identity, until } from '../rig/cluster.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 // What was observed of a real kubelet and a real balancer, compared with the doubles.
 // The numbers are those of the list in the recordings' notes.
 
 const name = 'contract-k';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: the kubelet's contract: ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('a kubelet', () => {
+describe('a kubelet', skipFor(reason), () => {
   let cluster: Cluster;
   const manifest = '/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml';
   const idOf = async (): Promise<string> => cluster.ok('w1', identity);

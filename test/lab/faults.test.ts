@@ -6,21 +6,21 @@ import { type HlbRig, setupHlb } from '../rig/hlb.ts';
 import { type Hosts, inventoryOf } from '../rig/inventory-of.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { expectSettled, play, shipped } from '../rig/shipped.ts';
+import { skipFor } from '../rig/selection.ts';
+import { expectChanges, expectSettled, play, shipped } from '../rig/shipped.ts';
 
 // Hosts that lose power, have full disks or a wrong clock while a playbook runs. The tests use one lab, and each needs the
 // state that the one before it leaves.
 
 const name = 'faults';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: hosts that fail while a playbook is at work: ${reason}\n`);
 
 const all: Hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
 const nodes = [...all.control, ...all.workers];
 /** Where balancers have their configuration. On cp3 it is a small file system of its own, which can be full. */
 const folder = '/etc/kubernetes/haproxy';
 
-describe.skipIf(reason !== undefined)('when hosts fail while a playbook runs, hlb', () => {
+describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
   let cluster: Cluster;
 
   async function rigFor(hosts: Hosts): Promise<HlbRig> {
@@ -46,23 +46,23 @@ describe.skipIf(reason !== undefined)('when hosts fail while a playbook runs, hl
       return ran?.code === 0 ? ran.stdout : undefined;
     };
     for (const [index, [host, text]] of Object.entries([
-      ['cp1', "Write kubeadm's configuration"],
-      ['cp2', 'Record that the host has joined'],
+      ['cp1', 'Validate the settings, and write the files'],
+      ['cp2', 'BATCH 2 of'],
       ['w1', 'Join the workers'],
     ] as const)) {
-      const run = rig.start(index === '0' ? args : [...args, '--resume-anyway']);
-      await Promise.race([run.said(text), run.ended]);
       const boot = await bootOf(host);
+      const run = rig.start(index === '0' ? args : [...args, '--resume-anyway']);
+      await run.said(text);
       await cluster.run(host, 'systemctl reboot --force --force');
       const { code } = await run.ended;
-      process.stdout.write(`${host} lost power after "${text}": exit ${code}\n`);
+      expect(code, `the run in which ${host} lost power`).not.toBe(0);
       await until(`${host} to be back`, 60_000, async () => {
         const now = await bootOf(host);
         return now !== undefined && now !== boot;
       });
     }
     const last = await play(shipped('bootstrap.yml'), inventory, ['--resume-anyway'], rig);
-    expect(last, last.text).toMatchObject({ code: 0 });
+    expectChanges(last);
     const again = await play(shipped('bootstrap.yml'), inventory, [], rig);
     expect(again, again.text).toMatchObject({ code: 0, changed: 0 });
     await expectSettled(cluster, inventory, nodes);
@@ -95,7 +95,7 @@ describe.skipIf(reason !== undefined)('when hosts fail while a playbook runs, hl
         expect(broken.text).toContain(says);
         await cluster.ok('cp3', mend);
         const mended = await play(shipped('update-backends.yml'), inventory, [], rig);
-        expect(mended, mended.text).toMatchObject({ code: 0 });
+        expectChanges(mended);
       });
       const again = await play(shipped('update-backends.yml'), inventory, [], rig);
       expect(again, again.text).toMatchObject({ code: 0, changed: 0 });
@@ -111,10 +111,10 @@ describe.skipIf(reason !== undefined)('when hosts fail while a playbook runs, hl
       play(shipped('update-backends.yml'), inventory, args, { hlb: (words) => rig.hlb(words, jumping) });
     await losesNone(cluster.lab, nodes, async () => {
       const fewer = await run();
-      expect(fewer, fewer.text).toMatchObject({ code: 0 });
+      expectChanges(fewer);
       writeFileSync(inventory, inventoryOf(cluster.lab, all));
       const back = await run();
-      expect(back, back.text).toMatchObject({ code: 0 });
+      expectChanges(back);
     });
     const again = await run();
     expect(again, again.text).toMatchObject({ code: 0, changed: 0 });

@@ -5,6 +5,7 @@ import { setupHlb } from '../rig/hlb.ts';
 import { type Hosts, inventoryOf } from '../rig/inventory-of.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
+import { skipFor } from '../rig/selection.ts';
 import { expectSettled, shipped } from '../rig/shipped.ts';
 
 // Each playbook is killed twice at every change: after the journal has the intent, and after it has the result. The next run
@@ -12,14 +13,13 @@ import { expectSettled, shipped } from '../rig/shipped.ts';
 
 const name = 'killed';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: playbooks that are killed at every change: ${reason}\n`);
 
 const killer = join(import.meta.dirname, '..', 'rig', 'kill-after-record.mjs');
 
-describe.skipIf(reason !== undefined)('a playbook that is killed at every change', () => {
+describe('a playbook that is killed at every change', skipFor(reason), () => {
   let cluster: Cluster;
 
-  /** Runs a playbook until it ends without a kill, then once more without changes. Returns the number of kills. */
+  /** Runs a playbook until it ends without a kill, then once more without changes. */
   async function survives(hosts: Hosts, file: string, ...more: readonly string[]): Promise<void> {
     const rig = await setupHlb({ 'hosts.yml': inventoryOf(cluster.lab, hosts) });
     const args = ['play', shipped(file), '-i', 'hosts.yml', '--view', 'lines', ...more];
@@ -35,6 +35,8 @@ describe.skipIf(reason !== undefined)('a playbook that is killed at every change
       }
       kills += 1;
     }
+    // Every playbook changes each of three nodes at least once.
+    expect(kills, `the kills of ${file}`).toBeGreaterThanOrEqual(6);
     process.stdout.write(`${file}: ${kills} kills survived in ${Math.round((Date.now() - from) / 1000)} s\n`);
     const again = await rig.hlb(args);
     expect(again, again.stdout + again.stderr).toMatchObject({ code: 0 });

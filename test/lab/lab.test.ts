@@ -9,9 +9,9 @@ import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { readState } from '../../src/lab/state.ts';
 import { until } from '../rig/cluster.ts';
 import { labFor, labGone, labSystem, noLabReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: labs, because ${reason}\n`);
 
 const places = labPlaces(process.env);
 const names = ['self-a', 'self-b'];
@@ -41,7 +41,7 @@ function killAll(name: string, host: string): void {
   }
 }
 
-describe.skipIf(reason !== undefined)('a lab', () => {
+describe('a lab', skipFor(reason), () => {
   afterAll(async () => {
     for (const name of names) await labGone(name);
   });

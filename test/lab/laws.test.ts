@@ -6,18 +6,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { stories } from '../k8s/stories/all.ts';
 import { ranHlb } from '../rig/hlb.ts';
 import { inventoryOf } from '../rig/inventory-of.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { readLaws } from '../rig/laws.ts';
 import { folder, type PlayOptions, type PlayRun, runPlay } from '../rig/run-play.ts';
+import { selection, skipFor } from '../rig/selection.ts';
 
 /** The laws of modules, on a real host; laws.yml says what they are. */
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: laws on a lab host, because ${reason}\n`);
 
-const laws = readLaws().filter(({ elsewhere }) => elsewhere === undefined);
+/** A law that is left to a long story is listed as skipped, since `npm run test:system` does not check it. */
+const laws = readLaws().flatMap((law) => {
+  const { elsewhere, story } = law;
+  if (selection.tier !== 'all' && stories.some(({ playbook, isLong }) => playbook === story && isLong))
+    return { ...law, skip: `only "npm run test:all -- stories:${story}" applies this module` };
+  return elsewhere === undefined && story === undefined ? law : [];
+});
 /** What comes of it in check mode, then for real, in check mode once more, and for real again. */
 const outcomes = {
   converges: [['changed', 'unknown'], ['changed'], ['ok', 'skipped', 'unknown'], ['ok', 'skipped']],
@@ -40,7 +47,7 @@ dpkg-deb -b made hlb-demo.deb
 echo 'deb [trusted=yes] file:/opt/repository ./' >/etc/apt/sources.list.d/demo.list
 apt-get -o Dir::Etc::SourceList=/etc/apt/sources.list.d/demo.list -o Dir::Etc::SourceParts=- update`;
 
-describe.skipIf(reason !== undefined)('on a lab host', () => {
+describe('on a lab host', skipFor(reason), () => {
   let lab: TestLab;
   let server: Server;
   let url = '';
@@ -129,7 +136,7 @@ describe.skipIf(reason !== undefined)('on a lab host', () => {
 
   for (const [index, { task, law, before, here: script, after, skip }] of laws.entries()) {
     const name = `${index + 1}: ${JSON.stringify(task)}`;
-    it.skipIf(skip !== undefined)(skip === undefined ? name : `${name} (${skip})`, async () => {
+    it(name, skipFor(skip), async () => {
       if (script !== undefined) execFileSync('/bin/sh', ['-c', script], { cwd: here });
       if (before !== undefined) await lab.sh('cp1', before);
       for (const [step, allowed] of outcomes[law].entries()) {

@@ -1,6 +1,7 @@
 # A task of every module, each on a lab host. What converges: what is planned is changed, and planned no more once it was.
 # `law: always`: planned and changed each time, and check mode says so. `law: reads`: never changed, nor planned.
-# `before` is a script for the host, `here` one for this machine, where the task then runs, in the folder `here`; `skip` says why a lab host cannot do it; `elsewhere` names the test that applies it twice.
+# `before` is a script for the host, `here` one for this machine, where the task then runs, in the folder `here`; `skip` says why a lab host cannot do it; `elsewhere` names a test of CI that applies it.
+# `story` names the story on real Kubernetes that applies it, which fails if the module does not run.
 - file: { path: /opt/laws/dir, state: directory, mode: "0750", owner: daemon }
 - file: { src: /opt/laws/dir, dest: /opt/laws/link, state: link }
 - file: { path: /opt/laws/tree, state: directory, recurse: true, mode: "u=rwX,go=rX", group: daemon }
@@ -102,21 +103,21 @@
 - static_pod: { name: law }
   elsewhere: test/lab/bootstrap.test.ts
 - kubelet_standalone: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - kubeadm_init: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - kubeadm_join: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - kubeadm_config: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: bootstrap
 - cluster_config: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: bootstrap
 - kubelet_info: {node_name: law}
   law: reads
 - kubeadm_token: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - kubeadm_attempt: {}
-  elsewhere: test/lab/machines/unfinished-kubeadm.test.ts
+  story: bootstrap
 - node_identity: {}
   law: reads
 - port_check: {state: closed}
@@ -128,9 +129,9 @@
 - machine_info: {}
   law: reads
 - node_prerequisites: {}
-  elsewhere: test/lab/machines/reboot.test.ts
+  story: bootstrap
 - node_system: {}
-  elsewhere: test/lab/machines/rhel-like.test.ts
+  story: bootstrap
 - cluster_info: {}
   law: reads
 - node_operation: {operation: reboot}
@@ -150,103 +151,103 @@
 - upgrade_steps: {nodes: []}
   law: reads
 - upgrade_step: {}
-  elsewhere: test/lab/machines/upgrade.test.ts
+  story: upgrade
 - cluster_membership: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - node_network: {node_name: w1, node_address: 192.0.2.21}
   law: reads
 - pod_network: {cluster_exists: false}
   law: reads
 - network_proof: {}
-  skip: it needs real Kubernetes, where every run of bootstrap.yml ends with it
+  story: bootstrap
 - due: {reason: its certificates expire in 41 days, playbook: renew-certificates.yml}
   law: reads
 - crictl_wait: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - balancer_migration: {}
   elsewhere: test/lab/migrate-balancers.test.ts
 - balancer_stand_in: {}
   elsewhere: test/lab/migrate-balancers.test.ts
 - apiserver_names: {}
-  elsewhere: test/lab/machines/move-endpoint.test.ts
+  elsewhere: test/lab/migrate-balancers.test.ts
 - cluster_endpoint: {}
-  elsewhere: test/lab/machines/move-endpoint.test.ts
+  elsewhere: test/lab/migrate-balancers.test.ts
 - endpoint_users: {}
-  elsewhere: test/lab/machines/move-endpoint.test.ts
+  elsewhere: test/lab/migrate-balancers.test.ts
 - node_endpoint: {}
-  elsewhere: test/lab/machines/move-endpoint.test.ts
+  elsewhere: test/lab/migrate-balancers.test.ts
 - haproxy_config: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - encrypted_secrets: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: rotate-encryption-key
 - encryption_config: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: bootstrap
 - encryption_info: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: rotate-encryption-key
 - encryption_key: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: bootstrap
 - encryption_loaded: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: rotate-encryption-key
 - encryption_rotation: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: rotate-encryption-key
 - kubelet_certificates: {}
-  skip: it needs real Kubernetes, whose kubelets ask for serving certificates
+  story: bootstrap
 - labels_and_taints: {}
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - kube_node: {}
-  elsewhere: test/lab/cluster-modules.test.ts
+  elsewhere: test/k8s/demo.test.ts
 - k8s: {}
-  elsewhere: test/lab/cluster-modules.test.ts
+  elsewhere: test/k8s/demo.test.ts
 - k8s_info: {}
-  elsewhere: test/lab/machines/plugins.test.ts
+  elsewhere: test/k8s/demo.test.ts
 - helm: {}
-  elsewhere: test/lab/machines/plugins.test.ts
+  skip: it needs a cluster with charts, which only "npm run test:all -- machines/plugins" makes
 - helm_repository: {}
-  elsewhere: test/lab/machines/plugins.test.ts
+  skip: it needs a cluster with charts, which only "npm run test:all -- machines/plugins" makes
 - node_wait: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: renew-certificates
 - container_image: {}
-  elsewhere: test/lab/lifecycle.test.ts
+  story: upgrade
 - containerd: {}
-  elsewhere: test/lab/machines/containerd.test.ts
+  story: bootstrap
 - offline_files: {}
-  elsewhere: test/lab/machines/offline.test.ts
+  skip: it needs an air-gapped cluster, which only "npm run test:all -- machines/offline" makes
 - offline_images: {}
-  elsewhere: test/lab/machines/offline.test.ts
+  skip: it needs an air-gapped cluster, which only "npm run test:all -- machines/offline" makes
 - kube_wait: {}
-  elsewhere: test/lab/cluster-modules.test.ts
+  elsewhere: test/k8s/demo.test.ts
 - etcd_defragment: {}
-  elsewhere: test/k8s/stories/maintenance.ts
+  story: defragment-etcd
 - kubelet_client_certificate: {}
-  elsewhere: test/k8s/stories/maintenance.ts
+  story: repair-nodes
 - ca_rotation: {}
-  elsewhere: test/k8s/stories/rotate-ca.ts
+  story: rotate-ca
 - cluster_ca: {}
-  elsewhere: test/k8s/stories/rotate-ca.ts
+  story: rotate-ca
 - cluster_trust: {}
-  elsewhere: test/k8s/stories/rotate-ca.ts
+  story: rotate-ca
 - etcd_member: {}
-  elsewhere: test/lab/cluster-modules.test.ts
+  elsewhere: test/k8s/demo.test.ts
 - cluster_backup: {}
-  elsewhere: test/k8s/stories/essentials.ts
+  story: etcd-snapshot
 - cluster_restore: {}
-  elsewhere: test/k8s/stories/backups.ts
+  story: restore-cluster
 - backup_schedule: {}
-  elsewhere: test/k8s/stories/backups.ts
+  story: schedule-backups
 - etcd_data: {}
-  elsewhere: test/k8s/stories/recovery.ts
+  story: recover-quorum
 - etcd_survivor: {}
-  elsewhere: test/k8s/stories/recovery.ts
+  story: recover-quorum
 - etcd_snapshot: {}
-  skip: it needs a cluster, and no test applies it twice to one yet
+  story: etcd-snapshot
 - apiserver_restart: {}
-  skip: it needs a cluster, and no test applies it twice to one yet
+  story: renew-certificates
 - kubeadm_certs: {}
-  skip: it needs a cluster, and no test applies it twice to one yet
+  story: renew-certificates
 - kubeadm_upgrade: {}
-  skip: it needs a cluster, and no test applies it twice to one yet
+  story: upgrade
 - kubeadm_reset: {}
-  skip: it needs a cluster, and no test applies it twice to one yet
+  story: reset
 - haproxy_server: {}
   elsewhere: test/unit/modules/haproxy-server.test.ts
 - reboot: {}
@@ -318,6 +319,6 @@
   before: apt-get -qq remove tree
 - package_restarts: {}
 - kube_packages: {}
-  elsewhere: test/lab/machines/package-repositories.test.ts
+  story: bootstrap
 - package_updates: {}
-  elsewhere: test/lab/machines/package-upkeep.test.ts
+  story: patch-nodes

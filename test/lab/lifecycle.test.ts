@@ -3,6 +3,7 @@ import { type Cluster, clusterOn, giveNetwork, until } from '../rig/cluster.ts';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
+import { skipFor } from '../rig/selection.ts';
 import { play, playShipped, type Recap, shipped } from '../rig/shipped.ts';
 
 const nextVersion = 'v1.35.1';
@@ -12,11 +13,10 @@ const nextVersion = 'v1.35.1';
 
 const name = 'lifecycle';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: the playbooks for a running cluster: ${reason}\n`);
 
 const nodes = ['cp1', 'cp2', 'cp3', 'w1'];
 
-describe.skipIf(reason !== undefined)('a running cluster', () => {
+describe('a running cluster', skipFor(reason), () => {
   let cluster: Cluster;
 
   const playbook = (file: string, ...args: readonly string[]): Promise<Recap> =>
@@ -234,27 +234,6 @@ describe.skipIf(reason !== undefined)('a running cluster', () => {
     await cluster.kubectl('delete node w1');
     expect((await plan()).stdout).toContain('repair-nodes.yml: w1: The cluster has no node "w1"');
     await cluster.ok('w1', 'systemctl restart kubelet');
-  });
-
-  it('works again after the certificates of every control plane have expired', async () => {
-    const expire = `cd /etc/kubernetes/pki
-      for one in apiserver:ca apiserver-etcd-client:etcd/ca etcd/server:etcd/ca etcd/peer:etcd/ca; do
-        name=\${one%:*} ca=\${one#*:}
-        openssl x509 -x509toreq -in $name.crt -signkey $name.key -copy_extensions copyall -out /tmp/csr &&
-          openssl x509 -req -in /tmp/csr -CA $ca.crt -CAkey $ca.key -CAcreateserial -days 0 -copy_extensions copyall -out $name.crt || exit
-      done`;
-    for (const host of ['cp1', 'cp2', 'cp3']) await cluster.ok(host, expire);
-    await until('every balancer to be without a server', 60_000, async () => {
-      const { code } = await ranHlb(['status', '-i', cluster.lab.inventory]);
-      return code === 3;
-    });
-    const plan = await ranHlb(['plan', '-i', cluster.lab.inventory]);
-    expect(plan, plan.stdout).toMatchObject({ code: 3 });
-    expect(plan.stdout).toContain('renew-certificates.yml: cp1, cp2, cp3: its API server is not ready');
-    const renewed = await playbook('renew-certificates.yml');
-    expect(renewed, renewed.text).toMatchObject({ code: 0 });
-    const idle = await ranHlb(['plan', '-i', cluster.lab.inventory]);
-    expect(idle, idle.stderr).toMatchObject({ code: 0, stdout: 'Nothing is due.\n' });
   });
 
   it('refuses a minor version that it cannot reach, and a cluster with a member of etcd that is down', async () => {

@@ -8,9 +8,9 @@ import { findProgram } from '../../src/lab/requirements.ts';
 import { clusterOn } from '../rig/cluster.ts';
 import { ranHlb } from '../rig/hlb.ts';
 import { type LabForOptions, labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: hosts for real Kubernetes, because ${reason}\n`);
 
 const name = 'machines';
 const shape = { controlPlanes: 1, workers: 0, balancers: 0 };
@@ -26,7 +26,7 @@ echo 'deb [signed-by=/etc/apt/keyrings/kubernetes.asc] ${repository(minor)}/ /' 
 kubeadm version -o short`;
 
 // The first test of each kind of host builds its image.
-describe.skipIf(reason !== undefined)('a host for real Kubernetes', { timeout: 900_000 }, () => {
+describe('a host for real Kubernetes', skipFor(reason), () => {
   afterAll(() => labGone(name));
 
   it('has a user with sudo, and neither containerd nor Kubernetes', async () => {

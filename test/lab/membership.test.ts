@@ -8,6 +8,7 @@ import { type Hosts, inventoryOf } from '../rig/inventory-of.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { detectionMs } from '../rig/losses.ts';
+import { skipFor } from '../rig/selection.ts';
 import { playShipped, type Recap } from '../rig/shipped.ts';
 
 // The playbooks that add and remove nodes on doubles, in the cases that test/k8s does not run. The tests use one lab, and each
@@ -15,9 +16,8 @@ import { playShipped, type Recap } from '../rig/shipped.ts';
 
 const name = 'membership';
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: the playbooks that change membership: ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('the playbooks that change membership', () => {
+describe('the playbooks that change membership', skipFor(reason), () => {
   const dir = mkdtempSync(join(tmpdir(), 'hlb-membership-'));
   let cluster: Cluster;
 

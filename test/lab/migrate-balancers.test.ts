@@ -2,13 +2,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
+import { skipFor } from '../rig/selection.ts';
 import { shipped } from '../rig/shipped.ts';
 import { runSingleFilePods } from '../rig/single-file-pods.ts';
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: running balancers on lab hosts, because ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('playbooks/migrate-balancers.yml', () => {
+describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   let lab: TestLab;
   const hosts = ['cp1', 'w1'];
   const play = (name: string, ...more: readonly string[]): Promise<Ran> =>

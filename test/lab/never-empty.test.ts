@@ -1,7 +1,8 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { noLabReason } from '../rig/lab.ts';
 import { lists } from '../rig/never-empty.ts';
 import { batchHosts, type Roll } from '../rig/rollout.ts';
+import { skipFor } from '../rig/selection.ts';
 import { createStage, expectNothingLost, other, update } from '../rig/stage.ts';
 import { faults } from './never-empty/faults.ts';
 import { onBalancerHosts } from './never-empty/on-balancer-hosts.ts';
@@ -14,14 +15,10 @@ import { looks } from './never-empty/snapshots.ts';
  * does when something breaks meanwhile.
  */
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: never empty on lab hosts, because ${reason}\n`);
 
 const ready = Object.fromEntries([...lists.old, ...lists.new].map((name) => [name, 'ready'] as const));
 
-/** A busy machine was seen to take more than a minute for each node. */
-const patience = { timeout: 900_000 };
-
-describe.skipIf(reason !== undefined)('a change of all API servers under a client on every node', patience, () => {
+describe('a change of all API servers under a client on every node', skipFor(reason), () => {
   const stage = createStage();
 
   beforeAll(async () => {
@@ -29,6 +26,8 @@ describe.skipIf(reason !== undefined)('a change of all API servers under a clien
     return () => stage.stop();
   });
   afterAll(() => void process.stdout.write(`\n${stage.table()}\n`));
+  // The README shows the plain rollouts and their controls.
+  afterEach(({ task }) => void (task.meta.evidence = { table: stage.table(/static pods|own|template/) }));
   beforeEach(async () => {
     await stage.rig.servers.set(ready);
   });

@@ -9,11 +9,11 @@ import { type Ran, ranHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { detectionMs } from '../rig/losses.ts';
+import { skipFor } from '../rig/selection.ts';
 import { shipped } from '../rig/shipped.ts';
 import { createRuns, idlePlaybooks, mostRoundTrips } from '../rig/simulation/runs.ts';
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: a running cluster on lab hosts, because ${reason}\n`);
 
 /** Other values for settings, by what `bootstrap.yml` does with them. */
 const refused = {
@@ -51,7 +51,7 @@ const given = (values: Readonly<Record<string, string>>): readonly string[] => [
   JSON.stringify(Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parse(value)]))),
 ];
 
-describe.skipIf(reason !== undefined)('bootstrap.yml on a running cluster', { timeout: 900_000 }, () => {
+describe('bootstrap.yml on a running cluster', skipFor(reason), () => {
   let lab: TestLab;
   const play = (name: string, ...more: readonly string[]): Promise<Ran> =>
     ranHlb(['play', shipped(name), '-i', lab.inventory, '--view', 'lines', ...more]);

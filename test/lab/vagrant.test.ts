@@ -6,6 +6,7 @@ import { installScript, sharedFolder } from '../../src/lab/kubernetes/preinstall
 import { run } from '../../src/lab/run.ts';
 import { labHosts } from '../../src/lab/shape.ts';
 import { noLabReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
 
 // Machines cannot be booted where there is no hardware virtualization: what can be tested is that Vagrant takes the file.
 
@@ -14,9 +15,8 @@ const there = await run('vagrant', ['--version']).then(
   () => false,
 );
 const reason = there ? undefined : noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: the Vagrantfile, because vagrant is missing and ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('the Vagrantfile', () => {
+describe('the Vagrantfile', skipFor(reason), () => {
   let dir = '';
   const vagrant = (words: readonly string[], env: Readonly<Record<string, string>> = {}) =>
     run('vagrant', words, {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { messageOf } from '../../src/core/result.ts';
 import { isList, isMapping, type Value } from '../../src/core/value.ts';
 import type { Outcome } from '../../src/expr/api.ts';
 import { compileExpression, compileTemplate, type TemplateOptions } from '../../src/expr/compile.ts';
@@ -9,6 +10,7 @@ import { repr } from '../../src/expr/runtime/text.ts';
 import { loadJson } from '../../src/python/json-load.ts';
 import { environment, placeIn } from '../rig/expr-environment.ts';
 import { ansibleVerdicts, askPython, type Case, corpus, type Engine, type Verdict } from '../rig/oracle.ts';
+import { skipFor } from '../rig/selection.ts';
 
 const cases = [...corpus(join(import.meta.dirname, 'expressions')), ...corpus(join(import.meta.dirname, 'templates'))];
 const differences = readDifferences();
@@ -34,8 +36,8 @@ const casesOf = (engine: Engine): readonly Case[] => cases.filter((one) => one.e
 const titleOf = (one: Case): string => `${one.file} ${one.kind} ${JSON.stringify(one.text)}`;
 
 // jinja2 answers all its cases within seconds, so it needs no recordings.
-const verdicts = await askPython('jinja2', casesOf('jinja2')).catch((error: unknown) => String(error));
-if (typeof verdicts === 'string') describe.skip(`agrees with jinja2 (${verdicts})`, () => it('skipped'));
+const verdicts = await askPython('jinja2', casesOf('jinja2')).catch(messageOf);
+if (typeof verdicts === 'string') it('agrees with jinja2', skipFor(verdicts), () => undefined);
 else
   describe('agrees with jinja2', () => {
     for (const [at, one] of casesOf('jinja2').entries()) it(titleOf(one), () => compare(one, verdicts[at], 'jinja2'));

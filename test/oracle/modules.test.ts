@@ -17,6 +17,7 @@ import { z } from 'zod';
 import { runAnsible } from '../rig/ansible.ts';
 import { ansibleAnswers } from '../rig/recordings.ts';
 import { folder, runPlay } from '../rig/run-play.ts';
+import { needs } from '../rig/selection.ts';
 import { answer } from './module-server.ts';
 import { portableFields, useCommonUmask } from './portable.ts';
 
@@ -162,8 +163,7 @@ async function askAnsible(chosen: readonly OracleCase[]): Promise<readonly z.out
 }
 
 for (const one of all.filter((each) => !cases.includes(each))) {
-  it.skip(`${one.name} (this machine has no ${one.needs.filter((program) => !isThere(program)).join(', ')})`, () =>
-    undefined);
+  it(one.name, needs(one.needs.filter((program) => !isThere(program)).join(', '), false), () => undefined);
 }
 
 useCommonUmask();

@@ -16,6 +16,7 @@ const PlaybookCase = z.strictObject({
   exit: ExitClass.default('ok'),
   unordered: z.boolean().default(false),
   live: z.string().optional(),
+  sudo: z.boolean().default(false),
   differs: z
     .strictObject({
       why: z.string(),

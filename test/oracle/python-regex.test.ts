@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { compileRegex, regexOf, replacementOf } from '../../src/python/regex.ts';
+import { needs } from '../rig/selection.ts';
 
 /** Python's own `re` on the same patterns and texts finds the same first match with the same groups. */
 
@@ -43,7 +44,7 @@ interface Answers {
   readonly replacements: readonly (readonly [string, string])[];
 }
 
-describe.skipIf(!hasPython)(`Python's expressions${hasPython ? '' : ' (skipped: this machine has no python3)'}`, () => {
+describe(`Python's expressions`, needs('python3', hasPython), () => {
   const answers: Answers = hasPython
     ? JSON.parse(execFileSync('python3', ['-c', program, '20'], { encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 }))
     : { texts: [], cases: [], replacements: [] };

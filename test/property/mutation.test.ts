@@ -12,7 +12,7 @@ import { applied, chosen, createRandom, type Edit, lineOf, misspelled, sample } 
 import { filesIn } from '../unit/playbook/disk.ts';
 import { lines, registry } from '../unit/playbook/harness.ts';
 
-/** Give another to see other mutants: HLB_MUTATION_SEED=7 npx vitest run --project property test/property/mutation.test.ts */
+/** Give another to see other mutants: HLB_MUTATION_SEED=7 npx vitest run --project mutation */
 const seed = Number(process.env['HLB_MUTATION_SEED'] ?? 20261122);
 /** At most so many mutants of each operator. */
 const perOperator = 34;
@@ -379,6 +379,5 @@ describe('Mistakes in the playbooks that come with hlb', () => {
     expect(made).toBeGreaterThanOrEqual(400);
     // About 1 % are hidden, such as a variable of a role whose name is missing. The sample changes with the playbooks.
     expect(hidden.length).toBeLessThanOrEqual(made / 50);
-    // Checks the playbooks some 1,200 times, at a low priority beside the lab.
-  }, 1_800_000);
+  });
 });

@@ -1,10 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Step, StepResult } from '../../src/host/session.ts';
+import { needs } from '../rig/selection.ts';
 import { installedShells, missingShells } from '../rig/shell-pipe.ts';
 import { openShellSession } from '../rig/shell-session.ts';
 
-for (const name of missingShells) it.skip(`${name}: not installed here`, () => undefined);
+for (const name of missingShells) it(`works in ${name}`, needs(name, false), () => undefined);
 
 /** Bytes that are hard on shells and on frames, more often than chance has them. */
 const bytes = fc.oneof(

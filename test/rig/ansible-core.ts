@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { debianPython } from './python.ts';
+import { selection } from './selection.ts';
 
 const run = promisify(execFile);
 
@@ -40,7 +41,11 @@ const collections = ['ansible/utils', 'ansible/posix', 'community/general'].map(
 export async function ansibleCore(): Promise<AnsibleCore> {
   const python = await debianPython(['jinja2', 'yaml', 'cryptography', 'passlib']);
   const cache = join(process.env['HLB_CACHE'] ?? join(homedir(), '.cache', 'hlb'), 'ansible-core-2.19-general');
-  if (!existsSync(join(cache, 'version'))) await unpack(cache);
+  if (!existsSync(join(cache, 'version'))) {
+    if (selection.tier === 'quick')
+      throw new Error('it needs ansible-core 2.19, which "npm run test:system" downloads');
+    await unpack(cache);
+  }
   const packagesAt = join(cache, 'usr', 'lib', 'python3', 'dist-packages');
   return {
     version: (await readFile(join(cache, 'version'), 'utf8')).trim(),

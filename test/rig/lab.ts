@@ -14,7 +14,7 @@ const project = join(import.meta.dirname, '..', '..');
 
 /** A port of this machine on which nothing listens: tests take Kubernetes from conda-forge, and never ask the internet. */
 const nowhere = 'http://127.0.0.1:9';
-const io: LabIo = {
+export const io: LabIo = {
   say: (line) => process.stderr.write(`lab: ${line}\n`),
   env: { HLB_K8S_DOWNLOADS: nowhere, HLB_CRICTL_DOWNLOADS: nowhere, ...process.env },
 };
@@ -31,7 +31,7 @@ export interface TestLab {
   readonly down: () => Promise<void>;
 }
 
-/** Why labs cannot be made here; undefined where they can. Give it to `describe.skipIf` and print it. */
+/** Why labs cannot be made here; undefined where they can. */
 export function noLabReason(): string | undefined {
   const { linux, root, missing } = labRequirements(io);
   if (!linux) return 'labs need Linux';

@@ -12,14 +12,16 @@ const Law = z
     after: z.string().optional(),
     skip: z.string().optional(),
     elsewhere: z.string().optional(),
+    story: z.string().optional(),
   })
-  .transform(({ law, before, here, after, skip, elsewhere, ...task }) => ({
+  .transform(({ law, before, here, after, skip, elsewhere, story, ...task }) => ({
     law,
     before,
     here,
     after,
     skip,
     elsewhere,
+    story,
     task,
   }));
 type Law = z.output<typeof Law>;

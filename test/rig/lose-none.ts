@@ -21,6 +21,7 @@ export async function losesNone(
   );
   const saw = await clients.stop();
   if (failed !== undefined) throw failed.error;
+  expect(saw, 'the clients').not.toEqual([]);
   for (const { host, asked, from, until, lost } of saw) {
     expect(lost.length, `${host} lost ${JSON.stringify(lost.slice(0, 5))}`).toBeLessThanOrEqual(mayLose);
     // A client that gets no processor time sends fewer requests, so its result would mean less.

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { type HlbRig, lines } from './hlb.ts';
+import { selection } from './selection.ts';
 
 /** Every kind of task that a resumed run treats in its own way. Works on each host below the folder `place`. */
 export const resumable = lines(
@@ -66,9 +67,11 @@ export async function expectResumed(
   expect(once, at).toEqual(whole);
 }
 
-/** Chooses all interruptions for `npm run test:faults`, otherwise a tenth of them by a seed. */
+/** Chooses all interruptions for `npm run test:all`, otherwise a tenth of them by a seed. */
 export function chosenOf(count: number): readonly number[] {
   const all = Array.from({ length: count }, (_, index) => index + 1);
   const seed = Number(process.env['HLB_SEED'] ?? 4);
-  return process.env['HLB_FAULTS'] === 'all' ? all : all.filter((one) => one % 10 === seed % 10);
+  const chosen = selection.tier === 'all' ? all : all.filter((one) => one % 10 === seed % 10);
+  expect(chosen, 'the interruptions').not.toEqual([]);
+  return chosen;
 }

@@ -31,6 +31,11 @@ export async function play(
 export const playShipped = (file: string, inventory: string, ...args: readonly string[]): Promise<Recap> =>
   play(shipped(file), inventory, args);
 
+/** Expects that a run has succeeded, and has not merely found nothing to do. */
+export function expectChanges({ code, changed, text }: Recap): void {
+  expect({ code, hasChanged: changed > 0 }, text).toEqual({ code: 0, hasChanged: true });
+}
+
 /** Files that may exist on a host only during a run. */
 const left = `ls -d /var/lib/hlb/job.* /var/lib/hlb/shell.* /var/lib/hlb/mark.* /etc/systemd/system/kubelet.service.d/20-standalone.conf 2>/dev/null
 find /etc /var/lib/kubelet -xdev -name '*.hlb-*'

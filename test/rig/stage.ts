@@ -42,8 +42,8 @@ export interface Stage {
   readonly note: (what: string, measured: Measured<Run>) => void;
   /** An API server that dies now. */
   readonly dies: (server: string) => Promise<Fault>;
-  /** Everything that was measured, as a table of Markdown. */
-  readonly table: () => string;
+  /** What was measured, as a table of Markdown: all rows, or those that match. */
+  readonly table: (only?: RegExp) => string;
 }
 
 export function createStage(): Stage {
@@ -104,17 +104,21 @@ export function createStage(): Stage {
       await up().servers.set({ [server]: 'dead' });
       return { what: `${server} dies`, at, until: Date.now() + detectionMs };
     },
-    table: () => {
+    table: (only = /./) => {
       const head = [
         'what',
         'requests',
         'lost',
-        'of these not by the fault',
+        'lost without an injected fault',
         'longest gap',
         'lowest margin',
-        'a second',
+        'requests/s per node',
       ];
-      return [`| ${head.join(' | ')} |`, `|${' --- |'.repeat(head.length)}`, ...rows].join('\n');
+      return [
+        `| ${head.join(' | ')} |`,
+        `|${' --- |'.repeat(head.length)}`,
+        ...rows.filter((row) => only.test(row)),
+      ].join('\n');
     },
   };
   return stage;

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Become } from '../../src/host/session.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import {
   brief,
@@ -17,11 +18,10 @@ import {
 import { createUser, isRoot, type TemporaryUser } from '../rig/users.ts';
 
 const skip = noSshd ?? (isRoot ? undefined : 'only root can make users');
-if (skip !== undefined) it.skip(skip, () => undefined);
 
 const password = 'correct horse';
 
-describe.skipIf(skip !== undefined)('becoming another user', () => {
+describe('becoming another user', skipFor(skip), () => {
   const noSudo = skip ?? missingPackage('/usr/bin/sudo', 'sudo');
   const noDoas = skip ?? missingPackage('/usr/bin/doas', 'opendoas');
   let sshd: Sshd;
@@ -49,7 +49,7 @@ describe.skipIf(skip !== undefined)('becoming another user', () => {
     return result.error;
   };
 
-  describe.skipIf(noSudo !== undefined)('with sudo', () => {
+  describe('with sudo', skipFor(noSudo), () => {
     it('needs no password where none is asked for', async () => {
       expect(await whoami(openedFree, { method: 'sudo', user: 'root' })).toBe('0:root\n/root\n|e\n');
       expect(await whoami(openedFree, { method: 'sudo', user: other.name })).toBe(
@@ -233,7 +233,7 @@ describe.skipIf(skip !== undefined)('becoming another user', () => {
     });
   });
 
-  describe.skipIf(noDoas !== undefined)('with doas', () => {
+  describe('with doas', skipFor(noDoas), () => {
     const config = '/etc/doas.conf';
     let before: string | undefined;
     beforeAll(() => {

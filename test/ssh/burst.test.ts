@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { busyOnce } from '../rig/clock.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, startSshd } from '../rig/sshd.ts';
 import { brief, open, runSteps, sessionOf, step, testTransport } from '../rig/transport.ts';
 
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
-
-describe.skipIf(noSshd !== undefined)('a burst of connections', () => {
+describe('a burst of connections', skipFor(noSshd), () => {
   it('lets 100 hosts in at one sshd with its own MaxStartups', async () => {
     await using sshd = await startSshd();
     const transport = testTransport();

@@ -5,12 +5,12 @@ import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { sealVault } from '../../src/vault/cipher.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
+import { skipFor } from '../rig/selection.ts';
 import { generateKey, noSshd, startSshd } from '../rig/sshd.ts';
 import { missingPackage } from '../rig/transport.ts';
 import { createUser, isRoot } from '../rig/users.ts';
 
 const skip = noSshd ?? (isRoot ? undefined : 'only root can make users') ?? missingPackage('/usr/bin/sudo', 'sudo');
-if (skip !== undefined) it.skip(skip, () => undefined);
 
 const canary = (): string => `cnry-${randomBytes(12).toString('hex')}`;
 
@@ -86,7 +86,7 @@ function watchArguments(): () => readonly string[] {
   };
 }
 
-it.skipIf(skip !== undefined)('no secret leaves a run, whichever way it came in', async () => {
+it('no secret leaves a run, whichever way it came in', skipFor(skip), async () => {
   const c = canaries;
   await using sshd = await startSshd({ user: { password: c.becomePassword, sudoers: 'ALL=(ALL) ALL' } });
   await using other = createUser();

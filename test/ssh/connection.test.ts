@@ -3,14 +3,13 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Connection, Session, Target } from '../../src/host/session.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { brief, isAlive, open, patient, runSteps, sessionOf, step } from '../rig/transport.ts';
 
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
-
 const kinds: readonly Target['connection'][] = ['ssh', 'openssh', 'local'];
 
-describe.skipIf(noSshd !== undefined).each(kinds)('a connection by %s', (connection) => {
+describe.each(kinds)('a connection by %s', skipFor(noSshd), (connection) => {
   let sshd: Sshd;
   beforeAll(async () => {
     sshd = await startSshd();
@@ -180,18 +179,15 @@ describe.skipIf(noSshd !== undefined).each(kinds)('a connection by %s', (connect
       }));
 });
 
-describe.skipIf(noSshd !== undefined).each(['ssh', 'openssh'] as const)(
-  'a connection by %s that is closed',
-  (connection) => {
-    it('waits until its shell has removed its files, before it ends the connection', async () => {
-      await using sshd = await startSshd();
-      for (let round = 0; round < 10; round += 1) {
-        {
-          await using opened = await open(sshd.target({ connection }));
-          await runSteps(await sessionOf(opened.connection), [step(':')]);
-        }
-        expect(readdirSync(`/home/${sshd.user}/.hlb`).filter((name) => name.startsWith('shell.'))).toEqual([]);
+describe.each(['ssh', 'openssh'] as const)('a connection by %s that is closed', skipFor(noSshd), (connection) => {
+  it('waits until its shell has removed its files, before it ends the connection', async () => {
+    await using sshd = await startSshd();
+    for (let round = 0; round < 10; round += 1) {
+      {
+        await using opened = await open(sshd.target({ connection }));
+        await runSteps(await sessionOf(opened.connection), [step(':')]);
       }
-    });
-  },
-);
+      expect(readdirSync(`/home/${sshd.user}/.hlb`).filter((name) => name.startsWith('shell.'))).toEqual([]);
+    }
+  });
+});

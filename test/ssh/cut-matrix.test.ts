@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { setupHlb } from '../rig/hlb.ts';
 import { chosenOf, expectResumed, leftIn, resumable } from '../rig/resumable.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { startTcpProxy } from '../rig/tcp-proxy.ts';
 
@@ -28,25 +29,26 @@ async function setup(sshd: Sshd, cutAfter?: number) {
   return { cable, rig, args, left: () => leftIn(place, ['w1']) };
 }
 
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
-
-it.skipIf(noSshd !== undefined)(
-  'continues a run whose connection is cut after any answer of the host, with each command done once and no handler lost',
-  { timeout: 1_800_000 },
-  async () => {
-    await using sshd = await startSshd({ config: ['MaxStartups 100'] });
-    const undisturbed = await setup(sshd);
-    const ran = await undisturbed.rig.hlb(undisturbed.args);
-    expect(ran, ran.stdout + ran.stderr).toMatchObject({ code: 0 });
-    const whole = undisturbed.left();
-    const count = undisturbed.cable.answers();
-    const chosen = chosenOf(count);
-    for (const after of chosen) {
-      const { rig, args, left } = await setup(sshd, after);
-      const cut = await rig.hlb(args);
-      if (cut.code === 0) expect(left(), `cut after answer ${after}`).toEqual(whole);
-      else await expectResumed(rig, args, left, whole, `cut after answer ${after}`);
-    }
-    process.stdout.write(`${chosen.length} of ${count} cuts survived\n`);
-  },
-);
+it('continues a run whose connection is cut after any answer of the host, with each command done once and no handler lost', {
+  ...skipFor(noSshd),
+  timeout: 1_800_000,
+}, async () => {
+  await using sshd = await startSshd({ config: ['MaxStartups 100'] });
+  const undisturbed = await setup(sshd);
+  const ran = await undisturbed.rig.hlb(undisturbed.args);
+  expect(ran, ran.stdout + ran.stderr).toMatchObject({ code: 0 });
+  const whole = undisturbed.left();
+  const count = undisturbed.cable.answers();
+  const chosen = chosenOf(count);
+  let cuts = 0;
+  for (const after of chosen) {
+    const { cable, rig, args, left } = await setup(sshd, after);
+    const cut = await rig.hlb(args);
+    if (cable.answers() > after) cuts += 1;
+    if (cut.code === 0) expect(left(), `cut after answer ${after}`).toEqual(whole);
+    else await expectResumed(rig, args, left, whole, `cut after answer ${after}`);
+  }
+  // The number of answers varies a little, so a late cut may come after the end.
+  expect(cuts).toBeGreaterThan(chosen.length / 2);
+  process.stdout.write(`${cuts} of ${count} cuts survived\n`);
+});

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { setupHlb } from '../rig/hlb.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, startSshd } from '../rig/sshd.ts';
 
 const require = createRequire(import.meta.url);
@@ -27,7 +28,7 @@ describe('the build', () => {
   });
 });
 
-describe.skipIf(noSshd !== undefined)('the installed ssh2', () => {
+describe('the installed ssh2', skipFor(noSshd), () => {
   it('is loaded for a login, and by no command that does not connect', async () => {
     await using sshd = await startSshd({});
     const { hlb, read } = await setupHlb({

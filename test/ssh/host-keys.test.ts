@@ -3,17 +3,16 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Target } from '../../src/host/session.ts';
+import { skipFor } from '../rig/selection.ts';
 import { generateKey, noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { open, testTransport } from '../rig/transport.ts';
-
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
 
 /** Debian's ssh_config hashes names. */
 const readable = ['-o', 'HashKnownHosts=no'];
 
 const modes = ['strict', 'accept-new', 'off'] as const;
 
-describe.skipIf(noSshd !== undefined)('the keys of hosts', () => {
+describe('the keys of hosts', skipFor(noSshd), () => {
   let sshd: Sshd;
   let counter = 0;
   beforeAll(async () => {

@@ -2,12 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Target } from '../../src/host/session.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { brief, open, patient, runSteps, sessionOf, step, testTransport } from '../rig/transport.ts';
 
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
-
-describe.skipIf(noSshd !== undefined)('ProxyJump', () => {
+describe('ProxyJump', skipFor(noSshd), () => {
   let inner: Sshd;
   let first: Sshd;
   let second: Sshd;

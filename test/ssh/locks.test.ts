@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { lines, setupHlb } from '../rig/hlb.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, startSshd } from '../rig/sshd.ts';
 
 /** Creates folders for two operators who work on the same host. */
@@ -34,7 +35,7 @@ const slow = (dir: string): string =>
     `      shell: echo three >> ${dir}`,
   );
 
-describe.skipIf(noSshd !== undefined)('the lock of a host', () => {
+describe('the lock of a host', skipFor(noSshd), () => {
   it('stops the second run until the lock is broken, and then the first one', async () => {
     const at = `/tmp/hlb-lock-${process.pid}`;
     onTestFinished(() => {
@@ -145,7 +146,7 @@ const rollout = (at: string): string =>
     `    - copy: {dest: ${at}, content: "{{ servers }}"}`,
   );
 
-describe.skipIf(noSshd !== undefined)('two operators who load different lists of servers', () => {
+describe('two operators who load different lists of servers', skipFor(noSshd), () => {
   it('take turns: the second waits or is refused, sees the name of the first, and the lists are not mixed', async () => {
     const at = `/tmp/hlb-lists-${process.pid}`;
     onTestFinished(() => {
@@ -170,7 +171,7 @@ describe.skipIf(noSshd !== undefined)('two operators who load different lists of
   });
 });
 
-describe.skipIf(noSshd !== undefined)('a handler of a run that was killed', () => {
+describe('a handler of a run that was killed', skipFor(noSshd), () => {
   it('keeps its mark after the end of a run that had lost its lock to the killed one', async () => {
     const at = `/tmp/hlb-lost-mark-${process.pid}`;
     onTestFinished(() => {
@@ -267,7 +268,7 @@ async function threeHosts(playbooks: Readonly<Record<string, string>>) {
   return { first: await setupHlb(files), second: await setupHlb(files) };
 }
 
-describe.skipIf(noSshd !== undefined)('a host that a run has left', () => {
+describe('a host that a run has left', skipFor(noSshd), () => {
   it('is free for other runs, and its lock is taken again if the run needs the host after all', async () => {
     const at = `/tmp/hlb-left-${process.pid}`;
     onTestFinished(() => {
@@ -311,7 +312,7 @@ describe.skipIf(noSshd !== undefined)('a host that a run has left', () => {
   });
 });
 
-describe.skipIf(noSshd !== undefined)('a handler that has run', () => {
+describe('a handler that has run', skipFor(noSshd), () => {
   it('does not run again after the connection was closed and opened again, nor in the next run', async () => {
     const at = `/tmp/hlb-reset-mark-${process.pid}`;
     onTestFinished(() => rmSync(at, { force: true }));

@@ -9,11 +9,10 @@ import type { TransportOptions } from '../../src/transport/options.ts';
 import { startAgent } from '../rig/agent.ts';
 import { realClock } from '../rig/clock.ts';
 import { setupHlb } from '../rig/hlb.ts';
+import { needs, skipFor } from '../rig/selection.ts';
 import { freePort, generateKey, noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { brief, open, runSteps, sessionOf, step, testTransport } from '../rig/transport.ts';
 import { isRoot } from '../rig/users.ts';
-
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
 
 async function refusal(target: Target, options: Partial<TransportOptions> = {}) {
   const result = await testTransport(options).connect(target, new AbortController().signal);
@@ -34,7 +33,7 @@ function bare(target: Target): Target {
   return rest;
 }
 
-describe.skipIf(noSshd !== undefined)('logging in', () => {
+describe('logging in', skipFor(noSshd), () => {
   let sshd: Sshd;
   const file = (name: string): string => join(sshd.dir, name);
   beforeAll(async () => {
@@ -258,7 +257,7 @@ describe.skipIf(noSshd !== undefined)('logging in', () => {
   });
 });
 
-describe.skipIf(noSshd !== undefined || !isRoot)('logging in with a password', () => {
+describe('logging in with a password', needs('sshd and root', noSshd === undefined && isRoot), () => {
   let sshd: Sshd;
   const password = "pass'word with $pace";
   beforeAll(async () => {
@@ -290,7 +289,7 @@ describe.skipIf(noSshd !== undefined || !isRoot)('logging in with a password', (
   });
 });
 
-describe.skipIf(noSshd !== undefined)('the built hlb', () => {
+describe('the built hlb', skipFor(noSshd), () => {
   it.each(['ed25519', 'ecdsa', 'rsa'] as const)('logs in with its %s key', async (type) => {
     await using sshd = await startSshd({ hostKeys: ['ed25519', 'rsa'] });
     const key = join(sshd.dir, `other_${type}`);

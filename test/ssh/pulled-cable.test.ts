@@ -2,15 +2,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Target } from '../../src/host/session.ts';
+import { skipFor } from '../rig/selection.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { startTcpProxy } from '../rig/tcp-proxy.ts';
 import { brief, open, patient, runSteps, sessionOf, step } from '../rig/transport.ts';
 
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
-
 const read = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
-describe.skipIf(noSshd !== undefined)('a pulled cable', () => {
+describe('a pulled cable', skipFor(noSshd), () => {
   let sshd: Sshd;
   let counter = 0;
   beforeAll(async () => {

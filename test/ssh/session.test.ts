@@ -5,11 +5,12 @@ import type { Step, StepResult } from '../../src/host/session.ts';
 import { plainStepText, preludeText, timedStepText } from '../../src/transport/shell-text.ts';
 import { jobOf } from '../../src/transport/step-frames.ts';
 import { realClock } from '../rig/clock.ts';
+import { needs } from '../rig/selection.ts';
 import { installedShells, missingShells, spawnShell } from '../rig/shell-pipe.ts';
 import { openShellSession, type ShellSession } from '../rig/shell-session.ts';
 import { brief, isAlive, patient, step } from '../rig/transport.ts';
 
-for (const name of missingShells) it.skip(`${name}: not installed here`, () => undefined);
+for (const name of missingShells) it(`works in ${name}`, needs(name, false), () => undefined);
 
 async function run(rig: ShellSession, steps: readonly Step[], signal?: AbortSignal): Promise<readonly StepResult[]> {
   const result = await rig.session.run(steps, signal === undefined ? {} : { signal });

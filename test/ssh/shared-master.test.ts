@@ -6,14 +6,13 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Session, Target } from '../../src/host/session.ts';
 import { busyOnce } from '../rig/clock.ts';
+import { needs, skipFor } from '../rig/selection.ts';
 import { noSshd, type Sshd, startSshd } from '../rig/sshd.ts';
 import { startTcpProxy } from '../rig/tcp-proxy.ts';
 import { brief, open, patient, runSteps, sessionOf, step, testTransport } from '../rig/transport.ts';
 import { isRoot } from '../rig/users.ts';
 
-if (noSshd !== undefined) it.skip(noSshd, () => undefined);
-
-describe.skipIf(noSshd !== undefined)('the connection that ssh keeps (ControlPersist)', () => {
+describe('the connection that ssh keeps (ControlPersist)', skipFor(noSshd), () => {
   let sshd: Sshd;
   let dir: string;
   let socket: string;
@@ -109,7 +108,7 @@ describe.skipIf(noSshd !== undefined)('the connection that ssh keeps (ControlPer
     expect(isOpen()).toBe(true);
   });
 
-  it.skipIf(!isRoot)('is not used when it belongs to another user', async () => {
+  it('is not used when it belongs to another user', needs('root', isRoot), async () => {
     ssh('-f', '-N', '-M');
     chownSync(socket, 65_534, 65_534);
     await expect.poll(() => sshd.children(), patient).toHaveLength(1);

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { needs, skipFor } from '../rig/selection.ts';
 import { installedShells, missingShells } from '../rig/shell-pipe.ts';
 import { noSshd, startSshd } from '../rig/sshd.ts';
 import { brief, open, runSteps, sessionOf, step } from '../rig/transport.ts';
 import { isRoot } from '../rig/users.ts';
 
 const skip = noSshd ?? (isRoot ? undefined : 'only root can change what /bin/sh is, and make users');
-if (skip !== undefined) it.skip(skip, () => undefined);
-for (const name of missingShells) it.skip(`${name}: not installed here`, () => undefined);
+for (const name of missingShells) it(`works in ${name}`, needs(name, false), () => undefined);
 
 /** Login shells that people have. The session only needs them to start /bin/sh. */
 const loginShells = ['/bin/dash', '/bin/bash', '/usr/bin/zsh', '/usr/bin/fish', '/usr/bin/tcsh'];
@@ -22,7 +22,7 @@ const everyKind = [
 ];
 const everyResult = ['0:out\n|err\n', '3:|', '4:timed\n|', 'timed-out', '5:detached\n|', '0:end\n|'];
 
-describe.skipIf(skip !== undefined)('a session', () => {
+describe('a session', skipFor(skip), () => {
   it.each(installedShells)('runs every kind of step where /bin/sh is %s', async (sh) => {
     await using sshd = await startSshd({ sh });
     await using opened = await open(sshd.target());

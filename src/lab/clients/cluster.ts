@@ -9,6 +9,7 @@ import { patienceMs } from './clock.ts';
 import { GroupLine, type GroupSpec } from './group.ts';
 import { type ClientReport, type ClientTotal, totalsByKind } from './report.ts';
 import { timed } from './tally.ts';
+import type { Measurement } from './verdict.ts';
 import { accessTo, namespace, probeOf } from './workload.ts';
 
 export interface ClusterClientOptions {
@@ -16,9 +17,11 @@ export interface ClusterClientOptions {
   readonly hosts: readonly string[];
   /** The address and port at which the nodes reach the API. Default: the balancer of each node, 127.0.0.1:16443. */
   readonly endpoint?: string;
+  /** The clients go on after the work until they have run for this long. Default: 6. */
+  readonly leastSeconds?: number;
 }
 
-export interface ClusterClients {
+interface ClusterClients {
   /** Waits for the open requests and returns a report for each client. A second call returns the same reports. */
   readonly stop: () => Promise<readonly ClientReport[]>;
 }
@@ -26,11 +29,30 @@ export interface ClusterClients {
 const pace = { everyMs: 500, slowMs: 1000, limitMs: patienceMs };
 const firstAnswerSeconds = 90;
 
+/** Runs the clients of docs/guide/lab-clients.md during the work. Needs `deployWorkload` first. Throws if the work does. */
+export async function measure(
+  lab: Pick<LabName, 'name'>,
+  options: ClusterClientOptions,
+  io: LabIo,
+  work: () => Promise<unknown>,
+): Promise<Measurement> {
+  const { hosts, leastSeconds = 6 } = options;
+  const clients = await startClusterClients(lab, options, io);
+  const began = Date.now();
+  try {
+    await work();
+    await sleep(Math.max(0, began + leastSeconds * 1000 - Date.now()));
+    return { hosts, seconds: (Date.now() - began) / 1000, reports: await clients.stop() };
+  } finally {
+    await clients.stop();
+  }
+}
+
 /**
- * Starts the clients of docs/guide/lab-clients.md: two processes for each host, one in its own network and one in that of
- * its probe pod. Needs `deployWorkload` first. Resolves once every client has had its first answer.
+ * Starts two processes for each host, one in its own network and one in that of its probe pod. Resolves once every client
+ * has had its first answer.
  */
-export async function startClusterClients(
+async function startClusterClients(
   lab: Pick<LabName, 'name'>,
   { hosts, endpoint = '127.0.0.1:16443' }: ClusterClientOptions,
   io: LabIo,

@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, vi } from 'vitest';
 import { parseDocument } from 'yaml';
-import { startClusterClients } from '../../../src/lab/clients/cluster.ts';
-import { type ClientReport, reportTable, totalsByKind } from '../../../src/lab/clients/report.ts';
+import { type ClusterClientOptions, measure } from '../../../src/lab/clients/cluster.ts';
+import type { Measurement } from '../../../src/lab/clients/verdict.ts';
 import { deployWorkload, namespace } from '../../../src/lab/clients/workload.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { connectPods, expectOwnSettings, type HandMade, madeByHand } from '../by-hand/cluster.ts';
-import { expectEtcd, expectNoLoss, namesOf } from '../final-state.ts';
+import { expectEtcd, namesOf } from '../final-state.ts';
+import { expectNoLoss, figuresOf, linesOf } from '../losses.ts';
 import { containersOf, kubectl, nodesOf } from '../objects.ts';
 import { io } from '../operator.ts';
 import { type LoneStory, standard, versions } from '../story.ts';
@@ -49,24 +50,13 @@ const workloadOf = ({ cluster }: HandMade, host: string): Promise<string> =>
 
 async function underClients(
   { cluster }: HandMade,
-  options: Parameters<typeof startClusterClients>[1],
+  options: ClusterClientOptions,
   work: () => Promise<unknown>,
-): Promise<readonly ClientReport[]> {
-  const clients = await startClusterClients(cluster.lab, options, io);
-  try {
-    await work();
-  } finally {
-    const reports = await clients.stop();
-    const examples = reports.flatMap(({ kind, host, examples: some }) =>
-      some.map((one) => `${kind} on ${host}: ${one}`),
-    );
-    process.stdout.write(`${[...reportTable(reports), ...examples].join('\n')}\n`);
-  }
-  return clients.stop();
+): Promise<Measurement> {
+  const measurement = await measure(cluster.lab, options, io, work);
+  process.stdout.write(`${linesOf(measurement).join('\n')}\n`);
+  return measurement;
 }
-
-const figuresOf = (reports: readonly ClientReport[]) =>
-  totalsByKind(reports).map(({ examples: _examples, ...figures }) => figures);
 
 /** As a power cut does, this leaves its connections open and without an answer. */
 const switchOff = 'ip link set host0 down; systemctl stop kubelet; crictl ps -q | xargs crictl stop --timeout 0';
@@ -87,11 +77,11 @@ export const adoption: LoneStory = {
   playbook: 'move-endpoint',
   does: 'gives balancers to an adopted control plane and worker, made by hand; with add-control-plane.yml, which joins two more',
   lab: 'stories-by-hand',
-  run: async (row) => {
+  run: async (evidence) => {
     const made = await madeByHand(adoption.lab, 'single', { controlPlanes: 1, workers: 1, spare: 2 });
     const { cluster, hosts } = made;
-    row.kubernetes = [versions.older];
-    row.runtime = (await nodesOf(cluster, 'cp1'))[0]?.runtime.replace('://', ' ');
+    evidence.kubernetes = [versions.older];
+    evidence.runtime = (await nodesOf(cluster, 'cp1'))[0]?.runtime.replace('://', ' ');
     await deployWorkload(cluster.lab, io);
     const running = async () => [
       await workloadOf(made, 'cp1'),
@@ -105,18 +95,18 @@ export const adoption: LoneStory = {
     });
     expect(await succeeds(made, 'plan')).toMatch(/1\. move-endpoint\.yml[^]*2\. add-control-plane\.yml/);
 
-    row.seconds = 0;
+    evidence.seconds = 0;
     const play = (playbook: string) => async (): Promise<void> => {
       const start = Date.now();
       await succeeds(made, 'play', playbook, '--view=lines');
-      row.seconds = (row.seconds ?? 0) + Math.round((Date.now() - start) / 1000);
+      evidence.seconds = (evidence.seconds ?? 0) + Math.round((Date.now() - start) / 1000);
     };
     const nodes = namesOf(hosts);
     const endpoint = `${cluster.address('cp1')}:6443`;
     const moving = await underClients(made, { hosts: nodes, endpoint }, play('move-endpoint.yml'));
     await routeToPods(made, ['cp2', 'cp3']);
     const growing = await underClients(made, { hosts: nodes }, play('add-control-plane.yml'));
-    row.clients = figuresOf([...moving, ...growing]);
+    evidence.clients = figuresOf([...moving.reports, ...growing.reports]);
     expect(await running(), 'the workload, etcd and the API server of cp1').toEqual(before);
 
     // This network is the operator's, and has no part that would notice a new node.
@@ -129,6 +119,6 @@ export const adoption: LoneStory = {
     await cluster.ok('cp1', switchOff);
     await expectServiceWithout(made, 'cp1', { ...standard, control: ['cp2', 'cp3'] });
     expect(await workloadOf(made, 'cp2'), 'the workload').toBe(before[0]);
-    expectNoLoss([...moving, ...growing]);
+    for (const measurement of [moving, growing]) expectNoLoss(measurement);
   },
 };

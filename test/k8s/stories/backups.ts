@@ -99,8 +99,8 @@ const restoreCluster: Story = {
   playbook: 'restore-cluster',
   does: 'refuses a living cluster and bad backups; after all control planes are wiped, restores onto cp4, which has another address, and is killed in each phase; then cp1 replaces cp4. The API is down meanwhile, and no clients run',
   via: rebuilt,
-  discardsWrites: true,
-  isNoticed: true,
+  isLong: true,
+  outage: 'without clients',
   run: async ({ cluster, timed }) => {
     const playbook = 'restore-cluster.yml';
     const secret = `before-${Date.now()}`;

@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
 import { deployWorkload } from '../../../src/lab/clients/workload.ts';
+import { standaloneDropIn } from '../../../src/module/kubernetes.ts';
 import type { Cluster } from '../../rig/cluster.ts';
 import type { Recap } from '../../rig/shipped.ts';
 import { altered, backUp, type Key, newKey, reading, savedBy } from '../backups.ts';
 import { namesOf } from '../final-state.ts';
+import { leaderElection } from '../losses.ts';
 import { containersOf, kubectl, releaseOf } from '../objects.ts';
 import {
   changes,
@@ -19,6 +21,7 @@ import {
   refuses,
   set,
   snapshotFolder,
+  succeeds,
 } from '../operator.ts';
 import { type Story, standard, versions } from '../story.ts';
 
@@ -33,12 +36,15 @@ const bootstrap: Story = {
     await timed(() => changes('bootstrap.yml'));
     await deployWorkload(cluster.lab, io);
     await underClients(() => changesNothing('bootstrap.yml'));
+    await succeeds('bootstrap.yml', '--check', '--exit-code');
+    for (const host of namesOf(standard)) await cluster.ok(host, `test ! -e ${standaloneDropIn}`);
   },
 };
 
 const updateBackends: Story = {
   playbook: 'update-backends',
   does: 'takes cp1 out of every balancer, and puts it back in a second run',
+  isLong: true,
   run: async ({ cluster, measured }) => {
     const expectServers = async (names: readonly string[]): Promise<void> => {
       for (const host of [...standard.control, ...standard.workers]) {
@@ -93,6 +99,8 @@ export const upgrade: Story = {
   playbook: 'upgrade',
   does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version',
   upgrades: true,
+  stops: standard.control,
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await expectHandEditStopsUpgrade(cluster);
     await measured(async () => {
@@ -144,8 +152,7 @@ async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key
 const restore: Story = {
   playbook: 'etcd-restore',
   does: 'refuses an incomplete, a foreign and a damaged backup, then restores all members and the encryption keys from a good one; the API stops meanwhile, and later writes are discarded',
-  discardsWrites: true,
-  isNoticed: true,
+  outage: { keeps: 'the workload' },
   run: async ({ cluster, measured }) => {
     await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
     await kubectl(cluster, 'cp1', 'create configmap before');
@@ -165,5 +172,5 @@ const restore: Story = {
   },
 };
 
-/** The life of a cluster in short. `npm test` runs these. */
+/** The life of a cluster in short. */
 export const essentials: readonly Story[] = [bootstrap, updateBackends, upgrade, snapshot, restore];

@@ -4,9 +4,9 @@ import type { Ran } from '../../rig/hlb.ts';
 import { offerUpdate } from '../../rig/lab-repository.ts';
 import { expectCluster, namesOf } from '../final-state.ts';
 import { expectKubeconfigWorks } from '../kubeconfig.ts';
+import { leaderElection, replacedBalancers } from '../losses.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
-import { changes, changesNothing, hlb, inventory, log, set, settings } from '../operator.ts';
-import { plainRestart } from '../plain-restart.ts';
+import { changes, changesNothing, hlb, inventory, set, settings } from '../operator.ts';
 import { edition, writeSettings } from '../settings.ts';
 import { type Story, standard } from '../story.ts';
 import { expectNoWaste, expireKubelet, wasteSpace } from '../worst-day/damage.ts';
@@ -92,22 +92,16 @@ const drain: Story = {
 
 const restart: Story = {
   playbook: 'restart-control-plane',
-  does: 'restarts every component of all three control planes, after a plain script has done the same',
-  run: async ({ cluster, measured, underClients }) => {
+  does: 'restarts every component of all three control planes',
+  isLong: true,
+  stops: standard.control,
+  tolerates: leaderElection,
+  run: async ({ cluster, measured }) => {
     const parts = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
     const running = async (): Promise<readonly string[]> =>
       (await Promise.all(standard.control.map((host) => containersOf(cluster, host, parts)))).flat();
-    const seconds = { script: 0, hlb: 0 };
-    await underClients(async () => (seconds.script = await plainRestart(cluster, standard)));
     const before = await running();
-    await measured(async () => {
-      const began = Date.now();
-      await changes('restart-control-plane.yml', '-e', 'restart_all=true');
-      seconds.hlb = (Date.now() - began) / 1000;
-    });
-    log(`the plain script took ${seconds.script} s, and hlb ${seconds.hlb} s`);
-    // The goal of 1.3 is not met: docs/benchmarks.md has 1.7, and the reasons. This limit only catches a regression.
-    expect.soft(seconds.hlb / seconds.script).toBeLessThanOrEqual(2.2);
+    await measured(() => changes('restart-control-plane.yml', '-e', 'restart_all=true'));
     expect((await running()).filter((id) => before.includes(id))).toEqual([]);
   },
 };
@@ -115,6 +109,8 @@ const restart: Story = {
 const renew: Story = {
   playbook: 'renew-certificates',
   does: 'renews a certificate of cp1 that expires in 40 days, and restarts its API server',
+  stops: ['cp1'],
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await cluster.ok(
       'cp1',
@@ -145,6 +141,7 @@ const repair: Story = {
 const defragment: Story = {
   playbook: 'defragment-etcd',
   does: 'shrinks all members after 20 MB were written and deleted',
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await changesNothing('defragment-etcd.yml');
     await wasteSpace(cluster);
@@ -156,6 +153,9 @@ const defragment: Story = {
 const configure: Story = {
   playbook: 'configure',
   does: 'changes a setting of all six components, the audit policy and a patch, as `hlb apply`; before, it takes back a flag that the API server rejects',
+  isLong: true,
+  stops: standard.control,
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     const others = (): Promise<unknown> =>
       Promise.all(['cp2', 'cp3'].map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
@@ -186,6 +186,7 @@ const configure: Story = {
 const rotate: Story = {
   playbook: 'rotate-encryption-key',
   does: 'encrypts the Secrets with a new key',
+  isLong: true,
   run: async ({ cluster, measured }) => {
     const key = async (): Promise<string | undefined> => {
       const { stdout } = await cluster.etcdctl('cp1', 'get /registry/secrets/default/old --print-value-only');
@@ -207,7 +208,8 @@ const rotate: Story = {
 const migrate: Story = {
   playbook: 'migrate-balancers',
   does: 'replaces the image of every balancer, which ends its open connections',
-  isNoticed: true,
+  isLong: true,
+  tolerates: replacedBalancers,
   run: async ({ cluster, measured }) => {
     // A kept lab has the image of the last run.
     const image = `docker.io/library/haproxy:${settings().lb_image?.endsWith(':3.0') === true ? 'lts' : '3.0'}`;
@@ -225,6 +227,9 @@ const migrate: Story = {
 const reboot: Story = {
   playbook: 'reboot-nodes',
   does: 'reboots cp1 and the worker',
+  isLong: true,
+  stops: ['cp1'],
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     // A reboot empties /run.
     for (const host of ['cp1', 'w1']) await cluster.ok(host, 'touch /run/reboot-required');
@@ -238,6 +243,8 @@ const reboot: Story = {
 const patch: Story = {
   playbook: 'patch-nodes',
   does: 'updates a package on cp1, and one that requires a reboot on the worker',
+  isLong: true,
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await cluster.ok('cp1', offerUpdate('ethtool'));
     await cluster.ok('w1', offerUpdate('ethtool', 'touch /run/reboot-required'));

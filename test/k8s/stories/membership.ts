@@ -2,6 +2,7 @@ import { expect, vi } from 'vitest';
 import { type Cluster, reinstall } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { namesOf } from '../final-state.ts';
+import { leaderElection } from '../losses.ts';
 import { containersOf, nodesOf } from '../objects.ts';
 import { changes, changesNothing, clusterName, listHosts, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
@@ -43,6 +44,7 @@ const removeControlPlane: Story = {
   playbook: 'remove-control-plane',
   does: 'removes cp1',
   to: withoutFirst,
+  tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await measured(() => changes('remove-control-plane.yml', '-e', 'node=cp1'), namesOf(withoutFirst));
     await expectReset(cluster, 'cp1');
@@ -69,7 +71,7 @@ const replaceControlPlane: Story = {
   playbook: 'replace-control-plane',
   does: 'replaces cp1, whose machine is dead',
   to: replaced,
-  isNoticed: true,
+  isLong: true,
   run: async ({ cluster, measured }) => {
     try {
       await cluster.ok('cp1', `ip link set host0 down\n${reinstall}`);
@@ -90,16 +92,16 @@ const replaceControlPlane: Story = {
 const reset: Story = {
   playbook: 'reset',
   does: 'deletes the cluster; no clients run',
-  from: replaced,
   to: 'no cluster',
+  outage: 'without clients',
   run: async ({ cluster, timed }) => {
     await timed(() => changes('reset.yml', '-e', `confirm=${clusterName}`));
-    for (const host of namesOf(replaced)) await expectReset(cluster, host);
+    for (const host of namesOf(standard)) await expectReset(cluster, host);
     await changesNothing('reset.yml', '-e', `confirm=${clusterName}`);
   },
 };
 
-/** Each starts from the cluster that the one before it leaves. */
+/** Each starts from the cluster that the one before it leaves, except the last. */
 export const membership: readonly Story[] = [
   addWorker,
   removeWorker,
@@ -107,6 +109,6 @@ export const membership: readonly Story[] = [
   addControlPlane,
   // Here it upgrades a cluster whose settings have changed, and a control plane that has joined since.
   upgrade,
-  replaceControlPlane,
   reset,
+  replaceControlPlane,
 ];

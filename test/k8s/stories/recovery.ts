@@ -23,7 +23,8 @@ const each = (cluster: Cluster, hosts: readonly string[], script: string): Promi
 export const recoverQuorum: Story = {
   playbook: 'recover-quorum',
   does: 'rebuilds etcd on cp3 after cp1 and cp2 have died, and is killed in each phase; then resets the two, which have come back as a second cluster. The API is down meanwhile',
-  isNoticed: true,
+  isLong: true,
+  outage: { keeps: 'acknowledged writes' },
   run: async ({ cluster, underClients, timed }) => {
     const [playbook, dead] = ['recover-quorum.yml', ['cp1', 'cp2']];
     const args = ['-e', 'lost=cp1,cp2', ...confirm];

@@ -9,6 +9,7 @@ import { labFiles, labPlaces } from '../../../src/lab/places.ts';
 import { brokenRelease, serveContainerd, serveToLab } from '../../rig/containerd-release.ts';
 import { setupHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason, type TestLab } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 // One real cluster on Debian 13. cp1 gets the distribution's containerd 1.7, w1 has Docker's package, and w2 gets a release
@@ -16,7 +17,6 @@ import { unchanged } from '../../rig/unchanged.ts';
 
 const name = 'containerd';
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: containerd on real machines: ${reason}\n`);
 
 const cri = 'plugins."io.containerd.grpc.v1.cri"';
 const config = '/etc/containerd/config.toml';
@@ -47,7 +47,7 @@ endpoint = ["https://quay.example.org"]
 END
 [ -e /usr/local/sbin/runc ] || ln -s /usr/sbin/runc /usr/local/sbin/runc`;
 
-describe.skipIf(reason !== undefined)('containerd', () => {
+describe('containerd', skipFor(reason), () => {
   let lab: TestLab;
   let release: Awaited<ReturnType<typeof serveContainerd>>;
 
@@ -176,7 +176,7 @@ describe.skipIf(reason !== undefined)('containerd', () => {
       expect(await on(host, "grep -rl 'correct horse' /etc /var/lib/hlb | xargs stat -c %a")).toBe('600');
     }
     expect(await on('w1', 'ctr version')).toContain(release.settings.containerd_version);
-    expect(await runtimeOf('w2')).not.toContain('true');
+    expect(await runtimeOf('w1')).not.toContain('true');
     expect(await hlb(0, 'plan')).toContain('Nothing is due');
   });
 });

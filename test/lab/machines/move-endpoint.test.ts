@@ -2,13 +2,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../../rig/hlb.ts';
 import { labFor, noLabReason } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { playShipped, shipped } from '../../rig/shipped.ts';
+import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`Skipped the moves of the endpoint: ${reason}\n`);
 
 /** One cluster of test doubles goes through all placements. Each test starts where the one before has ended. */
-describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 }, () => {
+describe('move-endpoint.yml', skipFor(reason), () => {
   const nodes = ['cp1', 'cp2', 'w1'];
   let cluster: Cluster;
   const given = (settings: object): readonly string[] => ['-e', JSON.stringify(settings)];
@@ -18,6 +19,7 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
     (await ranHlb(['plan', '-i', cluster.lab.inventory, ...given(settings)])).stdout;
   const onNodes = (script: string) =>
     Promise.all(nodes.map(async (host) => (await cluster.run(host, script)).stdout.trim()));
+  const endpoints = () => onNodes("cd /etc/kubernetes; grep -sho 'https://.*' admin.conf kubelet.conf | head -n 1");
   const apiServers = () => onNodes("crictl ps -q --name '^kube-apiserver$'");
 
   async function movesTo(settings: object, endpoint: string): Promise<void> {
@@ -25,11 +27,12 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
     expect(await planned(settings)).toContain('1. move-endpoint.yml');
     const moved = await play('move-endpoint.yml', settings);
     expect(moved.code, moved.text).toBe(0);
-    const used = await onNodes("cd /etc/kubernetes; grep -sho 'https://.*' admin.conf kubelet.conf | head -n 1");
-    expect(used).toEqual(nodes.map(() => `https://${endpoint}`));
+    expect(await endpoints()).toEqual(nodes.map(() => `https://${endpoint}`));
     expect((await cluster.kubectl('get configmap cluster-info -n kube-public -o json')).stdout).toContain(endpoint);
     expect(await apiServers()).toEqual(before);
-    expect(await planned(settings)).not.toMatch(/(move-endpoint|restart-control-plane|update-backends)\.yml|[Bb]roken/);
+    const plan = await planned(settings);
+    expect(plan).toMatch(/Nothing is due|due, in this order/);
+    expect(plan).not.toMatch(/(move-endpoint|restart-control-plane|update-backends)\.yml|[Bb]roken/);
     expect(await play('move-endpoint.yml', settings)).toMatchObject({ code: 0, changed: 0 });
   }
 
@@ -49,13 +52,16 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
   it('refuses to leave out a node, and changes nothing in check mode', async () => {
     const limited = await play('move-endpoint.yml', kubeVip, '--limit', 'control_plane');
     expect(limited).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('leave out the Nodes w1') });
-    const checked = await play('move-endpoint.yml', kubeVip, '--check');
+    const checked = await unchanged(cluster.lab, () => play('move-endpoint.yml', kubeVip, '--check'));
     expect(checked.code, checked.text).toBe(0);
     expect(await planned({ lb_placement: 'static_pod' })).not.toContain('move-endpoint.yml');
   });
 
   it('keeps the balancers of the nodes while one is in use, and then removes them for kube-vip', async () => {
-    await cluster.ok('w1', 'systemd-run --quiet --unit=user socat -u TCP:127.0.0.1:16443,forever OPEN:/dev/null');
+    await cluster.ok(
+      'w1',
+      'systemd-run --quiet --unit=user -p Restart=always socat -u TCP:127.0.0.1:16443,forever OPEN:/dev/null',
+    );
     const running = (await setupHlb()).start([
       'play',
       shipped('move-endpoint.yml'),
@@ -63,11 +69,11 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
       cluster.lab.inventory,
       ...given(kubeVip),
     ]);
-    await running.said('Look for connections to the old endpoint');
+    await running.said('Look for connections to the old endpoint  retries on w1');
     expect(await onNodes('crictl ps -q --name haproxy | wc -l')).toEqual(['1', '1', '1']);
     running.child.kill('SIGKILL');
     await running.ended;
-    await cluster.run('w1', 'systemctl stop user');
+    await cluster.ok('w1', 'systemctl stop user');
     await movesTo(kubeVip, 'api.example.test:6443');
     expect(await onNodes('crictl ps -q --name haproxy; ls /etc/kubernetes/haproxy')).toEqual(['', '', '']);
   });
@@ -93,6 +99,7 @@ describe.skipIf(reason !== undefined)('move-endpoint.yml', { timeout: 600_000 },
     const moved = await play('move-endpoint.yml', { lb_placement: 'service' });
     expect(moved.code, moved.text).toBe(0);
     expect(await onNodes('systemctl is-active haproxy-apiserver-lb')).toEqual(['active', 'active', 'active']);
+    expect(await endpoints()).toEqual(nodes.map(() => 'https://127.0.0.1:16443'));
   });
 
   it('removes the services for kube-vip', async () => {

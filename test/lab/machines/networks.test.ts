@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { playShipped } from '../../rig/shipped.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`Skipped: ${reason}\n`);
 
 const keepSsh = [
   'iptables -A INPUT -i lo -j ACCEPT',
@@ -14,7 +14,7 @@ const keepSsh = [
   'iptables -A INPUT -p tcp --dport 22 -j ACCEPT',
 ].join('; ');
 
-describe.skipIf(reason !== undefined)('Hosts on the networks of an operator', { timeout: 240_000 }, () => {
+describe('Hosts on the networks of an operator', skipFor(reason), () => {
   let lab: TestLab;
   const sh = async (host: string, script: string): Promise<string> => {
     const { code, stdout, stderr } = await lab.sh(host, script);
@@ -59,7 +59,9 @@ workers: {hosts: {${worker}: {ansible_host: ${w1}, ${settings}}}}`;
     const commands = (await hlb('doctor')).stdout.match(/iptables -I INPUT .*/g) ?? [];
     expect(commands).toHaveLength(2);
     for (const command of commands) await sh(command.includes('6443') ? 'cp1' : 'w1', command);
-    expect((await hlb('doctor')).stdout).not.toContain('cannot reach');
+    const { stdout, stderr } = await hlb('doctor');
+    expect(stdout, stderr).not.toBe('');
+    expect(stdout).not.toContain('cannot reach');
   });
 
   it('become a cluster on the second network, although /etc/environment names a proxy that reaches nothing', async () => {
@@ -83,15 +85,15 @@ workers: {hosts: {${worker}: {ansible_host: ${w1}, ${settings}}}}`;
 
   it('are planned, drained and removed under a name that the inventory does not state', async () => {
     describeHosts('renamed', address);
-    expect((await hlb('plan')).stdout).not.toContain('no node');
+    expect(await hlb('plan')).toMatchObject({ code: 0, stdout: expect.not.stringContaining('no node') });
     for (const words of [
       ['drain-node.yml', '--limit', 'renamed'],
-      ['return-to-service.yml'],
+      ['drain-node.yml', '--limit', 'renamed', '-e', 'uncordon=true'],
       ['remove-worker.yml', '-e', 'node=renamed'],
     ]) {
       const [file = '', ...rest] = words;
       const { code, text } = await play(file, ...rest);
-      expect(code, text).toBe(0);
+      expect({ code, text }).toEqual({ code: 0, text: expect.stringMatching(/\bchanged=[1-9]/) });
     }
     expect(await sh('cp1', "NO_PROXY='*' kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes")).not.toContain(
       'w1',

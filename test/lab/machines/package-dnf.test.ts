@@ -8,17 +8,17 @@ import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
 import { repositoryOf } from '../../rig/lab-repository.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: packages with dnf, because ${reason}\n`);
 
 const name = 'dnf';
 const repositories = '/etc/yum.repos.d';
 const ownKey = '/etc/pki/rpm-gpg/RPM-GPG-KEY-hlb-kubernetes';
 
 /** Each test continues with the host that the one before it has left. */
-describe.skipIf(reason !== undefined)('the packages of a host with dnf', { timeout: 300_000 }, () => {
+describe('the packages of a host with dnf', skipFor(reason), () => {
   let host: Cluster;
   const sh = (script: string): Promise<string> => host.ok('cp1', script);
   const task = async (module: string, args: string, ...more: readonly string[]) => {

@@ -5,16 +5,16 @@ import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
 import { indexOwnRepository, repositoryOf, repositoryUrl } from '../../rig/lab-repository.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: repositories of packages, because ${reason}\n`);
 
 const name = 'repositories';
 const sources = '/etc/apt/sources.list.d';
 const ownKey = '/etc/apt/keyrings/hlb-kubernetes.asc';
 
-describe.skipIf(reason !== undefined)('the packages of a host with apt', { timeout: 300_000 }, () => {
+describe('the packages of a host with apt', skipFor(reason), () => {
   let host: Cluster;
   let repository: ReturnType<typeof repositoryOf>;
   let expiredKey = '';
@@ -176,7 +176,8 @@ until grep -q " $(pidof apt-get) " /proc/locks; do sleep 0.1; done`);
   it('are not removed for another package', async () => {
     await sh(`mkdir -p /tmp/rival/DEBIAN && printf 'Package: rival\\nVersion: 1\\nArchitecture: all\\nConflicts: curl\\nMaintainer: a\\nDescription: a\\n' > /tmp/rival/DEBIAN/control
 dpkg-deb -b /tmp/rival /srv/hlb-apt/rival_1.deb; ${indexOwnRepository}`);
-    expect((await unchanged(host.lab, () => task('host_packages', 'names=rival'))).code).toBe(2);
+    const ran = await unchanged(host.lab, () => task('host_packages', 'names=rival'));
+    expect(ran).toEqual({ code: 2, text: expect.stringContaining('remove is disabled') });
   });
 
   it('cannot be put on hold before they are installed, and the task says so', async () => {

@@ -8,6 +8,7 @@ import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
 import { indexOwnRepository, offerUpdate, repositoryUrl } from '../../rig/lab-repository.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason =
@@ -15,12 +16,11 @@ const reason =
   (readFileSync('/etc/os-release', 'utf8').includes('VERSION_CODENAME=bookworm')
     ? undefined
     : "the hosts get needrestart from this machine's apt, which must be that of Debian 12");
-if (reason !== undefined) process.stderr.write(`skipped: packages of a running cluster, because ${reason}\n`);
 
 const name = 'upkeep';
 
 /** Each test continues with the cluster that the one before it has left. */
-describe.skipIf(reason !== undefined)('the packages of a running cluster', { timeout: 600_000 }, () => {
+describe('the packages of a running cluster', skipFor(reason), () => {
   let cluster: Cluster;
   const folder = mkdtempSync(join(tmpdir(), 'hlb-upkeep-'));
   const sh = (script: string): Promise<string> => cluster.ok('cp1', script);

@@ -7,17 +7,17 @@ import { must } from '../../../src/lab/run.ts';
 import { helmArchive, serveCharts } from '../../rig/charts.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, noKubernetesReason, type TestLab } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { play, playShipped } from '../../rig/shipped.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 /** The images of real plugins are not in the lab, so the charts are those of the folder beside this file. */
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`Skipped the tests of network plugins: ${reason}\n`);
 
 const own = join(import.meta.dirname, 'plugins');
 
-describe.skipIf(reason !== undefined)('charts and objects on a real cluster', { timeout: 600_000 }, () => {
+describe('charts and objects on a real cluster', skipFor(reason), () => {
   let lab: TestLab;
   let folder: string;
   let server: Awaited<ReturnType<typeof serveCharts>>;

@@ -2,12 +2,12 @@ import { dirname } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { clusterOn } from '../../rig/cluster.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { play, shipped } from '../../rig/shipped.ts';
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: a reboot of every node, because ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('a cluster whose nodes have all rebooted', { timeout: 900_000 }, () => {
+describe('a cluster whose nodes have all rebooted', skipFor(reason), () => {
   const name = 'rebooted';
   afterAll(() => labGone(name));
 

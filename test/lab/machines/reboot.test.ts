@@ -1,13 +1,14 @@
+import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { play, shipped } from '../../rig/shipped.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: the prerequisites of nodes, because ${reason}\n`);
 
 const name = 'reboot';
 const hardening = 'net.ipv4.ip_forward = 0';
@@ -15,7 +16,7 @@ const placement = ['-e', 'lb_placement=service'];
 const rebootWorker = ['--limit', 'w1', '-e', 'reboot_all=true'];
 
 // Each test continues with the hosts of the one before.
-describe.skipIf(reason !== undefined)('hardened machines with things of their operator', () => {
+describe('hardened machines with things of their operator', skipFor(reason), () => {
   let cluster: Cluster;
   const inventory = (): string => dirname(cluster.lab.inventory);
   const run = (playbook: string, ...args: readonly string[]) =>
@@ -97,8 +98,10 @@ describe.skipIf(reason !== undefined)('hardened machines with things of their op
   });
 
   it('forward after a reboot, with a number of seconds from the command line', async () => {
+    await cluster.ok('w1', 'touch /run/same-boot');
     const ran = await run('reboot-nodes.yml', ...rebootWorker, '-e', 'return_seconds=600');
     expect(ran.code, ran.text).toBe(0);
+    await cluster.ok('w1', 'test ! -e /run/same-boot');
     expect(await forwards()).toBe('1');
     expect(await worker()).toMatch(/w1 +Ready /);
   });
@@ -150,6 +153,7 @@ crictl ps -q --name '^(kube-|etcd)' | sort`;
     ];
     const { code, stdout, stderr } = await rig.hlb(args, env);
     expect(code, stdout + stderr).toBe(0);
+    expect(readdirSync(join(rig.dir, 'saved'))).toContainEqual(expect.stringMatching(/\.db$/));
     expect(await cluster.ok('cp1', `find /var/lib/hlb -name '*.db'`)).toBe('');
   });
 

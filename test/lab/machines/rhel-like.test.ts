@@ -4,15 +4,15 @@ import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { serveContainerd } from '../../rig/containerd-release.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 // The hosts have the real dnf, rpm and firewalld, no apt, and the secure_path of RHEL. They have no SELinux.
 
 const name = 'rhel-like';
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: hosts with dnf and firewalld, because ${reason}\n`);
 
-describe.skipIf(reason !== undefined)('hosts of the RHEL family', () => {
+describe('hosts of the RHEL family', skipFor(reason), () => {
   let cluster: Cluster;
   let release: Awaited<ReturnType<typeof serveContainerd>>;
 

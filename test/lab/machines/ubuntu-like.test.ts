@@ -7,13 +7,13 @@ import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { debianPackages } from '../../rig/debian-packages.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 // Ubuntu 26.04 has sudo-rs and coreutils in Rust. This host is Debian 13 with the builds of Debian sid, and their C library.
 
 const name = 'ubuntu-like';
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: sudo-rs and coreutils in Rust, because ${reason}\n`);
 
 const install = `set -e; cd /root/sid
 # Without dpkg, which would then miss the dependencies of this library.
@@ -31,7 +31,7 @@ const release = (id: string, version: string): string =>
 const sudoers = (tag: string): string => `printf 'root ALL=(ALL) ALL\\nops ALL=(ALL) ${tag} ALL\\n' > /etc/sudoers`;
 const password = ['-e', 'ansible_become_password=lab-only'];
 
-describe.skipIf(reason !== undefined)('a host with sudo-rs and coreutils in Rust', () => {
+describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
   let cluster: Cluster;
 
   async function hlb(...args: readonly string[]) {

@@ -6,10 +6,10 @@ import { stringify } from 'yaml';
 import { type Cluster, clusterOn, giveNetwork } from '../../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
+import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noKubernetesReason();
-if (reason !== undefined) process.stderr.write(`skipped: the checks before an upgrade, because ${reason}\n`);
 
 const shape = { controlPlanes: 1, workers: 1, balancers: 0 };
 
@@ -54,7 +54,7 @@ const blockers = [
   },
 ];
 
-describe.skipIf(reason !== undefined)('a real cluster with all three kinds of blocking pods', () => {
+describe('a real cluster with all three kinds of blocking pods', skipFor(reason), () => {
   const name = 'blockers';
   let cluster: Cluster;
   let snapshots: string;
@@ -125,6 +125,7 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
     const first = (await setupHlb()).start(['play', ...upgrade(), ...remedies, '-i', dirname(cluster.lab.inventory)]);
     await vi.waitFor(async () => expect(await kubeadms()).toBe(1), { timeout: 300_000, interval: 2000 });
     first.child.kill('SIGKILL');
+    expect((await first.ended).code).toBeNull();
     await hlbOn(cluster, 0, ['play', ...upgrade(), ...remedies]);
     expect(await kubeadms()).toBe(1);
     expect(await kubeletsOf(cluster)).toEqual(['v1.34.3', 'v1.34.3']);
@@ -132,7 +133,7 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
   });
 });
 
-describe.skipIf(reason !== undefined)('doubles with two control planes that are two minor versions behind', () => {
+describe('doubles with two control planes that are two minor versions behind', skipFor(reason), () => {
   const name = 'steps';
   let cluster: Cluster;
 

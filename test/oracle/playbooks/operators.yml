@@ -529,6 +529,7 @@
             register: local
           - debug: msg="{{ local.stdout }}"
 - name: privileges with become
+  sudo: true
   live: prints the name of the user
   files:
     site.yml: |

@@ -1,8 +1,14 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
+import { settings } from '../../../src/cluster/settings.ts';
+import { wordsOf } from '../../../src/python/shell-words.ts';
 import { createSystem } from '../../../src/system/system.ts';
-import { pages } from './pages.ts';
+import { shippedPlaybooks } from '../../runner/record.ts';
+import { checked } from './checked.ts';
+import { pages, project } from './pages.ts';
 
 /** Every `hlb …` that a reader may type, in a fence or between backquotes, is one that the command line knows. */
 
@@ -58,6 +64,53 @@ function isKnown(command: Command, option: string): boolean {
   return ['-h', '--help'].includes(option) || all.some((one) => one.short === option || one.long === option);
 }
 
+/** The playbooks that the guides ask the reader to write. Every other one must come with hlb. */
+const ownPlaybooks = new Set(['first.yml', 'hello.yml', 'motd.yml', 'site.yml']);
+const shipped = new Set(shippedPlaybooks(project).map((name) => `${name}.yml`));
+/** The playbook of each command that runs one without naming it. */
+const implied: Readonly<Record<string, string>> = {
+  plan: 'due.yml',
+  apply: 'due.yml',
+  status: 'due.yml',
+  doctor: 'doctor.yml',
+};
+
+/** `hlb check` accepts any name for a playbook that includes files during the run, so this test looks for the name too. */
+const readNames = new Set([
+  ...settings.keys(),
+  ...readdirSync(join(project, 'playbooks'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.yml'))
+    .flatMap(
+      (path) =>
+        readFileSync(join(project, 'playbooks', path), 'utf8')
+          .replace(/^ *#.*/gm, '')
+          .match(/\w+/g) ?? [],
+    ),
+]);
+
+/** Returns what is wrong with the playbooks and the variables of a command line. */
+async function mistakesOf(line: string): Promise<readonly string[]> {
+  const parsed = wordsOf(line.replace(/\\$/, ''));
+  if (!parsed.ok) return [parsed.error];
+  const [name = '', ...words] = parsed.value;
+  if (!['play', 'check', ...Object.keys(implied)].includes(name)) return [];
+  const { options } = find(program, [name]).command;
+  const optionAt = (at: number) =>
+    options.find(({ short, long, required }) => required && [short, long].includes(words[at - 1] ?? ''));
+  const named = words
+    .filter((word, at) => word.endsWith('.yml') && optionAt(at) === undefined)
+    .map((path) => basename(path));
+  const playbooks = named.length > 0 ? named : [implied[name] ?? 'site.yml'];
+  const unknown = playbooks.filter((one) => !shipped.has(one) && !ownPlaybooks.has(one));
+  if (unknown.length > 0) return unknown.map((one) => `There is no playbook ${one}`);
+  const variables = words.filter((word, at) => optionAt(at)?.short === '-e' && !word.startsWith('@'));
+  if (variables.length === 0 || playbooks.some((one) => ownPlaybooks.has(one))) return [];
+  const names = variables.flatMap((one) => one.match(/(?<=^| )\w+(?==)/g) ?? []);
+  const unread = names.filter((one) => !readNames.has(one) && !one.startsWith('ansible_'));
+  if (unread.length > 0) return unread.map((one) => `No playbook reads ${one}`);
+  return checked([...playbooks, ...variables.flatMap((one) => ['-e', one])]);
+}
+
 describe('Commands in the guides', () => {
   it('are found', () => {
     expect(shown.length).toBeGreaterThan(30);
@@ -65,14 +118,24 @@ describe('Commands in the guides', () => {
 
   for (const line of new Set(shown.map(({ words }) => words.join(' ')))) {
     const places = shown.filter(({ words }) => words.join(' ') === line).map(({ place }) => place);
-    it(`knows "hlb ${line}" (${places[0]})`, () => {
+    it(`knows "hlb ${line}" (${places[0]})`, async () => {
       const { command, rest } = find(program, line === '' ? [] : line.split(' '));
       const [next] = rest;
       if (command.commands.length > 0 && next !== undefined && !next.startsWith('-'))
         throw new Error(`There is no command "${next}"`);
       expect(optionsOf(command, rest).filter((option) => !isKnown(command, option))).toEqual([]);
+      expect(await mistakesOf(line)).toEqual([]);
     });
   }
+
+  it.each([
+    ['play upgarde.yml', 'upgarde.yml'],
+    ['play update-backends.yml -e control_plane_names=cp1', 'control_plane_names'],
+    ['play reboot-nodes.yml -e every_single_node=true', 'every_single_node'],
+    ['apply -e lb_port=banana', 'lb_port'],
+  ])('would be refused as "hlb %s"', async (line, mistake) => {
+    expect((await mistakesOf(line)).join()).toContain(mistake);
+  });
 
   it('leave no command out of the README', () => {
     const [readme] = pages;

@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { project } from './pages.ts';
 
 /** The words of the last column of the glossary, as whole words, with their plural. "Roll back" and "roll out" are other verbs. */
-const rejected = [...readFileSync(join(project, 'CONTRIBUTING.md'), 'utf8').matchAll(/^\|.*\| ([^|]+) \|$/gm)]
+const [, glossary = ''] = readFileSync(join(project, 'CONTRIBUTING.md'), 'utf8').split('\n## Words\n');
+const rejected = [...glossary.matchAll(/^\|.*\| ([^|]+) \|$/gm)]
   .flatMap(([, words = '']) => words.split(', '))
   .filter((word) => /^[a-z ]+$/.test(word) && word !== 'not')
   .map((word) => ({ word, pattern: new RegExp(`\\b${word}s?\\b(?! back| out)`, 'i') }));

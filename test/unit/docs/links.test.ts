@@ -32,7 +32,8 @@ describe('Pages', () => {
         sentences.filter((line) => !line.startsWith('- ')),
         'one sentence a line',
       ).toEqual([]);
-      expect(page.prose.split('\n').length).toBeLessThanOrEqual(140);
+      const written = page.prose.replace(/<!-- track record[^]*?<!-- end -->\n/g, '');
+      expect(written.split('\n').length).toBeLessThanOrEqual(140);
     });
   }
 

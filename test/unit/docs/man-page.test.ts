@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
 import { createSystem } from '../../../src/system/system.ts';
+import { needs } from '../../rig/selection.ts';
 import { project } from './pages.ts';
 
 /** generated.test.ts checks that the page is up to date. */
@@ -51,7 +52,7 @@ describe('man hlb', () => {
     expect(JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))).toMatchObject({ man: ['man/hlb.1'] });
   });
 
-  it.skipIf(!hasGroff)(`is set by groff without a warning${hasGroff ? '' : ' (skipped: no groff)'}`, () => {
+  it('is set by groff without a warning', needs('groff', hasGroff), () => {
     const { status, stdout, stderr } = spawnSync('groff', ['-man', '-Tutf8', '-ww', '-P-cbou', path], {
       encoding: 'utf8',
     });

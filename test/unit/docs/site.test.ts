@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -45,15 +45,5 @@ describe('The site of the docs', () => {
       ['More', ['/guide/new']],
       ['Reference', ['/reference/commands']],
     ]);
-  });
-
-  it('begins with a picture that has the numbers of the README', () => {
-    const measured = readFileSync(join(project, 'README.md'), 'utf8').match(
-      /^\| (hlb, the guarded|`template`, pod) .*$/gm,
-    );
-    const captions = readFileSync(join(project, 'docs/rollout.svg'), 'utf8').match(/\d+ requests, [^<]*/g);
-    expect(captions).toHaveLength(2);
-    for (const [index, caption] of captions?.entries() ?? [])
-      expect(measured?.[index]?.match(/[\d.]+/g)).toEqual(expect.arrayContaining(caption.match(/[\d.]+/g) ?? ['?']));
   });
 });

@@ -7,6 +7,7 @@ import type { Diagnostic } from '../../../src/core/diagnostic.ts';
 import { formatDiagnostics } from '../../../src/core/diagnostic-text.ts';
 import { loadInventory } from '../../../src/inventory/load.ts';
 import { indent, load } from '../playbook/harness.ts';
+import { checked } from './checked.ts';
 import { type Fence, fences } from './pages.ts';
 
 /** What the guides show must be what hlb takes. */
@@ -55,12 +56,24 @@ describe('YAML in the guides', () => {
     });
   }
 
-  const ofGroup = (text: string): string => `all:\n  hosts: {h1: {}}\n  vars:\n${indent(text)}`;
+  const ofGroup = (text: string): string => `all:\n  hosts: {cp1: {}}\n  vars:\n${indent(text)}`;
   for (const { kind, text, place } of yaml.filter((fence) => ['inventory', 'vars'].includes(fence.kind))) {
     it(`is an inventory, or variables of a group, without a mistake at ${place}`, async () => {
-      const { inventory, diagnostics } = await readInventory(kind === 'vars' ? ofGroup(text) : text);
+      const whole = kind === 'vars' ? ofGroup(text) : text;
+      const { inventory, diagnostics } = await readInventory(whole);
       expect(told(diagnostics)).toBe('');
       expect(inventory.hosts.size).toBeGreaterThan(0);
+      // The reader provides these variables, and the files that an example names.
+      const own = [
+        '-e',
+        `vault_mirror_password=secret containerd_sha256=${'a'.repeat(64)} runc_sha256=${'b'.repeat(64)}`,
+      ];
+      const found = await checked(['settings.yml', ...own], whole);
+      expect(found.filter((line) => !/cluster\/bad-file|playbook\/unread-variable/.test(line))).toEqual([]);
     });
   }
+
+  it('would be refused with a setting of the wrong type', async () => {
+    expect(await checked(['settings.yml'], ofGroup('lb_port: banana'))).toEqual([expect.stringContaining('lb_port')]);
+  });
 });

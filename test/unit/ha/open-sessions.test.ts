@@ -1,16 +1,18 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { get } from 'node:https';
+import { createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type BalancerConfig, renderConfig, sessionsScript } from '../../../src/ha/config.ts';
 import { apiServer } from '../../rig/answering.ts';
+import { needs } from '../../rig/selection.ts';
 
 const binary = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
-if (binary === undefined) process.stdout.write('skipped: no haproxy on this machine (apt-get install haproxy)\n');
 
 async function freePort(): Promise<number> {
   const server = createServer();
@@ -20,39 +22,68 @@ async function freePort(): Promise<number> {
   return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
-describe.skipIf(binary === undefined)('open sessions of a running haproxy', () => {
+/** Runs haproxy with these two servers until the test ends. `shows` waits for an answer of /hlb-servers. */
+async function runBalancer(one: { readonly port: number }, other: { readonly port: number }) {
+  const directory = mkdtempSync(join(tmpdir(), 'hlb-sessions-'));
+  const [port, healthPort] = [await freePort(), await freePort()];
+  const config: BalancerConfig = {
+    servers: [
+      { name: 'cp1', address: '127.0.0.1', port: one.port },
+      { name: 'cp2', address: '127.0.0.1', port: other.port },
+    ],
+    bind: '127.0.0.1',
+    port,
+    healthPort,
+    socket: join(directory, 'admin.sock'),
+    stateFile: join(directory, 'servers.state'),
+    maxConnections: 100,
+    aliveStatuses: [200],
+    scriptFile: join(directory, sessionsScript.name),
+  };
+  writeFileSync(config.stateFile, '1\n');
+  writeFileSync(join(directory, sessionsScript.name), sessionsScript.text);
+  writeFileSync(join(directory, 'haproxy.cfg'), renderConfig(config));
+  const child = spawn(binary ?? '', ['-W', '-db', '-f', join(directory, 'haproxy.cfg')], { stdio: 'ignore' });
+  const ended = new Promise((resolve) => child.once('exit', resolve));
+  onTestFinished(async () => {
+    child.kill('SIGTERM');
+    await ended;
+    rmSync(directory, { recursive: true });
+  });
+  const shows = async (servers: string): Promise<void> => {
+    const url = `http://127.0.0.1:${healthPort}/hlb-servers`;
+    while ((await (await fetch(url).catch(() => undefined))?.text()) !== servers) await sleep(100);
+  };
+  return { port, shows };
+}
+
+describe('a running haproxy without a server that is up', needs('haproxy', binary !== undefined), () => {
+  it('uses an API server that is too slow for its checks, and never one that reports an error', async () => {
+    const [ready, halfJoined] = [await apiServer(), await apiServer('127.0.0.1', 403)];
+    const overloaded = createServer((client) => {
+      client.on('error', () => undefined);
+      setTimeout(() => pipeline(client, createConnection(ready.port, '127.0.0.1'), client, () => undefined), 3000);
+    });
+    const slow = { port: await freePort() };
+    overloaded.listen(slow.port, '127.0.0.1');
+    onTestFinished(() => void overloaded.close());
+    const { port, shows } = await runBalancer(slow, halfJoined);
+    await shows('0 cp1=0 cp2=0');
+    const request = () =>
+      new Promise((resolve) => {
+        const options = { host: '127.0.0.1', port, path: '/readyz', rejectUnauthorized: false, agent: false };
+        get(options, (response) => resolve(response.resume().statusCode)).on('error', ({ message }) =>
+          resolve(message),
+        );
+      });
+    expect(new Set(await Promise.all(Array.from({ length: 10 }, request)))).toEqual(new Set([200]));
+  });
+});
+
+describe('open sessions of a running haproxy', needs('haproxy', binary !== undefined), () => {
   it('live on while every API server fails its check, and end when theirs stays down and another one is up', async () => {
     const [one, other] = [await apiServer(), await apiServer('127.0.0.1', 500)];
-    const directory = mkdtempSync(join(tmpdir(), 'hlb-sessions-'));
-    const [port, healthPort] = [await freePort(), await freePort()];
-    const config: BalancerConfig = {
-      servers: [
-        { name: 'cp1', address: '127.0.0.1', port: one.port },
-        { name: 'cp2', address: '127.0.0.1', port: other.port },
-      ],
-      bind: '127.0.0.1',
-      port,
-      healthPort,
-      socket: join(directory, 'admin.sock'),
-      stateFile: join(directory, 'servers.state'),
-      maxConnections: 100,
-      aliveStatuses: [200],
-      scriptFile: join(directory, sessionsScript.name),
-    };
-    writeFileSync(config.stateFile, '1\n');
-    writeFileSync(join(directory, sessionsScript.name), sessionsScript.text);
-    writeFileSync(join(directory, 'haproxy.cfg'), renderConfig(config));
-    const child = spawn(binary ?? '', ['-W', '-db', '-f', join(directory, 'haproxy.cfg')], { stdio: 'ignore' });
-    const ended = new Promise((resolve) => child.once('exit', resolve));
-    onTestFinished(async () => {
-      child.kill('SIGTERM');
-      await ended;
-      rmSync(directory, { recursive: true });
-    });
-    const shows = async (servers: string): Promise<void> => {
-      const url = `http://127.0.0.1:${healthPort}/hlb-servers`;
-      while ((await (await fetch(url).catch(() => undefined))?.text()) !== servers) await sleep(100);
-    };
+    const { port, shows } = await runBalancer(one, other);
     await shows('1 cp1=1 cp2=0');
     const session = connect({ port, host: '127.0.0.1', rejectUnauthorized: false });
     session.on('error', () => undefined);

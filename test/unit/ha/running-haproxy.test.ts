@@ -17,9 +17,9 @@ import { parseProcesses } from '../../../src/ha/processes.ts';
 import { parseServersState } from '../../../src/ha/servers-state.ts';
 import { isUp, parseStat } from '../../../src/ha/stats.ts';
 import { askHaproxy as ask } from '../../rig/haproxy-socket.ts';
+import { needs } from '../../rig/selection.ts';
 
 const binary = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
-if (binary === undefined) process.stdout.write('skipped: no haproxy on this machine (apt-get install haproxy)\n');
 
 async function until(what: string, test: () => Promise<boolean>): Promise<void> {
   for (let tries = 0; tries < 150; tries++) {
@@ -39,7 +39,7 @@ function freePort(): Promise<number> {
   });
 }
 
-describe.skipIf(binary === undefined)('a running haproxy with two dead servers', () => {
+describe('a running haproxy with two dead servers', needs('haproxy', binary !== undefined), () => {
   const haproxy = binary ?? '';
   let directory = '';
   let config: BalancerConfig;

@@ -9,6 +9,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { type BalancerConfig, renderConfig, type Server } from '../../../src/ha/config.ts';
 import { statesFor } from '../../../src/ha/servers-state.ts';
 import { apiServer } from '../../rig/answering.ts';
+import { needs } from '../../rig/selection.ts';
 
 const text = readFileSync(join(import.meta.dirname, '../../fixtures/ha/show-servers-state.txt'), 'utf8');
 const at = (name: string, address: string, port = 6443): Server => ({ name, address, port });
@@ -53,7 +54,6 @@ describe('what the next haproxy takes over', () => {
 });
 
 const binary = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
-if (binary === undefined) process.stdout.write('skipped: no haproxy on this machine (apt-get install haproxy)\n');
 
 async function freePort(): Promise<number> {
   const server = createServer();
@@ -88,7 +88,7 @@ function ask(port: number): Promise<number> {
   });
 }
 
-describe.skipIf(binary === undefined)('a running haproxy', () => {
+describe('a running haproxy', needs('haproxy', binary !== undefined), () => {
   it('gives no request to a new server that answers no check, nor to the former port of one that moved', async () => {
     const [good, bad, moved] = [await apiServer(), await apiServer('127.0.0.1', 403), await apiServer()];
     const directory = mkdtempSync(join(tmpdir(), 'hlb-taken-over-'));

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { endpointsIn, kubeVipAddresses, serversThrough, usedEndpoint, waysOf } from '../../../src/ha/used-endpoint.ts';
+import { needs } from '../../rig/selection.ts';
 
 const printed = (...lines: readonly string[]) => ({ code: 0, stdout: `${lines.join('\n')}\n`, stderr: '' });
 const apiServers = [1, 2, 3].map((at) => ({ name: `cp${at}`, address: `10.0.0.1${at}`, port: 6443 }));
@@ -38,16 +39,21 @@ describe('the endpoints of a node', () => {
 });
 
 const isLinux = process.platform === 'linux';
-if (!isLinux) process.stderr.write('skipped: finding kube-vip by its process, because this system has no /proc\n');
 
-it.skipIf(!isLinux)('finds the address of a kube-vip by its process, as a DaemonSet has no manifest', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'hlb-vip-'));
-  symlinkSync('/bin/sh', join(folder, 'kube-vip'));
-  const child = spawn(join(folder, 'kube-vip'), ['-c', 'read line'], { env: { address: '192.0.2.250', port: '6443' } });
-  onTestFinished(() => {
-    child.kill();
-    rmSync(folder, { recursive: true });
-  });
-  await once(child, 'spawn');
-  expect(execFileSync('sh', ['-c', kubeVipAddresses], { encoding: 'utf8' }).split('\n')).toContain('192.0.2.250');
-});
+it(
+  'finds the address of a kube-vip by its process, as a DaemonSet has no manifest',
+  needs('Linux', isLinux),
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'hlb-vip-'));
+    symlinkSync('/bin/sh', join(folder, 'kube-vip'));
+    const child = spawn(join(folder, 'kube-vip'), ['-c', 'read line'], {
+      env: { address: '192.0.2.250', port: '6443' },
+    });
+    onTestFinished(() => {
+      child.kill();
+      rmSync(folder, { recursive: true });
+    });
+    await once(child, 'spawn');
+    expect(execFileSync('sh', ['-c', kubeVipAddresses], { encoding: 'utf8' }).split('\n')).toContain('192.0.2.250');
+  },
+);

@@ -21,6 +21,7 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Change, WriteFile } from '../../../src/host/change.ts';
 import { contentOf } from '../../../src/host/content.ts';
 import { apply } from '../../rig/apply.ts';
+import { needs } from '../../rig/selection.ts';
 import { shellRig } from '../../rig/shells.ts';
 
 const rig = shellRig();
@@ -86,7 +87,7 @@ describe.each(rig.shells)('files changed through $name', (shell) => {
     if (isRoot) expect([statSync(at('f')).uid, statSync(at('f')).gid]).toEqual([12, 34]);
   });
 
-  it.runIf(isRoot)('sets owner and group by name or number', async () => {
+  it('sets owner and group by name or number', needs('root', isRoot), async () => {
     await one(write(at('f'), 'x', { owner: '12', group: '34', mode: 0o4755 }));
     expect([statSync(at('f')).uid, statSync(at('f')).gid, modeOf(at('f'))]).toEqual([12, 34, 0o4755]);
     await one(write(at('f'), 'y', { group: '0' }));
@@ -143,18 +144,22 @@ describe.each(rig.shells)('files changed through $name', (shell) => {
     expect(readdirSync(folder).sort()).toEqual(['dir', 'f']);
   });
 
-  it.runIf(isRoot)('writes into a file that is a mount of its own only where that is asked for', async (context) => {
-    writeFileSync(at('f'), 'old');
-    const mounted = spawnSync('mount', ['--bind', at('f'), at('f')]);
-    context.skip(mounted.status !== 0, 'this machine lets nobody mount');
-    try {
-      expect(await one(write(at('f'), 'new'))).toMatchObject({ status: 'failed' });
-      expect(await one(write(at('f'), 'new', { inPlace: true }))).toMatchObject({ status: 'done' });
-      expect([readFileSync(at('f'), 'utf8'), readdirSync(folder)]).toEqual(['new', ['f']]);
-    } finally {
-      spawnSync('umount', [at('f')]);
-    }
-  });
+  it(
+    'writes into a file that is a mount of its own only where that is asked for',
+    needs('root', isRoot),
+    async (context) => {
+      writeFileSync(at('f'), 'old');
+      const mounted = spawnSync('mount', ['--bind', at('f'), at('f')]);
+      context.skip(mounted.status !== 0, 'this machine lets nobody mount');
+      try {
+        expect(await one(write(at('f'), 'new'))).toMatchObject({ status: 'failed' });
+        expect(await one(write(at('f'), 'new', { inPlace: true }))).toMatchObject({ status: 'done' });
+        expect([readFileSync(at('f'), 'utf8'), readdirSync(folder)]).toEqual(['new', ['f']]);
+      } finally {
+        spawnSync('umount', [at('f')]);
+      }
+    },
+  );
 
   it('keeps a copy of the old file under the name that Ansible gives it', async () => {
     expect(await one(write(at('f'), 'first', { backup: true }))).not.toHaveProperty('backup');

@@ -19,6 +19,7 @@ import { factOf } from '../../../src/host/facts.ts';
 import type { Observation } from '../../../src/host/observation.ts';
 import { compileObservations } from '../../../src/host/observe.ts';
 import { observe } from '../../rig/apply.ts';
+import { needs } from '../../rig/selection.ts';
 import { shellRig } from '../../rig/shells.ts';
 
 /**
@@ -155,7 +156,7 @@ const conditions: Readonly<Record<string, () => Condition>> = {
   'a container': () => ({ kind: 'container', pod: 'none', container: '', stableMs: 0 }),
 };
 
-describe.skipIf(shell === undefined)('a host on which one program', () => {
+describe('a host on which one program', needs('a POSIX shell', shell !== undefined), () => {
   const answersWith = async (observation: Observation, path: string): Promise<unknown> => {
     if (shell === undefined) throw new Error('There is no shell');
     const { facts } = await observe(shell, [observation], { path });
@@ -189,8 +190,9 @@ describe.skipIf(shell === undefined)('a host on which one program', () => {
     return answers;
   };
 
-  it.each(Object.entries(questions))('is broken never gives another answer about %s', async (_, question) => {
+  it.for(Object.entries(questions))('is broken never gives another answer about %s', async ([, question], { skip }) => {
     const observation = question();
+    skip(observation.kind === 'haproxy' && locate('socat') === undefined, 'it needs socat');
     const healthy = await answersWith(observation, path);
     expect(healthy).toBeDefined();
     const wrong = [...(await whenBroken(observation))].filter(

@@ -9,6 +9,7 @@ import { file, system } from '../../../src/host/ask.ts';
 import type { Change } from '../../../src/host/change.ts';
 import { contentOf } from '../../../src/host/content.ts';
 import { compileObservations } from '../../../src/host/observe.ts';
+import { needs } from '../../rig/selection.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hlb-cost-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -33,7 +34,7 @@ function processes(script: string): number {
 
 const costOf = (change: Change): number => processes(compileChange(change, { flush: 'later' }).step.script);
 
-describe.skipIf(!hasStrace)('the processes that a host starts (counted by strace, where there is one)', () => {
+describe('the processes that a host starts (counted by strace, where there is one)', needs('strace', hasStrace), () => {
   it('are five for thirty files with two hashes, contents and a link', () => {
     const queries = Array.from({ length: 30 }, (_, index) => {
       const path = join(root, `f${index}`);

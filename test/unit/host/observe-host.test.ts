@@ -21,6 +21,7 @@ import { factOf } from '../../../src/host/facts.ts';
 import type { FactOf, Observation } from '../../../src/host/observation.ts';
 import { bytesOf } from '../../../src/core/bytes.ts';
 import { observe, problemsIn } from '../../rig/apply.ts';
+import { needs } from '../../rig/selection.ts';
 import { type RunOptions, type Shell, shellRig } from '../../rig/shells.ts';
 
 const rig = shellRig();
@@ -260,38 +261,43 @@ describe.each(rig.shells)('a host seen through $name', (shell) => {
     expect(problemsIn(none)).toMatchObject([{ code: 127, help: 'This needs a host that runs systemd' }]);
   });
 
-  it.skipIf(!existsSync('/usr/bin/dpkg-query'))('knows packages, asking the index only where it must', async () => {
-    if (shell.name === 'busybox') {
-      const none = await observe(shell, [ask.pkg('bash', 'apt')]);
-      expect(problemsIn(none)).toMatchObject([{ message: 'This host has no dpkg-query' }]);
-      return;
-    }
-    const policy = standIn(
-      'apt-cache',
-      'echo "$*" >&2; printf \'nope:\\n  Installed: (none)\\n  Candidate: 1.0-1\\n  Version table:\\nbash:\\n  Candidate: 9.9\\n\'',
-    );
-    const queries = [
-      ask.pkg('bash', 'apt'),
-      ask.pkg('no-such-package', 'apt'),
-      ask.pkg('nope', 'apt'),
-      ask.pkg('awk', 'apt'),
-    ];
-    const observed = await observe(shell, queries, policy);
-    const [bash, none, nope, awk] = queries.map((query) => factOf(observed.facts, query));
-    expect(bash).toMatchObject({ installed: true, held: false });
-    expect(bash?.version).toMatch(/^\d/);
-    expect(none).toEqual({ installed: false, held: false });
-    expect(nope).toEqual({ installed: false, held: false, candidate: '1.0-1' });
-    expect(awk).toMatchObject({ installed: false, providedBy: expect.stringMatching(/awk$/) });
-    const latest = ask.pkg('bash', 'apt', { candidate: true });
-    expect(factOf((await observe(shell, [latest], policy)).facts, latest)).toMatchObject({
-      installed: true,
-      candidate: '9.9',
-    });
-  });
+  it(
+    'knows packages, asking the index only where it must',
+    needs('dpkg', existsSync('/usr/bin/dpkg-query')),
+    async () => {
+      if (shell.name === 'busybox') {
+        const none = await observe(shell, [ask.pkg('bash', 'apt')]);
+        expect(problemsIn(none)).toMatchObject([{ message: 'This host has no dpkg-query' }]);
+        return;
+      }
+      const policy = standIn(
+        'apt-cache',
+        'echo "$*" >&2; printf \'nope:\\n  Installed: (none)\\n  Candidate: 1.0-1\\n  Version table:\\nbash:\\n  Candidate: 9.9\\n\'',
+      );
+      const queries = [
+        ask.pkg('bash', 'apt'),
+        ask.pkg('no-such-package', 'apt'),
+        ask.pkg('nope', 'apt'),
+        ask.pkg('awk', 'apt'),
+      ];
+      const observed = await observe(shell, queries, policy);
+      const [bash, none, nope, awk] = queries.map((query) => factOf(observed.facts, query));
+      expect(bash).toMatchObject({ installed: true, held: false });
+      expect(bash?.version).toMatch(/^\d/);
+      expect(none).toEqual({ installed: false, held: false });
+      expect(nope).toEqual({ installed: false, held: false, candidate: '1.0-1' });
+      expect(awk).toMatchObject({ installed: false, providedBy: expect.stringMatching(/awk$/) });
+      const latest = ask.pkg('bash', 'apt', { candidate: true });
+      expect(factOf((await observe(shell, [latest], policy)).facts, latest)).toMatchObject({
+        installed: true,
+        candidate: '9.9',
+      });
+    },
+  );
 
-  it.skipIf(!existsSync('/usr/bin/apt-mark') || shell.name === 'busybox')(
+  it(
     'knows which packages apt installed only for others',
+    needs('apt-mark in the PATH of its shell', existsSync('/usr/bin/apt-mark') && shell.name !== 'busybox'),
     async () => {
       const [automatic = '', manual = ''] = ['showauto', 'showmanual'].map(
         (list) => spawnSync('apt-mark', [list], { encoding: 'utf8' }).stdout.split('\n')[0],

@@ -17,6 +17,7 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { compileChange } from '../../../src/host/apply.ts';
 import { lookScript, type Packing } from '../../../src/host/pack-script.ts';
 import { type Look, lookAt } from '../../../src/modules/files/archive/sources.ts';
+import { needs } from '../../rig/selection.ts';
 
 /** These tests use the programs of this machine, and need GNU's tar and zip. */
 
@@ -73,7 +74,7 @@ beforeEach(() => {
   symlinkSync('a', at('app/link'));
 });
 
-describe.skipIf(!isThere('tar'))('an archive', () => {
+describe('an archive', needs('tar', isThere('tar')), () => {
   it.each(['gz', 'bz2', 'xz', 'tar', 'zip'] as const)('of the format %s is made once', (format) => {
     if (format === 'zip' && !isThere('zip')) return;
     const of = packing({ format, archive: at(`out.${format}`), leaveOut: ['*.log'] });

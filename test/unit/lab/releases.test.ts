@@ -16,12 +16,11 @@ import { architecture, buildImage, layoutOf, sha256, storedImages } from '../../
 import type { LabIo } from '../../../src/lab/options.ts';
 import { labFiles } from '../../../src/lab/places.ts';
 import { findProgram } from '../../../src/lab/requirements.ts';
+import { needs } from '../../rig/selection.ts';
 
 // The real curl and skopeo download from a server on the loopback that has the layout of the official sites.
 
 const missing = ['curl', 'skopeo', 'openssl'].filter((name) => findProgram(name, process) === undefined);
-if (missing.length > 0)
-  process.stderr.write(`skipped: releases of Kubernetes, because they need ${missing.join(', ')}\n`);
 
 const version = 'v1.99.2';
 const images = ['registry.k8s.io/coredns/coredns:v1.12.1', `registry.k8s.io/kube-apiserver:${version}`];
@@ -90,7 +89,7 @@ function forget(files: ServedFiles, part: string): void {
   for (const url of Object.keys(files)) if (url.includes(part)) delete files[url];
 }
 
-describe.skipIf(missing.length > 0)('Kubernetes from the official downloads', () => {
+describe('Kubernetes from the official downloads', needs(missing.join(', '), missing.length === 0), () => {
   it('has the programs, crictl and the images that kubeadm names, and is downloaded once', async () => {
     const { io, files } = await officialSites();
     const release = await withCrictl(await findRelease(version, io), io);
@@ -136,7 +135,7 @@ describe.skipIf(missing.length > 0)('Kubernetes from the official downloads', ()
   });
 });
 
-describe.skipIf(missing.length > 0)('Kubernetes from a folder', () => {
+describe('Kubernetes from a folder', needs(missing.join(', '), missing.length === 0), () => {
   async function givenFolder(): Promise<{ io: LabIo; files: ServedFiles; given: string; layouts: string[] }> {
     const { io, files, dir } = await officialSites();
     const given = join(dir, 'given');

@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { askHaproxy } from '../../rig/haproxy-socket.ts';
 import { localHosts, runPlay } from '../../rig/run-play.ts';
+import { needs } from '../../rig/selection.ts';
 import { freePort } from '../../rig/sshd.ts';
 
 const binary = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
-if (binary === undefined) process.stdout.write('skipped: no haproxy on this machine (apt-get install haproxy)\n');
 
-describe.skipIf(binary === undefined)('haproxy_server, on a running haproxy with two live servers', () => {
+describe('haproxy_server, on a running haproxy with two live servers', needs('haproxy', binary !== undefined), () => {
   let directory = '';
   let front = 0;
   let balancer: ChildProcess;

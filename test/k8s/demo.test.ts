@@ -1,18 +1,35 @@
-import { stringify } from 'yaml';
+import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { stringify } from 'yaml';
 import { type Cluster, clusterOn } from '../rig/cluster.ts';
-import { setupHlb } from '../rig/hlb.ts';
-import { labFor, labGone, noLabReason } from '../rig/lab.ts';
-import { play, playShipped, type Recap } from '../rig/shipped.ts';
+import { ranHlb, setupHlb } from '../rig/hlb.ts';
+import { io, labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
+import { skipFor } from '../rig/selection.ts';
+import { play, type Recap } from '../rig/shipped.ts';
+import { project } from '../runner/suites.ts';
 
-// Modules for the life of a cluster, each applied twice to one that runs. The tests are one story, in this
-// order, on one lab.
+// The README's first command, and then modules that are applied twice to its cluster.
 
-const name = 'modules';
-const reason = noLabReason();
-if (reason !== undefined) process.stderr.write(`skipped: the modules for the life of a cluster: ${reason}\n`);
+const name = 'demo';
+const options = skipFor(noKubernetesReason());
 
-describe.skipIf(reason !== undefined)('the modules for the life of a cluster', () => {
+it('"npm run demo" changes every balancer twice, and only the usual way loses requests', options, ({ task }) => {
+  const { status, stdout, stderr } = spawnSync('npm', ['run', 'demo', '--', '--keep'], {
+    cwd: project,
+    env: io.env,
+    encoding: 'utf8',
+  });
+  process.stdout.write(stdout);
+  expect(status, stderr).toBe(0);
+  expect(stdout.match(/^ +\w+ +(cp1 cp2 cp3 +cp2 cp3|cp2 cp3 +cp1 cp2 cp3)$/gm)).toHaveLength(8);
+  const rows = [...stdout.matchAll(/^ +(the usual way|hlb) +(\d+) +(\d+)$/gm)].map(
+    ([, ...cells]) => `| ${cells.join(' | ')} |`,
+  );
+  expect(rows).toEqual([expect.stringMatching(/usual way .* [1-9]\d* \|$/), expect.stringMatching(/hlb .* 0 \|$/)]);
+  task.meta.evidence = { table: ['| how | requests | lost |', '| --- | --- | --- |', ...rows].join('\n') };
+});
+
+describe('on the cluster of the demo, the modules', options, () => {
   let cluster: Cluster;
 
   /** Runs tasks on a host; those with `assert` see what the others registered. */
@@ -30,14 +47,9 @@ describe.skipIf(reason !== undefined)('the modules for the life of a cluster', (
     expect(second, second.text).toMatchObject({ code: 0, changed: 0 });
   }
 
-  const playbook = (file: string, ...args: readonly string[]): Promise<Recap> =>
-    playShipped(file, cluster.lab.inventory, ...args);
-
   beforeAll(async () => {
-    cluster = clusterOn(await labFor(name, { shape: { controlPlanes: 3, workers: 1 }, fresh: true }));
-    await cluster.quicken(0.1);
-    const made = await playbook('bootstrap.yml');
-    expect(made, made.text).toMatchObject({ code: 0 });
+    cluster = clusterOn(await labFor(name, { shape: { controlPlanes: 3, workers: 1 }, k8sVersions: [] }));
+    expect(await ranHlb(['plan', '-i', cluster.lab.inventory])).toMatchObject({ code: 0, stdout: 'Nothing is due.\n' });
   });
   afterAll(() => labGone(name));
 
@@ -65,6 +77,8 @@ describe.skipIf(reason !== undefined)('the modules for the life of a cluster', (
     await converges('cp1', 1, [
       { k8s: { apply: true, definition: `${map('a')}---\n${map('a').replace('settings', 'other')}` } },
       { kube_wait: { kind: 'configmap', name: 'settings', for: 'jsonpath={.data.value}=a', timeout: 20 } },
+      { k8s_info: { kind: 'ConfigMap', name: 'settings', namespace: 'default' }, register: 'found' },
+      { assert: { that: "found.resources[0].data.value == 'a'" } },
       { kube_wait: { kind: 'node', all: true, for: 'condition=MemoryPressure=False', timeout: 20 } },
     ]);
     await converges('cp1', 1, [{ k8s: { apply: true, definition: map('b') } }]);

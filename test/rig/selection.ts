@@ -1,0 +1,45 @@
+import { z } from 'zod';
+import type { Evidence } from '../runner/record.ts';
+
+declare module 'vitest' {
+  interface TaskMeta {
+    /** Why the test is skipped. A skipped test without a reason counts as failed. */
+    reason?: string;
+    /** The name of a test that can be selected, and has its own row in the track record. */
+    part?: string;
+    evidence?: Evidence;
+  }
+}
+
+/** `npm test`, `npm run test:system` and `npm run test:all`. The last one runs the suites of all three. */
+export const Tier = z.enum(['quick', 'system', 'all']);
+export type Tier = z.infer<typeof Tier>;
+
+const Selection = z.object({
+  /** Absent if vitest was started directly. */
+  tier: Tier.optional(),
+  /** The parts that the command line names. Empty if it names none. */
+  only: z.array(z.string()).default([]),
+  /** The parts that have already passed on this commit. */
+  done: z.array(z.string()).default([]),
+});
+export type Selection = z.infer<typeof Selection>;
+
+/** What test/runner/main.ts requests of the running suite. */
+export const selection = Selection.parse(JSON.parse(process.env['HLB_SELECTION'] ?? '{}'));
+
+/** Returns the options of a test or a group that is skipped if there is a reason. The end of the run lists the reasons. */
+export const skipFor = (reason: string | undefined) => (reason === undefined ? {} : { skip: true, meta: { reason } });
+
+export const needs = (what: string, isThere: boolean) => skipFor(isThere ? undefined : `it needs ${what}`);
+
+export const onlyInAll = skipFor(selection.tier === 'all' ? undefined : 'it takes long: "npm run test:all" runs it');
+
+/** Returns the parts of a suite that are to run, in their order. Throws if the command line names an unknown one. */
+export function selected<T>(parts: readonly T[], nameOf: (part: T) => string): readonly T[] {
+  const { only, done } = selection;
+  const names = parts.map(nameOf);
+  const unknown = only.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`Expected one of the parts "${names.join('", "')}", found "${unknown}"`);
+  return parts.filter((part) => (only.length > 0 ? only.includes(nameOf(part)) : !done.includes(nameOf(part))));
+}

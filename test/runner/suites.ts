@@ -1,0 +1,67 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tier } from '../rig/selection.ts';
+
+/** One project of vitest, and one row of the track record. */
+export interface Suite {
+  readonly name: string;
+  readonly tier: Tier;
+  /** Paths or patterns, relative to the project. A file that one suite names is left out of the patterns of the others. */
+  readonly files: readonly string[];
+}
+
+export const project = join(import.meta.dirname, '..', '..');
+
+const suite = (tier: Tier, name: string, ...files: readonly string[]): Suite => ({
+  name,
+  tier,
+  files: files.map((file) => `test/${file}.test.ts`),
+});
+
+/** Machines as operators have them. Each file makes its own lab. */
+const machines = readdirSync(join(project, 'test/lab/machines'))
+  .flatMap((file) => /^(.*)\.test\.ts$/.exec(file)?.[1] ?? [])
+  .map((name) => suite('all', `machines/${name}`, `lab/machines/${name}`));
+
+/** The comparisons that run Ansible or Python every time. */
+const unrecorded = ['host-facts', 'inventory-yaml11', 'jmespath', 'python-literal', 'schemas', 'vault'];
+
+export const suites: readonly Suite[] = [
+  suite('quick', 'unit', '*', 'unit/**/*', 'golden/**/*'),
+  suite('quick', 'property', 'property/*'),
+  suite('quick', 'oracle', 'oracle/*'),
+  suite('quick', 'ssh', 'ssh/*'),
+  suite('quick', 'cli', 'cli/*'),
+
+  suite('system', 'demo', 'k8s/demo'),
+  suite('system', 'never-empty', 'lab/never-empty'),
+  suite('system', 'modules', 'lab/laws'),
+  suite('system', 'placements', 'lab/bootstrap', 'lab/migrate-balancers'),
+  // These two need programs that must be downloaded or installed, which `npm test` never does.
+  suite('system', 'ansible', 'cli/ansible-modules', ...unrecorded.map((name) => `oracle/${name}`)),
+  suite('system', 'package', 'cli/package', 'cli/nodes', 'cli/collect'),
+  // It checks the shipped playbooks some 1,200 times.
+  suite('system', 'mutation', 'property/mutation'),
+  suite('system', 'adopt', 'k8s/adopt'),
+  suite('system', 'stories', 'k8s/stories'),
+
+  suite('all', 'worst-day', 'k8s/worst-day'),
+  suite('all', 'kinds', 'k8s/kinds'),
+  suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
+  ...machines,
+  suite('all', 'running-cluster', 'lab/running-cluster'),
+  suite('all', 'lifecycle', 'lab/lifecycle'),
+  suite('all', 'membership', 'lab/membership'),
+  suite('all', 'kills', 'lab/killed'),
+  suite('all', 'faults', 'lab/faults'),
+  suite('all', 'lab', 'lab/lab', 'lab/machines', 'lab/vagrant'),
+  suite('all', 'doubles', 'lab/contract-*'),
+  { name: 'benchmarks', tier: 'all', files: ['bench/*.test.ts'] },
+];
+
+/** Returns the suite that runs a file, given by its path in the project. */
+export function suiteOf(path: string): Suite | undefined {
+  const matches = (pattern: string): boolean =>
+    new RegExp(`^${pattern.replaceAll('**/', '(.+/)?').replaceAll('*', '[^/]+')}$`).test(path);
+  return suites.find(({ files }) => files.includes(path)) ?? suites.find(({ files }) => files.some(matches));
+}
