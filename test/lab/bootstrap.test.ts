@@ -4,7 +4,7 @@ import { clusterOn } from '../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { skipFor } from '../rig/selection.ts';
+import { onlyInAll, skipFor } from '../rig/selection.ts';
 import { expectChanges, play, shipped } from '../rig/shipped.ts';
 
 const reason = noLabReason();
@@ -88,7 +88,7 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     await lab.down();
   });
 
-  it('makes a cluster whose control planes share an address by kube-vip', async () => {
+  it('makes a cluster whose control planes share an address by kube-vip', onlyInAll, async () => {
     const lab = await bootstraps(
       'kube_vip',
       { controlPlanes: 3 },

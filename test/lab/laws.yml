@@ -151,7 +151,7 @@
 - upgrade_steps: {nodes: []}
   law: reads
 - upgrade_step: {}
-  story: upgrade
+  elsewhere: test/cli/upgrade-step.test.ts
 - cluster_membership: {}
   story: bootstrap
 - node_network: {node_name: w1, node_address: 192.0.2.21}

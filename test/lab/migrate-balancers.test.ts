@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { skipFor } from '../rig/selection.ts';
+import { onlyInAll, skipFor } from '../rig/selection.ts';
 import { shipped } from '../rig/shipped.ts';
 import { runSingleFilePods } from '../rig/single-file-pods.ts';
 
@@ -35,7 +35,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
     expect(ran.stdout).not.toMatch(/changed=[1-9]/);
   });
 
-  it('replaces pods that mount their configuration as a single file, and no client notices', async () => {
+  it('replaces pods that mount their configuration as a single file, and no client notices', onlyInAll, async () => {
     await runSingleFilePods(lab);
     const refused = await play('update-backends.yml');
     expect(refused.code, refused.stdout).toBe(2);
@@ -45,14 +45,15 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
     expect(await on('curl -s http://127.0.0.1:16444/hlb-config | wc -c')).toEqual(['64', '64']);
   });
 
-  it('replaces the image of every balancer, and no client notices', async () => {
+  it('replaces the image of every balancer and restores it, and no client notices', async () => {
     await losesNone(lab, hosts, async () => {
       await works('-e', 'lb_image=docker.io/library/haproxy:2.6');
     });
     expect(await on('grep -c haproxy:2.6 /etc/kubernetes/manifests/haproxy-apiserver-lb.yaml')).toEqual(['1', '1']);
+    await losesNone(lab, hosts, () => works());
   });
 
-  it('moves every balancer to systemd and back', async () => {
+  it('moves every balancer to systemd and back', onlyInAll, async () => {
     const running = 'systemctl is-active haproxy-apiserver-lb; crictl ps -q --name haproxy | wc -l';
     await losesNone(lab, hosts, () => works('-e', 'lb_placement=service'));
     expect(await on(running)).toEqual(['active\n0', 'active\n0']);
@@ -89,7 +90,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
     );
   });
 
-  it('moves the balancers to systemd and their clients to another port at once', async () => {
+  it('moves the balancers to systemd and their clients to another port at once', onlyInAll, async () => {
     const both = ['-e', 'lb_placement=service', '-e', 'lb_port=18443'];
     const rig = await setupHlb();
     const moving = rig.start([
