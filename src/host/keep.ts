@@ -1,6 +1,9 @@
 import { unreachable } from '../core/result.ts';
 import type { Change, Run, Systemctl, Transaction } from './change.ts';
-import { quote } from './quote.ts';
+import { quote, quotePath } from './quote.ts';
+
+/** Sets `$kept` to the folder for the copies, which belongs to the user of the shell. */
+export const keptFolder = 'kept=~/.hlb/kept; [ "$(id -u)" != 0 ] || kept=/var/lib/hlb/kept';
 
 /** The changes that undo a change later. */
 export interface Keeping {
@@ -13,7 +16,7 @@ export interface Keeping {
 }
 
 /**
- * Returns how to undo a change. The replaced state is saved under `place`, a path reserved for it. Returns undefined if
+ * Returns how to undo a change. The replaced state is saved under `place`, its own path in `$kept`. Returns undefined if
  * the change cannot be undone, such as a command with unknown effects. Pure.
  */
 export function keepingOf(change: Change, place: string): Keeping | undefined {
@@ -62,8 +65,8 @@ function backOf({ summary, undo, undoIf }: Transaction): readonly Change[] {
  * change.
  */
 function path(target: string, place: string, attributesOnly: boolean): Keeping {
-  const [from, to] = [quote(target), quote(place)];
-  const parent = quote(place.slice(0, place.lastIndexOf('/')));
+  const [from, to] = [quotePath(target), `"$kept"/${quote(place)}`];
+  const parent = `"$kept"/${quote(place.slice(0, place.lastIndexOf('/')))}`;
   const copy = attributesOnly
     ? `if [ -d ${from} ] && [ ! -L ${from} ]; then mkdir -p ${to}; chown --reference=${from} ${to}; chmod --reference=${from} ${to}; : >${to}.directory; else cp -a ${from} ${to}; fi`
     : `cp -a ${from} ${to}`;
@@ -81,7 +84,7 @@ fi`;
 }
 
 function script(shell: string, summary: string): Run {
-  return { kind: 'run', command: { shell }, env: {}, detach: false, touches: [], summary };
+  return { kind: 'run', command: { shell: `${keptFolder}\n${shell}` }, env: {}, detach: false, touches: [], summary };
 }
 
 const opposite = {

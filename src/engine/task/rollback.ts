@@ -1,15 +1,12 @@
 import type { Failure } from '../../core/failure.ts';
-import { ok, type Result } from '../../core/result.ts';
+import { err, ok, type Result } from '../../core/result.ts';
 import { compileChange } from '../../host/apply.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { describeChange } from '../../host/describe.ts';
-import { keepingOf } from '../../host/keep.ts';
+import { keepingOf, keptFolder } from '../../host/keep.ts';
 import type { Kept, Shell } from '../connection/shell.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
-
-/** The folder on hosts that contains replaced files until their batch is verified. */
-const keptUnder = '/var/lib/hlb/kept';
 
 /**
  * Copies what the changes will replace, if the rollout may have to undo them. Changes that cannot be undone are
@@ -19,7 +16,7 @@ export async function keepWhatIsReplaced(changes: readonly Change[], shell: Shel
   const { kept } = shell;
   if (kept === undefined) return ok(undefined);
   const found = changes.map((change) => {
-    const place = `${keptUnder}/${shell.runId}/${shell.nextId()}`;
+    const place = `${shell.runId}/${shell.nextId()}`;
     return { change, keeping: keepingOf(change, place) };
   });
   const done = await send(
@@ -27,6 +24,17 @@ export async function keepWhatIsReplaced(changes: readonly Change[], shell: Shel
     shell,
   );
   if (!done.ok) return done;
+  // A rollback would take a file without a copy for a new one, and delete it.
+  const failed = done.value.find(({ status }) => status !== 'done');
+  if (failed !== undefined) {
+    const message = `Cannot save a copy for the rollback, so the task has changed nothing: ${reasonOf(failed)}`;
+    return err({
+      reason: 'command-failed',
+      message,
+      retry: 'permanent',
+      help: 'Check the free space and the permissions',
+    });
+  }
   for (const { change, keeping } of found) kept.push({ change, keeping, shell });
   return ok(undefined);
 }
@@ -78,8 +86,8 @@ export async function rollBack(host: HostState, batch: BatchContext): Promise<bo
 }
 
 function keptText(kept: readonly Kept[]): string {
-  const places = new Set(kept.map(({ shell }) => `${keptUnder}/${shell.runId}`));
-  return `what it replaced is kept under ${[...places].join(', ')}`;
+  const places = new Set(kept.map(({ shell }) => `kept/${shell.runId}`));
+  return `what it replaced is kept under ${[...places].join(', ')} in /var/lib/hlb, or in ~/.hlb without root`;
 }
 
 /** Reports that the unverified changes of a batch are not undone, and where the copies are. */
@@ -99,7 +107,7 @@ export async function forgetKept(kept: readonly Kept[]): Promise<void> {
   for (const shell of new Set(kept.map((one) => one.shell))) {
     const session = await shell.session();
     // If the host is unreachable, the copies remain. They do no harm, since the next run uses another folder.
-    if (session.ok) await session.value.run([{ script: `rm -rf ${keptUnder}/${shell.runId}`, fatal: false }]);
+    if (session.ok) await session.value.run([{ script: `${keptFolder}; rm -rf "$kept"/${shell.runId}`, fatal: false }]);
   }
 }
 

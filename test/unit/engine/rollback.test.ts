@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import type { Event } from '../../../src/core/events.ts';
 import { contentOf } from '../../../src/host/content.ts';
@@ -11,9 +12,12 @@ import { path, text } from '../../../src/module/params.ts';
 import { plan } from '../../../src/module/plan.ts';
 import { createPlays } from '../../rig/plays.ts';
 import type { PlayRun } from '../../rig/run-play.ts';
+import { isRoot } from '../../rig/users.ts';
 
 const plays = createPlays();
 afterEach(plays.cleanUp);
+
+const state = isRoot ? '/var/lib/hlb' : join(homedir(), '.hlb');
 
 const setUp = `- hosts: all
   gather_facts: false
@@ -163,11 +167,22 @@ describe('a rollout that fails', () => {
     });
     const [place = ''] = warnings({ ...run, events }).flatMap(
       (line) =>
-        /^Not taken back on h1, as the run was stopped: what it replaced is kept under (.*)$/.exec(line)?.[1] ?? [],
+        /^Not taken back on h1, as the run was stopped: what it replaced is kept under (\S+) in /.exec(line)?.[1] ?? [],
     );
-    expect(readdirSync(place).length).toBeGreaterThan(0);
-    rmSync(place, { recursive: true });
+    expect(readdirSync(join(state, place)).length).toBeGreaterThan(0);
+    rmSync(join(state, place), { recursive: true });
     expect(run.outcome.exitCode).toBe(130);
+  });
+
+  it('changes and deletes nothing if the copies cannot be saved', async () => {
+    // No folder can be made below a file, as on a full disk.
+    const runId = `blocked-${process.pid}`;
+    mkdirSync(join(state, 'kept'), { recursive: true, mode: 0o700 });
+    writeFileSync(join(state, 'kept', runId), '');
+    onTestFinished(() => rmSync(join(state, 'kept', runId), { force: true }));
+    const run = await plays.play(setUp + rolling('rollback').replace("'h4'", "'h1'"), { hosts: 1, runId });
+    expect(tree(run, 'h1')).toEqual(before);
+    expect(JSON.stringify(run.events)).toContain('Cannot save a copy for the rollback');
   });
 
   it.each([
