@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type HlbRig, lines, setupHlb } from '../rig/hlb.ts';
+import { requires } from '../rig/selection.ts';
 
 const hosts = lines('[all]', 'a', 'b', '[all:vars]', 'ansible_connection=local');
 /** In this project a file is due on each host, then one on host a that needs a variable. */
@@ -85,7 +86,7 @@ describe('hlb plan without a playbook', () => {
     expect(stdout).toContain('1 playbook due, in this order:\n1. bootstrap.yml: cp1: ');
   });
 
-  it('names a host whose clock is wrong, instead of what seems to be broken then', async () => {
+  it('names a host whose clock is wrong, instead of what seems to be broken then', requires('root'), async () => {
     const { hlb } = await setupHlb({ hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]') });
     const ahead = 'data:text/javascript,const{now}=Date;Date.now=()=>now()+3*864e5+6e4';
     const env = { NODE_OPTIONS: `--import=${ahead}` };
@@ -171,7 +172,7 @@ describe('hlb apply', () => {
 });
 
 describe('hlb doctor', () => {
-  it('lists what is missing on a host, and the command that fixes it', async () => {
+  it('lists what is missing on a host, and the command that fixes it', requires('root'), async () => {
     const taken = createServer().listen(0, '127.0.0.1');
     await once(taken, 'listening');
     onTestFinished(() => void taken.close());
@@ -202,18 +203,23 @@ describe('hlb doctor', () => {
     expect(code).toBe(2);
   });
 
-  it('names the registry of the balancer only if the host needs it and cannot resolve it', async () => {
-    const { hlb, write, dir } = await setupHlb({
-      hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]'),
-    });
-    await write('bin/getent', '#!/bin/sh\nexit 2\n', 0o755);
-    const env = { PATH: `${join(dir, 'bin')}:${process.env['PATH']}` };
-    const said = async (...more: readonly string[]): Promise<string> =>
-      /it does not resolve (\S+),/.exec((await hlb(['doctor', '-i', 'hosts', ...more], env)).stdout)?.[1] ?? 'nothing';
-    expect(await said()).toBe('registry-1.docker.io');
-    expect(await said('-e', 'lb_image=registry.example:5000/haproxy:3.2')).toBe('registry.example');
-    expect(await said('-e', 'lb_placement=service')).toBe('nothing');
-    await write('bin/crictl', '#!/bin/sh\n[ "$*" = "inspecti docker.io/library/haproxy:lts" ]\n', 0o755);
-    expect(await said()).toBe('nothing');
-  });
+  it(
+    'names the registry of the balancer only if the host needs it and cannot resolve it',
+    requires('root'),
+    async () => {
+      const { hlb, write, dir } = await setupHlb({
+        hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]'),
+      });
+      await write('bin/getent', '#!/bin/sh\nexit 2\n', 0o755);
+      const env = { PATH: `${join(dir, 'bin')}:${process.env['PATH']}` };
+      const said = async (...more: readonly string[]): Promise<string> =>
+        /it does not resolve (\S+),/.exec((await hlb(['doctor', '-i', 'hosts', ...more], env)).stdout)?.[1] ??
+        'nothing';
+      expect(await said()).toBe('registry-1.docker.io');
+      expect(await said('-e', 'lb_image=registry.example:5000/haproxy:3.2')).toBe('registry.example');
+      expect(await said('-e', 'lb_placement=service')).toBe('nothing');
+      await write('bin/crictl', '#!/bin/sh\n[ "$*" = "inspecti docker.io/library/haproxy:lts" ]\n', 0o755);
+      expect(await said()).toBe('nothing');
+    },
+  );
 });

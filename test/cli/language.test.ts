@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ranHere } from '../rig/hlb-here.ts';
+import { requires } from '../rig/selection.ts';
 
 /** Playbooks that ansible-core 2.19 runs, as operators' trees have them. */
 const cases = join(import.meta.dirname, '../fixtures/language');
@@ -117,23 +118,27 @@ describe('Arguments that Ansible takes', () => {
     expect(['added', 'removed', 'exact'].map((name) => flagged(name)?.replace(/[^dA]/g, ''))).toEqual(['d', '', 'A']);
   });
 
-  it('are attributes of what is unpacked, downloaded or a repository', async ({ skip, onTestFinished }) => {
-    const server = createServer((_, response) => response.end('body')).listen(0, '127.0.0.1');
-    onTestFinished(() => void server.close());
-    await once(server, 'listening');
-    const { port } = z.object({ port: z.number() }).parse(server.address());
-    const folder = playOf('more-attributes', [
-      'unarchive: {src: a.tar, dest: "{{ folder }}/out", attributes: +d}',
-      `uri: {url: "http://127.0.0.1:${port}/body", dest: "{{ folder }}/out", attributes: +d}`,
-      'yum_repository: {name: a, description: a, baseurl: "file:///a", reposdir: "{{ folder }}/out", attributes: +d}',
-    ]);
-    const sh = (script: string) => spawnSync('sh', ['-ec', script], { cwd: folder, encoding: 'utf8' });
-    const setUp = 'mkdir out; touch packed; ln -s packed link; tar -cf a.tar packed link; chattr +d packed';
-    skip(sh(setUp).status !== 0, 'chattr is missing, or the file system has no flags');
-    const changes = async () => (await hlb(folder, 'play', '--json')).said.match(/"outcome":"changed"/g)?.length ?? 0;
-    expect([await changes(), await changes()]).toEqual([3, 0]);
-    expect(sh('lsattr out/packed out/body out/a.repo').stdout.match(/^\S*d/gm)).toHaveLength(3);
-  });
+  it(
+    'are attributes of what is unpacked, downloaded or a repository',
+    requires('curl'),
+    async ({ skip, onTestFinished }) => {
+      const server = createServer((_, response) => response.end('body')).listen(0, '127.0.0.1');
+      onTestFinished(() => void server.close());
+      await once(server, 'listening');
+      const { port } = z.object({ port: z.number() }).parse(server.address());
+      const folder = playOf('more-attributes', [
+        'unarchive: {src: a.tar, dest: "{{ folder }}/out", attributes: +d}',
+        `uri: {url: "http://127.0.0.1:${port}/body", dest: "{{ folder }}/out", attributes: +d}`,
+        'yum_repository: {name: a, description: a, baseurl: "file:///a", reposdir: "{{ folder }}/out", attributes: +d}',
+      ]);
+      const sh = (script: string) => spawnSync('sh', ['-ec', script], { cwd: folder, encoding: 'utf8' });
+      const setUp = 'mkdir out; touch packed; ln -s packed link; tar -cf a.tar packed link; chattr +d packed';
+      skip(sh(setUp).status !== 0, 'chattr is missing, or the file system has no flags');
+      const changes = async () => (await hlb(folder, 'play', '--json')).said.match(/"outcome":"changed"/g)?.length ?? 0;
+      expect([await changes(), await changes()]).toEqual([3, 0]);
+      expect(sh('lsattr out/packed out/body out/a.repo').stdout.match(/^\S*d/gm)).toHaveLength(3);
+    },
+  );
 });
 
 describe('synchronize with mode: pull', () => {

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { hashOf } from '../../src/host/content.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
+import { requires } from '../rig/selection.ts';
 
 /** Files that are too large for a script or a variable. `npm run bench:transfers` measures the time of each path. */
 
@@ -81,7 +82,7 @@ describe('uri with dest', () => {
 });
 
 describe('a large file', () => {
-  it('arrives whole on every path, with its checksum if the task registers it', async () => {
+  it('arrives whole on every path, with its checksum if the task registers it', requires('curl'), async () => {
     const { dir, isLarge } = await play([
       '{copy: {src: large, dest: copied}, register: copied}',
       '{copy: {src: large, dest: "{{ item }}"}, loop: [kept, new]}',

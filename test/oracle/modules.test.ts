@@ -1,6 +1,5 @@
 import {
   chmodSync,
-  existsSync,
   lstatSync,
   mkdirSync,
   readdirSync,
@@ -17,7 +16,7 @@ import { z } from 'zod';
 import { runAnsible } from '../rig/ansible.ts';
 import { ansibleAnswers } from '../rig/recordings.ts';
 import { folder, runPlay } from '../rig/run-play.ts';
-import { needs } from '../rig/selection.ts';
+import { lacking, requires } from '../rig/selection.ts';
 import { answer } from './module-server.ts';
 import { portableFields, useCommonUmask } from './portable.ts';
 
@@ -44,8 +43,7 @@ const at = join(import.meta.dirname, 'modules');
 const all = readdirSync(at)
   .toSorted()
   .flatMap((file) => z.array(OracleCase).parse(parse(readFileSync(join(at, file), 'utf8'))));
-const isThere = (program: string): boolean => ['/usr/bin', '/bin'].some((folder) => existsSync(join(folder, program)));
-const cases = all.filter((one) => one.needs.every(isThere));
+const cases = all.filter((one) => lacking(one.needs).length === 0);
 
 /** Differs between two runs, or tells what only Ansible's own inside has. */
 const volatile = new Set([
@@ -163,7 +161,7 @@ async function askAnsible(chosen: readonly OracleCase[]): Promise<readonly z.out
 }
 
 for (const one of all.filter((each) => !cases.includes(each))) {
-  it(one.name, needs(one.needs.filter((program) => !isThere(program)).join(', '), false), () => undefined);
+  it(one.name, requires(...one.needs), () => undefined);
 }
 
 useCommonUmask();

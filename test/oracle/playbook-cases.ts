@@ -16,7 +16,7 @@ const PlaybookCase = z.strictObject({
   exit: ExitClass.default('ok'),
   unordered: z.boolean().default(false),
   live: z.string().optional(),
-  sudo: z.boolean().default(false),
+  needs: z.array(z.string()).default([]),
   differs: z
     .strictObject({
       why: z.string(),

@@ -1,11 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ansibleAnswers, removeStaleSuites } from '../rig/recordings.ts';
-import { needs } from '../rig/selection.ts';
-import { isRoot } from '../rig/users.ts';
+import { lacking, requires } from '../rig/selection.ts';
 import { inputOf, type PlaybookCase, playbookCases, prepare } from './playbook-cases.ts';
 import { comparableResults, exitClass, inOrder, Summary, summaryOf } from './playbook-compare.ts';
 import { type Answer, logOf, runPlaybooks, settings } from './playbook-driver.ts';
@@ -54,7 +52,6 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 useCommonUmask();
 removeStaleSuites('playbooks', topics);
 
-const hasSudo = isRoot && spawnSync('sudo', ['-n', 'true']).status === 0;
 const logs = new Map<PlaybookCase, string>();
 
 /** Of a case that hlb runs differently on purpose, or that both refuse, only the way it ends is compared. */
@@ -106,15 +103,13 @@ describe(`${all.length} playbooks do with hlb what they do with ansible-core, or
         title: one.name,
         input: [inputOf(one, 'DIR'), settings, one.unordered, onlyExit(one)],
         live: one.live !== undefined,
-        leftOut: !isChosen(one) || (one.sudo && !hasSudo),
+        leftOut: !isChosen(one) || lacking(one.needs).length > 0,
       }),
       Answer: Summary,
       ask: askAnsible,
     });
     for (const one of cases.filter(isChosen))
-      it(`${topic}: ${one.name}`, needs('root and sudo', !one.sudo || hasSudo), (test) =>
-        compare(one, answerTo(one, test)),
-      );
+      it(`${topic}: ${one.name}`, requires(...one.needs), (test) => compare(one, answerTo(one, test)));
   }
 
   it('has a case wherever the guide says that it differs, and nowhere else', () => {

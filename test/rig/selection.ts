@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { findProgram } from '../../src/lab/requirements.ts';
 import type { Evidence } from '../runner/record.ts';
+import { isRoot } from './users.ts';
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -32,6 +34,12 @@ export const selection = Selection.parse(JSON.parse(process.env['HLB_SELECTION']
 export const skipFor = (reason: string | undefined) => (reason === undefined ? {} : { skip: true, meta: { reason } });
 
 export const needs = (what: string, isThere: boolean) => skipFor(isThere ? undefined : `it needs ${what}`);
+
+/** Returns those of the programs that are not installed, and "root" if it is among them and another user runs the tests. */
+export const lacking = (names: readonly string[]): readonly string[] =>
+  names.filter((name) => (name === 'root' ? !isRoot : findProgram(name, process) === undefined));
+
+export const requires = (...names: readonly string[]) => needs(lacking(names).join(', '), lacking(names).length === 0);
 
 export const onlyInAll = skipFor(selection.tier === 'all' ? undefined : 'it takes long: "npm run test:all" runs it');
 

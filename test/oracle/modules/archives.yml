@@ -1,5 +1,6 @@
 # The bytes of two archives of the same files differ, and so do their sizes; they are unpacked to be compared.
 - name: archives of folders and patterns
+  needs: [bzip2]
   files: { src/sub/b: B, src/c.log: C, src/l: { link: sub/b }, one: text, o/keep: k }
   # In the order of the file system.
   ignore: [size, archived]
@@ -13,6 +14,7 @@
     - archive: { path: "{{ d }}/none*", dest: "{{ d }}/z.tgz" }
     - archive: { path: ["{{ d }}/one", "{{ d }}/src"] }
 - name: archives of single files
+  needs: [xz]
   files: { one: text, p/x/y: z, o/keep: k }
   ignore: [size]
   tasks:

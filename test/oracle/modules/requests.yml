@@ -1,4 +1,5 @@
 - name: requests
+  needs: [curl]
   files: { f: old }
   tasks:
     - uri: { url: "{{ server }}/text" }
@@ -21,6 +22,7 @@
     - uri: { url: "{{ server }}/text", creates: "{{ d }}/f" }
     - uri: { url: "http://127.0.0.1:1/", timeout: 2 }
 - name: downloads
+  needs: [curl]
   files: { f: old, d/x: y }
   tasks:
     - get_url: { url: "{{ server }}/text", dest: "{{ d }}/new", mode: "0600" }

@@ -237,6 +237,7 @@
         tasks:
           - { name: next, debug: { msg: next } }
 - name: the same anchors and merges in YAML as Ansible reads them
+  needs: [root]
   files:
     site.yml: |
       - hosts: h1

@@ -529,7 +529,7 @@
             register: local
           - debug: msg="{{ local.stdout }}"
 - name: privileges with become
-  sudo: true
+  needs: [root, sudo]
   live: prints the name of the user
   files:
     site.yml: |

@@ -326,6 +326,7 @@
           - debug: { msg: "{{ bare.stdout }}" }
             failed_when: bare.stdout != 'ran'
 - name: servers that give no answer
+  needs: [curl]
   files:
     site.yml: |
       - hosts: h1

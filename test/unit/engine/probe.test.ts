@@ -14,6 +14,7 @@ import { kubeconfigText } from '../../kubernetes-doubles/kubeconfig.ts';
 import { selfSigned } from '../../rig/certificate.ts';
 import { realClock } from '../../rig/clock.ts';
 import { folder, runPlay } from '../../rig/run-play.ts';
+import { requires } from '../../rig/selection.ts';
 
 const [ofServer, ofNode] = [selfSigned(), selfSigned()];
 
@@ -132,7 +133,7 @@ async function roll({ work, before = {}, guard = '', disrupts = 'nothing', setti
 const outage = (node: string): string =>
   `[ {{ inventory_hostname }} = w2 ] || { echo 503 >${node}; sleep 6; rm ${node}; }`;
 
-describe('the probe of a rollout', { timeout: 90_000 }, () => {
+describe('the probe of a rollout', requires('curl'), () => {
   it('asks on the paths of clients, never through a proxy, counts every request, and leaves no process', async () => {
     vi.stubEnv('https_proxy', 'http://127.0.0.1:1');
     vi.stubEnv('no_proxy', '');

@@ -23,6 +23,7 @@ import { compileChange } from '../../../src/host/apply.ts';
 import type { Change, ChangeOutcome, Run, WaitUntil } from '../../../src/host/change.ts';
 import { contentOf } from '../../../src/host/content.ts';
 import { apply } from '../../rig/apply.ts';
+import { requires } from '../../rig/selection.ts';
 import { shellRig } from '../../rig/shells.ts';
 
 const rig = shellRig();
@@ -309,7 +310,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     expect([stale.status, existsSync(at('undone'))]).toEqual(['stale', false]);
   });
 
-  it('downloads, verifies, and leaves the old file when it cannot', async () => {
+  it('downloads, verifies, and leaves the old file when it cannot', requires('curl'), async () => {
     const download = (path: string, rest: object = {}): Change => ({
       kind: 'download',
       url: `${base}${path}`,
@@ -372,7 +373,7 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
     if (ways.length > 1) expect(readFileSync(join(wgetOnly, 'arguments'), 'utf8')).not.toContain('cret');
   });
 
-  it('unpacks archives by what they are, whatever they are called', async () => {
+  it('unpacks archives by what they are, whatever they are called', requires('bzip2', 'xz'), async () => {
     mkdirSync(at('in/d'), { recursive: true });
     writeFileSync(at('in/d/f'), 'deep');
     writeFileSync(at('in/g'), 'flat');

@@ -12,6 +12,7 @@ import { factOf, problemOf } from '../../../src/host/facts.ts';
 import type { WaitFact } from '../../../src/host/observation.ts';
 import { observe, problemsIn } from '../../rig/apply.ts';
 import { selfSigned } from '../../rig/certificate.ts';
+import { requires } from '../../rig/selection.ts';
 import { type RunOptions, type Shell, shellRig } from '../../rig/shells.ts';
 
 const rig = shellRig();
@@ -111,7 +112,7 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
     }
   });
 
-  it('reads what comes from a port until it matches', async () => {
+  it('reads what comes from a port until it matches', requires('curl'), async () => {
     const server = createServer((socket) => {
       socket.on('error', () => {});
       // A banner in two parts without a line break at its end, and a connection that stays open.
@@ -147,7 +148,7 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
     server.close();
   });
 
-  it('asks over HTTP: status, body, and why there is no answer', async () => {
+  it('asks over HTTP: status, body, and why there is no answer', requires('curl'), async () => {
     const http = (path: string, rest: object = {}): Condition => ({
       kind: 'http',
       url: `http://127.0.0.1:${port}${path}`,
@@ -171,7 +172,7 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
     }
   });
 
-  it('verifies a server by a CA file, and under another name than its address', async () => {
+  it('verifies a server by a CA file, and under another name than its address', requires('curl'), async () => {
     const http = (rest: object): Condition => ({
       kind: 'http',
       url: `https://127.0.0.1:${securePort}/`,
@@ -196,14 +197,14 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
     expect(await look(shell, http({ verifyTls: false }))).toMatchObject({ met: true });
   });
 
-  it('contain the reason if a certificate is not trusted', async () => {
+  it('contain the reason if a certificate is not trusted', requires('curl'), async () => {
     if (shell.name === 'busybox') return;
     const query = httpQuery(`https://127.0.0.1:${securePort}/`);
     const fact = factOf((await observe(shell, [query])).facts, query);
     expect(fact?.error).toMatch(/^SSL certificate problem: self.signed/);
   });
 
-  it('counts successes in a row', async () => {
+  it('counts successes in a row', requires('curl'), async () => {
     const flaky: Condition = {
       kind: 'http',
       url: `http://127.0.0.1:${port}/flaky`,

@@ -21,7 +21,7 @@ import { factOf } from '../../../src/host/facts.ts';
 import type { FactOf, Observation } from '../../../src/host/observation.ts';
 import { bytesOf } from '../../../src/core/bytes.ts';
 import { observe, problemsIn } from '../../rig/apply.ts';
-import { needs } from '../../rig/selection.ts';
+import { needs, requires } from '../../rig/selection.ts';
 import { type RunOptions, type Shell, shellRig } from '../../rig/shells.ts';
 
 const rig = shellRig();
@@ -192,7 +192,7 @@ describe.each(rig.shells)('a host seen through $name', (shell) => {
     expect(problemsIn(slow)).toMatchObject([{ message: 'The host did not answer in time' }]);
   });
 
-  it('asks over HTTP with what the host has, or says that it has nothing', async () => {
+  it('asks over HTTP with what the host has, or says that it has nothing', requires('curl'), async () => {
     const url = (path: string): string => `http://127.0.0.1:${webPort}${path}`;
     const ok = ask.http(url('/ok'), { headers: { 'X-Send': 'a "quoted" \\ value' } });
     if (shell.name === 'busybox') {

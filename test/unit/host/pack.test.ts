@@ -17,12 +17,10 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { compileChange } from '../../../src/host/apply.ts';
 import { lookScript, type Packing } from '../../../src/host/pack-script.ts';
 import { type Look, lookAt } from '../../../src/modules/files/archive/sources.ts';
-import { needs } from '../../rig/selection.ts';
+import { lacking, requires } from '../../rig/selection.ts';
 
 /** These tests use the programs of this machine, and need GNU's tar and zip. */
 
-const isThere = (program: string): boolean =>
-  existsSync(join('/usr/bin', program)) || existsSync(join('/bin', program));
 const home = mkdtempSync(join(tmpdir(), 'hlb-pack-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
@@ -74,9 +72,10 @@ beforeEach(() => {
   symlinkSync('a', at('app/link'));
 });
 
-describe('an archive', needs('tar', isThere('tar')), () => {
-  it.each(['gz', 'bz2', 'xz', 'tar', 'zip'] as const)('of the format %s is made once', (format) => {
-    if (format === 'zip' && !isThere('zip')) return;
+describe('an archive', requires('tar'), () => {
+  it.for(['gz', 'bz2', 'xz', 'tar', 'zip'] as const)('of the format %s is made once', (format, { skip }) => {
+    const program = format === 'gz' ? 'gzip' : format === 'bz2' ? 'bzip2' : format;
+    skip(lacking([program]).length > 0, `it needs ${program}`);
     const of = packing({ format, archive: at(`out.${format}`), leaveOut: ['*.log'] });
     expect(look(of)).toMatchObject({ state: 'new' });
     expect(look(of).names.toSorted()).toEqual(['app/-x', 'app/a', 'app/link', 'app/sub dir', 'app/sub dir/c']);

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { folder, localHosts, type PlayRun, runPlay } from '../../rig/run-play.ts';
+import { requires } from '../../rig/selection.ts';
 
 /** Modules on this machine, with files, programs and surroundings that are not as they usually are. */
 
@@ -118,7 +119,7 @@ describe('A home directory', () => {
     expect(story).toEqual(['command: h1 changed', 'unarchive: h1 changed', 'unarchive: h1 ok']);
   });
 
-  it('holds the file that a request sends', async () => {
+  it('holds the file that a request sends', requires('curl'), async () => {
     const bodies: string[] = [];
     const { url, close } = await listen((request, response) => {
       request.setEncoding('utf8').on('data', (text: string) => bodies.push(text));
@@ -148,7 +149,7 @@ describe('A home directory', () => {
 });
 
 describe('A program that a module asks', () => {
-  it('has the environment of the task, such as a proxy', async () => {
+  it('has the environment of the task, such as a proxy', requires('curl'), async () => {
     const asked: (string | undefined)[] = [];
     const { url, close } = await listen((request, response) => {
       asked.push(request.url);
@@ -214,7 +215,7 @@ it('A directory is made where a link leads to nothing yet', async () => {
   expect(statSync(join(root, 'data')).mode & 0o777).toBe(0o750);
 });
 
-it('A download that finds the same file gives it the mode that was asked for', async () => {
+it('A download that finds the same file gives it the mode that was asked for', requires('curl'), async () => {
   const { url, close } = await listen((_, response) => response.end('program'));
   const task = { get_url: { url, dest: '{{ root }}/f', mode: '0755' } };
   const { root, story } = await play([task, task], (at) => writeFileSync(join(at, 'f'), 'program', { mode: 0o600 }));
@@ -267,7 +268,7 @@ it('A repository whose path has a blank is cloned below the home directory, and 
   expect(story).toEqual(['shell: h1 changed', 'git: h1 changed', 'git: h1 ok']);
 });
 
-it('The passphrase of a new SSH key is in the arguments of no program', async () => {
+it('The passphrase of a new SSH key is in the arguments of no program', requires('ssh-keygen'), async () => {
   const key = { generate_ssh_key: true, ssh_key_type: 'ed25519', ssh_key_file: '{{ root }}/key' };
   const task = {
     user: { name: me, create_home: false, ...key, ssh_key_passphrase: 'correct horse' },

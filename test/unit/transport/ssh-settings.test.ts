@@ -6,6 +6,7 @@ import type { Target } from '../../../src/host/session.ts';
 import { parseJump } from '../../../src/transport/jump.ts';
 import { parseSshConfig, plainOptions } from '../../../src/transport/ssh-config.ts';
 import { beyondSsh2, settingsOf } from '../../../src/transport/ssh-settings.ts';
+import { requires } from '../../rig/selection.ts';
 
 const target: Target = { name: 'web1', connection: 'auto', address: 'alias', connectTimeoutMs: 1000 };
 const home = homedir();
@@ -19,7 +20,7 @@ describe('arguments for ssh', () => {
     [['-o', 'ControlMaster=auto', '-o', 'ControlPersist=60s', '-o', 'ConnectTimeout=5', '-o', 'IdentitiesOnly=yes']],
     [['-o', 'ControlMaster=auto', '-o', 'ControlPersist=60s', '-o', 'ControlPath=none']],
     [['-o', 'GlobalKnownHostsFile=/dev/null', '-o', 'StrictHostKeyChecking=accept-new']],
-  ])('that are plain say the same without ssh: %j', (args) => {
+  ])('that are plain say the same without ssh: %j', requires('ssh'), (args) => {
     const { stdout } = spawnSync('ssh', ['-F', '/dev/null', '-G', '-l', 'ops', ...args, 'alias'], { encoding: 'utf8' });
     const read = plainOptions(args);
     const of = (config: ReturnType<typeof plainOptions>) => settingsOf({ ...target, user: 'ops' }, config, {});
