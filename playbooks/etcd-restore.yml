@@ -1,17 +1,15 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Restores all members of etcd from one snapshot. The API is down meanwhile; pods keep running.
 #
-#   hlb play etcd-restore.yml -i inventory -e snapshot=etcd-20260102T030405Z.db      asks for the cluster's name
-#   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db -e confirm=prod
 #   hlb play etcd-restore.yml -i inventory -e snapshot=etcd-20260102T030405Z.tar.gz.age -e identity=key.txt
+#   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db -e trust_snapshot=true -e confirm=prod
 #
 # A file name without a directory stands for a snapshot that etcd-snapshot.yml saved beside the inventory.
 #
-# 1. Every host must answer, and the snapshot must be readable and belong to this cluster.
-# 2. All API servers stop, then all members of etcd.
-# 3. Each member is restored from the same snapshot. Its old data is kept. A complete backup also brings back the keys
-#    that encrypted its Secrets.
-# 4. etcd starts, then the API servers, the controller managers, the schedulers and every kubelet.
+# 1. While the cluster runs: the backup must be authentic, its Secrets readable, and each member restores it beside its data.
+# 2. The control planes stop. Each gets the restored data, and the encryption keys of a complete backup. The old ones are kept.
+# 3. etcd and the API servers start, and must serve the data of the backup. Otherwise the old data is put back.
+# 4. The controller managers and schedulers start, and every kubelet restarts.
 #
 # All changes to the cluster since the snapshot are lost. After an interrupted run, run it again: it starts over.
 
@@ -32,81 +30,112 @@
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
+  vars:
+    clients_of_etcd: [kube-apiserver, kube-controller-manager, kube-scheduler]
   tasks:
-    - name: Verify and restore the snapshot
+    - name: Check that every control plane takes part
+      assert:
+        that: ansible_play_hosts | length == hlb_cluster.control_planes | length
+        fail_msg: A restore of only some members would split etcd. Run this without --limit
+        quiet: true
+      run_once: true
+
+    - name: Test and restore the backup
       block:
         - name: Copy the snapshot to every control plane
           import_role:
             name: backup
 
-        - name: Verify the copy
-          etcd_snapshot:
-            path: "{{ backup_folder }}/etcd.db"
-            state: verified
-          register: verified
+        - name: Skip the rest, which needs the snapshot on the hosts
+          meta: end_play
+          when: ansible_check_mode
 
-        - name: Check that the snapshot belongs to this cluster
-          assert:
-            that: verified.own
-            fail_msg: "\"{{ snapshot }}\" is a snapshot of another cluster: it does not hold the certificate authority of {{ inventory_hostname }}"
-
-        - name: Stop the API servers
-          apiserver_restart:
-            component: kube-apiserver
-            state: stopped
-            if_interrupted: stopped
-
-        - name: Stop etcd
-          apiserver_restart:
-            component: etcd
-            state: stopped
-            if_interrupted: stopped
+        - name: Test the backup
+          import_role:
+            name: backup
+            tasks_from: test
 
         - name: Choose a name for the restored etcd
           set_fact:
             restore_token: "hlb-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
           run_once: true
 
-        - name: Restore each member from the snapshot
-          etcd_snapshot:
+        - name: Restore the snapshot beside the data of each member
+          etcd_restore:
+            state: staged
             path: "{{ backup_folder }}/etcd.db"
-            state: restored
-            initial_cluster: "{{ ansible_play_hosts_all | map('extract', hostvars, 'verified') | list | items2dict(key_name='member', value_name='peer') }}"
+            initial_cluster: "{{ ansible_play_hosts_all | map('extract', hostvars, 'backup_verified') | items2dict(key_name='member', value_name='peer') }}"
             token: "{{ restore_token }}"
-          register: restored
 
-        - name: Install the keys that encrypted the Secrets of the backup
-          cluster_backup:
-            state: keys_installed
-            path: "{{ backup_folder }}"
-          when: backup_is_complete
+        - name: Switch to the restored data
+          block:
+            - name: Stop the API servers, controller managers and schedulers
+              apiserver_restart: {component: "{{ clients_of_etcd }}", state: stopped, if_interrupted: stopped}
 
-        - name: Start etcd
-          apiserver_restart:
-            component: etcd
-            state: started
+            - name: Stop etcd
+              apiserver_restart: {component: etcd, state: stopped, if_interrupted: stopped}
 
-        - name: Start the API servers
-          apiserver_restart:
-            component: kube-apiserver
-            state: started
+            - name: Replace the data and the encryption keys
+              etcd_restore: {state: swapped, keys: "{{ backup_keys }}"}
+              register: swapped
 
-        # They have cached a newer state of the cluster.
-        - name: Restart the controller managers and schedulers
-          apiserver_restart:
-            component: [kube-controller-manager, kube-scheduler]
+            - name: Start etcd and the API servers
+              apiserver_restart: {component: [etcd, kube-apiserver], state: started}
+
+            - name: Check that every API server has the data of the backup
+              etcd_restore: {state: confirmed, versions: "{{ backup_tested.versions }}"}
+          # A host that cannot go back must not keep the others down.
+          rescue:
+            - name: Stop the control plane again
+              apiserver_restart: {component: "{{ clients_of_etcd + ['etcd'] }}", state: stopped, if_interrupted: stopped}
+              ignore_errors: true
+
+            - name: Put the old data and keys back
+              etcd_restore: {state: reverted}
+              register: reverted
+              ignore_errors: true
+
+            - name: Start what ran before
+              apiserver_restart: {component: "{{ backup_tested.started }}", state: started}
+              register: restarted
+              ignore_errors: true
+              when: reverted is success and backup_tested.started | length > 0
+
+            - name: Report a control plane that has not returned
+              fail:
+                msg: >-
+                  The restore has failed, and this control plane could not return to its old state.
+                  Its old data is in {{ swapped.kept | default("etcd's folder") }}. Run "hlb plan"
+              when: reverted is failed or restarted is failed
+
+            - name: Report the failed restore
+              fail:
+                msg: The restore has failed, as shown above. The control plane has its old data again, and what ran before is running
+
+        - name: Start the controller managers and schedulers
+          apiserver_restart: {component: "{{ clients_of_etcd }}", state: started}
       always:
         - name: Remove the copy from the hosts
           import_role:
             name: backup
             tasks_from: remove
 
+        - name: Remove the staging folder
+          etcd_restore: {state: cleaned}
+          when: backup_tested is defined
+
+    # The data may be from before or during a rotation of the CA.
+    - name: Publish the present CA
+      import_role:
+        name: ca_rotation
+        tasks_from: publish
+      run_once: true
+
     - name: Show where the old data is
       debug:
         msg: >-
-          The cluster is at revision {{ verified.revision }} of the snapshot.
-          The previous data of {{ inventory_hostname }} is in {{ restored.kept }}. Remove it when you no longer need it
-      when: restored.kept is defined
+          The API serves revision {{ backup_verified.revision }} of the backup.
+          The previous data of {{ inventory_hostname }} is in {{ swapped.kept }}. Remove it when you no longer need it
 
 - name: Restart every kubelet
   hosts: "{{ hlb_cluster.patterns.nodes }}"

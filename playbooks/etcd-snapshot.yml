@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Saves a snapshot of etcd, verifies it, and copies it to this machine. The newest ten are kept.
+# Saves a snapshot of etcd, verifies it, and copies it to this machine. Of those that hlb has saved, the newest ten are kept.
 #
 #   hlb play etcd-snapshot.yml -i inventory
 #   hlb play etcd-snapshot.yml -i inventory -e snapshots_kept=30 -e snapshots=/srv/backups/prod
@@ -18,6 +18,7 @@
     allow_two_cas: false
     on_host: /var/lib/hlb/snapshot
     is_complete: "{{ hlb_cluster.backup_recipients | length > 0 }}"
+    is_live: "{{ living_control_plane_info.etcd.answered | default(false) }}"
   tasks:
     - name: Check that at least one snapshot is kept
       assert:
@@ -51,22 +52,13 @@
         - name: Save and verify the snapshot
           etcd_snapshot:
             path: "{{ on_host }}/etcd.db"
-            source: "{{ 'member' if living_control_plane_info.etcd.answered | default(false) else 'disk' }}"
+            source: "{{ 'member' if is_live else 'disk' }}"
           delegate_to: "{{ living_control_plane }}"
           register: saved
 
-        # The keyword "become" has no effect here, because "ansible_become" of the inventory overrides it, as in Ansible.
-        - name: Create a private directory on this machine
-          file:
-            path: "{{ hlb_cluster.snapshots }}"
-            state: directory
-            mode: "0700"
-          delegate_to: localhost
-          vars: { ansible_become: false }
-
         - name: Name the file
           set_fact:
-            snapshot_file: "{{ hlb_cluster.snapshots }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.{{ 'tar.gz.age' if is_complete else 'db' }}"
+            snapshot_file: "{{ hlb_cluster.snapshots | expanduser }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.{{ 'tar.gz.age' if is_complete else 'db' }}"
 
         - name: Pack the snapshot with the keys and files of the control plane
           cluster_backup:
@@ -75,29 +67,20 @@
           delegate_to: "{{ living_control_plane }}"
           when: is_complete
 
-        - name: Fetch and encrypt the backup
+        # A copy of a disk or a snapshot with two CAs may be worse than the older ones, so it replaces none.
+        - name: Save it on this machine, and remove the oldest backups that hlb has made
           cluster_backup:
             state: fetched
             path: "{{ on_host }}"
             file: "{{ snapshot_file }}"
+            keep: "{{ snapshots_kept if is_live and rotation.next == '' else omit }}"
+          delegate_to: "{{ living_control_plane }}"
+
+        - name: Record the CA in the project, which then vouches for the backup
+          cluster_backup:
+            state: trusted
           delegate_to: "{{ living_control_plane }}"
           when: is_complete
-
-        - name: Fetch the snapshot
-          fetch:
-            src: "{{ on_host }}/etcd.db"
-            dest: "{{ snapshot_file }}"
-            flat: true
-          delegate_to: "{{ living_control_plane }}"
-          when: not is_complete
-
-        - name: Make the fetched file private
-          file:
-            path: "{{ snapshot_file }}"
-            mode: "0600"
-          delegate_to: localhost
-          vars: { ansible_become: false }
-          when: not ansible_check_mode
       always:
         - name: Remove the snapshot from the host
           file:
@@ -105,29 +88,11 @@
             state: absent
           delegate_to: "{{ living_control_plane }}"
 
-    - name: List the snapshots on this machine
-      find:
-        paths: "{{ hlb_cluster.snapshots }}"
-        patterns: [etcd-*.db, etcd-*.tar.gz.age]
-      delegate_to: localhost
-      vars: { ansible_become: false }
-      run_once: true
-      register: all_snapshots
-
-    - name: Remove the oldest snapshots
-      file:
-        path: "{{ item }}"
-        state: absent
-      loop: "{{ (all_snapshots.files | map(attribute='path') | sort(reverse=true))[snapshots_kept:] }}"
-      delegate_to: localhost
-      vars: { ansible_become: false }
-      run_once: true
-
     - name: Show that the snapshot may lack the last writes
       debug:
         msg: "etcd has answered on no control plane, so this is a copy of the disk of {{ living_control_plane }}. See \"hlb plan\""
       run_once: true
-      when: not living_control_plane_info.etcd.answered | default(false)
+      when: not is_live
 
     - name: Show the saved snapshot
       debug:

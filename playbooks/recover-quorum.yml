@@ -100,13 +100,21 @@
           register: saved
 
         - name: Restore the snapshot as a new etcd
-          etcd_snapshot:
+          etcd_restore:
+            state: staged
             path: "{{ on_host }}"
-            state: restored
             initial_cluster: "{{ {saved.member: saved.peer} }}"
             token: "hlb-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
-          register: restored
           when: not ansible_check_mode
+
+        - name: Replace the data of etcd
+          etcd_restore:
+            state: swapped
+          register: restored
+
+        - name: Remove the staging folder
+          etcd_restore:
+            state: cleaned
 
     - name: Start the control plane of the survivor
       apiserver_restart:

@@ -6,7 +6,7 @@
 #
 # First put the new machines into the group "control_plane", instead of the lost ones. Names and addresses may differ.
 #
-# 1. No control plane may live, and the backup must be intact and belong to the workers' cluster. Nothing has changed so far.
+# 1. No control plane may live, and the backup must be intact, authentic and belong to the workers' cluster. Nothing has changed so far.
 # 2. The first control plane gets the keys and the data, and every balancer the new API servers.
 # 3. kubeadm creates a control plane on that data. The Nodes of the lost ones are deleted.
 # 4. bootstrap.yml joins the other control planes, and tests the pod network.
@@ -24,6 +24,7 @@
   vars:
     is_first: "{{ inventory_hostname == restore.first }}"
     creates: "{{ is_first and not restore.is_created }}"
+    backup_ca: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['membership_node', 'ca']))) }}"
   roles:
     - role: stacked_etcd
       stacked_etcd_work: restore the cluster
@@ -79,8 +80,6 @@
         - name: Open the backup
           import_role:
             name: backup
-          vars:
-            backup_ca: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['membership_node', 'ca']))) }}"
           when: hlb_node.is_control_plane
 
         - name: Check the machines
@@ -100,7 +99,10 @@
         - name: Install the files that the flags of the control plane name
           cluster_backup:
             state: files_installed
-            path: "{{ backup_folder }}"
+            file: "{{ backup_file }}"
+            identity: "{{ backup_identity_file }}"
+            ca: "{{ backup_ca }}"
+          diff: false
           when: hlb_node.is_control_plane and not membership_node.joined
 
         - name: Prepare the first control plane
@@ -116,14 +118,30 @@
               import_role:
                 name: node
 
+            - name: Pull the image of etcd
+              cluster_restore:
+                state: image_pulled
+              register: pulled
+
+            - name: Restore the snapshot into a scratch etcd, and decrypt its Secrets
+              etcd_restore:
+                state: tested
+                path: "{{ backup_folder }}/etcd.db"
+                keys: "{{ backup_keys }}"
+                image: "{{ pulled.image }}"
+
             - name: Install the CAs and the keys of the backup
               cluster_backup:
                 state: authorities_installed
-                path: "{{ backup_folder }}"
+                file: "{{ backup_file }}"
+                identity: "{{ backup_identity_file }}"
+                ca: "{{ backup_ca }}"
+              diff: false
 
             - name: Restore the data of etcd
               cluster_restore:
                 state: data_restored
+                image: "{{ pulled.image }}"
                 backup: "{{ backup_opened }}"
       always:
         - name: Remove the copy from the hosts
@@ -161,6 +179,16 @@
             name: create_cluster
           vars:
             create_cluster_restores: true
+
+    - name: Check that the API serves the data of the backup
+      cluster_restore:
+        state: confirmed
+        backup: "{{ backup_opened }}"
+      register: confirmed
+      until: confirmed is success
+      retries: 10
+      delay: 3
+      when: is_first
 
     - name: Record the settings of the first control plane
       kubeadm_config:

@@ -120,6 +120,12 @@
       meta: end_play
       when: ansible_check_mode
 
+    - name: Record the CA in the project, which then vouches for its backups
+      cluster_backup:
+        state: trusted
+      run_once: true
+      when: hlb_cluster.backup_recipients | length > 0
+
     - name: Remove the folder with the old key
       file:
         path: "{{ ca_rotation_found.folder }}"

@@ -29,3 +29,9 @@
       diff: false
       # A snapshot costs its member of etcd some speed.
       throttle: 1
+
+    - name: Record the CA in the project, which then vouches for its backups
+      cluster_backup:
+        state: trusted
+      run_once: true
+      when: hlb_cluster.backup_hours > 0

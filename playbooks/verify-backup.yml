@@ -39,22 +39,15 @@
           import_role:
             name: backup
 
-        - name: Restore it into a scratch etcd, and count its objects
-          etcd_snapshot:
-            path: "{{ backup_folder }}/etcd.db"
-            state: counted
-          register: counted
+        - name: Test the backup
+          import_role:
+            name: backup
+            tasks_from: test
       always:
         - name: Remove the copy from the host
           import_role:
             name: backup
             tasks_from: remove
-
-    - name: Check that the data is that of this cluster
-      assert:
-        that: counted.own and counted.objects | length > 0
-        fail_msg: "Expected the objects of this cluster in \"{{ snapshot }}\", but it does not hold the certificate authority of {{ inventory_hostname }}"
-        quiet: true
 
     - name: Check that restore-cluster.yml would accept its CA
       assert:
@@ -65,5 +58,5 @@
     - name: Show the objects
       debug:
         msg: |-
-          {{ snapshot }} has {{ counted.objects.values() | sum }} objects at revision {{ counted.revision }}:
-          {{ counted.objects.values() | zip(counted.objects) | map('join', ' ') | join(', ') }}
+          {{ snapshot }} has {{ backup_tested.objects.values() | sum }} objects at revision {{ backup_verified.revision }}:
+          {{ backup_tested.objects.values() | zip(backup_tested.objects) | map('join', ' ') | join(', ') }}

@@ -1,13 +1,10 @@
+import { posix } from 'node:path';
 import { z } from 'zod';
-import { err, ok, type Result } from '../core/result.ts';
-import { someOf } from '../core/some-of.ts';
-import { certificateFingerprints } from '../ha/certificate.ts';
-import { parseGoJson } from '../host/go-json.ts';
 import { filesOfOperator } from './kubeadm-config/needed-files.ts';
 import { ClusterModel } from './model.ts';
 import { count, text } from './state.ts';
 
-/** What a backup contains, and when it may be restored. docs/guide/backups.md describes the format. */
+/** What a backup contains, and how long it is kept. docs/guide/backups.md describes the format. */
 
 export const backupFormat = 1;
 
@@ -16,12 +13,11 @@ export const BackupManifest = z.object({
   host: text('Host name of the control plane that made the backup'),
   created: text('Time at which it was made, such as 2026-01-02T03:04:05Z'),
   kubernetes_version: text('Version of the API server'),
-  etcd_image: text('Image of etcd'),
   encryption_file: text('Path of the keys that encrypt the Secrets; empty without them'),
 });
 export type BackupManifest = z.output<typeof BackupManifest>;
 
-/** A backup that is unpacked on a host, and intact. */
+/** A backup that is whole and authentic, and whose snapshot is on a host. */
 export const OpenedBackup = z.object({
   path: text('With `opened`: its folder on the host'),
   id: text('With `opened`: a checksum of all its content'),
@@ -61,37 +57,26 @@ export function backupPaths({ kubeadm_config: config, encryption_file }: BackupC
   return [...new Set(['/etc/kubernetes', ...volumes.filter(isRead).map(({ hostPath }) => hostPath), ...named])];
 }
 
-export interface Owner {
-  readonly cluster_name: string;
-  /** The fingerprints of the cluster's CA by host; none for a host outside the cluster. */
-  readonly ca: Readonly<Record<string, readonly string[]>>;
+/** Returns the path on the host of a path in a container with these mounts. */
+export function pathOnHost(
+  path: string,
+  mounts: readonly { readonly mountPath: string; readonly hostPath: string }[],
+): string {
+  const [deepest] = mounts
+    .filter(({ mountPath }) => `${path}/`.startsWith(posix.join(mountPath, '/')))
+    .toSorted((one, other) => other.mountPath.length - one.mountPath.length);
+  return deepest === undefined ? path : posix.resolve(deepest.hostPath, posix.relative(deepest.mountPath, path));
 }
 
-/**
- * Judges an unpacked backup by a listing of its manifest, its CA and the output of `sha256sum -c`. The error continues a
- * sentence that begins with the name of the backup.
- */
-export function judgeBackup(listing: string, owner: Owner): Result<BackupManifest, string> {
-  const lines = listing.split('\n');
-  const json = parseGoJson(lines[0] ?? '');
-  const format = z.object({ format: z.number() }).safeParse(json).data?.format ?? backupFormat;
-  if (format !== backupFormat) return err(`has the format ${format}, expected ${backupFormat}: use a newer hlb`);
-  const manifest = BackupManifest.safeParse(json).data;
-  if (manifest === undefined) return err('is no backup of hlb: it has no readable manifest.json');
-  const checked = (result: RegExp): readonly string[] => lines.flatMap((line) => result.exec(line)?.[1] ?? []);
-  const damaged = checked(/^\.\/(.+): FAILED$/);
-  if (damaged.length > 0) return err(`is damaged: the checksum of ${someOf(damaged)} is wrong`);
-  const files = [...authorityFiles, manifest.encryption_file].filter(Boolean).map((path) => `files${path}`);
-  const intact = checked(/^\.\/(.+): OK$/);
-  const missing = new Set([...checked(/^\.\/(.+): FAILED .+/), 'manifest.json', 'etcd.db', ...files]);
-  for (const name of intact) missing.delete(name);
-  if (missing.size > 0) return err(`is incomplete: it lacks ${someOf([...missing])}`);
-  const own = certificateFingerprints(listing);
-  const members = Object.entries(owner.ca).filter(([, ca]) => ca.length > 0);
-  const others = members.filter(([, ca]) => !ca.some((one) => own.includes(one))).map(([host]) => host);
-  if (others.length > 0)
-    return err(`belongs to another cluster: its certificate authority is not that of ${someOf(others)}`);
-  if (members.length === 0 && manifest.cluster_name !== owner.cluster_name)
-    return err(`belongs to the cluster "${manifest.cluster_name}", and "cluster_name" is "${owner.cluster_name}"`);
-  return ok(manifest);
+/** Returns where a control plane of this inventory has its encryption keys. */
+export function keysFileOf({
+  kubeadm_config: { apiServer },
+  encryption_file,
+}: Pick<BackupCluster, 'encryption_file' | 'kubeadm_config'>): string {
+  const flag = apiServer?.extraArgs?.findLast(({ name }) => name === 'encryption-provider-config')?.value;
+  return flag !== undefined ? pathOnHost(flag, apiServer?.extraVolumes ?? []) : encryption_file;
 }
+
+/** Of hlb's backups, oldest first, returns all but the last `keep`. The newest complete one stays too: only it has the keys. */
+export const expiredBackups = (names: readonly string[], keep: number): readonly string[] =>
+  names.slice(0, -keep).filter((name) => name !== names.findLast((one) => one.endsWith('.age')));

@@ -26,6 +26,9 @@ export type Effect =
       readonly timeoutMs: number;
     }
   | MirrorHere
+  | { readonly kind: 'append-text'; readonly path: string; readonly text: string }
+  /** Adds a backup to the record at `path`, in its folder. With `keep`, removes the older backups of that record. */
+  | { readonly kind: 'retain-backups'; readonly path: string; readonly added: string; readonly keep?: number }
   /** Saves a file of the host on the controller. A relative `localPath` starts at the playbook's directory. */
   | {
       readonly kind: 'save-file';
@@ -37,7 +40,7 @@ export type Effect =
       readonly isLarge?: true;
       /** Set if the file may have changed since then. */
       readonly mayChange?: true;
-      /** Public keys of age. The file is encrypted to them as it arrives, and only its owner may read it. */
+      /** Set for a file that only its owner may read. It is encrypted as it arrives to these public keys of age, if any. */
       readonly recipients?: readonly string[];
     };
 

@@ -16,8 +16,6 @@ export type Need =
       readonly decrypt?: false;
       /** Set if the module reads the content. Otherwise a large file is only a handle for the upload. */
       readonly inMemory?: true;
-      /** The path of a file with private keys of age. The file is decrypted with them, in memory. */
-      readonly identity?: string;
     }
   /** A file, or a directory with everything below it. */
   | {
@@ -34,6 +32,8 @@ export type Need =
       readonly withBytes?: string;
       /** Set if the plan depends on `sha1` or `md5`. */
       readonly checksums?: true;
+      /** The path of a file with private keys of age. `src` is then an encrypted tar archive, which is read in memory. */
+      readonly identity?: string;
     }
   /** A `.j2` file rendered with the task's variables. */
   | { readonly kind: 'template'; readonly src: string; readonly options: TemplateOptions }

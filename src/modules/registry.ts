@@ -63,6 +63,7 @@ import encryption_rotation from './kubernetes/encryption_rotation.ts';
 import etcd_data from './kubernetes/etcd_data.ts';
 import etcd_member from './kubernetes/etcd_member.ts';
 import etcd_defragment from './kubernetes/etcd_defragment.ts';
+import etcd_restore from './kubernetes/etcd_restore.ts';
 import etcd_snapshot from './kubernetes/etcd_snapshot.ts';
 import etcd_survivor from './kubernetes/etcd_survivor.ts';
 import haproxy_config from './kubernetes/haproxy_config.ts';
@@ -177,6 +178,7 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     etcd_defragment,
     etcd_data,
     etcd_member,
+    etcd_restore,
     etcd_snapshot,
     etcd_survivor,
     haproxy_config,

@@ -12,7 +12,7 @@ const snapshots = (): readonly string[] => (existsSync(snapshotFolder) ? readdir
 export async function savedBy(work: () => Promise<unknown>): Promise<readonly string[]> {
   const before = snapshots();
   await work();
-  return snapshots().filter((name) => !before.includes(name));
+  return snapshots().filter((name) => name.startsWith('etcd-') && !before.includes(name));
 }
 
 export interface Key {

@@ -155,7 +155,7 @@ async function usesExternalEtcd(made: HandMade): Promise<void> {
   const { cluster, project } = made;
   expect(await said(made, [0], 'status')).toContain('3 of 3 voting members healthy, quorum 2, 1 may be away');
   await said(made, [0], 'play', 'etcd-snapshot.yml', '-e', `snapshots=${join(project, 'saved')}`);
-  const [file = ''] = readdirSync(join(project, 'saved'));
+  const file = readdirSync(join(project, 'saved')).find((name) => name.endsWith('.db')) ?? '';
   expect(readFileSync(join(project, 'saved', file), 'latin1')).toContain('/registry/minions/cp1');
 
   await cluster.ok('lb1', 'systemctl stop etcd');

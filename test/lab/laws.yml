@@ -238,6 +238,8 @@
   story: recover-quorum
 - etcd_survivor: {}
   story: recover-quorum
+- etcd_restore: {}
+  story: etcd-restore
 - etcd_snapshot: {}
   story: etcd-snapshot
 - apiserver_restart: {}

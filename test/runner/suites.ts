@@ -46,6 +46,7 @@ export const suites: readonly Suite[] = [
   suite('system', 'stories', 'k8s/stories'),
 
   suite('all', 'worst-day', 'k8s/worst-day'),
+  suite('all', 'restore', 'k8s/restore'),
   suite('all', 'kinds', 'k8s/kinds'),
   suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
   ...machines,

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
-import type { BackupCluster, OpenedBackup } from '../backup.ts';
+import { type BackupCluster, keysFileOf, type OpenedBackup } from '../backup.ts';
 import { ClusterModel } from '../model.ts';
 import type { NodeState, RestoreMark } from '../state.ts';
 import { addressesRefusal } from './addresses.ts';
@@ -110,9 +110,8 @@ export function backupRefusal(
   if (version !== cluster.kubernetes_version.replace(/[-+].*/, ''))
     return differing('Kubernetes', version, cluster.kubernetes_version);
   if (backup.endpoint !== cluster.endpoint) return differing('the endpoint', backup.endpoint, cluster.endpoint);
-  const isNamed =
-    keys === '' || keys === cluster.encryption_file || JSON.stringify(cluster.kubeadm_config).includes(keys);
-  return isNamed ? undefined : differing('its encryption keys in', keys, cluster.encryption_file);
+  const named = keysFileOf(cluster);
+  return keys === '' || keys === named ? undefined : differing('its encryption keys in', keys, named);
 }
 
 /** Whatever else is wrong meanwhile follows from it, so it is the only finding. */

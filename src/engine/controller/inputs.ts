@@ -11,6 +11,7 @@ import { compileTemplate } from '../../expr/compile.ts';
 import { evaluateTemplate } from '../../expr/evaluate.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Content } from '../../host/change.ts';
+import { contentOf } from '../../host/content.ts';
 import type {
   FileInput,
   Need,
@@ -31,6 +32,7 @@ import { decrypted } from './age.ts';
 import { type Answers, settle } from './ask.ts';
 import { createOpener, type Opener } from './opener.ts';
 import { type Owned, originReader } from './origin.ts';
+import { filesInTar } from './tar.ts';
 import { withTemplateNames } from './template-names.ts';
 import { createVarsReader, type VarsReader } from './vars-file.ts';
 import { readVarsFolder } from './vars-folder.ts';
@@ -156,7 +158,6 @@ async function readInput(
 ): Promise<Input> {
   switch (need.kind) {
     case 'file': {
-      if (need.identity !== undefined) return decryptedFile(path, need.identity, cache);
       const file = await cachedFile(cache, path, checksums);
       const { kind, sha256 } = file.content;
       const content: Content =
@@ -164,6 +165,7 @@ async function readInput(
       return opened({ ...file, content }, need.decrypt !== false, cache);
     }
     case 'tree':
+      if (need.identity !== undefined) return decryptedTree(path, need.identity, cache);
       return openedTree(await readTree(cache, path, need, checksums), need.decrypt !== false, cache);
     case 'vars':
       return readVarsInput(path, need.folder, cache);
@@ -173,11 +175,20 @@ async function readInput(
 }
 
 /** The file with the keys may be a vault. */
-async function decryptedFile(path: string, identity: string, cache: InputCache): Promise<Input> {
+async function decryptedTree(path: string, identity: string, cache: InputCache): Promise<Input> {
   const keys = exists(cache, identity) ? textOf(cache, identity) : err('there is no such key file');
   const plain = keys.ok ? await decrypted(await readFile(path), keys.value) : keys;
-  if (plain.ok) return ok(inlineFile(path, 0o600, plain.value));
-  return err({ kind: 'missing', message: `Cannot decrypt "${path}" with "${identity}": ${plain.error}` });
+  const read = plain.ok ? await filesInTar(plain.value) : plain;
+  if (!read.ok) return err({ kind: 'missing', message: `Cannot open "${path}" with "${identity}": ${read.error}` });
+  const origin = cache.originOf(infoOf(cache, path));
+  const files = read.value.map(({ name, mode, bytes }) => ({
+    path,
+    relative: name,
+    mode,
+    origin,
+    content: contentOf(bytes),
+  }));
+  return ok({ path, mode: 0o700, origin, isDirectory: true, directories: [], files, links: [] });
 }
 
 /** Searches once for all hosts of a group. Synchronous, since an asynchronous call costs more than the check. */

@@ -11,6 +11,7 @@ import type { BatchContext, RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { knownAll } from '../variables/variables.ts';
 import { includedVariables } from '../controller/vars-file.ts';
+import { updateRecord } from './local-records.ts';
 import { saveFile } from './save-file.ts';
 import { mirrorHere } from './mirror-here.ts';
 
@@ -65,6 +66,9 @@ export async function carryOut(
       ).finally(run.inputs.forget);
     case 'save-file':
       return saveFile(effect, resolve(batch.play.play.baseDir, effect.localPath), shell).finally(run.inputs.forget);
+    case 'append-text':
+    case 'retain-backups':
+      return updateRecord(effect, (path) => resolve(batch.play.play.baseDir, path)).finally(run.inputs.forget);
     default:
       return unreachable(effect);
   }

@@ -22,7 +22,8 @@ export async function saveFile(effect: SaveFile, path: string, shell: Shell): Pr
   // Several hosts may save to the same path at once.
   const temporary = `${path}.hlb-${shell.runId}-${shell.nextId()}`;
   try {
-    await mkdir(dirname(path), { recursive: true });
+    const { recipients } = effect;
+    await mkdir(dirname(path), { recursive: true, ...(recipients && { mode: 0o700 }) });
     const hash = createHash('sha256');
     const hashing = new Transform({
       highWaterMark,
@@ -31,8 +32,8 @@ export async function saveFile(effect: SaveFile, path: string, shell: Shell): Pr
         done(null, piece);
       },
     });
-    const encrypting = effect.recipients && (await encryptingTo(effect.recipients));
-    const file = createWriteStream(temporary, { highWaterMark, ...(encrypting && { mode: 0o600 }) });
+    const encrypting = recipients?.[0] === undefined ? undefined : await encryptingTo(recipients);
+    const file = createWriteStream(temporary, { highWaterMark, ...(recipients && { mode: 0o600 }) });
     const [read] = await Promise.all([
       readRemote(effect, hashing, shell).finally(() => hashing.end()),
       encrypting === undefined ? pipeline(hashing, file) : pipeline(hashing, encrypting, file),

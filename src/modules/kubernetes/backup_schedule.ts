@@ -9,6 +9,7 @@ import { removePath, runShell, writeFile } from '../../module/change.ts';
 import { type Context, defineModule, type Seen } from '../../module/define.ts';
 import { choice, required } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
+import { layoutOf, layoutQueries } from '../lib/backup-archive.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
 import { unitFileQuery } from '../lib/unit-file.ts';
 import {
@@ -48,7 +49,7 @@ function removing(seen: Seen): readonly Change[] {
 
 function installing(p: Params, seen: Seen): readonly Change[] {
   const writes = scheduleFiles.flatMap(({ path, mode, text }) => {
-    const [content, found] = [contentOf(text(p.cluster)), seen(unitFileQuery(path))];
+    const [content, found] = [contentOf(text(p.cluster, layoutOf(seen))), seen(unitFileQuery(path))];
     return found.exists && found.hashes.sha256 === content.sha256 ? [] : [writeFile(path, content, { mode })];
   });
   const { activeState, unitFileState, needDaemonReload } = seen(unit(timer));
@@ -92,7 +93,10 @@ export default defineModule({
     }),
   }),
   convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
-  observe: (p) => [...fileQueries, ...(hoursOf(p) === 0 ? [] : [unit(timer), recordQuery, clusterCaQuery])],
+  observe: (p) => [
+    ...fileQueries,
+    ...(hoursOf(p) === 0 ? [] : [unit(timer), recordQuery, clusterCaQuery, ...layoutQueries]),
+  ],
   plan: (p, seen, _inputs, context) => {
     if (p.state === 'compared') return plan([], { why: 'comparing changes nothing' });
     const changes = changesOf(p, seen);

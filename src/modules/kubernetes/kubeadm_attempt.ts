@@ -21,7 +21,7 @@ import { choice, int, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { places } from '../lib/certificates.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
-import { flagIn, manifestQueryOf } from '../lib/control-plane.ts';
+import { flagOnHost, manifestQueryOf } from '../lib/control-plane.ts';
 import { marking } from '../lib/kubeadm-run.ts';
 
 const params = z.strictObject({
@@ -54,7 +54,8 @@ const podsQuery = (component: string) => attempt(containers(component));
 /** The inventory may name another directory than the earlier attempt has used. */
 function dataQueries({ cluster }: Params, seen: Seen): readonly FileQuery[] {
   const manifest = seen.maybe(manifestQueryOf('etcd'));
-  const used = manifest?.exists === true ? flagIn(new TextDecoder().decode(manifest.content), 'data-dir') : undefined;
+  const used =
+    manifest?.exists === true ? flagOnHost(new TextDecoder().decode(manifest.content), 'data-dir') : undefined;
   const directories = new Set([used, cluster.kubeadm_config.etcd?.local?.dataDir ?? '/var/lib/etcd']);
   return [...directories].flatMap((path) => (path === undefined ? [] : [file(`${path}/member`)]));
 }

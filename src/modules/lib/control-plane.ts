@@ -1,3 +1,6 @@
+import { parseDocument } from 'yaml';
+import { z } from 'zod';
+import { pathOnHost } from '../../cluster/backup.ts';
 import type { Component } from '../../cluster/kubeadm-config/files.ts';
 import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
@@ -45,6 +48,30 @@ export function manifestText(component: Component, seen: Seen): string | undefin
 /** Returns the value of a flag in a manifest of kubeadm, which has one flag per line. */
 export function flagIn(manifest: string, name: string): string | undefined {
   return new RegExp(`^\\s*- "?--${name}=([^"\\n]*?)"?\\s*$`, 'm').exec(manifest)?.[1];
+}
+
+const Mounts = z.object({
+  spec: z.object({
+    containers: z.array(
+      z.object({
+        volumeMounts: z
+          .array(z.object({ name: z.string(), mountPath: z.string(), subPath: z.string().default('') }))
+          .default([]),
+      }),
+    ),
+    volumes: z.array(z.object({ name: z.string(), hostPath: z.object({ path: z.string() }).optional() })),
+  }),
+});
+
+/** Returns where the host has the path that a flag of a manifest names. A restore by hand usually changes only the hostPath. */
+export function flagOnHost(manifest: string, name: string): string | undefined {
+  const [path, document] = [flagIn(manifest, name), parseDocument(manifest)];
+  const spec = Mounts.safeParse(document.errors.length === 0 ? document.toJS() : undefined).data?.spec;
+  const mounts = (spec?.containers[0]?.volumeMounts ?? []).flatMap(({ name: volume, mountPath, subPath }) => {
+    const hostPath = spec?.volumes.find((one) => one.name === volume)?.hostPath?.path;
+    return hostPath === undefined ? [] : { mountPath, hostPath: `${hostPath}/${subPath}` };
+  });
+  return path && pathOnHost(path, mounts);
 }
 
 /** The lines in which the programs of Kubernetes and etcd say why they end. Usage texts and other logs follow them. */

@@ -9,9 +9,12 @@ export const pathParam = required(path(), 'The encryption configuration on the h
 
 export const fileQuery = (at: string): FileQuery => file(at, { follow: true, contentLimit: 64 * 1024 });
 
-/** Returns the providers of the file; plain text if there is none. Errors of the parser are dropped, since they quote keys. */
-export function providersOf(fact: FileFact): Result<readonly Provider[], string> {
-  if (!fact.exists) return ok(plainText);
-  const document = parseDocument(new TextDecoder().decode(fact.content));
-  return providersIn(document.errors.length === 0 ? document.toJS() : undefined);
+/** Returns the content of the file; undefined if there is none. Errors of the parser are dropped, since they quote keys. */
+export function parsedKeys(fact: FileFact): unknown {
+  const document = fact.exists ? parseDocument(new TextDecoder().decode(fact.content)) : undefined;
+  return document?.errors.length === 0 ? document.toJS() : undefined;
 }
+
+/** Returns the providers of the file; plain text if there is none. */
+export const providersOf = (fact: FileFact): Result<readonly Provider[], string> =>
+  fact.exists ? providersIn(parsedKeys(fact)) : ok(plainText);

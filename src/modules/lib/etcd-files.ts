@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { parseGoJson } from '../../host/go-json.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import type { Context, Seen } from '../../module/define.ts';
-import { flagIn, imageIn, manifestText } from './control-plane.ts';
+import { flagIn, flagOnHost, imageIn, manifestText } from './control-plane.ts';
 
 /** Work on the data directory and the snapshots of a member of etcd, which need not run. */
 
@@ -11,6 +11,7 @@ export interface Member {
   readonly image: string;
   readonly name: string;
   readonly peer: string;
+  /** The data directory, on the host. */
   readonly data: string;
 }
 
@@ -22,9 +23,25 @@ export function memberOf(seen: Seen): Member | undefined {
   const image = manifest === undefined ? undefined : imageIn(manifest);
   if (manifest === undefined || image === undefined) return undefined;
   const flag = (name: string): string => flagIn(manifest, name) ?? '';
-  const data = flag('data-dir');
+  const data = flagOnHost(manifest, 'data-dir');
   return { image, name: flag('name'), peer: flag('initial-advertise-peer-urls'), data: data || defaultData };
 }
+
+/** Returns the data directory as etcd's container sees it. */
+export const dataInPod = (seen: Seen): string => flagIn(manifestText('etcd', seen) ?? '', 'data-dir') ?? defaultData;
+
+/** Returns the file with the encryption keys of this host's API server; empty if it has none. */
+export const keysOnHost = (seen: Seen): string =>
+  flagOnHost(manifestText('kube-apiserver', seen) ?? '', 'encryption-provider-config') ?? '';
+
+/** Exits unless each folder has room for so many copies of a file or folder: a full disk would stop etcd. All are shell words. */
+export const needsRoom = (copies: number, of: string, folders: string): string =>
+  `df -Pk ${folders} | awk -v size="$(du -sk ${of} 2>/dev/null | cut -f 1)" 'NR > 1 && $4 < ${copies} * size { print "Expected " ${copies} * size " KiB free in " $6 ", found " $4; full = 1 } END { exit full }' >&2 || exit`;
+
+/** Exits unless a snapshot ends with its checksum, which `snapshot status` ignores: https://github.com/etcd-io/etcd/issues/18340 */
+export const needsChecksum = (word: string): string =>
+  String.raw`[ "$(head -c -32 ${word} | sha256sum | cut -c 1-64)" = "$(tail -c 32 ${word} | od -An -v -tx1 | tr -d ' \n')" ] ||
+{ echo 'The snapshot is damaged or cut off: it does not end with its sha256 checksum' >&2; exit 1; }`;
 
 /** It holds every write that the member has applied, and is a snapshot without the checksum at its end. */
 export const databaseIn = (data: string): string => `${data}/member/snap/db`;
@@ -61,21 +78,20 @@ export function statusIn(stdout: string): z.output<typeof Status> | undefined {
 }
 
 /** More writes than a cluster makes between two snapshots. */
-export const revisionBump = 1_000_000_000;
+const revisionBump = 1_000_000_000;
 
 export interface Restore {
   readonly path: string;
   readonly initial_cluster: Readonly<Record<string, string>>;
-  readonly bump_revision: number;
-  readonly token?: string | undefined;
+  readonly token: string;
 }
 
-/**
- * Restores a snapshot next to the old data. The folder `kept` may be on another file system, so the old data is copied there
- * first, and two renames replace it.
- */
-export function restoring(p: Restore, { image, name, peer, data }: Member, kept: string): string {
-  const [made, member] = [`${data}/.hlb-restored`, quote(`${data}/member`)];
+/** Holds the restored data until the swap, and the old data after it. It is on the same file system as both. */
+export const stagedIn = (data: string): string => `${data}/.hlb-restored`;
+
+/** Restores a snapshot beside the member's data, and checks that there is room for the copy that `swapping` makes. */
+export function staging(p: Restore, { image, name, peer, data }: Member): string {
+  const made = stagedIn(data);
   const words = [
     p.path,
     `--data-dir=${made}`,
@@ -84,18 +100,50 @@ export function restoring(p: Restore, { image, name, peer, data }: Member, kept:
     `--initial-cluster=${Object.entries(p.initial_cluster)
       .map((entry) => entry.join('='))
       .join(',')}`,
-    ...(p.token === undefined ? [] : [`--initial-cluster-token=${p.token}`]),
-    ...(p.bump_revision === 0 ? [] : [`--bump-revision=${p.bump_revision}`, '--mark-compacted']),
+    `--initial-cluster-token=${p.token}`,
+    `--bump-revision=${revisionBump}`,
+    '--mark-compacted',
   ];
   return `umask 077
-mkdir -p -- ${quote(data)} || exit
+mkdir -p -- ${quote(data)} && rm -rf -- ${quote(made)} || exit
 ${etcdutlFunction(image, [posix.dirname(p.path), data])}
-c=$(crictl ps -q --name '^etcd$') || exit
-[ -z "$c" ] || { echo 'etcd runs here' >&2; exit 1; }
-rm -rf -- ${quote(made)}
+${needsRoom(2, quote(p.path), quote(data))}
 u snapshot restore ${quoteAll(words)} || exit
-[ ! -e ${member} ] || { mkdir -p -- ${quote(kept)} && cp -a -- ${member} ${quote(kept)} && sync; } || exit
-trap '' HUP INT TERM
-[ ! -e ${member} ] || mv -- ${member} ${quote(`${made}/former`)} || exit
-mv -- ${quote(`${made}/member`)} ${member} && rm -rf -- ${quote(made)}`;
+${needsRoom(1, quote(`${data}/member`), quote(posix.dirname(data)))}`;
 }
+
+const whileStopped = (data: string): string => `umask 077
+member=${quote(`${data}/member`)} staged=${quote(stagedIn(data))}
+c=$(crictl ps -q --name '^etcd$') || exit
+[ -z "$c" ] || { echo 'etcd runs here, so its data cannot be replaced' >&2; exit 1; }`;
+
+/** Replaces a file in one step, behind a link too. `from` is a shell word. */
+const replacing = (from: string, to: string): string =>
+  `to=$(readlink -f -- ${quote(to)}) && cp -p -- ${from} "$to.hlb-new" && mv -f -- "$to.hlb-new" "$to"`;
+
+/**
+ * Replaces the data of a stopped member with the staged data, and its encryption keys with `keys.from`. The folder `kept`
+ * gets a copy of the old data, together with the keys that it needs.
+ */
+export function swapping(data: string, kept: string, keys = { from: '', to: '' }): string {
+  return `${whileStopped(data)}
+kept=${quote(kept)} keys=${quote(keys.to)}
+[ -e "$staged/member" ] || { echo "Expected restored data in $staged, found none" >&2; exit 1; }
+[ ! -e "$member" ] || { mkdir -p -- "$kept" && cp -a -- "$member" "$kept"; } || exit
+[ ! -e "$keys" ] || { mkdir -p -- "$kept" && cp -pL -- "$keys" "$kept/keys.yaml" && cp -pL -- "$keys" "$staged/keys.yaml"; } || exit
+sync
+trap '' HUP INT TERM
+: >"$staged/swapped" || exit
+[ ! -e "$member" ] || mv -- "$member" "$staged/former" || exit
+mv -- "$staged/member" "$member" || exit
+${keys.from === '' || keys.to === '' ? '' : replacing(quote(keys.from), keys.to)}`;
+}
+
+/** Undoes as much of `swapping` as has happened. */
+export const reverting = (data: string, keys: string): string => `[ -e ${quote(`${stagedIn(data)}/swapped`)} ] || exit 0
+${whileStopped(data)}
+trap '' HUP INT TERM
+[ -e "$staged/member" ] || [ ! -e "$member" ] || mv -- "$member" "$staged/member" || exit
+[ ! -e "$staged/former" ] || mv -- "$staged/former" "$member" || exit
+[ ! -e "$staged/keys.yaml" ] || { ${replacing('"$staged/keys.yaml"', keys)}; } || exit
+rm -- "$staged/swapped"`;

@@ -70,8 +70,12 @@ const scheduleBackups: Story = {
         /hlb-backup.timer +hlb-backup.service/,
       );
 
+      const foreign = ['2020', '2099']
+        .map((year) => `/var/backups/hlb/scheduled-${year}0101T000000Z-cp9.tar.gz.age`)
+        .join(' ');
+      await cluster.ok('cp1', `touch ${foreign}`);
       await cluster.ok('cp1', 'systemctl start hlb-backup && sleep 1 && systemctl start hlb-backup');
-      expect(await cluster.ok('cp1', 'ls -A /var/backups/hlb | wc -l')).toBe('2\n');
+      expect(await cluster.ok('cp1', `rm ${foreign} && ls /var/backups/hlb | wc -l`)).toBe('2\n');
       const shipped = join(projectFolder, 'shipped.tar.gz.age');
       writeFileSync(shipped, Buffer.from(await cluster.ok('cp1', 'base64 /root/shipped.age'), 'base64'));
       await succeeds('verify-backup.yml', ...reading(shipped, key));
@@ -122,6 +126,7 @@ const restoreCluster: Story = {
     await listHosts(cluster.lab, rebuilt);
     await expectCauses(rebuilt.control.map((host) => new RegExp(`^${host}: all control planes are lost`)));
     await refusesAltered('is damaged', 'echo >>etcd.db');
+    await refusesAltered('it is forged', 'echo junk >files/etc/kubernetes/pki/ca.key; sed -i /ca.key/d SHA256SUMS');
     await cluster.ok('cp4', 'test ! -e /etc/kubernetes/hlb/restoring.json -a ! -e /var/lib/hlb/backup');
 
     await timed(async () => {

@@ -140,9 +140,9 @@ async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key
     refuses(reason, 'etcd-restore.yml', ...reading(path, key), ...confirm);
   const pki = 'files/etc/kubernetes/pki';
   await isRefused(`is incomplete: it lacks ${pki}/sa.key`, await altered(backup, key, `rm ${pki}/sa.key`));
-  const otherCa = `cp ${pki}/etcd/ca.crt ${pki}; find . -type f ! -name SHA256SUMS -exec sha256sum {} + >SHA256SUMS`;
-  const copy = await altered(backup, key, otherCa);
-  await isRefused('belongs to another cluster', copy);
+  const otherKey = `cp ${pki}/etcd/ca.key ${pki}; find . -type f ! -name SHA256SUMS -exec sha256sum {} + >SHA256SUMS`;
+  const copy = await altered(backup, key, otherKey);
+  await isRefused('it is forged', copy);
   truncateSync(copy, statSync(copy).size - 1);
   await isRefused('it is damaged or cut off', copy);
   expect(await running()).toEqual(before);
@@ -151,7 +151,7 @@ async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key
 
 const restore: Story = {
   playbook: 'etcd-restore',
-  does: 'refuses an incomplete, a foreign and a damaged backup, then restores all members and the encryption keys from a good one; the API stops meanwhile, and later writes are discarded',
+  does: 'refuses an incomplete, a forged and a damaged backup, then restores all members and the encryption keys from a good one; the API stops meanwhile, and later writes are discarded',
   outage: { keeps: 'the workload' },
   run: async ({ cluster, measured }) => {
     await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
@@ -164,7 +164,7 @@ const restore: Story = {
     await kubectl(cluster, 'cp1', 'delete configmap before');
     await kubectl(cluster, 'cp1', 'create configmap after');
     await measured(() => changes('etcd-restore.yml', ...reading(backup, key), ...confirm));
-    await cluster.ok('cp1', `! grep '# later' ${keys} && grep '# later' /var/lib/hlb/replaced-*${keys}`);
+    await cluster.ok('cp1', `! grep '# later' ${keys} && grep '# later' /var/lib/etcd.before-*/keys.yaml`);
     for (const host of standard.control) {
       const words = `--server=https://${cluster.address(host)}:6443 get configmap before after --ignore-not-found -o name`;
       expect(await kubectl(cluster, host, words), host).toBe('configmap/before\n');

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { Cluster } from '../../rig/cluster.ts';
+import { backUp, newKey, reading } from '../backups.ts';
 import { namesOf } from '../final-state.ts';
 import { kubectl } from '../objects.ts';
 import { changes, changesNothing, clusterName, hlb, killedAt, refuses } from '../operator.ts';
@@ -11,10 +12,12 @@ const caOf = (cluster: Cluster, host: string): Promise<string> => cluster.ok(hos
 
 export const rotateCa: Story = {
   playbook: 'rotate-ca',
-  does: 'replaces the CA, and is killed in each round; then every API server refuses a copy of the old admin.conf. The figures are of rounds 2 and 3',
+  does: 'replaces the CA, and is killed in each round; then every API server refuses a copy of the old admin.conf, also after the restore of an earlier backup. The figures are of rounds 2 and 3',
   isLong: true,
   stops: standard.control,
   run: async ({ cluster, underClients, measured }) => {
+    const key = await newKey();
+    const backup = await backUp(key);
     const old = await caOf(cluster, 'cp1');
     await cluster.ok('cp1', 'cp /etc/kubernetes/admin.conf /root/leaked.conf');
     await cluster.ok('w1', 'sed -i.usual s#/pki/ca.crt#/pki/other.crt# /var/lib/kubelet/config.yaml');
@@ -59,6 +62,7 @@ export const rotateCa: Story = {
       expect(await caOf(cluster, host), host).toBe(now);
       await cluster.ok(host, '[ ! -e /etc/kubernetes/pki/hlb-rotation ]');
     }
+    await changes('etcd-restore.yml', ...reading(backup, key), '-e', `confirm=${clusterName}`);
     const accepted = `--namespace=kube-system get configmap extension-apiserver-authentication --output=jsonpath={.data.client-ca-file}`;
     expect(await kubectl(cluster, 'cp1', accepted)).toBe(now);
     for (const host of standard.control) {

@@ -1,5 +1,5 @@
-# Brings the file "snapshot" of this machine to the host as etcd.db in "backup_folder". An encrypted backup is unpacked and
-# verified there, and gives the host backup_opened.manifest. remove.yml must follow, also after a failure.
+# Copies the file "snapshot" of this machine to the host, as etcd.db in "backup_folder". A complete backup must be authentic,
+# and gives the host "backup_opened". remove.yml must follow, also after a failure.
 - name: Check that a snapshot is given
   assert:
     that: snapshot | length > 0
@@ -14,13 +14,23 @@
     quiet: true
   run_once: true
 
-- name: Decrypt the backup on this machine, and verify it on the host
+- name: Check that the operator vouches for a plain snapshot
+  assert:
+    that: backup_is_complete or trust_snapshot | bool
+    fail_msg: >-
+      "{{ snapshot }}" is a plain snapshot, so hlb cannot verify who has made it, and its maker would control the cluster.
+      If nobody else could have written the file, add "-e trust_snapshot=true"
+    quiet: true
+  run_once: true
+
+- name: Verify the backup on this machine, and copy its snapshot to the host
   cluster_backup:
     state: opened
     path: "{{ backup_folder }}"
-    file: "{{ [hlb_cluster.snapshots, snapshot] | path_join }}"
-    identity: "{{ [hlb_cluster.inventory_dir, identity | expanduser] | path_join }}"
+    file: "{{ backup_file }}"
+    identity: "{{ backup_identity_file }}"
     ca: "{{ backup_ca }}"
+  diff: false
   register: backup_opened
   when: backup_is_complete
 
@@ -35,6 +45,6 @@
 
     - name: Copy the snapshot to the host
       copy:
-        src: "{{ [hlb_cluster.snapshots, snapshot] | path_join }}"
+        src: "{{ backup_file }}"
         dest: "{{ backup_folder }}/etcd.db"
         mode: "0600"

@@ -2,6 +2,11 @@
 - name: Choose the newest backup
   when: snapshot == ''
   run_once: true
+  # By the time in its name, since a copy has another time than the file. A time in the future does not count.
+  vars:
+    backup_time: '\d{8}T\d{6}Z'
+    backup_names: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
+    backup_times: "{{ backup_names | map('regex_search', backup_time) | select('le', now(utc=true, fmt='%Y%m%dT%H%M%SZ')) | list }}"
   block:
     - name: List the backups on this machine
       find:
@@ -14,19 +19,15 @@
 
     - name: Check that there is a backup
       assert:
-        that: backup_found.files | length > 0
+        that: backup_times | length > 0
         fail_msg: "Expected a complete backup in {{ hlb_cluster.snapshots }}, found none. Name one with \"-e snapshot=FILE\""
         quiet: true
 
-    # By the time in its name, since a copy has another time than the file.
     - name: Take the newest backup
       set_fact:
-        backup_newest: "{{ backup_names | select('search', backup_names | map('regex_search', backup_time) | max) | first }}"
-      vars:
-        backup_time: '\d{8}T\d{6}Z'
-        backup_names: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
+        backup_newest: "{{ backup_names | select('search', backup_times | max) | first }}"
 
 - name: Show the backup
   debug:
-    msg: "{{ [hlb_cluster.snapshots, snapshot] | path_join }}"
+    msg: "{{ backup_file }}"
   run_once: true

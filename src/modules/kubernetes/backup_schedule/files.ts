@@ -3,8 +3,9 @@ import { BackupCluster } from '../../../cluster/backup.ts';
 import { ClusterModel } from '../../../cluster/model.ts';
 import { clusterCa } from '../../../ha/certificate.ts';
 import { etcdctlFunction } from '../../../ha/etcdctl.ts';
-import { quoteAll } from '../../../host/quote.ts';
-import { manifestWord, packing } from '../../lib/backup-archive.ts';
+import { quote, quoteAll } from '../../../host/quote.ts';
+import { type Layout, packing } from '../../lib/backup-archive.ts';
+import { needsRoom } from '../../lib/etcd-files.ts';
 import { unitFileText } from '../../lib/unit-file.ts';
 
 export const ScheduleCluster = BackupCluster.extend(
@@ -21,29 +22,35 @@ const backupFolder = '/var/backups/hlb';
 /** Holds the backup before it is encrypted. systemd removes it however the service ends. */
 const workFolder = '/var/lib/hlb/scheduled-backup';
 
-/** Old backups go before the hook runs, so that a hook that always fails does not fill the disk. */
-const script = (cluster: ScheduleCluster): string => String.raw`# Managed by hlb: changes are overwritten.
+/**
+ * The file `.made` lists the backups of the timer in their order, and no other file is removed. Old ones go before the hook
+ * runs, so that a hook that always fails does not fill the disk.
+ */
+const script = (
+  cluster: ScheduleCluster,
+  layout: Layout,
+): string => String.raw`# Managed by hlb: changes are overwritten.
 umask 077; export LC_ALL=C
 [ "$(grep -c 'BEGIN CERTIFICATE' ${clusterCa})" = 1 ] ||
 { echo 'Expected one certificate in ${clusterCa}: a backup from a rotation of the CA cannot be restored' >&2; exit 1; }
 ${etcdctlFunction()}
 w=${workFolder}
-made=${manifestWord('etcd', String.raw`- --data-dir=\(.*\)`)}/.hlb-scheduled.db
+data=${quote(layout.data.onHost)} inside=${quote(layout.data.inPod)}/.hlb-scheduled.db
+made=$data/.hlb-scheduled.db
 trap 'rm -f -- "$made" "$made.part"' EXIT
 trap 'exit 1' TERM
 rm -rf "$w" && mkdir -p "$w" ${backupFolder} || exit
-# A full disk would stop etcd, on all control planes within minutes.
-need=$((4 * $(du -k "$(dirname "$made")/member/snap/db" | cut -f 1))) || exit
-df -Pk "$(dirname "$made")" "$w" ${backupFolder} | awk -v need="$need" 'NR > 1 && $4 < need { print "Expected " need " KiB free in " $6 ", found " $4; full = 1 } END { exit full }' >&2 || exit
+${needsRoom(4, '"$data/member/snap/db"', `"$data" "$w" ${backupFolder}`)}
 began=$(date +%s)
 file=${backupFolder}/scheduled-$(date -u +%Y%m%dT%H%M%SZ)-$(uname -n).tar.gz.age
 # A member without a quorum would give a snapshot of old data.
-e endpoint health && e --command-timeout=600s snapshot save "$made" || exit
-crictl exec "$c" etcdutl snapshot status "$made" && mv -- "$made" "$w/etcd.db" || exit
-${packing(cluster)}
+e endpoint health && e --command-timeout=600s snapshot save "$inside" || exit
+crictl exec "$c" etcdutl snapshot status "$inside" && mv -- "$made" "$w/etcd.db" || exit
+${packing(workFolder, cluster, layout)}
 age ${quoteAll(cluster.backup_recipients.flatMap((key) => ['-r', key]))} -o "$w/encrypted" "$w/backup.tar.gz" || exit
 mv "$w/encrypted" ${backupFolder}/.part && sync ${backupFolder}/.part && mv ${backupFolder}/.part "$file" || exit
-ls -r ${backupFolder}/scheduled-*.tar.gz.age | grep -vxF "$file" | tail -n +${cluster.backups_kept} | xargs -r rm -f -- || exit
+(cd ${backupFolder} && { grep -sx 'scheduled-[^/]*' .made | grep -vxF "$(basename "$file")"; basename "$file"; } >"$w/made" &&
+head -n -${cluster.backups_kept} "$w/made" | xargs -r -d '\n' rm -f -- && tail -n ${cluster.backups_kept} "$w/made" >"$w/kept" && mv -fT "$w/kept" .made) || exit
 sh -e ${hookFile} "$file" || { echo "backup_hook has failed for $file" >&2; exit 1; }
 { echo "$began $file"; cat "$w/files${clusterCa}"; } >${recordFile}.new && mv ${recordFile}.new ${recordFile}
 `;
@@ -75,7 +82,7 @@ const timerText = ({ backup_hours: hours }: ScheduleCluster): string =>
 export interface ScheduleFile {
   readonly path: string;
   readonly mode: number;
-  readonly text: (cluster: ScheduleCluster) => string;
+  readonly text: (cluster: ScheduleCluster, layout: Layout) => string;
 }
 
 export const timerFile = `/etc/systemd/system/${timer}`;

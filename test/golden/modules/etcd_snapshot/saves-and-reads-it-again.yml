@@ -19,6 +19,8 @@ changes:
       elif command -v ctr >/dev/null; then u() { 'ctr' '--namespace=k8s.io' 'run' '--rm' '--mount=type=bind,src=/b,dst=/b,options=rbind:rw' 'registry.k8s.io/etcd:3.6.5-0' "hlb-etcdutl-$$" etcdutl "$@"; }
       else echo 'Nothing here reads a snapshot: install etcdutl' >&2; exit 69; fi
       e --command-timeout=600s snapshot save '/var/lib/etcd/.hlb-snapshot.db' >&2 || exit
+      [ "$(head -c -32 '/var/lib/etcd/.hlb-snapshot.db' | sha256sum | cut -c 1-64)" = "$(tail -c 32 '/var/lib/etcd/.hlb-snapshot.db' | od -An -v -tx1 | tr -d ' \n')" ] ||
+      { echo 'The snapshot is damaged or cut off: it does not end with its sha256 checksum' >&2; exit 1; }
       grep -qaF /configmaps/kube-system/kubeadm-config '/var/lib/etcd/.hlb-snapshot.db' ||
       { echo 'Expected the ConfigMap kubeadm-config in the snapshot: this etcd has lost the data of the cluster. See "hlb plan"' >&2; exit 1; }
       mv -f -- '/var/lib/etcd/.hlb-snapshot.db' '/b/x.db.part' || exit

@@ -62,7 +62,6 @@ describe('the backup for new control planes', () => {
     host: 'cp1',
     created: '2026-01-02T03:04:05Z',
     kubernetes_version: 'v1.34.9',
-    etcd_image: 'registry.k8s.io/etcd:3.6.5-0',
     encryption_file: '/etc/kubernetes/enc/config.yaml',
   };
   const backup: OpenedBackup = { path: '/b', id: 'a', endpoint: '127.0.0.1:16443', authorities: 1, manifest };

@@ -1,0 +1,182 @@
+import { execFileSync } from 'node:child_process';
+import { createPrivateKey } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Encrypter, generateX25519Identity, identityToRecipient } from 'age-encryption';
+import { describe, expect, it } from 'vitest';
+import { authorityFiles } from '../../../src/cluster/backup.ts';
+import { judgeBackup, type Owner, trustedIn, trustingText } from '../../../src/cluster/backup-trust.ts';
+import { certificateFingerprints } from '../../../src/ha/certificate.ts';
+import { contentOf, hashOf } from '../../../src/host/content.ts';
+import { certify, newKeyPair } from '../../kubernetes-doubles/x509.ts';
+import { type HlbRig, setupHlb } from '../../rig/hlb.ts';
+import { ranHere } from '../../rig/hlb-here.ts';
+
+function authority() {
+  const { privatePem: key, publicPem } = newKeyPair();
+  const pem = certify({ subject: { commonName: 'kubernetes' }, publicPem, use: 'server', days: 2 }, { selfKey: key });
+  return { key, pem, ids: certificateFingerprints(pem) };
+}
+
+const [own, other, etcd] = [authority(), authority(), authority()];
+const pki = 'files/etc/kubernetes/pki';
+const manifest = {
+  format: 1,
+  cluster_name: 'prod',
+  host: 'cp1',
+  created: '2026-01-02T03:04:05Z',
+  kubernetes_version: 'v1.34.3',
+  encryption_file: '/etc/enc.yaml',
+};
+const snapshot = Buffer.concat([Buffer.from('data'), Buffer.from(hashOf('sha256', 'data'), 'hex')]);
+
+type Files = Readonly<Record<string, string | Buffer>>;
+
+/** Returns the files of a backup with these changes, and with correct checksums. */
+function backup(changes: Files = {}): Files {
+  const files: Files = {
+    ...Object.fromEntries(authorityFiles.map((path) => [`files${path}`, 'a key'])),
+    'manifest.json': JSON.stringify(manifest),
+    'etcd.db': snapshot,
+    'files/etc/enc.yaml': 'keys',
+    [`${pki}/ca.crt`]: own.pem,
+    [`${pki}/ca.key`]: own.key,
+    [`${pki}/etcd/ca.crt`]: etcd.pem,
+    ...changes,
+  };
+  const sums = Object.entries(files).map(([name, text]) => `${hashOf('sha256', text)}  ./${name}\n`);
+  return { ...files, SHA256SUMS: sums.join('') };
+}
+
+function judged(files: Files, owner: Partial<Owner> = {}, name = 'etcd-20260102T030400Z.tar.gz.age'): string {
+  const archive = new Map(Object.entries(files).map(([path, text]) => [path, { content: contentOf(text), mode: 0 }]));
+  const found = judgeBackup(name, archive, {
+    cluster_name: 'prod',
+    project: [],
+    controlPlane: own.ids,
+    etcd: etcd.ids,
+    nodes: {},
+    ...owner,
+  });
+  return found.ok ? 'accepted' : found.error.message;
+}
+
+describe('A backup', () => {
+  const newMachine = { controlPlane: [], etcd: [] };
+
+  it.each<[string, Partial<Owner>]>([
+    ['the control plane has its CA', {}],
+    ['the project knows its CA, which a rotation has replaced', { controlPlane: other.ids, project: own.ids }],
+    ['only the project is left', { ...newMachine, project: own.ids }],
+    ['only workers are left, and all have its CA', { ...newMachine, nodes: { cp4: [], w1: own.ids, w2: own.ids } }],
+  ])('is accepted if %s', (_, owner) => expect(judged(backup(), owner)).toBe('accepted'));
+
+  it.each<[string, Partial<Owner>]>([
+    ['only its name is that of the cluster', newMachine],
+    ['the control plane has a different CA', { controlPlane: other.ids }],
+    ['it is of an earlier cluster of the project', { controlPlane: other.ids, etcd: other.ids, project: own.ids }],
+    ['one worker has a different CA', { ...newMachine, nodes: { w1: own.ids, w2: other.ids } }],
+    ['the workers contradict the project', { ...newMachine, project: other.ids, nodes: { w1: own.ids } }],
+  ])('is refused if %s', (_, owner) => expect(judged(backup(), owner)).toMatch(/may be forged|another cluster/));
+
+  const [real, made] = [own, other].map(({ key }) => createPrivateKey(key).export({ format: 'jwk' }));
+  const publicNumbers = Object.entries(real ?? {}).filter(([name]) => ['n', 'e', 'x', 'y'].includes(name));
+  const lookalike = createPrivateKey({ format: 'jwk', key: { ...made, ...Object.fromEntries(publicNumbers) } });
+
+  it.each<[string, Files]>([
+    ['junk as its key', { [`${pki}/ca.key`]: 'junk' }],
+    ['a different key', { [`${pki}/ca.key`]: other.key }],
+    [
+      'a key with only the public numbers of the CA',
+      { [`${pki}/ca.key`]: lookalike.export({ format: 'pem', type: 'pkcs8' }) },
+    ],
+    ["the forger's CA beside the real one", { [`${pki}/ca.crt`]: own.pem + other.pem, [`${pki}/ca.key`]: other.key }],
+  ])('is refused as forged with %s', (_, changes) => expect(judged(backup(changes))).toContain('forged'));
+
+  it.each(Object.keys(backup()))('is refused without %s, or if that has changed', (name) => {
+    const { [name]: text, ...rest } = backup();
+    expect(judged(rest)).toContain(name);
+    if (name !== 'SHA256SUMS') expect(judged({ ...rest, [name]: `${String(text)} ` })).toContain(`checksum of ${name}`);
+  });
+
+  it('is refused with a snapshot that lacks its checksum, in a later format, and under the name of a newer one', () => {
+    expect(judged(backup({ 'etcd.db': snapshot.subarray(0, -32) }))).toContain('sha256 checksum');
+    expect(judged(backup({ 'manifest.json': '{"format": 2}' }))).toContain('the format 2');
+    expect(judged(backup(), {}, 'etcd-20260301T000000Z.tar.gz.age')).toContain('it was made at 2026-01-02');
+  });
+});
+
+it("The project's list of CAs gets each CA once, and keeps former ones and those of other clusters apart", () => {
+  let text = trustingText('', 'test', etcd.pem).trimEnd();
+  for (const { pem } of [own, other, own]) text += trustingText(text, 'prod', pem);
+  expect([trustedIn(text, 'prod'), trustedIn(text, 'test')]).toEqual([[...own.ids, ...other.ids], etcd.ids]);
+});
+
+describe('The module cluster_backup', () => {
+  async function runs({ dir, write }: HlbRig, args: object, settings: object = {}) {
+    const cluster = { cluster_name: 'prod', inventory_dir: dir, ...settings };
+    const tasks = [{ cluster_backup: { path: join(dir, 'host'), cluster, ...args } }];
+    const playbook = await write(
+      'site.yml',
+      JSON.stringify([{ hosts: 'all', connection: 'local', gather_facts: false, tasks }]),
+    );
+    return ranHere(dir, ['play', playbook, '-i', 'cp1,']);
+  }
+
+  /** Packs and encrypts the files, all with the setuid bit, and returns the arguments that read the backup. */
+  async function sealed({ dir, write }: HlbRig, files: Files) {
+    for (const [name, text] of Object.entries(files)) writeFileSync(await write(`packed/${name}`, ''), text);
+    const [identity, encrypter, file] = [await generateX25519Identity(), new Encrypter(), join(dir, 'backup.age')];
+    encrypter.addRecipient(await identityToRecipient(identity));
+    const archive = execFileSync('sh', ['-c', 'chmod -R 4777 *; tar -cz *'], { cwd: join(dir, 'packed') });
+    writeFileSync(file, await encrypter.encrypt(archive));
+    await write('trusted-cas.txt', trustingText('', 'prod', own.pem));
+    return { file, identity: await write('key.txt', identity) };
+  }
+
+  it('writes nothing of a forged backup to the host', async () => {
+    const rig = await setupHlb();
+    const ran = await runs(rig, { state: 'opened', ...(await sealed(rig, backup({ [`${pki}/ca.key`]: 'junk' }))) });
+    expect(ran).toMatchObject({ code: 2, out: expect.stringContaining('forged') });
+    expect(existsSync(join(rig.dir, 'host'))).toBe(false);
+  });
+
+  it('writes only the paths that the inventory names, and no setuid bit', async () => {
+    const rig = await setupHlb();
+    const [named, canary] = [join(rig.dir, 'oidc'), join(rig.dir, 'oidc-canary')];
+    const files = {
+      'manifest.json': JSON.stringify({ ...manifest, encryption_file: canary }),
+      [`files${canary}`]: 'x',
+      [`files${named}/ca.crt`]: 'y',
+    };
+    const args = await sealed(rig, backup(files));
+    const extraVolumes = [{ name: 'oidc', hostPath: named, mountPath: named, readOnly: true }];
+    for (const state of ['opened', 'files_installed'])
+      expect(await runs(rig, { state, ...args }, { kubeadm_config: { apiServer: { extraVolumes } } })).toMatchObject({
+        code: 0,
+      });
+    expect(readFileSync(join(rig.dir, 'host/etcd.db'))).toEqual(snapshot);
+    expect([statSync(join(named, 'ca.crt')).mode & 0o7777, existsSync(canary)]).toEqual([0o755, false]);
+  });
+
+  it('removes only backups that it has saved for this cluster, oldest first, and never the newest complete one', async () => {
+    const foreign = ['etcd-20200101T000000Z.db', 'etcd-snapshot-2026-01-05.db'];
+    const rig = await setupHlb({
+      'host/etcd.db': 'data',
+      ...Object.fromEntries(foreign.map((name) => [`saved/${name}`, 'old'])),
+    });
+    const save = async (name: string, cluster_name = 'prod') =>
+      expect(
+        await runs(rig, { state: 'fetched', file: join(rig.dir, 'saved', name), keep: 2 }, { cluster_name }),
+      ).toMatchObject({ code: 0 });
+    await save('etcd-other.db', 'test');
+    for (const name of ['etcd-9.age', 'etcd-replaced.db']) await save(name);
+    await rig.write('saved/etcd-replaced.db', "the operator's");
+    // The clock goes backwards.
+    for (const name of ['etcd-8.db', 'etcd-7.db', 'etcd-6.db']) await save(name);
+    const left = readdirSync(join(rig.dir, 'saved')).filter((name) => !name.startsWith('.'));
+    expect(left).toEqual(
+      [...foreign, 'etcd-6.db', 'etcd-7.db', 'etcd-9.age', 'etcd-other.db', 'etcd-replaced.db'].toSorted(),
+    );
+  });
+});
