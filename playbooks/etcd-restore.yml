@@ -86,6 +86,12 @@
               etcd_restore: {state: confirmed, versions: "{{ backup_tested.versions }}"}
           # A host that cannot go back must not keep the others down.
           rescue:
+            - name: Record the cause
+              set_fact:
+                restore_failure: "The restore has failed: {{ cause.stderr | default(cause.msg, true) }}"
+              vars:
+                cause: "{{ ansible_failed_result | default({'msg': 'see the error of another control plane'}) }}"
+
             - name: Stop the control plane again
               apiserver_restart: {component: "{{ clients_of_etcd + ['etcd'] }}", state: stopped, if_interrupted: stopped}
               ignore_errors: true
@@ -104,13 +110,13 @@
             - name: Report a control plane that has not returned
               fail:
                 msg: >-
-                  The restore has failed, and this control plane could not return to its old state.
-                  Its old data is in {{ swapped.kept | default("etcd's folder") }}. Run "hlb plan"
+                  This control plane could not return to its old state.
+                  Its old data is in {{ swapped.kept | default("etcd's folder") }}, and "hlb plan" shows what is broken. {{ restore_failure }}
               when: reverted is failed or restarted is failed
 
             - name: Report the failed restore
               fail:
-                msg: The restore has failed, as shown above. The control plane has its old data again, and what ran before is running
+                msg: "The control plane has its old data again, and what ran before is running. {{ restore_failure }}"
 
         - name: Start the controller managers and schedulers
           apiserver_restart: {component: "{{ clients_of_etcd }}", state: started}
