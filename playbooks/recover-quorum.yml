@@ -39,6 +39,15 @@
       run_once: true
       register: recovery
 
+    - name: Check that the survivor has the encryption keys of the control planes that are reset
+      import_role:
+        name: encryption
+        tasks_from: check
+      vars:
+        encryption_source: "{{ recovery.survivor }}"
+        encryption_holders: "{{ recovery.fenced }}"
+      when: inventory_hostname == recovery.survivor
+
     - name: Show what will happen, and which writes can be lost
       debug:
         msg: "{{ recovery.lines | join('\n') }}"

@@ -68,6 +68,19 @@ export function summaryOf(provider: Provider): ProviderSummary {
   return { own_key: ownKeyOf(provider)?.name ?? '', digest };
 }
 
+const AnyKey = z.object({ name: z.string().optional(), secret: z.string().optional() });
+const AnyProviders = z.array(z.record(z.string(), AnyKey.extend({ keys: z.array(AnyKey).optional() }).nullable()));
+/** An EncryptionConfiguration for any resources, with any providers. A KMS plugin has a name instead of keys. */
+export const AnyConfiguration = z.object({ resources: z.array(z.object({ providers: AnyProviders })) });
+
+/** Returns a short hash of each key, whatever the order and the spelling of the file. */
+export const keyDigests = ({ resources }: z.output<typeof AnyConfiguration>): string[] =>
+  resources
+    .flatMap(({ providers }) => providers.flatMap((provider) => Object.entries(provider)))
+    .filter(([kind]) => kind !== 'identity')
+    .flatMap(([kind, one]) => (one?.keys ?? [one]).map((key) => JSON.stringify([kind, key?.name, key?.secret])))
+    .map((key) => hashOf('sha256', key).slice(0, 16));
+
 export type Rotation =
   /** No control plane has a key of hlb, or the newest is too old. */
   | { readonly next: 'start'; readonly reason: string }

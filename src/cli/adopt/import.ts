@@ -9,7 +9,7 @@ import {
   withRunning,
   withStored,
 } from '../../cluster/adoption/import-steps.ts';
-import { namedPaths, type ReadFiles, withFiles } from '../../cluster/adoption/named-files.ts';
+import { namedPaths, type ReadFiles, withFiles, withKeys } from '../../cluster/adoption/named-files.ts';
 import { erasedByKubeadm, type Outcome, outcomeOf, storedOnly } from '../../cluster/adoption/outcome.ts';
 import { patchesOf } from '../../cluster/kubeadm-config/files.ts';
 import type { NodeModel } from '../../cluster/model.ts';
@@ -105,7 +105,7 @@ async function withNamedFiles(found: FoundCluster, draft: Draft, { shells }: Hos
     });
     read = new Map(await Promise.all(answers));
   }
-  return withFiles(draft, paths, read);
+  return withFiles(withKeys(found, draft, read), paths, read);
 }
 
 export interface Imported extends Outcome {

@@ -2,8 +2,9 @@ import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { textOf } from '../../core/bytes.ts';
-import { documentIn, flagsOfPod, Mapping, podEntries } from '../kubeadm-config/fields.ts';
+import { documentIn, flagEntries, flagsOfPod, Mapping, podEntries } from '../kubeadm-config/fields.ts';
 import { components, sectionOf } from '../kubeadm-config/files.ts';
+import { encryptionFlag, isEncryptionConfiguration, pathOnHost } from '../kubeadm-config/keys-path.ts';
 import { fileProblems } from '../setting-files.ts';
 import { type Draft, modelsOf, type ProjectFile } from './draft.ts';
 import { type FoundCluster, podsOn } from './found.ts';
@@ -14,9 +15,6 @@ import { withUsable } from './import-steps.ts';
 /** The contents of regular files by their path, for each control plane. */
 export type ReadFiles = ReadonlyMap<string, ReadonlyMap<string, Uint8Array>>;
 
-const Volume = z.object({ mountPath: z.string(), hostPath: z.string() });
-const encryptionFlag = 'encryption-provider-config';
-
 /** Returns the paths on the host of the files that are named so far. Ask again until it names no more. */
 export function namedPaths(found: FoundCluster, draft: Draft, read: ReadFiles): readonly string[] {
   const { cluster } = modelsOf(draft);
@@ -24,14 +22,8 @@ export function namedPaths(found: FoundCluster, draft: Draft, read: ReadFiles): 
   const paths = components.flatMap((component) => {
     const pod = first?.host && podsOn(first.host).get(`${component}.yaml`);
     if (pod === undefined) return [];
-    const volumes = podEntries(pod)
-      .flatMap(([[kind], value]) => (kind === 'volume' ? (Volume.safeParse(value).data ?? []) : []))
-      .toSorted((one, other) => other.mountPath.length - one.mountPath.length);
-    const onHost = (path: string): readonly string[] =>
-      volumes
-        .filter(({ mountPath }) => !posix.relative(mountPath, path).startsWith('..'))
-        .slice(0, 1)
-        .map(({ mountPath, hostPath }) => posix.join(hostPath, posix.relative(mountPath, path)));
+    const volumes = podEntries(pod).flatMap(([[kind], value]) => (kind === 'volume' ? [value] : []));
+    const onHost = (path: string): readonly string[] => [pathOnHost(path, volumes) ?? []].flat();
     const imported = [encryptionFlag, ...(sectionOf(cluster, component).extraArgs ?? []).map(({ name }) => name)];
     const named = new Set(
       flagsOfPod(pod)
@@ -76,21 +68,21 @@ const root = '/etc/kubernetes/';
 
 /** Adds the files to the draft. `left` says which ones stay only on the hosts, and why. */
 export function withFiles(
-  before: Draft,
+  draft: Draft,
   paths: readonly string[],
   read: ReadFiles,
 ): { readonly draft: Draft; readonly left: readonly string[] } {
-  const { cluster } = modelsOf(before);
+  const { cluster } = modelsOf(draft);
   const left: string[] = [];
   const files: ProjectFile[] = [];
-  let draft = before;
   for (const path of paths) {
     const [bytes, ...others] = [...read.values()].map((one) => one.get(path));
     if (bytes === undefined) continue;
     const [name, text] = [path.slice(root.length), textOf(bytes)];
-    if (path === cluster.encryption_file && /name"?: "?hlb-\d/.test(text)) {
-      // rotate-encryption-key.yml has made these keys, and they never leave the control planes.
-      draft = withUsable(draft, [[['encrypt_secrets'], true]]);
+    if (isEncryptionConfiguration(text)) {
+      left.push(
+        `The encryption keys in ${path} stay out of the project. A new control plane gets them from a running one`,
+      );
       continue;
     }
     const [problem] = fileProblems(
@@ -109,10 +101,16 @@ export function withFiles(
   }
   if (files.length === 0) return { draft, left };
   const names = files.map(({ path }) => path);
-  // Without the flag, hlb takes the file at its usual place for its own.
-  const flag = [['kubeadm_config', 'apiServer', 'extraArgs', encryptionFlag], cluster.encryption_file] as const;
-  const isGiven = sectionOf(cluster, 'kube-apiserver').extraArgs?.some((one) => one.name === encryptionFlag) === true;
-  const needsFlag = !isGiven && names.includes(cluster.encryption_file.slice(root.length));
-  const next = withUsable(draft, [[['control_plane_files'], names], ...(needsFlag ? [flag] : [])]);
+  const next = withUsable(draft, [[['control_plane_files'], names]]);
   return { draft: { ...next, files: [...next.files, ...files] }, left };
+}
+
+/** Says whose keys are in `encryption_file`. Without the flag in the inventory, hlb takes that file for its own. */
+export function withKeys({ nodes: [first] }: FoundCluster, draft: Draft, read: ReadFiles): Draft {
+  const bytes = read.get(first?.name ?? '')?.get(modelsOf(draft).cluster.encryption_file);
+  const pod = first?.host && podsOn(first.host).get('kube-apiserver.yaml');
+  if (bytes === undefined || pod === undefined) return draft;
+  if (/name"?: "?hlb-\d/.test(textOf(bytes))) return withUsable(draft, [[['encrypt_secrets'], true]]);
+  const flags = flagsOfPod(pod).filter(({ name }) => name.startsWith(encryptionFlag));
+  return withUsable(draft, flagEntries(flags, ['kubeadm_config', 'apiServer', 'extraArgs']));
 }

@@ -4,6 +4,7 @@ import type { ClusterModel, NodeModel } from '../model.ts';
 import type { Flag } from '../setting-types.ts';
 import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
 import { gracefulShutdownFlags } from './graceful-shutdown.ts';
+import { encryptionFlag } from './keys-path.ts';
 
 // kubeadm's configuration, as objects. Creating, joining, changing and upgrading a cluster all start from these.
 // https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/
@@ -53,13 +54,21 @@ function withVolumes(cluster: ClusterModel, component: Component, situation: Sit
 function apiServer(cluster: ClusterModel, situation: Situation): object {
   const given = sectionOf(cluster, 'kube-apiserver').extraArgs ?? [];
   const isGiven = (flag: string): boolean => given.some(({ name }) => name === flag);
-  const encrypts = situation.hasEncryptionFile && !isGiven('encryption-provider-config');
+  const encrypts = situation.hasEncryptionFile && !isGiven(encryptionFlag);
   const ofEncryption = [
-    { name: 'encryption-provider-config', value: cluster.encryption_file },
+    { name: encryptionFlag, value: cluster.encryption_file },
     { name: 'encryption-provider-config-automatic-reload', value: 'true' },
   ].filter(({ name }) => encrypts && !isGiven(name));
+  const keys = [...given, ...ofEncryption].filter(
+    ({ name, value }) => name === encryptionFlag && value.startsWith('/'),
+  );
   return {
-    ...withVolumes(cluster, 'kube-apiserver', situation, encrypts ? [cluster.encryption_file] : []),
+    ...withVolumes(
+      cluster,
+      'kube-apiserver',
+      situation,
+      keys.map(({ value }) => value),
+    ),
     certSANs: apiServerNames(cluster),
     extraArgs: [...given, ...gracefulShutdownFlags(cluster), ...ofEncryption],
   };

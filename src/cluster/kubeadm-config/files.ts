@@ -88,10 +88,10 @@ export function addedVolumes(
   ];
   const logs = extraArgs.filter(({ name, value }) => name === 'audit-log-path' && value.startsWith('/'));
   // Kubernetes' own example mounts an audit policy as a single file.
-  const read = filesReadBy(cluster, component, files).flatMap(({ path }) => (mounted.includes(path) ? [] : [path]));
+  const read = filesReadBy(cluster, component, files).map(({ path }) => path);
   const needed = [
     ...logs.flatMap(({ value }) => (mounted.includes(value) ? [] : [volumeFor(value, false)])),
-    ...[...read, ...more].map((one) => volumeFor(one, true)),
+    ...[...read, ...more].flatMap((one) => (mounted.includes(one) ? [] : [volumeFor(one, true)])),
   ];
   return needed.filter(({ mountPath }) => {
     const isNew = !mounted.some((directory) => isBelow(mountPath, directory));

@@ -37,8 +37,6 @@ const hostPathOf = (volume: Json | undefined): Json | undefined =>
 
 function reasonOf(target: Target, { field, live, wanted }: Difference<Json>): string | undefined {
   const name = [target, ...pathOf(field)].join(' ');
-  if (name === 'kube-apiserver flag encryption-provider-config' && wanted === undefined)
-    return 'The API server could no longer read the encrypted Secrets. Keep the flag in "kubeadm_config"';
   // https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#serviceaccount-token-volume-projection
   if (
     name === 'kube-apiserver flag service-account-issuer' &&

@@ -3,6 +3,7 @@ import type { Difference } from '../differences.ts';
 import { type Comparison, changesOf, editsOf, type Target } from '../kubeadm-config/comparison.ts';
 import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from '../kubeadm-config/describe.ts';
 import { fieldsOf, flagEntries, leaves, pathOf } from '../kubeadm-config/fields.ts';
+import { encryptionFlag, keysPathIn } from '../kubeadm-config/keys-path.ts';
 import { invalidCheckpoints } from '../kubeadm-config/node.ts';
 import type { Flag } from '../setting-types.ts';
 import { handEdits, type Work } from './finding.ts';
@@ -47,6 +48,25 @@ function fileInUse(comparisons: readonly Comparison[], change: Difference<Json>,
   return `The removal of ${path} is refused, because ${flag} still names it. Keep the file in "control_plane_files", or remove the flag too`;
 }
 
+/** Judges the flag and the volumes together, since either can lead the API server to a file with other keys. */
+function replacedKeys({ target, live, wanted }: Comparison): readonly string[] {
+  const [used, next] = target === 'kube-apiserver' ? [keysPathIn(live), keysPathIn(wanted)] : [];
+  if (used === undefined || used === next) return [];
+  return [
+    `This change is refused: kube-apiserver reads its encryption keys from ${used}, and would get ${next ?? 'none'}, so it could no longer read the encrypted Secrets. If ${used} is missing, copy it from another control plane. Otherwise give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has`,
+  ];
+}
+
+/** Says why kubeadm must not write a manifest from what the cluster stores. A running API server has its keys in `used`. */
+export function unstoredKeys({ comparisons, offered = [] }: Compared, used: string | undefined): string | undefined {
+  const stored = comparisons.find(({ target }) => target === 'kubeadm-config');
+  // Joins and upgrades first store the settings of an adopted cluster.
+  const next =
+    stored && keysPathIn(offered.length > 0 && changesOf(stored, false).length > 0 ? stored.wanted : stored.live);
+  if (used === undefined || used === next) return undefined;
+  return `kube-apiserver reads its encryption keys from ${used}, but kubeadm would give the next one ${next ?? 'none'}. Give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has, and store them with configure.yml or "kubectl -n kube-system edit configmap kubeadm-config"`;
+}
+
 const isOffered = ({ offered = [] }: Compared, target: Target, { field, edited }: Difference<Json>): boolean =>
   !edited && offered.includes(fieldName(target, field));
 
@@ -60,12 +80,16 @@ const withoutOffered = (compared: Compared): Compared => ({
 
 function refusals(compared: Compared, overwriteEdits: boolean): readonly string[] {
   const { comparisons, isBetweenVersions } = compared;
+  const due = (one: Comparison) => changesOf(one, overwriteEdits).filter(({ edited }) => edited || !isBetweenVersions);
   // A ConfigMap may catch up with what runs, such as a range of pods that only the manifests have.
-  return withoutOffered(compared).comparisons.flatMap((one) =>
-    changesOf(one, overwriteEdits)
-      .filter(({ edited }) => edited || !isBetweenVersions)
-      .flatMap((change) => fixedSetting(one.target, change) ?? fileInUse(comparisons, change, overwriteEdits) ?? []),
+  const fixed = withoutOffered(compared).comparisons.flatMap((one) =>
+    due(one).flatMap(
+      (change) => fixedSetting(one.target, change) ?? fileInUse(comparisons, change, overwriteEdits) ?? [],
+    ),
   );
+  const isOfKeys = ({ field }: Difference<Json>): boolean =>
+    pathOf(field)[0] === 'volume' || pathOf(field)[1] === encryptionFlag;
+  return [...fixed, ...comparisons.filter((one) => due(one).some(isOfKeys)).flatMap(replacedKeys)];
 }
 
 function effectOf(target: Target, change: Difference<Json>): string {

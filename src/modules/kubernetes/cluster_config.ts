@@ -6,6 +6,7 @@ import { type ClusterTarget, type Comparison, changesOf, editsOf } from '../../c
 import { hasAddOn, kubeadmInput, rejection } from '../../cluster/kubeadm-config/documents.ts';
 import { titleOf } from '../../cluster/kubeadm-config/describe.ts';
 import { documentIn, recordIn, recordText } from '../../cluster/kubeadm-config/fields.ts';
+import { keysPathOfManifest } from '../../cluster/kubeadm-config/keys-path.ts';
 import { filesOfOperator } from '../../cluster/kubeadm-config/needed-files.ts';
 import {
   ConfigMap,
@@ -17,7 +18,7 @@ import {
   Workload,
 } from '../../cluster/kubeadm-config/stored.ts';
 import { findingsOf } from '../../cluster/rules/finding.ts';
-import { type Compared, settingsObstacles } from '../../cluster/rules/settings.ts';
+import { type Compared, settingsObstacles, unstoredKeys } from '../../cluster/rules/settings.ts';
 import { versionIn } from '../../cluster/versions.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { file } from '../../host/ask.ts';
@@ -29,6 +30,7 @@ import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import {
   comparedPlan,
   findingsField,
@@ -66,6 +68,8 @@ const get = (kind: string, name: string) =>
 const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', recordName].map((name) => get('configmap', name));
 const workloadOf = (addOn: 'kube-proxy' | 'coredns') => get(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
 const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
+const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')];
+const usedKeys = (seen: Seen) => keysPathOfManifest(manifestText('kube-apiserver', seen));
 const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
 
 interface Live {
@@ -131,7 +135,14 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
 
 export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
   const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [kubeProxyPods] : [];
-  const first = [kubeadmVersion, file(p.cluster.encryption_file), ...maps, ...addOnsOf(p).map(workloadOf), ...pods];
+  const first = [
+    kubeadmVersion,
+    file(p.cluster.encryption_file),
+    ...(p.before === undefined ? [] : apiServer),
+    ...maps,
+    ...addOnsOf(p).map(workloadOf),
+    ...pods,
+  ];
   if (p.state === 'recorded' || first.some((one) => seen.maybe(one) === undefined)) return first;
   const live = liveOf(p, seen);
   return live.ok && seen(kubeadmVersion).code === 0 ? [...first, renderQueryOf(p, sources, seen, live.value)] : first;
@@ -178,6 +189,9 @@ export function compared(p: Params, sources: Sources, seen: Seen): ComparedClust
     wanted,
   };
 }
+
+const keysProblem = (found: Compared | string, seen: Seen): string | undefined =>
+  typeof found === 'string' ? undefined : unstoredKeys(found, usedKeys(seen));
 
 /** The ConfigMap is the last that a move changes. Until then, nodes may need the name of the old endpoint. */
 function unmovedEndpoint(p: Params, seen: Seen): string | undefined {
@@ -277,6 +291,12 @@ export default defineModule({
   returns: z.object({
     findings: findingsField,
     offered: offeredField,
+    keys_problem: z
+      .string()
+      .optional()
+      .meta({
+        description: 'With `before: join`: why a new control plane would not read the encryption keys of this host',
+      }),
     needed_files: z.array(z.string()).optional().meta({
       description:
         'With `before: join`: the paths that a new control plane needs, and that neither kubeadm nor hlb brings',
@@ -292,7 +312,11 @@ export default defineModule({
       return refuse(`The certificates would lose a name that nodes may use: ${unmoved}`, {
         help: 'Run move-endpoint.yml first',
       });
-    if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
+    if (p.state === 'compared')
+      return comparedPlan(p, () => {
+        const found = compared(p, sources, seen);
+        return (p.before === 'upgrade' ? keysProblem(found, seen) : undefined) ?? found;
+      });
     return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
@@ -301,10 +325,13 @@ export default defineModule({
       const reason = unmovedEndpoint(p, seen) ?? unmovedProxy(p, seen);
       const move = reason === undefined ? [] : findingsOf([() => ({ playbook: 'move-endpoint.yml', reason })], [p]);
       const stored = typeof found === 'string' || p.before !== 'join' ? [] : [found.live.stored, found.wanted];
-      const needed = [...new Set(stored.flatMap((one) => filesOfOperator(p.cluster, one.clusterConfiguration)))];
+      const [keys, problem] = p.before === 'join' ? [usedKeys(seen), keysProblem(found, seen)] : [];
+      const brought = { ...p.cluster, encryption_file: keys ?? p.cluster.encryption_file };
+      const needed = [...new Set(stored.flatMap((one) => filesOfOperator(brought, one.clusterConfiguration)))];
       return {
         findings: [...move, ...findingsFor(p, found)],
         ...offeredIn(found),
+        ...(problem !== undefined && { keys_problem: problem }),
         ...(needed.length > 0 && { needed_files: needed }),
       };
     }

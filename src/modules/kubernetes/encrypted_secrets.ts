@@ -23,11 +23,14 @@ type Params = z.output<typeof params>;
 const prefix = '/registry/secrets/';
 const fromEtcd = `e --command-timeout=60s get --prefix ${prefix}`;
 
-/** Prints the number of all Secrets, and of those with the key. The host counts, so that no Secret leaves it. */
+/**
+ * Prints the number of all Secrets, and of those with the key. The host counts, so that no Secret leaves it. Both numbers are
+ * of one revision: otherwise a new Secret could make up for one that still needs the old key.
+ */
 function countQuery({ key }: Params): CommandQuery {
+  const count = 'index($0, start) == 1 { n++ } /^"Count" : / { print $3, n + 0 }';
   const script = `${etcdctlFunction()}
-all=$(${fromEtcd} --keys-only) || exit
-echo "$(printf '%s\\n' "$all" | grep -c ^${prefix}) $(${fromEtcd} --print-value-only | grep -acF ${quote(`k8s:enc:secretbox:v1:${key}:`)})"`;
+${fromEtcd} --write-out=fields | awk -v start=${quote(`"Value" : "k8s:enc:secretbox:v1:${key}:`)} ${quote(count)}`;
   return command(['sh', '-c', script], {
     timeoutMs: 150_000,
     answers: [{ code: 0, lines: String.raw`^\d+ \d+$`, least: 1 }],

@@ -42,7 +42,7 @@ export default defineModule({
     if (sha256 !== undefined && hasLoaded(seen(metricsQuery(p)).stdout, { sha256, changedAt })) return {};
     return {
       failed: true,
-      msg: `The API server has not loaded ${p.path} since it changed. It does so when it restarts`,
+      msg: `The API server has not loaded ${p.path} since it changed. Restart it, or wait a minute if it reloads the file by itself`,
     };
   },
 });

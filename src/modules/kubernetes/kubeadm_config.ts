@@ -136,7 +136,7 @@ function staging(p: Params, sources: Sources, seen: Seen): Plan {
   if (seen(observed.joined).exists) return plan([], { why: 'the node has joined, so configure.yml changes it' });
   const rejection = observed.rejectionOf(p, sources, seen);
   if (rejection !== undefined) return refuse(rejection);
-  const [live, wanted] = [observed.liveHashes(sources, seen), observed.wantedFiles(sources)];
+  const [live, wanted] = [observed.liveHashes(p, sources, seen), observed.wantedFiles(sources)];
   const stale = [...new Set([...live.keys(), ...wanted.keys()])].filter(
     (one) => live.get(one) !== wanted.get(one)?.sha256,
   );

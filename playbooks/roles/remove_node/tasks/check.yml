@@ -1,4 +1,4 @@
-# Stops the playbook before its first change, with everything that would stop the drain of a host.
+# Stops the playbook before its first change, with everything that would stop the drain of a host, or if a key would leave with it.
 - name: Read the Nodes of the cluster
   cluster_info:
     gather: [nodes]
@@ -12,3 +12,12 @@
         drains: true
     api: "{{ remove_node_cluster }}"
   delegate_to: "{{ remove_node_contact }}"
+
+- name: Check that the cluster keeps the encryption keys of a control plane
+  import_role:
+    name: encryption
+    tasks_from: check
+  vars:
+    encryption_source: "{{ remove_node_contact }}"
+    encryption_holders: ["{{ inventory_hostname }}"]
+  when: hlb_node.is_control_plane

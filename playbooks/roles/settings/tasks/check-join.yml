@@ -20,6 +20,39 @@
   any_errors_fatal: true
   when: hlb_node.is_control_plane and not membership_node.joined and settings_stored.offered is defined
 
+- name: Check the encryption keys that a new control plane will get
+  when: membership.exists and hlb_node.is_control_plane and not membership_node.joined
+  any_errors_fatal: true
+  block:
+    - name: Compare the keys of the running control planes
+      import_role:
+        name: encryption
+        tasks_from: check
+      vars:
+        encryption_source: "{{ membership.contact }}"
+        encryption_holders: "{{ membership.ready }}"
+
+    - name: Stop if the new API server would not read them
+      fail:
+        msg: "On {{ membership.contact }}, {{ settings_stored.keys_problem }}"
+      when: settings_stored.keys_problem is defined
+
+    - name: Stop if their file is missing
+      fail:
+        msg: "The API server of {{ membership.contact }} reads {{ encryption_held.results[0].file }}, which is missing. Restore it from a backup before that API server restarts"
+      when: encryption_held.results[0].used and not encryption_held.results[0].exists
+
+    # The new API server would encrypt with a key that the running ones cannot read yet.
+    - name: Check that the running API servers have loaded their keys
+      encryption_loaded:
+        path: "{{ item.file }}"
+        address: "{{ hostvars[item.item].hlb_node.node_address }}"
+        port: "{{ hlb_cluster.api_port }}"
+      loop: "{{ encryption_held.results | default([]) | selectattr('used') | selectattr('exists') | list }}"
+      loop_control:
+        label: "{{ item.item }}"
+      delegate_to: "{{ item.item }}"
+
 - name: Look for the files that the flags name and that the inventory does not ship
   stat:
     path: "{{ item }}"

@@ -3,6 +3,7 @@ import type { Comparison, NodeTarget } from '../../../cluster/kubeadm-config/com
 import { kubeadmInput, rejection, type Situation } from '../../../cluster/kubeadm-config/documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../../cluster/kubeadm-config/fields.ts';
 import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../../cluster/kubeadm-config/files.ts';
+import { keysPathOfInventory, keysPathOfManifest } from '../../../cluster/kubeadm-config/keys-path.ts';
 import {
   compareNode,
   type Documents,
@@ -70,12 +71,19 @@ export function fileQueries(p: SettingsParams, sources: Sources, seen: Seen): re
   return seen.maybe(record) === undefined ? first : [...first, ...shippedPaths(sources, seen).map(withHash)];
 }
 
-export function liveHashes(sources: Sources, seen: Seen): Documents['hashes'] {
+/** Leaves out the encryption keys, so that no playbook removes them because an earlier inventory has shipped them. */
+export function liveHashes(p: SettingsParams, sources: Sources, seen: Seen): Documents['hashes'] {
+  const runs = p.node.is_control_plane && seen(joined).exists;
+  const keys = [keysPathOfInventory(p.cluster), runs ? keysPathOfManifest(manifestText('kube-apiserver', seen)) : ''];
   const facts = [
     ...shippedPaths(sources, seen).map((path) => ({ path, file: seen(withHash(path)) })),
     ...seen(patchFiles).entries.map((one) => ({ ...one, path: `${patchesDirectory}/${one.path}` })),
   ];
-  return new Map(facts.flatMap(({ path, file: fact }) => (fact.exists ? [[path, fact.hashes.sha256 ?? '']] : [])));
+  return new Map(
+    facts.flatMap(({ path, file: fact }) =>
+      fact.exists && !keys.includes(path) ? [[path, fact.hashes.sha256 ?? '']] : [],
+    ),
+  );
 }
 
 /** Returns the shipped files and the patches, by their path on the host. */
@@ -105,7 +113,7 @@ export function liveDocuments(p: SettingsParams, sources: Sources, seen: Seen): 
         ? namedCertificates.map(({ phase, base }) => [phase, certificateNames(textAt(seen, `${base}.crt`))])
         : [],
     ),
-    hashes: liveHashes(sources, seen),
+    hashes: liveHashes(p, sources, seen),
   };
 }
 

@@ -17,5 +17,9 @@ host:
     fact:
       exists: true
       content: "secret: [AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
+  - ask:
+      kind: file
+    fact:
+      exists: false
 result:
   problem: "/etc/kubernetes/enc/config.yaml has another form: hlb expects one list of providers, for Secrets only, with secretbox, aescbc, aesgcm and identity"

@@ -15,5 +15,9 @@ host:
       path: /etc/kubernetes/enc/config.yaml
     fact:
       exists: false
+  - ask:
+      kind: file
+    fact:
+      exists: false
 result:
   problem: its API server reads /etc/enc.yaml, and "encryption_file" is /etc/kubernetes/enc/config.yaml

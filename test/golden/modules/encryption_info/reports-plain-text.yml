@@ -14,6 +14,10 @@ host:
       path: /etc/kubernetes/enc/config.yaml
     fact:
       exists: false
+  - ask:
+      kind: file
+    fact:
+      exists: false
 result:
   reloads: false
   findings:

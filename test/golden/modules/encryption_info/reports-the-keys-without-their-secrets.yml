@@ -28,6 +28,10 @@ host:
                     - name: hlb-20230101T000000
                       secret: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=
               - identity: {}
+  - ask:
+      kind: file
+    fact:
+      exists: false
 result:
   providers:
     - own_key: hlb-20230101T000000
