@@ -9,6 +9,7 @@ import { editText, fieldName, valueText } from '../kubeadm-config/describe.ts';
 import { pathOf } from '../kubeadm-config/fields.ts';
 import { components } from '../kubeadm-config/files.ts';
 import { gracefulShutdownFlags } from '../kubeadm-config/graceful-shutdown.ts';
+import { turnsProfilingOff } from '../kubeadm-config/hardening.ts';
 import type { ClusterModel } from '../model.ts';
 import { comparisonOf, comparisonsOn, type Proof, storedFlag } from './import-steps.ts';
 
@@ -31,6 +32,7 @@ function isAddition(
   // The ConfigMaps follow what the nodes run, and the files of patches are hlb's.
   if (['kubeadm-config', 'kubelet-config', 'files'].includes(target)) return true;
   if (live !== undefined) return false;
+  if (turnsProfilingOff(difference)) return true;
   const [kind = '', name = ''] = pathOf(field);
   if (target === 'kubelet' || target === 'kube-proxy' || ['volume', 'certificate'].includes(kind)) return true;
   if (kind === 'field') return pathOf(field).at(-1) === 'terminationGracePeriodSeconds';

@@ -4,6 +4,7 @@ import type { ClusterModel, NodeModel } from '../model.ts';
 import type { Flag } from '../setting-types.ts';
 import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
 import { gracefulShutdownFlags } from './graceful-shutdown.ts';
+import { withoutProfiling } from './hardening.ts';
 import { encryptionFlag } from './keys-path.ts';
 
 // kubeadm's configuration, as objects. Creating, joining, changing and upgrading a cluster all start from these.
@@ -20,6 +21,8 @@ export interface Situation {
   readonly files: readonly ShippedFile[];
   /** Whether the control plane has `encryption_file`. An API server does not start without the file that it names. */
   readonly hasEncryptionFile: boolean;
+  /** Whether the API server goes without hlb's `--profiling=false`. */
+  readonly keepsProfiling?: boolean;
   /** Replaces /etc/kubernetes/pki. */
   readonly certificatesDir?: string;
   /** The values that only a running member of etcd knows. Without `imageTag`, kubeadm chooses the version. */
@@ -45,10 +48,19 @@ export function hasAddOn(
   return !isSkipped && (addOn === 'kube-proxy' ? cluster.kube_proxy : cluster.kubeadm_config.dns?.disabled !== true);
 }
 
-function withVolumes(cluster: ClusterModel, component: Component, situation: Situation, more: readonly string[] = []) {
+function withAdditions(
+  cluster: ClusterModel,
+  component: Component,
+  situation: Situation,
+  more: readonly string[] = [],
+) {
   const given = sectionOf(cluster, component);
   const added = addedVolumes(cluster, component, situation.files, more);
-  return { ...given, extraVolumes: [...(given.extraVolumes ?? []), ...added] };
+  return {
+    ...given,
+    extraArgs: withoutProfiling(given.extraArgs ?? []),
+    extraVolumes: [...(given.extraVolumes ?? []), ...added],
+  };
 }
 
 function apiServer(cluster: ClusterModel, situation: Situation): object {
@@ -63,14 +75,18 @@ function apiServer(cluster: ClusterModel, situation: Situation): object {
     ({ name, value }) => name === encryptionFlag && value.startsWith('/'),
   );
   return {
-    ...withVolumes(
+    ...withAdditions(
       cluster,
       'kube-apiserver',
       situation,
       keys.map(({ value }) => value),
     ),
     certSANs: apiServerNames(cluster),
-    extraArgs: [...given, ...gracefulShutdownFlags(cluster), ...ofEncryption],
+    extraArgs: [
+      ...(situation.keepsProfiling === true ? given : withoutProfiling(given)),
+      ...gracefulShutdownFlags(cluster),
+      ...ofEncryption,
+    ],
   };
 }
 
@@ -87,8 +103,8 @@ export function clusterConfiguration(cluster: ClusterModel, situation: Situation
     controlPlaneEndpoint: situation.endpoint,
     networking: { ...given.networking, podSubnet: cluster.pod_subnet, serviceSubnet: cluster.service_subnet },
     apiServer: apiServer(cluster, situation),
-    controllerManager: withVolumes(cluster, 'kube-controller-manager', situation),
-    scheduler: withVolumes(cluster, 'kube-scheduler', situation),
+    controllerManager: withAdditions(cluster, 'kube-controller-manager', situation),
+    scheduler: withAdditions(cluster, 'kube-scheduler', situation),
     etcd:
       cluster.external_etcd === null
         ? { ...given.etcd, local: { imageTag: etcd?.imageTag, ...given.etcd?.local, extraArgs } }

@@ -3,6 +3,7 @@ import type { Difference } from '../differences.ts';
 import { type Comparison, changesOf, editsOf, type Target } from '../kubeadm-config/comparison.ts';
 import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from '../kubeadm-config/describe.ts';
 import { fieldsOf, flagEntries, leaves, pathOf } from '../kubeadm-config/fields.ts';
+import { turnsProfilingOff } from '../kubeadm-config/hardening.ts';
 import { encryptionFlag, keysPathIn } from '../kubeadm-config/keys-path.ts';
 import { invalidCheckpoints } from '../kubeadm-config/node.ts';
 import type { Flag } from '../setting-types.ts';
@@ -21,6 +22,10 @@ export interface Compared {
   readonly versions: { readonly kubeadm: string; readonly running: string; readonly wanted: string };
   /** True if kubeadm renders for another version than the one that runs. Only hand edits can be told then. */
   readonly isBetweenVersions: boolean;
+  /** The files of kubelet whose mode allows more than 0600. */
+  readonly openFiles?: readonly string[];
+  /** True if turning off the profiling of the API server needs a downtime that the operator has not accepted. */
+  readonly keepsProfiling?: boolean;
   readonly kubelet?: {
     /** What the inventory says, and what kubelet reports at /configz, if it has answered. */
     readonly given: JsonObject;
@@ -67,8 +72,8 @@ export function unstoredKeys({ comparisons, offered = [] }: Compared, used: stri
   return `kube-apiserver reads its encryption keys from ${used}, but kubeadm would give the next one ${next ?? 'none'}. Give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has, and store them with configure.yml or "kubectl -n kube-system edit configmap kubeadm-config"`;
 }
 
-const isOffered = ({ offered = [] }: Compared, target: Target, { field, edited }: Difference<Json>): boolean =>
-  !edited && offered.includes(fieldName(target, field));
+const isOffered = ({ offered = [] }: Compared, target: Target, change: Difference<Json>): boolean =>
+  !change.edited && (offered.includes(fieldName(target, change.field)) || turnsProfilingOff(change));
 
 const withoutOffered = (compared: Compared): Compared => ({
   ...compared,
@@ -124,6 +129,18 @@ function changes(compared: Compared): readonly Work[] {
   });
 }
 
+/** No upgrade waits for these. */
+function hardening({ of, openFiles = [], keepsProfiling }: Compared): readonly Work[] {
+  const change = { of, effect: 'added by hlb; restarts nothing' };
+  const reason = 'kube-apiserver serves profiles. Turning that off restarts the only API server';
+  return [
+    ...openFiles.map((path) => ({ playbook, reason: `file ${path}: gets the mode 0600`, change })),
+    ...(keepsProfiling === true
+      ? [{ kind: 'optional', playbook, reason, vars: { accept_downtime: true } } as const]
+      : []),
+  ];
+}
+
 /** Says which fields of the inventory are in kubelet's file, but not in effect. */
 export function overriddenFields({ comparisons, kubelet }: Compared): readonly string[] {
   if (kubelet?.effective === undefined) return [];
@@ -164,7 +181,7 @@ export function settingsWork(compared: Compared): readonly Work[] {
     reason: `its settings cannot be applied, because it runs ${versions.running} and its kubeadm is ${versions.kubeadm}. Install kubeadm ${versions.running}, or upgrade`,
   };
   return [
-    ...(isBetweenVersions ? [] : changes(compared)),
+    ...(isBetweenVersions ? [] : [...changes(compared), ...hardening(compared)]),
     ...(isBetweenVersions && versions.running === versions.wanted && versions.kubeadm !== versions.wanted
       ? [notCompared]
       : []),

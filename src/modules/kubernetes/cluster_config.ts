@@ -291,12 +291,9 @@ export default defineModule({
   returns: z.object({
     findings: findingsField,
     offered: offeredField,
-    keys_problem: z
-      .string()
-      .optional()
-      .meta({
-        description: 'With `before: join`: why a new control plane would not read the encryption keys of this host',
-      }),
+    keys_problem: z.string().optional().meta({
+      description: 'With `before: join`: why a new control plane would not read the encryption keys of this host',
+    }),
     needed_files: z.array(z.string()).optional().meta({
       description:
         'With `before: join`: the paths that a new control plane needs, and that neither kubeadm nor hlb brings',

@@ -54,8 +54,8 @@ import * as reconfigure from './kubeadm_config/reconfigure.ts';
 const params = z
   .strictObject({
     state: required(
-      choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered', 'rewritten']),
-      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory',
+      choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered', 'rewritten', 'restricted']),
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600',
     ),
     part: optional(
       choice([...components, 'kubelet', 'files']),
@@ -103,6 +103,7 @@ function recoveryQueries({ part }: Params, seen: Seen): readonly Observation[] {
 }
 
 function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  if (p.state === 'restricted') return observed.modeQueries;
   if (p.state === 'recovered') return recoveryQueries(p, seen);
   const files = observed.fileQueries(p, sources, seen);
   const isJoined = seen.maybe(observed.joined)?.exists;
@@ -163,6 +164,14 @@ function recording(p: Params, sources: Sources, seen: Seen): Plan {
   if (!fields.ok) return refuse(observed.unreadable(fields.error));
   return plan([...fields.value].flatMap(([target, live]) => record(target, live, seen)));
 }
+
+const restricted = (path: string): Change => ({
+  kind: 'set-attributes',
+  path,
+  mode: 0o600,
+  recursive: false,
+  follow: false,
+});
 
 const Health = z.object({ healthzBindAddress: z.string().default('127.0.0.1'), healthzPort: z.int().default(10248) });
 
@@ -324,6 +333,7 @@ export default defineModule({
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
     if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
+    if (p.state === 'restricted') return plan(observed.openFiles(seen).map(restricted));
     if (p.state === 'recovered') return recovering(p, seen);
     return { staged: staging, recorded: recording, applied: applying, upgraded: upgrading, rewritten: rewriting }[
       p.state
@@ -342,7 +352,10 @@ export default defineModule({
       findings: findingsFor(p, found),
       ...offeredIn(node),
       due: due.map(({ target }) => target),
-      outdated: due.length > 0 || (node?.comparisons ?? []).some((one) => recordOfUnchanged(one, seen).length > 0),
+      outdated:
+        due.length > 0 ||
+        (node?.openFiles ?? []).length > 0 ||
+        (node?.comparisons ?? []).some((one) => recordOfUnchanged(one, seen).length > 0),
       evicts: invalidCheckpoints(ofKubelet).length > 0,
       overridden: node === undefined ? [] : [...overriddenFields(node)],
       config: initFile,

@@ -38,6 +38,10 @@
     overwrite_edits: "{{ overwrite_edits }}"
   diff: false
 
+- name: Let only root read the files of kubelet
+  kubeadm_config:
+    state: restricted
+
 # Last, so that an upgrade never gets a patch that was rolled back.
 - name: Write the patches and the remaining files
   kubeadm_config:

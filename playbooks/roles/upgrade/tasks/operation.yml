@@ -22,6 +22,10 @@
   vars:
     packages_names: [kubelet, kubectl]
 
+- name: Let only root read the files of kubelet
+  kubeadm_config:
+    state: restricted
+
 - name: Upgrade etcd
   import_tasks: etcd.yml
   when: hlb_node.runs_etcd

@@ -3,6 +3,7 @@ import type { Comparison, NodeTarget } from '../../../cluster/kubeadm-config/com
 import { kubeadmInput, rejection, type Situation } from '../../../cluster/kubeadm-config/documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../../cluster/kubeadm-config/fields.ts';
 import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../../cluster/kubeadm-config/files.ts';
+import { filesOfRoot, isProfiling } from '../../../cluster/kubeadm-config/hardening.ts';
 import { keysPathOfInventory, keysPathOfManifest } from '../../../cluster/kubeadm-config/keys-path.ts';
 import {
   compareNode,
@@ -93,11 +94,30 @@ export const wantedFiles = ({ files, patches }: Sources) =>
     ...patches.map(({ name, text }) => [`${patchesDirectory}/${name}`, contentOf(text)] as const),
   ]);
 
+export const modeQueries = filesOfRoot.map((path) => file(path));
+
+/** Follows no link: that of a masked unit leads to /dev/null. */
+export const openFiles = (seen: Seen): readonly string[] =>
+  modeQueries.flatMap((query) => {
+    const fact = seen(query);
+    return fact.exists && fact.type === 'file' && (fact.mode & 0o177) !== 0 ? [query.path] : [];
+  });
+
+/** A default of hlb must not make every "hlb apply" on a cluster with one API server ask for a downtime. */
+function keepsProfiling({ cluster, node }: SettingsParams, seen: Seen): boolean {
+  if (!node.is_control_plane || cluster.control_planes.length > 1 || cluster.accept_downtime) return false;
+  const pod = podIn(manifestText('kube-apiserver', seen) ?? '');
+  return (
+    pod !== undefined && ![...flagsOfPod(pod), ...(cluster.kubeadm_config.apiServer?.extraArgs ?? [])].some(isProfiling)
+  );
+}
+
 export function liveQueries(p: SettingsParams): readonly Observation[] {
   const certificates = p.node.is_control_plane ? namedCertificates.map(({ base }) => `${base}.crt`) : [];
   return [
     kubeletVersion,
     kubeletCommandLine,
+    ...modeQueries,
     ...componentsOf(p).flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]),
     ...[kubeletConfig, kubeletFlagsFile, ...certificates, ...targetsOf(p).map(recordPath)].map(withText),
   ];
@@ -159,6 +179,7 @@ export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
   const situation = {
     ...newSituation(p, sources, seen),
     version: isBetweenVersions ? versions.kubeadm : versions.running,
+    keepsProfiling: keepsProfiling(p, seen),
     ...(p.node.is_control_plane ? {} : { certificatesDir: noCertificates }),
     ...(pod === undefined ? {} : { etcd: { imageTag, flags: flagsOfPod(pod).filter(isFlagOfJoin) } }),
   };
@@ -253,6 +274,8 @@ export function comparedNode(
     of: p.node.is_control_plane ? 'control plane' : 'worker',
     comparisons: compareNode(fields),
     offered,
+    openFiles: openFiles(seen),
+    keepsProfiling: keepsProfiling(p, seen),
     places: { ...p.cluster.places, ...p.node.places },
     ...versionsOf(p, seen),
     kubelet: {
