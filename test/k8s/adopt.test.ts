@@ -142,7 +142,7 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
           hosts: { w1: { node_labels: { 'topology.kubernetes.io/zone': 'a' }, node_taints: [{ key: 'spot' }] } },
           vars: { kubelet_config: { maxPods: 88 }, kubelet_flags: { v: '1' } },
         },
-        all: { vars: { ansible_become: true, control_plane_files: ['enc/enc.yaml', 'audit/policy.yaml'] } },
+        all: { vars: { ansible_become: true, control_plane_files: ['audit/policy.yaml'] } },
       });
       const plan = await made.hlb(['plan', '--json']);
       expect(plan.code, plan.stderr).toBe(0);

@@ -2,6 +2,7 @@ import { expect, vi } from 'vitest';
 import { namespace } from '../../src/lab/clients/workload.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
+import { expectHardened } from './hardening.ts';
 import { kubectl, nodesOf, podsOf } from './objects.ts';
 import { hlb, settings } from './operator.ts';
 import { expectSettings } from './settings.ts';
@@ -70,6 +71,7 @@ export async function expectCluster(cluster: Cluster, hosts: Hosts, limitMs = 24
     () => expectPods(cluster, hosts),
     () => expectBalancers(hosts),
     () => expectSettings(cluster, hosts),
+    () => expectHardened(cluster, hosts),
     expectNothingDue,
   ])
     await vi.waitFor(check, { timeout: Math.max(end - Date.now(), 60_000), interval: 2000 });

@@ -12,6 +12,7 @@ import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
 import { type Issuer, startIssuer } from '../rig/oidc-issuer.ts';
 import { skipFor } from '../rig/selection.ts';
 import { readPage } from '../unit/docs/pages.ts';
+import { expectHardened } from './hardening.ts';
 
 // Creates one cluster on real Kubernetes from all files of docs/guide/recipes.md, and checks the effect of each recipe.
 
@@ -156,6 +157,13 @@ kubectl create clusterrolebinding profiler --clusterrole=cluster-admin --service
     for (const port of [6443, 10257, 10259])
       expect((await get('https', port, '/debug/pprof/', token)).status, `port ${port}`).toBe(404);
     expect((await get('https', 10250, '/debug/pprof/', token)).body).toContain('profiling endpoint is disabled');
+  });
+
+  it('have the file modes and the short-lived tokens that the CIS benchmark requires', async () => {
+    await expectHardened(cluster, { control: ['cp1'], workers: ['w1'] });
+    expect(await cluster.ok('cp1', 'ps -eww -o args')).toContain('--service-account-extend-token-expiration=false');
+    const files = 'find /etc/kubernetes/*.conf /etc/kubernetes/manifests/kube-* /etc/kubernetes/manifests/etcd.yaml';
+    expect(await cluster.ok('cp1', `${files} /var/lib/etcd -prune -perm /077`)).toBe('');
   });
 
   it('keep the text of a Secret off the disk of etcd', async () => {

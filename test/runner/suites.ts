@@ -48,6 +48,7 @@ export const suites: readonly Suite[] = [
   suite('all', 'worst-day', 'k8s/worst-day'),
   suite('all', 'restore', 'k8s/restore'),
   suite('all', 'kinds', 'k8s/kinds'),
+  suite('all', 'keys', 'k8s/keys'),
   suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
   ...machines,
   suite('all', 'running-cluster', 'lab/running-cluster'),

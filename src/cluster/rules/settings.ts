@@ -63,11 +63,16 @@ function replacedKeys({ target, live, wanted }: Comparison): readonly string[] {
 }
 
 /** Says why kubeadm must not write a manifest from what the cluster stores. A running API server has its keys in `used`. */
-export function unstoredKeys({ comparisons, offered = [] }: Compared, used: string | undefined): string | undefined {
+export function unstoredKeys(
+  { comparisons, offered = [] }: Compared,
+  used: string | undefined,
+  overwriteEdits: boolean,
+): string | undefined {
   const stored = comparisons.find(({ target }) => target === 'kubeadm-config');
   // Joins and upgrades first store the settings of an adopted cluster.
   const next =
-    stored && keysPathIn(offered.length > 0 && changesOf(stored, false).length > 0 ? stored.wanted : stored.live);
+    stored &&
+    keysPathIn(offered.length > 0 && changesOf(stored, overwriteEdits).length > 0 ? stored.wanted : stored.live);
   if (used === undefined || used === next) return undefined;
   return `kube-apiserver reads its encryption keys from ${used}, but kubeadm would give the next one ${next ?? 'none'}. Give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has, and store them with configure.yml or "kubectl -n kube-system edit configmap kubeadm-config"`;
 }
@@ -132,12 +137,11 @@ function changes(compared: Compared): readonly Work[] {
 /** No upgrade waits for these. */
 function hardening({ of, openFiles = [], keepsProfiling }: Compared): readonly Work[] {
   const change = { of, effect: 'added by hlb; restarts nothing' };
-  const reason = 'kube-apiserver serves profiles. Turning that off restarts the only API server';
+  const reason =
+    'kube-apiserver serves profiles. Turning that off restarts the only API server: hlb play configure.yml -e accept_downtime=true';
   return [
     ...openFiles.map((path) => ({ playbook, reason: `file ${path}: gets the mode 0600`, change })),
-    ...(keepsProfiling === true
-      ? [{ kind: 'optional', playbook, reason, vars: { accept_downtime: true } } as const]
-      : []),
+    ...(keepsProfiling === true ? [{ kind: 'optional', reason } as const] : []),
   ];
 }
 

@@ -190,8 +190,8 @@ export function compared(p: Params, sources: Sources, seen: Seen): ComparedClust
   };
 }
 
-const keysProblem = (found: Compared | string, seen: Seen): string | undefined =>
-  typeof found === 'string' ? undefined : unstoredKeys(found, usedKeys(seen));
+const keysProblem = (p: Params, found: Compared | string, seen: Seen): string | undefined =>
+  typeof found === 'string' ? undefined : unstoredKeys(found, usedKeys(seen), p.overwrite_edits);
 
 /** The ConfigMap is the last that a move changes. Until then, nodes may need the name of the old endpoint. */
 function unmovedEndpoint(p: Params, seen: Seen): string | undefined {
@@ -312,7 +312,7 @@ export default defineModule({
     if (p.state === 'compared')
       return comparedPlan(p, () => {
         const found = compared(p, sources, seen);
-        return (p.before === 'upgrade' ? keysProblem(found, seen) : undefined) ?? found;
+        return (p.before === 'upgrade' ? keysProblem(p, found, seen) : undefined) ?? found;
       });
     return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
   },
@@ -322,7 +322,7 @@ export default defineModule({
       const reason = unmovedEndpoint(p, seen) ?? unmovedProxy(p, seen);
       const move = reason === undefined ? [] : findingsOf([() => ({ playbook: 'move-endpoint.yml', reason })], [p]);
       const stored = typeof found === 'string' || p.before !== 'join' ? [] : [found.live.stored, found.wanted];
-      const [keys, problem] = p.before === 'join' ? [usedKeys(seen), keysProblem(found, seen)] : [];
+      const [keys, problem] = p.before === 'join' ? [usedKeys(seen), keysProblem(p, found, seen)] : [];
       const brought = { ...p.cluster, encryption_file: keys ?? p.cluster.encryption_file };
       const needed = [...new Set(stored.flatMap((one) => filesOfOperator(brought, one.clusterConfiguration)))];
       return {

@@ -12,6 +12,7 @@ import { must } from '../../../src/lab/run.ts';
 import { type Cluster, until } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { singleFileConfig, singleFileManifest } from '../../rig/single-file-pods.ts';
+import { encryptingApiServer, keysFile, keysText } from './keys.ts';
 
 /** What sets a kind of cluster apart, as the steps that its operator adds to those of kubeadm's documentation. */
 export interface Kind {
@@ -265,6 +266,15 @@ const externalEtcd: Kind = {
   beforeInit: runEtcd,
 };
 
+const encrypted: Kind = {
+  ...haproxy,
+  configuration: (cluster) => ({ ...haproxy.configuration?.(cluster), apiServer: encryptingApiServer }),
+  beforeInit: async (cluster, hosts) => {
+    for (const host of hosts.control) await cluster.write(host, keysFile, keysText(1));
+    await haproxy.beforeInit?.(cluster, hosts);
+  },
+};
+
 export const kinds = {
   /** No controlPlaneEndpoint. */
   single: {},
@@ -276,6 +286,8 @@ export const kinds = {
   keepalived,
   /** haproxy-apiserver-lb on every node, as a static pod that mounts a single file. */
   haproxy,
+  /** The same, with encryption at rest instead of the audit log. */
+  encrypted,
   'kube-vip': kubeVip,
   'external-etcd': externalEtcd,
 } as const satisfies Record<string, Kind>;

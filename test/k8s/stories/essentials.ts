@@ -79,15 +79,15 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
   // kubelet would run a temporary file of "sed -i" in its folder.
   await cluster.ok(
     'cp1',
-    `cp ${manifest} /root/former.yaml && sed '/--leader-elect=/a\\    - --profiling=false' ${manifest} >/root/edited.yaml && cp /root/edited.yaml ${manifest}`,
+    `cp ${manifest} /root/former.yaml && sed '/--leader-elect=/a\\    - --kube-api-qps=60' ${manifest} >/root/edited.yaml && cp /root/edited.yaml ${manifest}`,
   );
   try {
     const before = await state();
     const saved = await savedBy(async () => {
       const { code, stdout, stderr } = await hlb(['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`]);
       expect(code, stdout + stderr).toBe(2);
-      expect(stdout + stderr).toContain('kube-scheduler --profiling was set to false by hand');
-      expect(stdout + stderr).toContain('extraArgs: {profiling: "false"}');
+      expect(stdout + stderr).toContain('kube-scheduler --kube-api-qps was set to 60 by hand');
+      expect(stdout + stderr).toContain('extraArgs: {kube-api-qps: "60"}');
     });
     expect({ saved, hosts: await state() }).toEqual({ saved: [], hosts: before });
   } finally {

@@ -100,6 +100,15 @@ describe('hlb check refuses', () => {
     expect(await inAll(text)).toEqual(one(expected));
   });
 
+  it.each([
+    ['kind: EncryptionConfiguration', ''],
+    ['{}', 'kubeadm_config: {apiServer: {extraArgs: {encryption-provider-config: /etc/kubernetes/pki/keys}}}'],
+  ])('encryption keys among the files of the project (%#)', async (text, more) => {
+    expect(await inAll(`control_plane_files: [pki/keys]\n${more}`, { 'pki/keys': text })).toEqual(
+      one('Take it out of the list and out of git'),
+    );
+  });
+
   it('a patch that kubeadm would skip', async () => {
     const names = ['etcd.yaml', 'kube-apiserver1+json.json', '.gitkeep', 'etcd.yml', 'apiserver.yaml'];
     const files = Object.fromEntries(names.map((name) => [`patches/${name}`, '{}']));

@@ -3,6 +3,7 @@
   cluster_config:
     state: compared
     before: join
+    overwrite_edits: "{{ overwrite_edits | default(false) }}"
     node: "{{ hostvars[membership.contact].hlb_node }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true

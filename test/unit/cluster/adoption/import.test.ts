@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { type Draft, firstDraft, modelsOf, valuesOf, withEntries } from '../../../../src/cluster/adoption/draft.ts';
 import { type FoundCluster, reachedOf } from '../../../../src/cluster/adoption/found.ts';
 import { type Proof, withPatches, withRunning, withStored } from '../../../../src/cluster/adoption/import-steps.ts';
-import { namedPaths, withFiles } from '../../../../src/cluster/adoption/named-files.ts';
+import { namedPaths, withFiles, withKeys } from '../../../../src/cluster/adoption/named-files.ts';
 import { erasedByKubeadm, outcomeOf, storedOnly } from '../../../../src/cluster/adoption/outcome.ts';
 import { withAdopted } from '../../../../src/cluster/kubeadm-config/adopted.ts';
 import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
@@ -116,16 +116,16 @@ describe('The import', () => {
   it('leaves out a flag that only one control plane has, unless the cluster stores it', () => {
     const found = controlPlanes([flag('kube-scheduler', '--v=4')], []);
     expect(step(withRunning, found).config).toBeUndefined();
-    const stored = inStored('scheduler: {}', 'scheduler: {extraArgs: [{name: v, value: "4"}]}');
+    const stored = inStored('scheduler:\n  extraArgs:\n', '$&  - {name: v, value: "4"}\n');
     expect(step(withRunning, found, { stored }).config).toEqual({ scheduler: { extraArgs: { v: '4' } } });
   });
 
   it('leaves out a flag with which no playbook would run', () => {
     const found = controlPlanes([
       flag('kube-apiserver', '--anonymous-auth=false'),
-      flag('kube-apiserver', '--profiling=false'),
+      flag('kube-apiserver', '--watch-cache=false'),
     ]);
-    expect(step(withRunning, found).config).toEqual({ apiServer: { extraArgs: { profiling: 'false' } } });
+    expect(step(withRunning, found).config).toEqual({ apiServer: { extraArgs: { 'watch-cache': 'false' } } });
   });
 
   it('gives each kubelet its own settings', () => {
@@ -183,7 +183,7 @@ describe('The import', () => {
 
   it('does not offer to remove a stored flag that runs, and that the project cannot have', () => {
     const found = controlPlanes([flag('kube-apiserver', '--anonymous-auth=false')]);
-    const stored = inStored('apiServer:\n', 'apiServer:\n  extraArgs: [{name: anonymous-auth, value: "false"}]\n');
+    const stored = inStored('  extraArgs:\n', '$&  - {name: anonymous-auth, value: "false"}\n');
     const draft = firstDraft(found);
     expect(outcomeOf(modelsOf(draft).cluster, proofOf(found, draft, { stored })).untouched).toContainEqual(
       expect.stringContaining('ConfigMap kubeadm-config apiServer.extraArgs.anonymous-auth'),
@@ -191,13 +191,13 @@ describe('The import', () => {
   });
 
   it('says what "kubeadm upgrade" would erase and add', () => {
-    const found = controlPlanes([flag('kube-scheduler', '--v=4'), flag('kube-scheduler', '--profiling=false')]);
+    const found = controlPlanes([flag('kube-scheduler', '--v=4'), flag('kube-scheduler', '--kube-api-burst=9')]);
     const stored = inStored(
-      'scheduler: {}',
-      'scheduler: {extraArgs: [{name: v, value: "4"}, {name: kube-api-qps, value: "9"}]}',
+      'scheduler:\n  extraArgs:\n',
+      '$&  - {name: v, value: "4"}\n  - {name: kube-api-qps, value: "9"}\n',
     );
     const proof = proofOf(found, firstDraft(found), { stored });
-    expect(erasedByKubeadm(proof)).toEqual(['cp1: kube-scheduler --profiling was set to false by hand']);
+    expect(erasedByKubeadm(proof)).toEqual(['cp1: kube-scheduler --kube-api-burst was set to 9 by hand']);
     expect(storedOnly(proof)).toEqual(['kube-scheduler --kube-api-qps=9']);
   });
 });
@@ -250,6 +250,28 @@ describe('The files that flags name', () => {
       left: [expect.stringContaining('is outside'), expect.anything()],
     });
   });
+});
+
+describe('The encryption keys of an owner', () => {
+  it.each(['/etc/kubernetes/enc', '/etc/kubernetes/own', '/srv/keys'])(
+    'stay in %s, and the project has their flags',
+    (folder) => {
+      const path = `${folder}/config.yaml`;
+      const extraArgs = { 'encryption-provider-config': path, 'encryption-provider-config-automatic-reload': 'true' };
+      const flags = Object.entries(extraArgs).map(([name, value]) => flag('kube-apiserver', `--${name}=${value}`));
+      const found = controlPlanes([
+        ...flags,
+        ['kube-apiserver.yaml', '    volumeMounts:\n', `$&    - {name: own, mountPath: ${folder}}\n`],
+        ['kube-apiserver.yaml', '  volumes:\n', `$&  - {name: own, hostPath: {path: ${folder}}}\n`],
+      ]);
+      // hlb renders these flags itself for a file at its usual place.
+      const { draft } = step(withRunning, found, { rendered: folder.endsWith('/enc') ? flags : [] });
+      const read = new Map([['cp1', new Map([[path, bytesOf('{"kind": "EncryptionConfiguration"}')]])]]);
+      const next = withFiles(withKeys(found, draft, read), namedPaths(found, draft, read), read);
+      expect(next).toMatchObject({ draft: { files: [] }, left: [expect.stringContaining('stay out of the project')] });
+      expect(valuesOf(next.draft.entries)['kubeadm_config']).toMatchObject({ apiServer: { extraArgs } });
+    },
+  );
 });
 
 describe('An adopted node without a record', () => {

@@ -13,7 +13,7 @@ const stepsOf = (changes: unknown) =>
 describe.each(versions)('A control plane of kubeadm %s', (version) => {
   const on = (situation: Omit<Situation, 'version'>, params: object = compared) =>
     onNode({ version, ...situation }, params);
-  const flagByHand = ['kube-apiserver.yaml', '    - --allow-', '    - --profiling=false\n    - --allow-'] as const;
+  const flagByHand = ['kube-apiserver.yaml', '    - --allow-', '    - --watch-cache=false\n    - --allow-'] as const;
 
   it.each(['plain', 'flagAndName', 'volume', 'tuned'] as const)(
     'that was made with "%s" has nothing due',
@@ -49,7 +49,10 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
     const { changes, result } = await on({ wanted: 'flagAndName', host }, { state: 'staged' });
     const text = z.string().parse(changes.find(({ path }) => path === result['config'])?.['content']);
     expect(JSON.parse(text.split('---\n')[1] ?? '').apiServer).toMatchObject({
-      extraArgs: [{ name: 'audit-log-maxage', value: '30' }],
+      extraArgs: [
+        { name: 'audit-log-maxage', value: '30' },
+        { name: 'profiling', value: 'false' },
+      ],
       certSANs: expect.arrayContaining(['api.example.org']),
     });
   });
@@ -125,8 +128,8 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
     expect(result.findings).toMatchObject([
       {
         kind: 'drift',
-        reason: 'kube-apiserver --profiling was set to false by hand',
-        keep: ['kubeadm_config:', '  apiServer:', '    extraArgs: {profiling: "false"}'],
+        reason: 'kube-apiserver --watch-cache was set to false by hand',
+        keep: ['kubeadm_config:', '  apiServer:', '    extraArgs: {watch-cache: "false"}'],
       },
     ]);
   });
@@ -144,7 +147,9 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       { ...compared, before: 'configure' },
       { state: 'applied', part: 'kube-apiserver' },
     ]) {
-      expect((await on(situation, params)).refusal).toContain('would erase hand edits:\n  kube-apiserver --profiling');
+      expect((await on(situation, params)).refusal).toContain(
+        'would erase hand edits:\n  kube-apiserver --watch-cache',
+      );
       expect((await on(situation, { ...params, overwrite_edits: true })).refusal).toBeUndefined();
     }
   });

@@ -41,7 +41,7 @@ export interface Situation {
 
 export const fileFact = (path: string, content: string) => ({
   ask: { kind: 'file', path },
-  fact: { exists: true, content },
+  fact: { exists: true, content, mode: '0600' },
 });
 export const noFile = (path: string) => ({ ask: { kind: 'file', path }, fact: { exists: false } });
 export const printed = (argv: readonly string[], stdout: string) => ({

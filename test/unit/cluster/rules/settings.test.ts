@@ -36,6 +36,7 @@ describe('A change that a running cluster cannot take', () => {
     ['kube-apiserver', 'flag service-cluster-ip-range', 'a', 'b', 'needs a new cluster'],
     ['kube-apiserver', 'flag advertise-address', 'a', 'b', 'replace-control-plane.yml'],
     ['kube-apiserver', 'flag encryption-provider-config', '/a', undefined, 'no longer read the encrypted Secrets'],
+    ['kube-apiserver', 'flag encryption-provider-config', '/a', '/b', 'from /a, and would get /b'],
     ['kube-apiserver', 'flag service-account-issuer', 'a', 'b', 'The tokens of all pods'],
     ['etcd', 'flag data-dir', '/a', '/b', 'without its data'],
     ['etcd', 'flag wal-dir', undefined, '/b', 'without its data'],
@@ -71,6 +72,18 @@ describe('A change that a running cluster cannot take', () => {
     expect(obstacles('/pki/sso.crt', undefined, '/pki/sso.crt')).toEqual([]);
   });
 
+  it('is a volume that leads the API server back to its former keys', () => {
+    const from = (hostPath: string) =>
+      fieldsOf([
+        [['flag', 'encryption-provider-config'], '/keys/a'],
+        [['volume', 'keys'], { hostPath, mountPath: '/keys' }],
+      ]);
+    const moved = compare('kube-apiserver', { live: from('/new'), wanted: from('/old'), applied: from('/old') });
+    expect(settingsObstacles('configure', node([moved]), true)).toEqual([
+      expect.stringContaining('from /new/a, and would get /old/a'),
+    ]);
+  });
+
   it('is also the erasure of a hand edit of such a field', () => {
     const compared = node([field('kube-apiserver', 'flag encryption-provider-config', '/a', undefined, undefined)]);
     expect(settingsObstacles('configure', compared, false)).toEqual([]);
@@ -83,6 +96,11 @@ describe('An upgrade', () => {
     expect(settingsObstacles('upgrade', node([change], beforeUpgrade), false)).toEqual([
       expect.stringContaining('not applied:\n  kubelet maxPods: 110 -> 200\nRun configure.yml first'),
     ]);
+  });
+
+  it('does not wait until profiling is off', () => {
+    const offer = field('kube-scheduler', 'flag profiling', undefined, 'false');
+    expect(settingsObstacles('upgrade', node([offer], beforeUpgrade), false)).toEqual([]);
   });
 
   it('that has begun can end, and hlb plan does not take its differences for changes', () => {
