@@ -2,8 +2,9 @@ import { dirname, join, normalize, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import { podLayout } from '../ha/layout.ts';
+import { keysFileOf } from './backup.ts';
 import { authoritiesOf } from './containerd/registries.ts';
-import { isEncryptionConfiguration, keysPathOfInventory } from './kubeadm-config/keys-path.ts';
+import { isEncryptionConfiguration } from './kubeadm-config/keys-path.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
 import { anonymousForm, anonymousPaths, apiServerFlag } from './setting-conflicts.ts';
 import type { SettingProblem } from './setting-problem.ts';
@@ -82,7 +83,7 @@ function controlPlaneFileProblem(cluster: ClusterModel, name: string, files: Fil
   const path = join(cluster.inventory_dir, name);
   // Otherwise the words of a sealed kubeconfig, such as "Config", would be hidden in all output.
   const text = (files.readUnshown ?? files.readFile)(path);
-  if (onHost === keysPathOfInventory(cluster) || isEncryptionConfiguration(text ?? ''))
+  if (onHost === keysFileOf(cluster) || isEncryptionConfiguration(text ?? ''))
     return badFile(
       `"control_plane_files" lists the encryption configuration "${name}". After a rotation, this copy would replace keys that stored data needs`,
       `Take it out of the list and out of git. ${onHost} stays on the control planes, and new ones get it from there. For a new cluster, put it on the first control plane`,

@@ -2,9 +2,10 @@ import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { textOf } from '../../core/bytes.ts';
+import { pathOnHost } from '../backup.ts';
 import { documentIn, flagEntries, flagsOfPod, Mapping, podEntries } from '../kubeadm-config/fields.ts';
 import { components, sectionOf } from '../kubeadm-config/files.ts';
-import { encryptionFlag, isEncryptionConfiguration, pathOnHost } from '../kubeadm-config/keys-path.ts';
+import { encryptionFlag, isEncryptionConfiguration, mountsIn } from '../kubeadm-config/keys-path.ts';
 import { fileProblems } from '../setting-files.ts';
 import { type Draft, modelsOf, type ProjectFile } from './draft.ts';
 import { type FoundCluster, podsOn } from './found.ts';
@@ -22,8 +23,11 @@ export function namedPaths(found: FoundCluster, draft: Draft, read: ReadFiles): 
   const paths = components.flatMap((component) => {
     const pod = first?.host && podsOn(first.host).get(`${component}.yaml`);
     if (pod === undefined) return [];
-    const volumes = podEntries(pod).flatMap(([[kind], value]) => (kind === 'volume' ? [value] : []));
-    const onHost = (path: string): readonly string[] => [pathOnHost(path, volumes) ?? []].flat();
+    const volumes = mountsIn(podEntries(pod).map(([, value]) => value));
+    const onHost = (path: string): readonly string[] =>
+      volumes.some(({ mountPath }) => !posix.relative(mountPath, path).startsWith('..'))
+        ? [pathOnHost(path, volumes)]
+        : [];
     const imported = [encryptionFlag, ...(sectionOf(cluster, component).extraArgs ?? []).map(({ name }) => name)];
     const named = new Set(
       flagsOfPod(pod)

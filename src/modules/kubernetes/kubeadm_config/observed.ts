@@ -1,10 +1,11 @@
+import { keysFileOf } from '../../../cluster/backup.ts';
 import { withAdopted } from '../../../cluster/kubeadm-config/adopted.ts';
 import type { Comparison, NodeTarget } from '../../../cluster/kubeadm-config/comparison.ts';
 import { kubeadmInput, rejection, type Situation } from '../../../cluster/kubeadm-config/documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../../cluster/kubeadm-config/fields.ts';
 import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../../cluster/kubeadm-config/files.ts';
 import { filesOfRoot, isProfiling } from '../../../cluster/kubeadm-config/hardening.ts';
-import { keysPathOfInventory, keysPathOfManifest } from '../../../cluster/kubeadm-config/keys-path.ts';
+import { keysPathOfManifest } from '../../../cluster/kubeadm-config/keys-path.ts';
 import {
   compareNode,
   type Documents,
@@ -75,7 +76,7 @@ export function fileQueries(p: SettingsParams, sources: Sources, seen: Seen): re
 /** Leaves out the encryption keys, so that no playbook removes them because an earlier inventory has shipped them. */
 export function liveHashes(p: SettingsParams, sources: Sources, seen: Seen): Documents['hashes'] {
   const runs = p.node.is_control_plane && seen(joined).exists;
-  const keys = [keysPathOfInventory(p.cluster), runs ? keysPathOfManifest(manifestText('kube-apiserver', seen)) : ''];
+  const keys = [keysFileOf(p.cluster), runs ? keysPathOfManifest(manifestText('kube-apiserver', seen)) : ''];
   const facts = [
     ...shippedPaths(sources, seen).map((path) => ({ path, file: seen(withHash(path)) })),
     ...seen(patchFiles).entries.map((one) => ({ ...one, path: `${patchesDirectory}/${one.path}` })),
