@@ -15,10 +15,17 @@ export const withoutProfiling = (given: readonly Flag[]): readonly Flag[] =>
 export const turnsProfilingOff = ({ field, live, wanted }: Difference<Json>): boolean =>
   pathOf(field).at(-1) === 'profiling' && live === undefined && wanted === 'false';
 
-/** kubeadm and the packages write these with mode 0644, and only root needs them. */
-export const filesOfRoot: readonly string[] = [
-  '/var/lib/kubelet/config.yaml',
+export interface Restricted {
+  readonly path: string;
+  readonly mode: number;
+}
+
+/** kubeadm and the packages write these files with mode 0644. kubeadm leaves the mode of a disk that is mounted for etcd. */
+export const filesOfRoot = (runsEtcd: boolean): readonly Restricted[] => [
+  { path: '/var/lib/kubelet/config.yaml', mode: 0o600 },
   ...['/usr/lib', '/etc'].flatMap((base) =>
-    ['kubelet.service', 'kubelet.service.d/10-kubeadm.conf'].map((name) => `${base}/systemd/system/${name}`),
+    ['', '.d/10-kubeadm.conf'].map((end) => ({ path: `${base}/systemd/system/kubelet.service${end}`, mode: 0o600 })),
   ),
+  // A different folder may also hold files of the operator.
+  ...(runsEtcd ? [{ path: '/var/lib/etcd', mode: 0o700 }] : []),
 ];

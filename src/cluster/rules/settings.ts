@@ -3,7 +3,7 @@ import type { Difference } from '../differences.ts';
 import { type Comparison, changesOf, editsOf, type Target } from '../kubeadm-config/comparison.ts';
 import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from '../kubeadm-config/describe.ts';
 import { fieldsOf, flagEntries, leaves, pathOf } from '../kubeadm-config/fields.ts';
-import { turnsProfilingOff } from '../kubeadm-config/hardening.ts';
+import { type Restricted, turnsProfilingOff } from '../kubeadm-config/hardening.ts';
 import { encryptionFlag, keysPathIn } from '../kubeadm-config/keys-path.ts';
 import { invalidCheckpoints } from '../kubeadm-config/node.ts';
 import type { Flag } from '../setting-types.ts';
@@ -22,8 +22,8 @@ export interface Compared {
   readonly versions: { readonly kubeadm: string; readonly running: string; readonly wanted: string };
   /** True if kubeadm renders for another version than the one that runs. Only hand edits can be told then. */
   readonly isBetweenVersions: boolean;
-  /** The files of kubelet whose mode allows more than 0600. */
-  readonly openFiles?: readonly string[];
+  /** The files whose mode allows too much, with the mode that they get. */
+  readonly openFiles?: readonly Restricted[];
   /** True if turning off the profiling of the API server needs a downtime that the operator has not accepted. */
   readonly keepsProfiling?: boolean;
   readonly kubelet?: {
@@ -140,7 +140,11 @@ function hardening({ of, openFiles = [], keepsProfiling }: Compared): readonly W
   const reason =
     'kube-apiserver serves profiles. Turning that off restarts the only API server: hlb play configure.yml -e accept_downtime=true';
   return [
-    ...openFiles.map((path) => ({ playbook, reason: `file ${path}: gets the mode 0600`, change })),
+    ...openFiles.map(({ path, mode }) => ({
+      playbook,
+      reason: `file ${path}: gets the mode 0${mode.toString(8)}`,
+      change,
+    })),
     ...(keepsProfiling === true ? [{ kind: 'optional', reason } as const] : []),
   ];
 }

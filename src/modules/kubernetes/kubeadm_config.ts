@@ -3,6 +3,7 @@ import { type Comparison, changesOf, editsOf, type NodeTarget } from '../../clus
 import { kubeadmInput, nodeRegistration } from '../../cluster/kubeadm-config/documents.ts';
 import { documentIn, Mapping, pathOf, recordText } from '../../cluster/kubeadm-config/fields.ts';
 import { type Component, components, hlbDirectory, patchesDirectory } from '../../cluster/kubeadm-config/files.ts';
+import type { Restricted } from '../../cluster/kubeadm-config/hardening.ts';
 import {
   invalidCheckpoints,
   kubeletFlagsText,
@@ -55,7 +56,7 @@ const params = z
   .strictObject({
     state: required(
       choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered', 'rewritten', 'restricted']),
-      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600',
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600, and /var/lib/etcd 0700',
     ),
     part: optional(
       choice([...components, 'kubelet', 'files']),
@@ -103,7 +104,7 @@ function recoveryQueries({ part }: Params, seen: Seen): readonly Observation[] {
 }
 
 function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
-  if (p.state === 'restricted') return observed.modeQueries;
+  if (p.state === 'restricted') return observed.modeQueries(p);
   if (p.state === 'recovered') return recoveryQueries(p, seen);
   const files = observed.fileQueries(p, sources, seen);
   const isJoined = seen.maybe(observed.joined)?.exists;
@@ -165,13 +166,7 @@ function recording(p: Params, sources: Sources, seen: Seen): Plan {
   return plan([...fields.value].flatMap(([target, live]) => record(target, live, seen)));
 }
 
-const restricted = (path: string): Change => ({
-  kind: 'set-attributes',
-  path,
-  mode: 0o600,
-  recursive: false,
-  follow: false,
-});
+const restricted = (one: Restricted): Change => ({ kind: 'set-attributes', ...one, recursive: false, follow: false });
 
 const Health = z.object({ healthzBindAddress: z.string().default('127.0.0.1'), healthzPort: z.int().default(10248) });
 
@@ -333,7 +328,7 @@ export default defineModule({
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
     if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
-    if (p.state === 'restricted') return plan(observed.openFiles(seen).map(restricted));
+    if (p.state === 'restricted') return plan(observed.openFiles(p, seen).map(restricted));
     if (p.state === 'recovered') return recovering(p, seen);
     return { staged: staging, recorded: recording, applied: applying, upgraded: upgrading, rewritten: rewriting }[
       p.state

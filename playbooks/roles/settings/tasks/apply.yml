@@ -38,7 +38,7 @@
     overwrite_edits: "{{ overwrite_edits }}"
   diff: false
 
-- name: Let only root read the files of kubelet
+- name: Let only root read the files of kubelet and etcd
   kubeadm_config:
     state: restricted
 

@@ -40,7 +40,9 @@
 
     - name: Stop if their file is missing
       fail:
-        msg: "The API server of {{ membership.contact }} reads {{ encryption_held.results[0].file }}, which is missing. Restore it from a backup before that API server restarts"
+        msg: >-
+          The API server of {{ membership.contact }} reads {{ encryption_held.results[0].file }}, which is missing.
+          Restore it from a backup before that API server restarts
       when: encryption_held.results[0].used and not encryption_held.results[0].exists
 
     # The new API server would encrypt with a key that the running ones cannot read yet.

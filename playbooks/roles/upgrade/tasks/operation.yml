@@ -22,7 +22,7 @@
   vars:
     packages_names: [kubelet, kubectl]
 
-- name: Let only root read the files of kubelet
+- name: Let only root read the files of kubelet and etcd
   kubeadm_config:
     state: restricted
 

@@ -9,7 +9,7 @@
     that: not verify_drop_in.stat.exists
     fail_msg: kubelet would start without its cluster, because /etc/systemd/system/kubelet.service.d/20-standalone.conf still exists
 
-- name: Let only root read the files of kubelet
+- name: Let only root read the files of kubelet and etcd
   kubeadm_config:
     state: restricted
 

@@ -95,13 +95,14 @@ export const wantedFiles = ({ files, patches }: Sources) =>
     ...patches.map(({ name, text }) => [`${patchesDirectory}/${name}`, contentOf(text)] as const),
   ]);
 
-export const modeQueries = filesOfRoot.map((path) => file(path));
+export const modeQueries = ({ node }: SettingsParams) =>
+  filesOfRoot(node.runs_etcd === true).map(({ path }) => file(path));
 
 /** Follows no link: that of a masked unit leads to /dev/null. */
-export const openFiles = (seen: Seen): readonly string[] =>
-  modeQueries.flatMap((query) => {
-    const fact = seen(query);
-    return fact.exists && fact.type === 'file' && (fact.mode & 0o177) !== 0 ? [query.path] : [];
+export const openFiles = ({ node }: SettingsParams, seen: Seen) =>
+  filesOfRoot(node.runs_etcd === true).filter(({ path, mode }) => {
+    const fact = seen(file(path));
+    return fact.exists && fact.type !== 'link' && (fact.mode & 0o777 & ~mode) !== 0;
   });
 
 /** A default of hlb must not make every "hlb apply" on a cluster with one API server ask for a downtime. */
@@ -118,7 +119,7 @@ export function liveQueries(p: SettingsParams): readonly Observation[] {
   return [
     kubeletVersion,
     kubeletCommandLine,
-    ...modeQueries,
+    ...modeQueries(p),
     ...componentsOf(p).flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]),
     ...[kubeletConfig, kubeletFlagsFile, ...certificates, ...targetsOf(p).map(recordPath)].map(withText),
   ];
@@ -275,7 +276,7 @@ export function comparedNode(
     of: p.node.is_control_plane ? 'control plane' : 'worker',
     comparisons: compareNode(fields),
     offered,
-    openFiles: openFiles(seen),
+    openFiles: openFiles(p, seen),
     keepsProfiling: keepsProfiling(p, seen),
     places: { ...p.cluster.places, ...p.node.places },
     ...versionsOf(p, seen),

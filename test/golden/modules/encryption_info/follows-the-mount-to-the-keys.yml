@@ -1,4 +1,5 @@
 why: asking changes nothing
+rounds: 2
 params:
   path: /etc/kubernetes/enc/config.yaml
 host:

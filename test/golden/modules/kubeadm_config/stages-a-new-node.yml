@@ -69,18 +69,35 @@ changes:
           "serviceSubnet": "10.96.0.0/12"
         },
         "apiServer": {
+          "extraArgs": [
+            {
+              "name": "profiling",
+              "value": "false"
+            }
+          ],
           "extraVolumes": [],
           "certSANs": [
             "127.0.0.1",
             "::1",
             "localhost"
-          ],
-          "extraArgs": []
+          ]
         },
         "controllerManager": {
+          "extraArgs": [
+            {
+              "name": "profiling",
+              "value": "false"
+            }
+          ],
           "extraVolumes": []
         },
         "scheduler": {
+          "extraArgs": [
+            {
+              "name": "profiling",
+              "value": "false"
+            }
+          ],
           "extraVolumes": []
         },
         "etcd": {
