@@ -7,6 +7,9 @@ const codes = {
   cyan: [36, 39],
 } as const;
 
+/** All that a painter adds to a text. */
+export const styleSequences = Object.values(codes).flatMap((pair) => pair.map((code) => `\u001b[${code}m`));
+
 /** A text style on a terminal. */
 export type Style = keyof typeof codes;
 

@@ -1,3 +1,5 @@
+import { styleSequences } from './paint.ts';
+
 /**
  * Control characters except tabs and line breaks, and characters that change the direction of text, which can make a
  * line look like a different one (https://trojansource.codes).
@@ -21,4 +23,20 @@ function picture(char: string): string {
 /** Returns the lines of a text in printable form, without trailing empty lines. */
 export function printableLines(text: string): readonly string[] {
   return printable(text).trimEnd().split('\n');
+}
+
+/** Like `printable`, for a text that must not add a line, which would look like one of hlb. */
+export const printableLine = (text: string): string => printable(text).replaceAll(/\n\s*/g, ' ');
+
+/** Writes a character as JSON and YAML do between double quotes. */
+export const unicodeEscape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
+
+/**
+ * The last step of every text on its way to stdout or stderr, so that no command depends on remembering `printable`.
+ * With `color`, hlb's styles pass. JSON keeps its meaning.
+ */
+export function forTerminal(text: string, color: boolean): string {
+  return text.replaceAll(unprintable, (char: string, at: number) =>
+    color && styleSequences.some((one) => text.startsWith(one, at)) ? char : unicodeEscape(char),
+  );
 }

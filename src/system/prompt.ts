@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { printable } from '../core/printable.ts';
 import type { View } from '../report/view.ts';
 import type { System } from './system.ts';
 
@@ -17,7 +18,7 @@ export function createAsk(system: System, view?: Pick<View, 'suspend' | 'resume'
       if (!system.canAsk) return undefined;
       await view?.suspend();
       try {
-        return await readAnswer(system, question, echo);
+        return await readAnswer(system, printable(question), echo);
       } finally {
         view?.resume();
       }
@@ -32,7 +33,7 @@ function readAnswer(system: System, question: string, echo: boolean): Promise<st
     let muted = false;
     const output = new Writable({
       write: (chunk: Buffer, _encoding, done) => {
-        if (!muted) system.err.write(chunk.toString());
+        if (!muted) system.err.write(chunk);
         done();
       },
     });

@@ -2,6 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { homedir } from 'node:os';
 import { isatty } from 'node:tty';
 import type { Clock, Random } from '../core/clock.ts';
+import { forTerminal } from '../core/printable.ts';
 import type { Transport } from '../host/session.ts';
 import { systemClock } from './clock.ts';
 
@@ -30,6 +31,7 @@ export interface System {
 }
 
 export interface Output {
+  /** Escapes the control characters of a string. Bytes pass as they are. */
   readonly write: (text: string | Uint8Array) => void;
   readonly isTerminal: boolean;
   /** True to write colors, according to the environment and the type of the stream. */
@@ -82,10 +84,11 @@ function homeOf(): string {
 }
 
 function outputOf(stream: NodeJS.WriteStream, isTerminal: boolean, env: NodeJS.ProcessEnv): Output {
+  const color = wantsColor(isTerminal, env);
   return {
-    write: (text) => void stream.write(text),
+    write: (text) => void stream.write(typeof text === 'string' ? forTerminal(text, color) : text),
     isTerminal,
-    color: wantsColor(isTerminal, env),
+    color,
     rows: () => (isTerminal ? stream.rows : undefined),
     // Terminals without a size report 0 columns.
     columns: () => (isTerminal ? stream.columns || undefined : undefined),

@@ -1,5 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Paint } from '../../core/paint.ts';
+import { printable, printableLine } from '../../core/printable.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
@@ -55,7 +56,7 @@ export function doctorText(work: readonly DueWork[], options: string, paint: Pai
     const command = commandOf(one, options);
     const color = one.kind === 'broken' ? 'red' : 'yellow';
     return [
-      ...reasonsOf(one).flatMap((reason) => wrapped(paint(color, reason), '  ', paint)),
+      ...reasonsOf(one, paint).flatMap((reason) => wrapped(paint(color, reason), '  ', paint)),
       ...(command === undefined ? [] : [`  ${command}`]),
     ];
   });
@@ -65,7 +66,7 @@ export function warningText(warnings: readonly DueWork[], options: string, paint
   return warnings.flatMap((one) => {
     const command = commandOf(one, options);
     return [
-      ...reasonsOf(one).flatMap((reason) => wrapped(`${paint('yellow', 'warning')}: ${reason}`, '  ', paint)),
+      ...reasonsOf(one, paint).flatMap((reason) => wrapped(`${paint('yellow', 'warning')}: ${reason}`, '  ', paint)),
       ...(command === undefined ? [] : [`  ${command}`]),
     ];
   });
@@ -78,7 +79,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
     '',
     paint('yellow', 'Drift, which "hlb apply" does not erase:'),
     ...drift.flatMap(({ keep = [], ...one }) => [
-      ...reasonsOf(one).flatMap((reason) => wrapped(`  ${reason}`, '    ', paint)),
+      ...reasonsOf(one, paint).flatMap((reason) => wrapped(`  ${reason}`, '    ', paint)),
       ...(keep.length === 0 ? [] : ['    To keep that, merge these lines into the inventory:']),
       ...keep.map((line) => `      ${line}`),
     ]),
@@ -90,7 +91,7 @@ function itemLines(one: PreviewedWork, options: string, lead: string, paint: Pai
   const indent = ' '.repeat(lead.length);
   const command = commandOf(one, options);
   const { lowest, refused } = one.margin ?? {};
-  const reasons = reasonsOf(one);
+  const reasons = reasonsOf(one, paint);
   // Changed settings are a list below the name of their playbook.
   const inHeading = one.hosts[0]?.change === undefined ? 1 : 0;
   const text = [
@@ -99,7 +100,7 @@ function itemLines(one: PreviewedWork, options: string, lead: string, paint: Pai
     ...(lowest === undefined || refused !== undefined
       ? []
       : [`${indent}lowest margin: ${counted(lowest.live, 'live API server')} behind the balancer of ${lowest.node}`]),
-    ...(refused === undefined ? [] : [`${indent}would be refused now: ${refused}`]),
+    ...(refused === undefined ? [] : [`${indent}would be refused now: ${printable(refused)}`]),
   ];
   return [
     ...text.flatMap((line) => wrapped(line, `${indent}  `, paint)),
@@ -111,9 +112,9 @@ function itemLines(one: PreviewedWork, options: string, lead: string, paint: Pai
  * Groups hosts with the same reason: `cp1, cp2: certificates expire in 41 days`. A changed setting comes first in its line:
  * `kubelet maxPods: 110 -> 200 on 12 workers; restarts kubelet`.
  */
-function reasonsOf({ hosts }: DueWork): readonly string[] {
+function reasonsOf({ hosts }: DueWork, { page }: Paint): readonly string[] {
   const byReason = new Map<string, DueWork['hosts'][number][]>();
-  for (const one of hosts) addTo(byReason, one.reason, one);
+  for (const one of hosts) addTo(byReason, printableLine(page?.redact?.(one.reason) ?? one.reason), one);
   return [...byReason].map(([reason, all]) => {
     const names = inOrder([...new Set(all.map(({ host }) => host))]);
     const change = all[0]?.change;

@@ -61,8 +61,8 @@ export async function exec(lab: string, host: string, words: readonly string[], 
   const { name, argv } = inLab(lab, words);
   const ran = await labExec({ name }, host, argv, ioOf(system));
   if (!ran.ok) return refused(ran.error, system);
-  system.out.write(ran.value.stdout);
-  system.err.write(ran.value.stderr);
+  system.out.write(Buffer.from(ran.value.stdout));
+  system.err.write(Buffer.from(ran.value.stderr));
   return ran.value.code;
 }
 

@@ -1,5 +1,6 @@
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
+import { forTerminal } from '../../core/printable.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { runPlay } from '../../engine/flow/play.ts';
@@ -59,7 +60,7 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
             .filter((lines) => lines.length > 0)
             .map((lines) => lines.join('\n'))
             .join('\n\n');
-    system.out.write(`${redactor.text(text)}\n`);
+    system.out.write(`${forTerminal(redactor.text(text), options.color)}\n`);
     return rollouts.value.some((rollout) => rollout.refused) ? exitCodes.refused : exitCodes.ok;
   });
 }

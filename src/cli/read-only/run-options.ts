@@ -1,5 +1,6 @@
 import type { Event } from '../../core/events.ts';
 import { painter } from '../../core/paint.ts';
+import { printable } from '../../core/printable.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { noJournal } from '../../engine/journal/journal.ts';
 import type { RunOptions } from '../../engine/options.ts';
@@ -16,7 +17,9 @@ export function readOnlyRunOptions({ signal, ...basis }: LookingInput): RunOptio
   const { system, redactor } = basis;
   const paint = painter(system.err.color, { ...system.err, redact: redactor.text });
   const say = (word: string, message: string): void =>
-    system.err.write(redactor.text(`${wrapped(`${word}: ${message}`, '  ', paint).join('\n')}\n`));
+    system.err.write(
+      redactor.text(`${wrapped(`${word}: ${printable(redactor.text(message))}`, '  ', paint).join('\n')}\n`),
+    );
   return {
     ...commonRunOptions({ ...basis, runId: system.newRunId(), warn: (message) => say('warning', message) }),
     emit: (event: Event) => {

@@ -1,3 +1,4 @@
+import { forTerminal } from '../../core/printable.ts';
 import type { Output } from '../../system/system.ts';
 
 /** A full-screen display that is redrawn in place. `leave` restores the terminal. */
@@ -15,14 +16,15 @@ const toLineEnd = `${csi}K`;
 const toScreenEnd = `${csi}J`;
 
 /** Creates a screen. Each call of `draw` overwrites the previous lines in a single write, to avoid flicker. */
-export function createScreen({ write, rows }: Output): Screen {
+export function createScreen(out: Output): Screen {
+  const write = (text: string): void => out.write(Buffer.from(text));
   write(enter);
   return {
     draw: (lines) => {
-      const most = rows?.() ?? lines.length;
+      const most = out.rows?.() ?? lines.length;
       const shown =
         lines.length <= most ? lines : [...lines.slice(0, most - 1), `… ${lines.length - most + 1} lines more`];
-      write(`${home}${shown.map((line) => `${line}${toLineEnd}`).join('\r\n')}${toScreenEnd}`);
+      write(`${home}${shown.map((line) => `${forTerminal(line, out.color)}${toLineEnd}`).join('\r\n')}${toScreenEnd}`);
     },
     leave: () => write(restore),
   };

@@ -1,5 +1,6 @@
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
+import { forTerminal } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { System } from '../../system/system.ts';
 import { dueJson } from '../due/json.ts';
@@ -83,7 +84,7 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
           ...(backups.size === 0 ? [] : [backupLine(newest, paint)]),
           ...(broken.length === 0 ? [] : ['', ...dueText(broken, given, paint)]),
         ];
-  return lines.map((line) => redactor.text(line));
+  return lines.map((line) => forTerminal(redactor.text(line), color));
 }
 
 function codeOf({ verdict }: DiagnosedStatus): number {

@@ -20,7 +20,7 @@ export function writeContents(
   return contents.flatMap(({ name, content }) => {
     const to = output ?? name;
     if (to === standardStream) {
-      system.out.write(content);
+      system.out.write(Buffer.from(content));
       return [];
     }
     try {
