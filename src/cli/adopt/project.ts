@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import type { ClusterModel } from '../../cluster/model.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { pathIn } from '../../core/path-in.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import { localFiles } from '../../system/files.ts';
 import { createAsk } from '../../system/prompt.ts';
@@ -59,6 +60,9 @@ interface NewFile {
 /** Only the page and .gitignore may exist already. */
 export function writeFiles(folder: string, files: readonly NewFile[]): Diagnostic | undefined {
   const mayExist = (path: string): boolean => path === pageFile || path === '.gitignore';
+  const outside = files.find(({ path }) => pathIn(folder, path) === undefined);
+  if (outside !== undefined)
+    return problem('cli/unwritable-file', `"${outside.path}" lies outside "${folder}", and nothing was written`);
   const inTheWay = files.find(({ path }) => !mayExist(path) && isTaken(join(folder, path)));
   if (inTheWay !== undefined) return taken(join(folder, inTheWay.path));
   try {

@@ -3,6 +3,7 @@ import { chmod, lchown, lstat, mkdir, readdir, readlink, rm, stat, symlink, utim
 import { dirname, join, posix } from 'node:path';
 import type { Failure } from '../../core/failure.ts';
 import { once } from '../../core/memo.ts';
+import { pathIn } from '../../core/path-in.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
 import type { Effect, MirrorHere, RemotePart } from '../../module/effect.ts';
@@ -29,7 +30,15 @@ export async function mirrorHere(effect: MirrorHere, dest: string, save: Save): 
     effect.parts[0]?.is === 'directory' ||
     effect.dest.endsWith('/') ||
     (await look(dest, stat))?.isDirectory() === true;
-  const root = isInto ? join(dest, effect.name ?? '') : dest;
+  const {
+    name = '.',
+    parts: [top],
+  } = effect;
+  const root = isInto && name !== '.' ? pathIn(dest, name) : dest;
+  if (root === undefined) return refusal(`"${effect.src}" would be saved outside "${dest}"; write "src" without ".."`);
+  // The next run would follow that link, to wherever the host has pointed it.
+  if (root === dest && typeof top?.is === 'object' && 'target' in top.is)
+    return refusal(`"${effect.src}" is a link, which must not replace "${dest}"; pull it into a directory`);
   try {
     const lines = await mirrorParts(effect, root, save);
     return lines.ok ? ok({ changed: lines.value.length > 0, stdout_lines: lines.value }) : lines;
@@ -43,7 +52,7 @@ function escapingPart(parts: readonly RemotePart[]): RemotePart | undefined {
   const types = new Map<string, RemotePart['is']>();
   return parts.find((part) => {
     const path = part.path === '' ? '.' : part.path;
-    const isPlain = part.path === '' || part.path.split('/').every((name) => !['', '.', '..'].includes(name));
+    const isPlain = part.path === '' || (pathIn('.', path) === path && !path.endsWith('/'));
     const isInside =
       isPlain && !types.has(path) && (part.path === '' || types.get(posix.dirname(path)) === 'directory');
     types.set(path, part.is);

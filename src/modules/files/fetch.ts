@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { pathIn } from '../../core/path-in.ts';
 import { file } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { type Context, defineModule } from '../../module/define.ts';
@@ -33,9 +34,10 @@ type Params = z.output<typeof params>;
 const queryOf = (p: Params, { unread }: Context): FileQuery =>
   file(p.src, { follow: true, hashes: unread === true ? ['sha256'] : ['sha256', 'sha1', 'md5'] });
 
-function localPath(p: Params, host: string): string {
-  if (!p.flat) return posix.join(p.dest, host, p.src.replace(/^~/, ''));
-  return p.dest.endsWith('/') ? posix.join(p.dest, posix.basename(p.src)) : p.dest;
+function localPath(p: Params, host: string): string | undefined {
+  const own = pathIn(p.dest, host);
+  if (!p.flat) return own && pathIn(own, p.src.replace(/^~/, ''));
+  return p.dest.endsWith('/') ? pathIn(p.dest, posix.basename(p.src)) : p.dest;
 }
 
 export default defineModule({
@@ -68,8 +70,12 @@ export default defineModule({
     }
     const sha256 = fact.hashes.sha256;
     if (sha256 === undefined) return refuse(`remote file is not readable: ${p.src}`);
-    if (context.check) return plan([], { why: 'check mode brings nothing to the controller', skip: true });
     const to = localPath(p, context.host);
+    if (to === undefined)
+      return refuse(`"${p.src}" would be saved outside the folder of ${context.host} in "${p.dest}"`, {
+        help: 'Write "src" without "..", or name the file in "dest" with "flat: true"',
+      });
+    if (context.check) return plan([], { why: 'check mode brings nothing to the controller', skip: true });
     return plan([], {
       effects: [
         {
@@ -90,6 +96,6 @@ export default defineModule({
     if (fact.type !== 'file') return { file: p.src };
     const { sha1, md5 } = fact.hashes;
     const sums = sha1 === undefined ? {} : { checksum: sha1, remote_checksum: sha1, md5sum: md5 ?? '' };
-    return { dest: localPath(p, context.host), file: p.src, ...sums };
+    return { dest: localPath(p, context.host) ?? '', file: p.src, ...sums };
   },
 });
