@@ -1,3 +1,4 @@
+import { advised } from './advised.ts';
 import type { Firewall, NeededPort } from './ports.ts';
 
 /** Traffic that a firewall must let pass. `peers` are addresses or ranges of one family. */
@@ -13,7 +14,10 @@ const each = (name: string, values: readonly (string | number)[], command: strin
     : `for ${name} in ${values.join(' ')}; do ${command}; done`;
 
 /** Returns a command for root's shell. Each puts its rule first, so that no earlier rule hides it. */
-export function openingCommand({ name, direction, place }: Firewall, { peers, ports, protocol }: Opening): string {
+export function openingCommand(firewall: Firewall, { peers, ports, protocol }: Opening): string {
+  const { name, direction } = firewall;
+  // nft has a language of its own, in which ";" begins the next command.
+  const place = firewall.place.replaceAll(/[^\w ./-]/g, '_');
   const isIpv6 = peers.some((one) => one.includes(':'));
   const isInput = direction === 'input';
   switch (name) {
@@ -23,7 +27,7 @@ export function openingCommand({ name, direction, place }: Firewall, { peers, po
     }
     case 'firewalld': {
       // Without a reload, which would also drop rules that exist only at run time.
-      const rule = `--zone=${place} --add-rich-rule="rule priority=-1 family=${isIpv6 ? 'ipv6' : 'ipv4'} source address=$peer port port=$port protocol=${protocol} accept"`;
+      const rule = `${advised`--zone=${place}`} --add-rich-rule="rule priority=-1 family=${isIpv6 ? 'ipv6' : 'ipv4'} source address=$peer port port=$port protocol=${protocol} accept"`;
       return each(
         'peer',
         peers,
@@ -32,7 +36,7 @@ export function openingCommand({ name, direction, place }: Firewall, { peers, po
     }
     case 'nftables': {
       const addresses = `${isIpv6 ? 'ip6' : 'ip'} ${isInput ? 'saddr' : 'daddr'} { ${peers.join(', ')} }`;
-      return `nft 'insert rule ${place} ${addresses} ${protocol} dport { ${ports.join(', ')} } accept'`;
+      return advised`nft ${`insert rule ${place} ${addresses} ${protocol} dport { ${ports.join(', ')} } accept`}`;
     }
     case 'iptables':
       return `${isIpv6 ? 'ip6tables' : 'iptables'} -I ${isInput ? 'INPUT -s' : 'OUTPUT -d'} ${peers.join(',')} -p ${protocol} -m multiport --dports ${ports.join(',')} -j ACCEPT`;

@@ -12,7 +12,10 @@ export function sameAddress(one: string, other: string): boolean {
 
 /** Normalises an address, so that equal IPv6 addresses become equal strings. */
 export function plainAddress(address: string): string {
-  return isIP(address) === 6 ? new URL(`http://[${address}]`).hostname.slice(1, -1) : address.toLowerCase();
+  // A URL cannot have a zone, as in "fe80::1%eth0".
+  return isIP(address) === 6 && !address.includes('%')
+    ? new URL(`http://[${address}]`).hostname.slice(1, -1)
+    : address.toLowerCase();
 }
 
 /** Returns the host of a URL. An IPv6 address has no brackets outside of URLs. */

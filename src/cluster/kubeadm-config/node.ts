@@ -106,6 +106,10 @@ export function wantedCertificateNames(cluster: ClusterModel): Documents['certif
 function isNameOfKubeadm(cluster: ClusterModel, node: NodeModel, name: string): boolean {
   const own = [node.node_name, node.node_address, 'localhost', '127.0.0.1', '::1'].map(plainAddress);
   if (own.includes(name) || /^kubernetes(\.default(\.svc(\..+)?)?)?$/.test(name)) return true;
+  return isServiceAddress(cluster, name);
+}
+
+export function isServiceAddress(cluster: Pick<ClusterModel, 'service_subnet'>, name: string): boolean {
   const services = new BlockList();
   for (const [address = '', prefix] of cluster.service_subnet.split(',').map((range) => range.split('/')))
     if (isIP(address) !== 0) services.addSubnet(address, Number(prefix), isIP(address) === 6 ? 'ipv6' : 'ipv4');

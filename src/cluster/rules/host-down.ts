@@ -1,3 +1,4 @@
+import { advised } from '../advised.ts';
 import { repairing } from './finding.ts';
 import { hasForeignBalancer } from './foreign-balancer.ts';
 import { balancerMoves, endpointMoves } from './moved-balancer.ts';
@@ -10,7 +11,7 @@ export const fullDisk: Rule = ({ state: { health } }) => {
   const { path, free_mb: free } = health.full_disk;
   return {
     kind: 'broken',
-    reason: `its disk is full: ${path} has ${free} MB free. Make room there, see "du -xhd1 ${path} | sort -h"`,
+    reason: `its disk is full: ${path} has ${free} MB free. Make room there, see "${advised`du -xhd1 ${path} | sort -h`}"`,
   };
 };
 

@@ -21,9 +21,12 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-/** Prints the open connections to an endpoint (dst), and those that it has accepted here (src). */
+/**
+ * Prints the open connections to an endpoint (dst), and those that it has accepted here (src). Any node may have named the
+ * endpoint, and "ss -DFILE" overwrites a file.
+ */
 const script = `command -v ss >/dev/null || { echo 'ss is not installed' >&2; exit 127; }
-for side in dst src; do ss -Htnp state established $side "$1" 2>/dev/null | sed "s/^/$side /"; done`;
+for side in dst src; do ss -Htnp -- state established $side "$1" 2>/dev/null | sed "s/^/$side /"; done`;
 
 const connections = (endpoint: string) =>
   command(['sh', '-c', script, 'sh', endpoint], {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { NodeModel } from '../../cluster/model.ts';
+import { advised } from '../../cluster/advised.ts';
+import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { Finding } from '../../cluster/rules/finding.ts';
 import { requestProblem, requestsCertificate, servingSigner, userOf } from '../../cluster/serving-requests.ts';
 import { wait } from '../../host/ask.ts';
@@ -7,15 +8,18 @@ import type { Observation } from '../../host/observation.ts';
 import { type Context, defineModule, type Seen } from '../../module/define.ts';
 import { bool, filledText, list, optional, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { clusterParam } from '../lib/cluster-params.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../lib/kubectl.ts';
 import { contentOf, contentQuery } from './kubelet_certificates/request-content.ts';
 
 const Node = NodeModel.pick({ name: true, node_name: true, node_address: true, node_ips: true }).extend({
+  is_control_plane: z.boolean().default(false),
   kubelet_config: z.object({ serverTLSBootstrap: z.boolean().exactOptional() }),
 });
 type Node = z.output<typeof Node>;
 
 const params = z.strictObject({
+  cluster: clusterParam(z.object(ClusterModel.pick({ endpoint: true, vip_address: true, service_subnet: true }).shape)),
   nodes: required(z.unknown().pipe(z.array(Node)), '`hlb_node` of every node of the inventory'),
   hosts: optional(list(filledText()), 'The hosts whose requests and certificates count; by default all nodes'),
   approve: withDefault(bool(), true, 'If false, it only lists the pending requests in `findings`'),
@@ -69,7 +73,7 @@ function verdicts(p: Params, seen: Seen): readonly Verdict[] {
     const query = node === undefined ? undefined : contentQuery(spec.request);
     const content = query === undefined ? undefined : contentOf(seen(query).stdout);
     const { signerName: signer, username: user, groups, usages } = spec;
-    const problem = requestProblem({ signer, user, groups, usages, content }, p.nodes);
+    const problem = requestProblem({ signer, user, groups, usages, content }, p.nodes, p.cluster);
     const { name } = metadata;
     return {
       name,
@@ -83,7 +87,7 @@ function findingOf({ name, node, rejection }: Verdict, { host }: Context): Findi
   const where = { host: node?.name ?? host };
   return rejection === undefined
     ? { ...where, kind: 'due', playbook: 'configure.yml', reason: 'its kubelet waits for a serving certificate' }
-    : { ...where, kind: 'optional', reason: rejection, command: `kubectl certificate deny ${name}` };
+    : { ...where, kind: 'optional', reason: rejection, command: advised`kubectl certificate deny -- ${name}` };
 }
 
 /** Returns one line for each kubelet that the API server cannot reach. */
@@ -136,7 +140,8 @@ export default defineModule({
     const matching = all.filter(({ rejection }) => rejection === undefined);
     if (matching.length === 0) return plan([], { why: 'no pending request matches the inventory', warnings });
     const nodes = requesters(p).filter((node) => matching.some((one) => one.node === node));
-    const approval = kubectlRun(p.kubeconfig, ['certificate', 'approve', ...matching.map(({ name }) => name)], {
+    // A kubelet chooses the name of its request, and the API accepts one such as "--server=evil.example".
+    const approval = kubectlRun(p.kubeconfig, ['certificate', 'approve', '--', ...matching.map(({ name }) => name)], {
       summary: `approve the serving certificates of ${nodes.map(({ name }) => name).join(', ')}`,
     });
     const observe = () => nodes.map((node) => servingQuery(p, node, secondsAfterApproval));

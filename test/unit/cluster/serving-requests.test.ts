@@ -5,7 +5,8 @@ const kubelet_config = { serverTLSBootstrap: true };
 const nodes = [
   { node_name: 'w1', node_address: '192.0.2.21', node_ips: '192.0.2.21,fd00::21', kubelet_config },
   { node_name: 'w2', node_address: '192.0.2.22', node_ips: '', kubelet_config: {} },
-];
+].map((node) => ({ ...node, is_control_plane: false }));
+const api = { endpoint: '192.0.2.10:6443', vip_address: '', service_subnet: '10.96.0.0/12' };
 const content: RequestContent = {
   subject: ['O=system:nodes', 'CN=system:node:w1'],
   dnsNames: ['w1'],
@@ -22,9 +23,19 @@ const holding = (given: Partial<RequestContent>) => ({ content: { ...content, ..
 
 describe('a request for a serving certificate', () => {
   it('matches if it names only its own node, with an ECDSA or an RSA key', () => {
-    expect(requestProblem(request, nodes)).toBeUndefined();
-    expect(requestProblem({ ...request, usages: [...request.usages, 'key encipherment'] }, nodes)).toBeUndefined();
+    expect(requestProblem(request, nodes, api)).toBeUndefined();
+    expect(requestProblem({ ...request, usages: [...request.usages, 'key encipherment'] }, nodes, api)).toBeUndefined();
   });
+
+  it.each(['192.0.2.22', '192.0.2.10', '10.96.0.1', '127.0.0.1'])(
+    'stays pending with %s, even if a worker has brought that address into the inventory',
+    (address) => {
+      const lying = nodes.map((node, at) => (at === 0 ? { ...node, node_ips: address } : node));
+      expect(requestProblem({ ...request, ...holding({ addresses: [address] }) }, lying, api)).toContain(
+        'belongs to the API or to a different node',
+      );
+    },
+  );
 
   it.each<[string, Partial<PendingRequest>, string]>([
     ['another signer', { signer: 'kubernetes.io/kube-apiserver-client' }, 'its signer is'],
@@ -40,6 +51,6 @@ describe('a request for a serving certificate', () => {
     ['the address of another node', holding({ addresses: ['192.0.2.22'] }), 'it names 192.0.2.22,'],
     ['an address as a DNS name', holding({ dnsNames: ['192.0.2.21'] }), 'it names 192.0.2.21,'],
   ])('stays pending with %s', (_, given, reason) => {
-    expect(requestProblem({ ...request, ...given }, nodes)).toContain(reason);
+    expect(requestProblem({ ...request, ...given }, nodes, api)).toContain(reason);
   });
 });

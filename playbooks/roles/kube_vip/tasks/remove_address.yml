@@ -8,7 +8,7 @@
   disrupts: nothing
 
 - name: Remove the shared address from this host
-  command: ip address delete {{ kube_vip_words[3] }} dev {{ kube_vip_words[1] }}
+  command: ip address delete {{ kube_vip_words[3] | quote }} dev {{ kube_vip_words[1] | quote }}
   when: kube_vip_words | length > 0
   vars:
     # Such as "2: eth0 inet 192.0.2.10/32 scope global eth0".

@@ -7,7 +7,7 @@
 
 # With 0, a program such as systemd-networkd handles the advertisements instead of the kernel.
 - name: Read whether the kernel accepts advertisements on their interfaces
-  command: cat /proc/sys/net/ipv6/conf/{{ item }}/accept_ra
+  command: cat /proc/sys/net/ipv6/conf/{{ item | quote }}/accept_ra
   loop: "{{ node_routes.stdout | default('[]', true) | from_json | selectattr('dev', 'defined') | map(attribute='dev') | unique }}"
   register: node_accepts
   changed_when: false

@@ -1,3 +1,4 @@
+import { advised } from '../../advised.ts';
 import type { MachineRule } from './rule.ts';
 import { unsupported } from './unsupported.ts';
 
@@ -7,7 +8,7 @@ export const fullDisk: MachineRule = ({ cluster, state: { fullest_disk: disk } }
   if (disk === null || disk.free_percent >= cluster.doctor_free_percent) return undefined;
   return {
     reason: `${disk.path} has ${disk.free_percent} % free, and kubelet removes pods below ${cluster.doctor_free_percent} %`,
-    command: `du -xhd1 ${disk.path} | sort -h`,
+    command: advised`du -xhd1 ${disk.path} | sort -h`,
   };
 };
 
@@ -18,7 +19,7 @@ export const noRoomForUpgrade: MachineRule = (view) => {
   if (before !== 'upgrade' || state.tightest_disk === null || state.tightest_disk.free_mb >= needed) return undefined;
   const { path, free_mb: free } = state.tightest_disk;
   const reason = `${path} has ${free} MB free, and an upgrade needs ${needed} MB for packages and images`;
-  return unsupported(view, 'disk', reason, `free some space, see "du -xhd1 ${path} | sort -h"`);
+  return unsupported(view, 'disk', reason, advised`free some space, see "du -xhd1 ${path} | sort -h"`);
 };
 
 export const unresolvedRegistry: MachineRule = ({ cluster, state: { unresolved_registry: registry } }) => {

@@ -1,3 +1,4 @@
+import { advised } from '../../advised.ts';
 import type { Boot } from '../../machine/boot.ts';
 import { bootService, isEssential, sysctlValue, unmetPrerequisites } from '../../prerequisites.ts';
 import type { MachineRule, MachineView, MachineWork } from './rule.ts';
@@ -29,7 +30,7 @@ export const lostAtBoot: MachineRule = (view) => {
     ...(files.length === 0 ? [] : [{ reason: stale, playbook: 'bootstrap.yml' }]),
     ...units.map((unit) => ({
       reason: `${unit} would not start after a reboot`,
-      command: `systemctl enable ${unit}`,
+      command: advised`systemctl enable ${unit}`,
       refuses: view.before === 'maintenance',
       inPlan: true,
     })),
@@ -40,7 +41,7 @@ export const renamedAtBoot: MachineRule = ({ node, state, before }) => {
   if (!node.is_node || state.boot.next_name === '' || state.node_name !== node.node_name) return undefined;
   return {
     reason: `after a reboot it has the name ${state.boot.next_name} from /etc/hostname, and kubelet would not find its Node ${node.node_name}`,
-    command: `hostnamectl set-hostname ${node.node_name}`,
+    command: advised`hostnamectl set-hostname ${node.node_name}`,
     refuses: before === 'maintenance',
     inPlan: true,
   };
@@ -55,7 +56,8 @@ const reloads: Readonly<Record<Exclude<Boot['other_values'][number]['program'], 
 export const otherKernelParameters: MachineRule = ({ node, state, before }) =>
   (node.is_node ? state.boot.other_values : []).map(({ program, path, name, value }): MachineWork => {
     const conflict = `${path} sets ${name} to ${value}, and the node needs ${sysctlValue(node.node_sysctls[name] ?? '')}`;
-    const command = `sed -i --follow-symlinks '/^[- ]*${name.replaceAll(/[./]/g, '.')}[[:space:]]*=/s/^/#/' ${path}`;
+    const script = `/^[- ]*${name.replaceAll(/[^\w-]/g, '.')}[[:space:]]*=/s/^/#/`;
+    const command = advised`sed -i --follow-symlinks ${script} ${path}`;
     if (program !== 'tuned') {
       return { command, reason: `${conflict}. hlb's value wins at boot, but "${reloads[program]}" would undo it` };
     }

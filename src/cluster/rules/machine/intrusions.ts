@@ -1,3 +1,4 @@
+import { advised } from '../../advised.ts';
 import type { Intrusion } from '../../machine/intrusion.ts';
 import { commaSeparated } from '../../setting-types.ts';
 import type { IntrusionRule, MachineRule, MachineWork } from './rule.ts';
@@ -13,7 +14,7 @@ export function refusedIntrusions(
     .map(({ kind, name, action, why }) => ({
       refuses: true,
       reason: `hlb would ${action} the ${kind} ${name}. ${why}`,
-      command: `to allow that, add ${name} to allow_changes in the inventory`,
+      command: advised`to allow that, add ${name} to allow_changes in the inventory`,
     }));
 }
 

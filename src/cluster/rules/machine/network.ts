@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { advised } from '../../advised.ts';
 import { prepares } from '../../machine/inputs.ts';
 import { type HostAddress, ownAddress } from '../../machine/network.ts';
 import { commaSeparated } from '../../setting-types.ts';
@@ -53,6 +54,6 @@ export const sharedHostName: MachineRule = ({ node, state, namesakes }) => {
   if (namesakes === 1 || !node.is_control_plane) return undefined;
   return {
     reason: `its own name is ${state.hostname}, as that of another host, and an API server takes its identity from it`,
-    command: `hostnamectl set-hostname ${node.name}`,
+    command: advised`hostnamectl set-hostname ${node.name}`,
   };
 };

@@ -1,4 +1,4 @@
-import { shellQuote } from '../../../python/shell-quote.ts';
+import { advised } from '../../advised.ts';
 import { targetOf } from '../../offline/system.ts';
 import type { MachineRule } from './rule.ts';
 
@@ -6,10 +6,10 @@ import type { MachineRule } from './rule.ts';
 export const unusableFolder: MachineRule = ({ cluster, state: { offline, system } }) => {
   if (offline.problems.length === 0) return undefined;
   const options = [
-    `--output ${shellQuote(cluster.offline_folder)}`,
-    `--system ${targetOf(system).name}`,
+    advised`--output ${cluster.offline_folder}`,
+    advised`--system ${targetOf(system).name}`,
     `--kubernetes ${cluster.kubernetes_version}`,
-    ...system.packages.map((name) => `--package ${name}`),
+    ...system.packages.map((name) => advised`--package ${name}`),
   ];
   return {
     refuses: true,

@@ -1,3 +1,4 @@
+import { advised } from '../../advised.ts';
 import { prepares } from '../../machine/inputs.ts';
 import { suits, upstreamOf } from '../../package-repository.ts';
 import type { IntrusionRule, MachineRule, MachineView } from './rule.ts';
@@ -13,8 +14,8 @@ export const packagesNotHeld: MachineRule = (view) => {
   if (view.cluster.kubernetes_packages) return { playbook: 'bootstrap.yml', reason };
   const command =
     view.state.package_manager === 'apt'
-      ? `apt-mark hold ${names.join(' ')}`
-      : `add excludepkgs=${names.join(',')} to /etc/dnf/dnf.conf`;
+      ? advised`apt-mark hold ${names}`
+      : advised`add excludepkgs=${names.join(',')} to /etc/dnf/dnf.conf`;
   return { kind: 'optional', inPlan: true, reason, command };
 };
 

@@ -1,4 +1,5 @@
 params:
+  cluster: { endpoint: "127.0.0.1:16443", vip_address: "", service_subnet: 10.96.0.0/12 }
   nodes:
     - name: w1
       node_name: w1
@@ -46,6 +47,7 @@ changes:
       - --kubeconfig=/etc/kubernetes/admin.conf
       - certificate
       - approve
+      - --
       - csr-a
     touches:
       - kubernetes

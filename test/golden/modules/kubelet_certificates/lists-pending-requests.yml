@@ -1,5 +1,6 @@
 why: '"hlb plan" approves nothing'
 params:
+  cluster: { endpoint: "127.0.0.1:16443", vip_address: "", service_subnet: 10.96.0.0/12 }
   nodes:
     - name: w1
       node_name: w1
@@ -37,4 +38,4 @@ result:
       playbook: configure.yml
     - host: node1
       kind: optional
-      command: kubectl certificate deny csr-c
+      command: kubectl certificate deny -- csr-c
