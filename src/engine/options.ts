@@ -32,6 +32,8 @@ export interface KeptPassword {
  * reading files.
  */
 export interface Controller {
+  /** Returns why a lookup gets no answer in this run. */
+  readonly forbids?: (request: Request) => string | undefined;
   readonly env: (name: string) => string | undefined;
   /** Runs a shell command on the controller, for `lookup('pipe')`. */
   readonly pipe: (

@@ -139,8 +139,14 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
       for (const secret of [key, token]) expect([...texts, ran.stdout, ran.stderr].join()).not.toContain(secret);
       expect(parse(textOf('inventory.yml'), { logLevel: 'silent' })).toMatchObject({
         workers: {
-          hosts: { w1: { node_labels: { 'topology.kubernetes.io/zone': 'a' }, node_taints: [{ key: 'spot' }] } },
-          vars: { kubelet_config: { maxPods: 88 }, kubelet_flags: { v: '1' } },
+          hosts: {
+            w1: {
+              node_labels: { 'topology.kubernetes.io/zone': 'a' },
+              node_taints: [{ key: 'spot' }],
+              kubelet_config: { maxPods: 88 },
+              kubelet_flags: { v: '1' },
+            },
+          },
         },
         all: { vars: { ansible_become: true, control_plane_files: ['audit/policy.yaml'] } },
       });

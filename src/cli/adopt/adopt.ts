@@ -1,12 +1,14 @@
-import { basename, join, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { reasonsAgainst } from '../../cluster/adoption/recognize.ts';
 import { settings } from '../../cluster/settings.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
+import { pathIn } from '../../core/path-in.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { type JsonObject, toJson } from '../../core/value.ts';
+import type { Request } from '../../expr/api.ts';
 import { loadInventory } from '../../inventory/load.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { localFiles } from '../../system/files.ts';
@@ -123,14 +125,28 @@ async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise
   return unreached.length > 0 ? exitCodes.unreachable : showPlan(nodes, folder, files.value, around);
 }
 
+/** A second barrier, should a text of a host ever become a template. The playbooks need only their own templates and the project's. */
+export const withoutLookups = (folder: string) => ({
+  forbids: (request: Request): string | undefined =>
+    request.kind === 'template' && pathIn(folder, relative(folder, resolve(folder, request.path))) !== undefined
+      ? undefined
+      : `hlb adopt runs no lookup, and the new project has one (${request.kind}). Read its files before you run "hlb plan"`,
+});
+
 /** Reads the project back from its files, and lets the rules of `hlb plan` judge it. */
-async function showPlan({ passwords }: Nodes, folder: string, files: Written, around: Around): Promise<number> {
+async function showPlan({ passwords, logins }: Nodes, folder: string, files: Written, around: Around): Promise<number> {
   const { paint, print } = printer(around);
+  const into = folder === '.' ? '' : `, after "cd ${shellQuote(folder)}"`;
+  const extra = readExtraVars(around.options.extraVars ?? [], localFiles.readFile).variables.values();
+  const ofOperator = JSON.stringify([...logins.values(), ...[...extra].map(({ term }) => toJson(written(term)))]);
+  if (/\b(lookup|query|q) *\(/.test(ofOperator)) {
+    print([`Your variables have lookups, which hlb adopt does not run in a new project. Run "hlb plan"${into}.`]);
+    return exitCodes.ok;
+  }
   const password = files.newPassword === undefined ? {} : { vaultPasswordFile: [join(folder, files.newPassword)] };
   const options = { ...around.options, ...password, inventory: [join(folder, inventoryFile)] };
-  const due = await findDue('due.yml', options, around.system, passwords);
+  const due = await findDue('due.yml', options, around.system, passwords, withoutLookups(folder));
   if (typeof due === 'number') return due;
-  const into = folder === '.' ? '' : `, after "cd ${shellQuote(folder)}"`;
   print(['', paint('bold', `What "hlb plan" says${into}`), ...dueText(due.work, '', paint).map(due.redactor.text)]);
   return exitCodes.ok;
 }

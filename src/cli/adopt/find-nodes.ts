@@ -67,7 +67,7 @@ export function withNodes(hints: Hints, around: Around, work: (nodes: Nodes) => 
       const help = `On ${address}, "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes" must work. Expired certificates are a common cause: "kubeadm certs check-expiration"`;
       return stop(exitCodes.failed, `Cannot read the cluster on ${address}: ${api.error}`, help);
     }
-    const { stored, proxyEndpoint } = api.value;
+    const { stored, proxyEndpoint, members } = api.value;
     const byName = new Map(api.value.nodes.map((node) => [node.metadata.name, node]));
     const own = first.value.host.nodeName;
     const missing = [own, ...hints.given.keys()].find((name) => !byName.has(name));
@@ -94,6 +94,7 @@ export function withNodes(hints: Hints, around: Around, work: (nodes: Nodes) => 
       const read = tried.map((one) => ({
         name: one.name,
         api: one.api,
+        isVouchedFor: one.name === own || members.includes(one.name),
         host: one.result.ok ? one.result.value.host : undefined,
       }));
       const guessed = (login: JsonObject = {}): JsonObject => ({ ...first.value.login, ...login });

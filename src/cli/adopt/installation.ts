@@ -9,13 +9,14 @@ import { ConfigMap } from '../../cluster/kubeadm-config/stored.ts';
 import { hostOfEndpoint } from '../../core/address.ts';
 import { textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { etcdQuery } from '../../ha/etcd-status.ts';
 import { configName, podLayout, serviceLayout } from '../../ha/layout.ts';
 import { kubeVipAddresses } from '../../ha/used-endpoint.ts';
 import { attempt, command, file, glob, swap } from '../../host/ask.ts';
 import type { Seen } from '../../module/define.ts';
 import { adminKubeconfig, kubeletConfig, kubeletKubeconfig, manifestsDirectory } from '../../module/kubernetes.ts';
 import { kubeletCommandLine } from '../../modules/kubernetes/kubeadm_config/observed.ts';
-import { clusterVersionQuery } from '../../modules/lib/cluster-state.ts';
+import { clusterVersionQuery, etcdOf } from '../../modules/lib/cluster-state.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../../modules/lib/host-addresses.ts';
 import { kubectlObject, kubectlQuery } from '../../modules/lib/kubectl.ts';
 import { nodeNameOf, nodeNameQueries } from '../../modules/lib/node-name.ts';
@@ -150,11 +151,13 @@ interface ApiObjects {
   readonly nodes: readonly ApiNode[];
   readonly stored: z.output<typeof StoredCluster>;
   readonly proxyEndpoint: string;
+  /** The members of kubeadm's etcd, which have the names of their Nodes. */
+  readonly members: readonly string[];
 }
 
 /** For a control plane. */
 export const apiObjects: Questions<Result<ApiObjects, string>> = {
-  observe: () => [nodesQuery, storedQuery, proxyQuery],
+  observe: () => [nodesQuery, storedQuery, proxyQuery, attempt(etcdQuery)],
   read: (seen) => {
     const nodes = kubectlObject(seen(nodesQuery), z.object({ items: z.array(ApiNode) }));
     if (!nodes.ok) return err(`kubectl did not list the nodes: ${nodes.error}`);
@@ -164,7 +167,10 @@ export const apiObjects: Questions<Result<ApiObjects, string>> = {
     if (stored === undefined) return err('the ConfigMap kubeadm-config has no ClusterConfiguration that hlb can read');
     const proxy = kubectlObject(seen(proxyQuery), ConfigMap);
     const proxyEndpoint = endpointInKubeconfig((proxy.ok ? proxy.value?.data['kubeconfig.conf'] : undefined) ?? '');
-    return ok({ nodes: nodes.value?.items ?? [], stored, proxyEndpoint });
+    const asked = seen(attempt(etcdQuery));
+    const etcd = asked.answered && stored.etcd.external === undefined ? etcdOf(asked.fact) : undefined;
+    const members = etcd?.answered === true ? etcd.value.members.map(({ name }) => name) : [];
+    return ok({ nodes: nodes.value?.items ?? [], stored, proxyEndpoint, members });
   },
 };
 

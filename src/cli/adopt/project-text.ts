@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Document, isMap, Scalar } from 'yaml';
 import { type Draft, valuesOf } from '../../cluster/adoption/draft.ts';
+import { asData, yamlText } from '../../cluster/inventory-data.ts';
 import { withoutSecrets } from '../../cluster/kubeadm-config/describe.ts';
 import type { ClusterModel } from '../../cluster/model.ts';
 import { settings } from '../../cluster/settings.ts';
@@ -61,7 +62,7 @@ function marked(value: Json, hidden: Json | undefined, seal: Seal): unknown {
   }
   if (typeof value !== 'string') return value;
   if (value !== hidden) return Object.assign(new Scalar(seal(value)), { tag: '!vault', type: Scalar.BLOCK_LITERAL });
-  return /\{[{%#]/.test(value) ? Object.assign(new Scalar(value), { tag: '!unsafe' }) : value;
+  return asData(value);
 }
 
 function written(values: JsonObject, seal: Seal): Readonly<Record<string, unknown>> {
@@ -88,7 +89,8 @@ export function inventoryText({ draft, clusterName, logins, unreached, extra }: 
   const all = sharedBy(hosts);
   const group = (isControlPlane: boolean) => {
     const own = hosts.filter((host) => host.isControlPlane === isControlPlane);
-    const shared = sharedBy(own);
+    // A single worker must not choose the settings of those that join later.
+    const shared = isControlPlane || own.filter((one) => !one.isUnreached).length > 1 ? sharedBy(own) : {};
     const vars = without(shared, all);
     return {
       hosts: Object.fromEntries(
@@ -119,7 +121,7 @@ export function inventoryText({ draft, clusterName, logins, unreached, extra }: 
     for (const { key } of document.contents.items.slice(1)) if (key instanceof Scalar) key.spaceBefore = true;
   document.commentBefore =
     ' The cluster as "hlb adopt" found it, with the settings that differ from the defaults. "hlb doc settings" lists all.';
-  return document.toString({ lineWidth: 0 });
+  return yamlText(document);
 }
 
 export function adoptedText(adopted: ClusterModel['adopted']): string {
@@ -137,5 +139,5 @@ export function adoptedText(adopted: ClusterModel['adopted']): string {
     ' "offered" is what hlb adds to one, and "untouched" what the inventory cannot express.',
     ' You may delete this file once configure.yml or upgrade.yml has run on all nodes.',
   ].join('\n');
-  return document.toString({ lineWidth: 0 });
+  return yamlText(document);
 }

@@ -4,6 +4,7 @@ import {
   addressOf,
   type FoundCluster,
   flagOf,
+  hasApiServer,
   isControlPlane,
   reachedOf,
   rivalManifests,
@@ -70,6 +71,9 @@ function overview(found: FoundCluster, { down, answering }: Health): Section {
     const tone = route.through === 'unknown' ? 'notice' : 'plain';
     return [node.name, item(tone, `kubelet uses ${node.host.endpoints.kubelet}, ${text}`)];
   });
+  const posing = reachedOf(found.nodes).filter((node) => !isControlPlane(node) && hasApiServer(node.host));
+  const disagreement =
+    'its files and the cluster disagree: it has the manifest of an API server, but no role label and no member of etcd. hlb treats it as a worker. If you made it a control plane, label its Node node-role.kubernetes.io/control-plane and run "hlb adopt" again';
   return {
     title: 'The cluster',
     items: [
@@ -77,6 +81,7 @@ function overview(found: FoundCluster, { down, answering }: Health): Section {
         'plain',
         `Kubernetes ${found.stored.kubernetesVersion} on ${counted(controlPlanes.length, 'control plane')} and ${counted(workers, 'worker')}`,
       ),
+      ...byHost(posing.map(({ name }) => [name, item('bad', disagreement)])),
       ...byHost(routes),
       ...byHost(unready.map(({ name }) => [name, item('bad', 'the Node is not ready')])),
       ...byHost([...down].map(([name, why]) => [name, item('bad', `the API server is not ready: ${why}`)])),

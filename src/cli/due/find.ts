@@ -5,7 +5,7 @@ import { createRedactor, type Redactor } from '../../core/redact.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { run } from '../../engine/flow/run.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
-import type { RunOptions } from '../../engine/options.ts';
+import type { Controller, RunOptions } from '../../engine/options.ts';
 import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
 import { loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
@@ -39,12 +39,14 @@ export async function findDue(
   options: DueOptions,
   system: System,
   known?: Passwords,
+  limits: Pick<Controller, 'forbids'> = {},
 ): Promise<FoundDue | number> {
   const redactor = createRedactor();
   const input = await loadInput([localOrShipped(playbook)], options, system, redactor);
   let found: FoundDue | undefined;
   const setting = { input, diagnostics: [], options, passwords: known, system, redactor };
-  const code = await readOnlyRun(setting, async ({ runOptions, passwords, refuse }) => {
+  const code = await readOnlyRun(setting, async ({ runOptions: usual, passwords, refuse }) => {
+    const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
     const collector = createDueCollector();
     const emit: RunOptions['emit'] = (event) => {
       collector.emit(event);

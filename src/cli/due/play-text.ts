@@ -1,4 +1,4 @@
-import { stringify } from 'yaml';
+import { dataLines } from '../../cluster/inventory-data.ts';
 import type { DueWork } from './collect.ts';
 
 /** The path of the generated playbook in diagnostics. */
@@ -6,11 +6,11 @@ export const duePath = '(what is due)';
 
 /** Returns the text of a playbook that imports the playbooks of all due work, in its order. */
 export function duePlayText(work: readonly DueWork[], pathOf: (playbook: string) => string): string {
-  return stringify(
+  return dataLines(
     work.flatMap(({ playbook, vars }) =>
       playbook === undefined
         ? []
         : [{ import_playbook: pathOf(playbook), ...(Object.keys(vars).length === 0 ? {} : { vars }) }],
     ),
-  );
+  ).join('\n');
 }

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { sameAddress } from '../../core/address.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
+import { asTemplate } from '../inventory-data.ts';
 import { documentOf, type Entry } from '../kubeadm-config/fields.ts';
 import type { ClusterModel, NodeModel } from '../model.ts';
 import { parseSettings } from '../parse-settings.ts';
@@ -110,7 +111,7 @@ function kubeVipFiles({ nodes }: FoundCluster): ReadonlyMap<string, ProjectFile>
       name,
       {
         path: areEqual ? kubeVipFile : `kube-vip/${name}.yaml`,
-        bytes: bytesOf(text.replaceAll(/\{[{%#]+/g, (signs) => `{{ '${signs}' }}`)),
+        bytes: bytesOf(asTemplate(text)),
         isSecret: /bgp_peer(pass|s)\b/.test(text),
       },
     ]),
@@ -143,7 +144,7 @@ export function firstDraft(found: FoundCluster): Draft {
     ...endpoint,
     api_port: apiPortOf(found),
     ...subnets,
-    network_plugin: hosts.some(({ cniFiles }) => cniFiles.includes('10-hlb-bridge.conflist')) ? 'bridge' : 'none',
+    network_plugin: hosts[0]?.cniFiles.includes('10-hlb-bridge.conflist') === true ? 'bridge' : 'none',
     cgroup_driver: hosts[0] === undefined ? 'systemd' : kubeletOf(hosts[0]).cgroupDriver,
     kubernetes_packages: hosts.every(({ isPackaged }) => isPackaged),
     pods_on_control_planes: podsOnControlPlanes,

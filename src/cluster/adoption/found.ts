@@ -90,6 +90,8 @@ export const StoredCluster = z.object({
 export interface FoundNode {
   readonly name: string;
   readonly api: ApiNode;
+  /** A member of kubeadm's etcd, or the host that the operator named. A Node that was registered again has lost its role. */
+  readonly isVouchedFor?: boolean;
   /** Undefined if hlb could not log in. */
   readonly host: Installation | undefined;
 }
@@ -102,10 +104,12 @@ export interface FoundCluster {
   readonly proxyEndpoint: string;
 }
 
-export const isControlPlane = ({ api, host }: FoundNode): boolean =>
-  host === undefined
-    ? ['control-plane', 'master'].some((role) => `node-role.kubernetes.io/${role}` in api.metadata.labels)
-    : 'kube-apiserver.yaml' in host.manifests;
+/** By the cluster's records: a kubelet cannot give its Node a role, but its host can have any file. */
+export const isControlPlane = ({ api, isVouchedFor }: FoundNode): boolean =>
+  isVouchedFor === true ||
+  ['control-plane', 'master'].some((role) => `node-role.kubernetes.io/${role}` in api.metadata.labels);
+
+export const hasApiServer = ({ manifests }: Installation): boolean => 'kube-apiserver.yaml' in manifests;
 
 export type ReachedNode = FoundNode & { readonly host: Installation };
 export const reachedOf = (nodes: readonly FoundNode[]): readonly ReachedNode[] =>
@@ -130,7 +134,7 @@ export function rivalManifests(host: Installation): readonly string[] {
 }
 
 export function flagOf(node: FoundNode | undefined, component: string, name: string): string | undefined {
-  const pod = node?.host && podsOn(node.host).get(`${component}.yaml`);
+  const pod = node?.host && isControlPlane(node) ? podsOn(node.host).get(`${component}.yaml`) : undefined;
   return pod && flagsOfPod(pod).findLast((flag) => flag.name === name)?.value;
 }
 

@@ -4,6 +4,7 @@ import { sameVersion, versionIn } from '../versions.ts';
 import {
   type FoundCluster,
   has,
+  hasApiServer,
   type Installation,
   isControlPlane,
   podsOn,
@@ -14,14 +15,14 @@ import { kubesprayReason } from '../rules/kubespray.ts';
 
 /** Says why a host gives no access to a kubeadm cluster; undefined if it is a control plane of one. */
 export function noControlPlane(host: Installation): { readonly message: string; readonly help: string } | undefined {
-  if ('kube-apiserver.yaml' in host.manifests && host.endpoints.admin !== '') return undefined;
+  if (hasApiServer(host) && host.endpoints.admin !== '') return undefined;
   const other = (['RKE2', 'k3s', 'k0s', 'MicroK8s'] as const).find((name) => has(host, name));
   if (other !== undefined && !has(host, 'joined'))
     return {
       message: `runs ${other}, and hlb manages only clusters of kubeadm`,
       help: `Keep the tools of ${other} for this cluster; see docs/guide/when-not-hlb.md`,
     };
-  if ('kube-apiserver.yaml' in host.manifests)
+  if (hasApiServer(host))
     return {
       message: 'has an API server, but no /etc/kubernetes/admin.conf',
       help: 'Name another control plane, or create the file with "kubeadm init phase kubeconfig admin"',
@@ -86,13 +87,18 @@ export function reasonsAgainst(found: FoundCluster): readonly string[] {
       : []),
     ...(directory === '/etc/kubernetes/pki'
       ? about(
-          reached.filter((node) => isControlPlane(node) && !has(node.host, 'caKey')),
+          reached.filter((node) => isControlPlane(node) && hasApiServer(node.host) && !has(node.host, 'caKey')),
           (names) =>
             `The cluster has an external CA: there is no /etc/kubernetes/pki/ca.key on ${names}. Without it, hlb cannot renew certificates, add names to them or join control planes. Put the key on the control planes, or keep managing the cluster by hand`,
         )
       : [
           `The certificates are in ${directory} ("certificatesDir"), and hlb manages them only in /etc/kubernetes/pki. Move them there, with the paths in the manifests and in the ConfigMap kubeadm-config`,
         ]),
+    ...about(
+      reached.filter((node) => isControlPlane(node) && !hasApiServer(node.host)),
+      (names) =>
+        `The cluster lists ${names} as a control plane, but /etc/kubernetes/manifests/kube-apiserver.yaml is missing there. Restore the file, or remove the role label and the member of etcd`,
+    ),
     ...unfinishedUpgrade(found),
     ...about(
       found.nodes.filter(({ api }) => !/^(containerd|$)/.test(api.status.nodeInfo.containerRuntimeVersion)),

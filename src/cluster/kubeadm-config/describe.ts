@@ -1,6 +1,8 @@
-import { Document, isCollection, stringify, visit } from 'yaml';
+import { stringify } from 'yaml';
+import { printableLine } from '../../core/printable.ts';
 import { isJsonObject, type Json } from '../../core/value.ts';
 import type { Difference } from '../differences.ts';
+import { dataLines } from '../inventory-data.ts';
 import { insteadOfOwned } from '../owned-fields.ts';
 import type { Target } from './comparison.ts';
 import { documentOf, type Entry, type Path, pathOf } from './fields.ts';
@@ -139,14 +141,7 @@ function etcdVolume(volume: Json): Keeping {
   return { as: 'patch', entry: [['spec'], spec] };
 }
 
-/** Writes YAML whose innermost collections are on one line. */
-function yamlLines(value: Json): readonly string[] {
-  const document = new Document(value, { compat: 'yaml-1.1' });
-  visit(document, (_key, node, parents) => {
-    if (isCollection(node) && parents.length > 5) node.flow = true;
-  });
-  return document.toString({ lineWidth: 0, flowCollectionPadding: false }).trimEnd().split('\n');
-}
+const yamlLines = (value: Json): readonly string[] => dataLines(value, { flowFrom: 3 });
 
 /**
  * Returns the lines to merge into the inventory so that it agrees with hand edits. `places` are those of the model. Edits
@@ -188,5 +183,6 @@ export function linesThatKeep(
         live === undefined ? `# Remove ${path} from the inventory.` : `# Copy ${path} over the inventory's file.`,
       ];
     }),
-  ];
+    // A line break in the name of a field would end its comment.
+  ].map(printableLine);
 }

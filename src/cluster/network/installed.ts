@@ -1,6 +1,6 @@
-import { stringify } from 'yaml';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { type Difference, differences } from '../differences.ts';
+import { dataLines } from '../inventory-data.ts';
 import { type Entry, fieldsOf, pathOf } from '../kubeadm-config/fields.ts';
 import type { Work } from '../rules/finding.ts';
 import { type Chart, minorOf } from './source.ts';
@@ -54,7 +54,7 @@ function keepLines(edits: readonly Difference<Json>[]): string[] {
     const isHidden = shown(edit, edit.live) === '(hidden)';
     return withValue(all, pathOf(edit.field), isHidden ? '(see "helm get values")' : (edit.live ?? null));
   }, {});
-  return stringify({ network_plugin_values: values }).trimEnd().split('\n');
+  return dataLines({ network_plugin_values: values });
 }
 
 /** Lists what differs. Values that neither the inventory nor the record has are hand edits, of the kind `drift`. */

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { sameAddress } from '../../core/address.ts';
+import { dataLines } from '../inventory-data.ts';
 import type { Rule } from './rule.ts';
 
 /** Reports whether a Node has an address. A Node of an external cloud provider has none at first, which is no mistake. */
@@ -18,6 +19,6 @@ export const otherNodeAddress: Rule = ({ node, kubeNode }) => {
   return {
     kind: 'drift',
     reason: `its Node has the address ${kubeNode.addresses.join(', ')}, and the inventory says ${wanted}. To move the Node, set "node_ips: ${wanted}" and run configure.yml`,
-    keep: [`node_ips: ${kubeNode.addresses.join(',')}`],
+    keep: dataLines({ node_ips: kubeNode.addresses.join(',') }),
   };
 };

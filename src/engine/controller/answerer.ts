@@ -26,6 +26,8 @@ export function answererFor(play: Pick<PlayContext, 'play' | 'run'>, task: Pick<
   const search = (kind: 'files' | 'templates' | 'vars' | undefined, name: string): readonly string[] =>
     candidates(play, task, kind, name);
   return async (request: Request): Promise<Answer> => {
+    const forbidden = controller.forbids?.(request);
+    if (forbidden !== undefined) return { kind: 'error', message: forbidden };
     switch (request.kind) {
       case 'env':
         return environmentAnswer(request.name, controller.env(request.name));
