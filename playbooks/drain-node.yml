@@ -39,10 +39,10 @@
         tasks_from: evict
       when: not uncordon | bool
 
-    # The next maintenance would uncordon a node that has hlb's annotation.
-    - name: Remove hlb's annotation, so that later runs keep the node cordoned
-      command: kubectl --kubeconfig=/etc/kubernetes/admin.conf annotate node {{ hlb_node.node_name }} hlb/cordoned-
-      environment: {NO_PROXY: "*"}
+    # The next maintenance would uncordon a node that has hlb's label.
+    - name: Remove hlb's label, so that later runs keep the node cordoned
+      kube_node:
+        name: "{{ hlb_node.node_name }}"
+        labels: {hlb.node-restriction.kubernetes.io/cordoned: null}
       delegate_to: "{{ maintenance_contact }}"
-      disrupts: nothing
       when: not uncordon | bool and maintenance_evicted.own

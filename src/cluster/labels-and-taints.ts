@@ -1,6 +1,7 @@
-import { z } from 'zod';
-import { parseGoJson } from '../host/go-json.ts';
+import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { type Difference, differences, type Fields } from './differences.ts';
+import { dataLines } from './inventory-data.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
 
 export interface Taint {
@@ -15,17 +16,24 @@ export type NodeSettings = Pick<NodeModel, 'is_control_plane' | 'node_labels' | 
 /** The parts of a Node object that the comparison reads. */
 export interface LiveNode {
   readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
 }
 
-/** The annotation in which hlb records the labels and taints that it manages, with the values that it set. */
-export const recordAnnotation = 'hlb/labels-and-taints';
+/**
+ * hlb's records on a Node are labels with this prefix. A kubelet may write every annotation of its Node, but no such label:
+ * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction
+ */
+export const recordPrefix = 'hlb.node-restriction.kubernetes.io/';
 
-const values = z.record(z.string(), z.string());
+/** Holds the value that hlb has given a label or a taint. Their names do not fit into that of a label. */
+export const recordLabel = (kind: Kind, field: string): string =>
+  `${recordPrefix}set-${kind}-${createHash('sha256').update(field).digest('hex').slice(0, 32)}`;
+
+/** Distinguishes an empty record from none. */
+export const recordMark = `${recordPrefix}set`;
+
 /** Taints are named `key:Effect`, since a Node may have one key with several effects. */
-const Managed = z.object({ label: values, taint: values });
-type Kind = keyof z.output<typeof Managed>;
+type Kind = 'label' | 'taint';
 const kinds: readonly Kind[] = ['label', 'taint'];
 
 export interface NodeDifference extends Difference<string> {
@@ -37,8 +45,8 @@ export interface NodeComparison {
   readonly changes: readonly NodeDifference[];
   /** Hand edits that hlb leaves as they are. */
   readonly edits: readonly NodeDifference[];
-  /** The next value of the annotation; undefined if the present one stays true. */
-  readonly record: string | undefined;
+  /** The changes of the labels that hold the record. */
+  readonly record: readonly NodeDifference[];
 }
 
 const controlPlaneTaint: Taint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
@@ -58,16 +66,11 @@ function fieldsOf(labels: LiveNode['labels'], taints: readonly Taint[]): Record<
   };
 }
 
-/** A Node without a record has what kubeadm gave it. */
-function appliedTo(node: NodeSettings, live: LiveNode): Record<Kind, Fields<string>> {
-  const { data } = Managed.safeParse(parseGoJson(live.annotations[recordAnnotation] ?? ''));
-  if (data === undefined) return fieldsOf({}, node.is_control_plane ? [controlPlaneTaint] : []);
-  return { label: new Map(Object.entries(data.label)), taint: new Map(Object.entries(data.taint)) };
-}
-
-function recordOf(fields: (kind: Kind) => Fields<string>): string {
-  const sorted = (kind: Kind) => [...fields(kind)].toSorted(([one], [other]) => (one < other ? -1 : 1));
-  return JSON.stringify(Object.fromEntries(kinds.map((kind) => [kind, Object.fromEntries(sorted(kind))])));
+function recordOf(fields: (kind: Kind) => Fields<string>): Fields<string> {
+  const entries = kinds.flatMap((kind) =>
+    [...fields(kind)].map(([field, value]) => [recordLabel(kind, field), value] as const),
+  );
+  return new Map([[recordMark, 'true'], ...entries]);
 }
 
 /** Compares the labels and taints that the inventory or the record names. All others belong to somebody else. */
@@ -78,8 +81,19 @@ export function compareNode(
   { overwriteEdits = false } = {},
 ): NodeComparison {
   const wanted = fieldsOf(node.node_labels, wantedTaints(cluster, node));
-  const applied = appliedTo(node, live);
   const present = fieldsOf(live.labels, live.taints);
+  const stored = new Map([...present.label].filter(([key]) => key.startsWith(recordMark)));
+  // A Node without a record has what kubeadm gave it.
+  const before =
+    stored.size > 0 ? stored : recordOf((kind) => fieldsOf({}, node.is_control_plane ? [controlPlaneTaint] : [])[kind]);
+  const recorded = (kind: Kind): Fields<string> =>
+    new Map(
+      [...wanted[kind].keys(), ...present[kind].keys()].flatMap((field) => {
+        const value = before.get(recordLabel(kind, field));
+        return value === undefined ? [] : [[field, value] as const];
+      }),
+    );
+  const applied = { label: recorded('label'), taint: recorded('taint') };
   const all = kinds.flatMap((kind) => {
     const managed = [...present[kind]].filter(([field]) => wanted[kind].has(field) || applied[kind].has(field));
     const found = differences({ live: new Map(managed), wanted: wanted[kind], applied: applied[kind] });
@@ -97,7 +111,9 @@ export function compareNode(
   return {
     changes: all.filter((one) => !edits.includes(one)),
     edits,
-    record: record === recordOf((kind) => applied[kind]) ? undefined : record,
+    record: isDeepStrictEqual(record, before)
+      ? []
+      : differences({ live: stored, wanted: record, applied: stored }).map((one) => ({ ...one, kind: 'label' })),
   };
 }
 
@@ -126,13 +142,13 @@ export function linesThatKeep(node: NodeSettings, edits: readonly NodeDifference
     ...[...fieldsOf({}, node.node_taints).taint].filter(([name]) => !taints.some(({ field }) => field === name)),
     ...taints.flatMap(({ field, live }) => (live === undefined ? [] : [[field, live] as const])),
   ].map(([name, value]) => {
-    const [key, effect] = name.split(':');
-    return `{key: ${key}, ${value === '' ? '' : `value: ${JSON.stringify(value)}, `}effect: ${effect}}`;
+    const [key = '', effect = ''] = name.split(':');
+    return { key, ...(value === '' ? {} : { value }), effect };
   });
-  const pairs = labels.map(({ field, live }) => `${field}: ${JSON.stringify(live ?? null)}`);
+  const pairs = Object.fromEntries(labels.map(({ field, live }) => [field, live ?? null]));
   return [
-    ...(pairs.length > 0 ? [`node_labels: {${pairs.join(', ')}}`] : []),
-    ...(taints.length > 0 ? [`node_taints: [${list.join(', ')}]`] : []),
+    ...(labels.length > 0 ? dataLines({ node_labels: pairs }, { flowFrom: 1 }) : []),
+    ...(taints.length > 0 ? dataLines({ node_taints: list }, { flowFrom: 1 }) : []),
     ...(removesKubeadms ? ['pods_on_control_planes: true  # for the group "all"'] : []),
   ];
 }

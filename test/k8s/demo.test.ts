@@ -61,7 +61,7 @@ describe('on the cluster of the demo, the modules', options, () => {
       { kube_node: { name: 'w1', taints: ['dedicated=db:NoSchedule'] } },
       { assert: { that: ['w1.unschedulable', 'w1.own', 'w1.exists'] } },
     ]);
-    await cluster.kubectl('annotate node cp2 hlb/cordoned-');
+    await cluster.kubectl('label node cp2 hlb.node-restriction.kubernetes.io/cordoned-');
     await converges('cp1', 2, [
       { kube_node: { name: 'w1', state: 'uncordoned', only_own: true } },
       { kube_node: { name: 'cp2', state: 'uncordoned', only_own: true }, register: 'cp2' },

@@ -195,7 +195,7 @@ describe('a running cluster', skipFor(reason), () => {
     );
     await cluster.ok('cp3', 'kubeadm certs renew apiserver');
     // The state that a run on a lost machine has left.
-    await cluster.kubectl('annotate node cp1 hlb/cordoned=true');
+    await cluster.kubectl('label node cp1 hlb.node-restriction.kubernetes.io/cordoned=true');
     await cluster.kubectl('cordon cp1');
     await cluster.ok(
       'cp1',

@@ -1,4 +1,5 @@
 import type { JsonObject } from '../../core/value.ts';
+import { recordPrefix } from '../labels-and-taints.ts';
 import { type FoundNode, isControlPlane } from './found.ts';
 
 /** Kubernetes, kubeadm and cloud providers set these: https://kubernetes.io/docs/reference/labels-annotations-taints/ */
@@ -30,7 +31,8 @@ export function labelsAndTaints(node: FoundNode, podsOnControlPlanes: boolean): 
         `f:${key}` in (fieldsV1?.['f:metadata']?.['f:labels'] ?? {}),
     );
   const labels = Object.entries(metadata.labels).filter(
-    ([key]) => !ofKubernetes.test(key) && (ofFlag.includes(key) || !isOfController(key)),
+    ([key]) =>
+      !ofKubernetes.test(key) && !key.startsWith(recordPrefix) && (ofFlag.includes(key) || !isOfController(key)),
   );
   const taints = spec.taints
     .filter((taint) => !passing.test(taint.key) && (podsOnControlPlanes || !isKubeadms(node, taint)))

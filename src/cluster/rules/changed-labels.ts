@@ -24,7 +24,7 @@ export const changedLabels = ({ cluster, node, kubeNode }: View): readonly Work[
   const change = { of: node.is_control_plane ? 'control plane' : 'worker', effect: 'restarts nothing' } as const;
   const due = changes.map((one): Work => ({ playbook, reason: describeChange(one), change }));
   // With an outdated record, the next change of the inventory would look like a hand edit.
-  if (changes.length === 0 && record !== undefined)
+  if (changes.length === 0 && record.length > 0)
     due.push({ playbook, reason: 'hlb has to record which labels and taints it manages there' });
   return [...due, ...handEdits(edits.map(describeEdit), linesThatKeep(node, edits))];
 };

@@ -82,7 +82,7 @@ const podsQuery = (p: Params) =>
     ...(p.pod_selector === undefined ? [] : [`--selector=${p.pod_selector}`]),
   ]);
 
-const isOwn = (node: Node): boolean => node.metadata.annotations[mark] !== undefined;
+const isOwn = (node: Node): boolean => node.metadata.labels[mark] !== undefined;
 
 function labelWords(p: Params, node: Node): readonly string[] {
   return Object.entries(p.labels).flatMap(([key, value]) => {
@@ -114,7 +114,7 @@ function settings(p: Params, node: Node): readonly Change[] {
 function cordon(p: Params, node: Node): readonly Change[] {
   if (node.spec.unschedulable) return [];
   return [
-    kubectlRun(p.kubeconfig, ['annotate', 'node', p.name, '--overwrite', `${mark}=true`], { quiet: true }),
+    kubectlRun(p.kubeconfig, ['label', 'node', p.name, '--overwrite', `${mark}=true`], { quiet: true }),
     kubectlRun(p.kubeconfig, ['cordon', p.name], { summary: `cordon node ${p.name}` }),
   ];
 }
@@ -125,7 +125,7 @@ function uncordon(p: Params, node: Node): readonly Change[] {
     ...(node.spec.unschedulable
       ? [kubectlRun(p.kubeconfig, ['uncordon', p.name], { summary: `uncordon node ${p.name}` })]
       : []),
-    ...(isOwn(node) ? [kubectlRun(p.kubeconfig, ['annotate', 'node', p.name, `${mark}-`], { quiet: true })] : []),
+    ...(isOwn(node) ? [kubectlRun(p.kubeconfig, ['label', 'node', p.name, `${mark}-`], { quiet: true })] : []),
   ];
 }
 

@@ -6,7 +6,6 @@ import {
   linesThatKeep,
   type NodeComparison,
   type NodeDifference,
-  recordAnnotation,
 } from '../../cluster/labels-and-taints.ts';
 import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
 import type { Change } from '../../host/change.ts';
@@ -56,8 +55,8 @@ function changesOf(p: Params, { changes, record }: NodeComparison): readonly Cha
     const own = changes.filter((one) => one.kind === kind);
     return own.length === 0 ? [] : [kubectl(kind, own.map(wordOf), own.map(describeChange).join(', '))];
   });
-  if (record === undefined) return settings;
-  return [...settings, kubectl('annotate', [`${recordAnnotation}=${record}`], `annotate ${recordAnnotation}`)];
+  if (record.length === 0) return settings;
+  return [...settings, kubectl('label', record.map(wordOf), 'record the labels and taints that hlb manages')];
 }
 
 function planFor(p: Params, comparison: NodeComparison): Plan {

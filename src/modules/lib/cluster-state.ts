@@ -51,7 +51,7 @@ function stateOf(node: NodeObject): KubeNode {
     ...(!isReady(node) && { problem: { message, silent: status === 'Unknown' } }),
     version: node.status.nodeInfo.kubeletVersion,
     addresses: internalAddresses(node),
-    cordoned_by_hlb: annotations[cordonMark] !== undefined,
+    cordoned_by_hlb: labels[cordonMark] !== undefined,
     labels,
     annotations,
     taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),

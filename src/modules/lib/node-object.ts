@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import { recordPrefix } from '../../cluster/labels-and-taints.ts';
 
-/** Marks the nodes that hlb has cordoned, so that it never uncordons others. */
-export const cordonMark = 'hlb/cordoned';
+/** The label of the nodes that hlb has cordoned, so that it never uncordons others. */
+export const cordonMark = `${recordPrefix}cordoned`;
 
 export const NodeObject = z.looseObject({
   metadata: z.looseObject({

@@ -15,7 +15,7 @@ const textOf = ({ stdout, stderr }: Ran): string => stdout + stderr;
 
 /** Leaves cp1 as a run does whose controller was lost: cordoned by hlb, and drained in every balancer. */
 async function leaveOutOfService(cluster: Cluster): Promise<void> {
-  await kubectl(cluster, 'cp2', 'annotate node cp1 hlb/cordoned=true');
+  await kubectl(cluster, 'cp2', 'label node cp1 hlb.node-restriction.kubernetes.io/cordoned=true');
   await kubectl(cluster, 'cp2', 'cordon cp1');
   for (const host of namesOf(standard))
     await cluster.ok(

@@ -5,7 +5,8 @@ import {
   describeEdit,
   type LiveNode,
   linesThatKeep,
-  recordAnnotation,
+  recordLabel,
+  recordMark,
   wantedTaints,
 } from '../../../src/cluster/labels-and-taints.ts';
 
@@ -17,25 +18,34 @@ const controlPlane: Node = { ...worker, is_control_plane: true };
 const kubeadms = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 const db = { key: 'dedicated', value: 'db', effect: 'NoSchedule' } as const;
 
-const record = (label: object, taint: object = {}): string => JSON.stringify({ label, taint });
-const live = (given: Partial<LiveNode>, recorded?: string): LiveNode => ({
-  labels: {},
-  taints: [],
-  annotations: recorded === undefined ? {} : { [recordAnnotation]: recorded },
-  ...given,
+type Labels = LiveNode['labels'];
+const record = (label: Labels, taint: Labels = {}): Labels =>
+  Object.fromEntries([
+    [recordMark, 'true'],
+    ...Object.entries(label).map(([name, value]) => [recordLabel('label', name), value]),
+    ...Object.entries(taint).map(([name, value]) => [recordLabel('taint', name), value]),
+  ]);
+const live = ({ labels, taints = [] }: Partial<LiveNode>, recorded?: Labels): LiveNode => ({
+  labels: { ...labels, ...recorded },
+  taints,
 });
 
 function compared(node: Node, found: LiveNode, options: { overwriteEdits?: boolean; pods?: boolean } = {}) {
   const {
     changes,
     edits,
-    record: next,
+    record: written,
   } = compareNode({ pods_on_control_planes: options.pods ?? false }, node, found, options);
+  const labels = new Map(Object.entries(found.labels).filter(([key]) => key.startsWith(recordMark)));
+  for (const { field, wanted } of written) {
+    if (wanted === undefined) labels.delete(field);
+    else labels.set(field, wanted);
+  }
   return {
     changes: changes.map(describeChange),
     edits: edits.map(describeEdit),
     keep: linesThatKeep(node, edits),
-    next,
+    next: written.length === 0 ? undefined : Object.fromEntries(labels),
   };
 }
 const nothing = { changes: [], edits: [], keep: [], next: undefined };
@@ -87,7 +97,7 @@ describe('a hand edit', () => {
     expect(compared(node, edited)).toEqual({
       ...nothing,
       edits: ['label zone was set to c by hand, and the inventory has a', 'label disk was removed by hand'],
-      keep: ['node_labels: {zone: "c", disk: null}'],
+      keep: ['node_labels: {zone: c, disk: null}'],
     });
   });
 
@@ -118,7 +128,7 @@ describe('a hand edit', () => {
     ];
     const found = live({ taints }, record({}, { 'dedicated:NoSchedule': 'db', 'gpu:NoExecute': '' }));
     expect(compared(tainted, found).keep).toEqual([
-      'node_taints: [{key: gpu, effect: NoExecute}, {key: dedicated, value: "web", effect: NoSchedule}]',
+      'node_taints: [{key: gpu, effect: NoExecute}, {key: dedicated, value: web, effect: NoSchedule}]',
     ]);
   });
 });

@@ -2,7 +2,7 @@ why: "asking changes nothing"
 params: {}
 host:
   - { ask: { kind: command, argv: [kubectl, "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", "--namespace=kube-system", get, configmap, kubeadm-config, "-o", json] }, fact: { stdout: "{\"data\": {\"ClusterConfiguration\": \"kubernetesVersion: v1.34.9\\n\"}}" } }
-  - { ask: { kind: command, argv: [kubectl, "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", get, nodes, "-o", json] }, fact: { stdout: "{\"items\": [{\"metadata\": {\"name\": \"cp1\", \"labels\": {\"zone\": \"a\"}, \"annotations\": {\"hlb/cordoned\": \"true\"}}, \"spec\": {\"taints\": [{\"key\": \"a\", \"effect\": \"NoSchedule\"}]}, \"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"True\"}], \"nodeInfo\": {\"kubeletVersion\": \"v1.34.9\"}}}]}" } }
+  - { ask: { kind: command, argv: [kubectl, "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", get, nodes, "-o", json] }, fact: { stdout: "{\"items\": [{\"metadata\": {\"name\": \"cp1\", \"labels\": {\"zone\": \"a\", \"hlb.node-restriction.kubernetes.io/cordoned\": \"true\"}}, \"spec\": {\"taints\": [{\"key\": \"a\", \"effect\": \"NoSchedule\"}]}, \"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"True\"}], \"nodeInfo\": {\"kubeletVersion\": \"v1.34.9\"}}}]}" } }
   - { ask: { kind: command }, fact: { stdout: "252902638f78db76, started, cp1, https://192.0.2.11:2380, https://192.0.2.11:2379, false\n\nhttps://192.0.2.11:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n" } }
 result:
   version: { answered: true, value: v1.34.9 }

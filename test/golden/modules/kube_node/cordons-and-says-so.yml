@@ -6,11 +6,11 @@ changes:
     argv:
       - kubectl
       - --kubeconfig=/etc/kubernetes/admin.conf
-      - annotate
+      - label
       - node
       - w1
       - --overwrite
-      - hlb/cordoned=true
+      - hlb.node-restriction.kubernetes.io/cordoned=true
     touches:
       - kubernetes
     timeoutMs: 60000

@@ -1,6 +1,6 @@
 params: { name: w1, state: uncordoned, only_own: true }
 host:
-  - { ask: { kind: command }, fact: { stdout: "{\"metadata\":{\"name\":\"w1\",\"annotations\":{\"hlb/cordoned\":\"true\"}},\"spec\":{\"unschedulable\":true},\"status\":{}}" } }
+  - { ask: { kind: command }, fact: { stdout: "{\"metadata\":{\"name\":\"w1\",\"labels\":{\"hlb.node-restriction.kubernetes.io/cordoned\":\"true\"}},\"spec\":{\"unschedulable\":true},\"status\":{}}" } }
 changes:
   - kind: run
     argv:
@@ -16,10 +16,10 @@ changes:
     argv:
       - kubectl
       - --kubeconfig=/etc/kubernetes/admin.conf
-      - annotate
+      - label
       - node
       - w1
-      - hlb/cordoned-
+      - hlb.node-restriction.kubernetes.io/cordoned-
     touches:
       - kubernetes
     timeoutMs: 60000

@@ -12,7 +12,7 @@ host:
   - ask:
       kind: command
     fact:
-      stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"c"},"annotations":{"hlb/labels-and-taints":"{\"label\":{\"zone\":\"a\"},\"taint\":{}}"}},"spec":{}}'
+      stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"c","hlb.node-restriction.kubernetes.io/set":"true","hlb.node-restriction.kubernetes.io/set-label-543e33c48b3c23d3b3ef151358533bc2":"a"}},"spec":{}}'
 changes:
   - kind: run
     argv:

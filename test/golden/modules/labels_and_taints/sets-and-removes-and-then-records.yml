@@ -15,7 +15,7 @@ host:
   - ask:
       kind: command
     fact:
-      stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"a","old":"x","team":"y"},"annotations":{"hlb/labels-and-taints":"{\"label\":{\"old\":\"x\",\"zone\":\"a\"},\"taint\":{\"gpu:NoExecute\":\"\"}}"}},"spec":{"taints":[{"key":"gpu","effect":"NoExecute"}]}}'
+      stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"a","old":"x","team":"y","hlb.node-restriction.kubernetes.io/set":"true","hlb.node-restriction.kubernetes.io/set-label-cba06b5736faf67e54b07b561eae9439":"x","hlb.node-restriction.kubernetes.io/set-label-543e33c48b3c23d3b3ef151358533bc2":"a","hlb.node-restriction.kubernetes.io/set-taint-86486df63f20eed0b949696ae48df6a3":""}},"spec":{"taints":[{"key":"gpu","effect":"NoExecute"}]}}'
 changes:
   - kind: run
     argv:
@@ -49,12 +49,15 @@ changes:
     argv:
       - kubectl
       - --kubeconfig=/etc/kubernetes/admin.conf
-      - annotate
+      - label
       - node
       - w1
       - --overwrite
-      - hlb/labels-and-taints={"label":{"zone":"b"},"taint":{"dedicated:NoSchedule":"db"}}
+      - hlb.node-restriction.kubernetes.io/set-label-543e33c48b3c23d3b3ef151358533bc2=b
+      - hlb.node-restriction.kubernetes.io/set-taint-6c668a10af0e6bd2922255264199609c=db
+      - hlb.node-restriction.kubernetes.io/set-label-cba06b5736faf67e54b07b561eae9439-
+      - hlb.node-restriction.kubernetes.io/set-taint-86486df63f20eed0b949696ae48df6a3-
     touches:
       - kubernetes
     timeoutMs: 60000
-    summary: annotate hlb/labels-and-taints
+    summary: record the labels and taints that hlb manages

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
+import { recordLabel, recordMark } from '../../../../src/cluster/labels-and-taints.ts';
 import { changedLabels } from '../../../../src/cluster/rules/changed-labels.ts';
 
 function work(wanted: string, live: string, recorded: string) {
-  const annotations = { 'hlb/labels-and-taints': JSON.stringify({ label: { zone: recorded }, taint: {} }) };
   return changedLabels({
     cluster: { pods_on_control_planes: false },
     node: { is_control_plane: false, node_labels: { zone: wanted }, node_taints: [] },
-    kubeNode: { labels: { zone: live }, annotations, taints: [] },
+    kubeNode: { labels: { zone: live, [recordMark]: 'true', [recordLabel('label', 'zone')]: recorded }, taints: [] },
   });
 }
 
@@ -20,7 +20,7 @@ it('a label that has changed in the inventory is due', () => {
 
 it('a hand edit is only listed, with the line that keeps it and the option that erases it', () => {
   expect(work('a', 'c', 'a')).toMatchObject([
-    { kind: 'drift', vars: { overwrite_edits: true }, keep: ['node_labels: {zone: "c"}'] },
+    { kind: 'drift', vars: { overwrite_edits: true }, keep: ['node_labels: {zone: c}'] },
   ]);
 });
 
