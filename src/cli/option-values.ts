@@ -86,6 +86,8 @@ export interface InventoryInput extends VaultInput {
 export interface InputOptions extends InventoryInput {
   readonly extraVars?: readonly string[];
   readonly ansibleModules?: true;
+  /** Of `hlb check`: no program or module of the project runs, and no vault is opened. */
+  readonly untrusted?: true;
 }
 
 export interface OutputOptions {

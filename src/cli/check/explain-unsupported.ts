@@ -40,7 +40,9 @@ export async function explainUnsupported(
     ...surveyedFiles,
     registry,
     bridge:
-      options.ansibleModules === true ? await openBridge(registry, place, [`${root}/collections`, root]) : undefined,
+      options.ansibleModules === true && options.untrusted !== true
+        ? await openBridge(registry, place, [`${root}/collections`, root])
+        : undefined,
     extraVarNames: [],
     env: (name) => system.env[name],
     guards: createGuardRegistry(builtinGuards),

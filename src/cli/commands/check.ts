@@ -10,6 +10,7 @@ export function addCheck(program: Command, system: System, end: End): void {
     .description('find every mistake in playbooks and inventory without connecting to any host (exit code 0 or 5)');
   addPlaybookOptions(command)
     .optionsGroup('Another tree:')
+    .option('--untrusted', 'execute nothing of the project and open no vault, as for a pull request')
     .option(
       '--explain-unsupported <dir>',
       'list the parts of an Ansible project that hlb can run unchanged, and the reasons for the others',

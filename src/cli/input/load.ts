@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Redactor } from '../../core/redact.ts';
+import { ok } from '../../core/result.ts';
 import { builtinGuards } from '../../guards/registry.ts';
 import { loadInventory } from '../../inventory/load.ts';
 import type { Inventory } from '../../inventory/model.ts';
@@ -56,7 +57,8 @@ export async function loadInput(
 ): Promise<Input> {
   const paths = withShippedPlaybooks(names, system.err, texts);
   const sources = inventorySources(options, system);
-  const vault = await createDecrypt(options, system, redactor);
+  const isTrusted = options.untrusted !== true;
+  const vault = !isTrusted ? ok(undefined) : await createDecrypt(options, system, redactor);
   const decrypt = vault.ok ? vault.value : undefined;
   const { files: noted, readTexts } = notingTexts(withTexts(localFiles, texts));
   const files = openedFiles(noted, decrypt, redactor);
@@ -65,14 +67,18 @@ export async function loadInput(
     const found = await loadInventory({
       sources,
       playbookDirs: playbookFolders(paths, files),
-      runProgram,
+      runProgram: isTrusted ? runProgram : notRun,
       ...(decrypt === undefined ? {} : { decrypt, onSecret: redactor.register }),
     });
     for (const secret of connectionSecrets(found.inventory, extra.variables)) redactor.register(secret);
     return found;
   };
   const loaded = await read();
-  const own = await loadOwnModules([...new Set(paths.map(dirname))], localFiles, system.importFile);
+  const own = await loadOwnModules(
+    [...new Set(paths.map(dirname))],
+    localFiles,
+    isTrusted ? system.importFile : notRun,
+  );
   const place = { folder: '.', home: system.home, env: system.env, readFile: files.readFile };
   const registry = createModules(own.modules);
   const loadOptions: LoadOptions = {
@@ -81,7 +87,8 @@ export async function loadInput(
     decrypt,
     env: (name) => system.env[name],
     registry,
-    bridge: options.ansibleModules === true ? await openBridge(registry, place) : undefined,
+    // ansible-doc imports the Python files of collections.
+    bridge: isTrusted && options.ansibleModules === true ? await openBridge(registry, place) : undefined,
     needsHosts: texts.size > 0,
     brokenModules: own.broken,
     commonPlaybooks: () => shippedPlaybooks().map(({ name }) => name),
@@ -109,8 +116,17 @@ export async function loadInput(
       ...extra.diagnostics,
       ...own.diagnostics,
       ...diagnostics,
-    ],
+    ].map((one) => (isTrusted ? one : asUnchecked(one))),
   };
+}
+
+const notRun = (): Promise<never> => Promise.reject(new Error('--untrusted executes nothing of the project'));
+
+/** With `--untrusted`, these are no mistakes of the project. */
+function asUnchecked(one: Diagnostic): Diagnostic {
+  const codes = ['inventory/program-failed', 'cli/module-unreadable', 'inventory/encrypted', 'vars/vault-locked'];
+  const help = '--untrusted leaves this unchecked. Check without it after you have reviewed the project';
+  return codes.includes(one.code) ? { ...one, severity: 'warning', help } : one;
 }
 
 function withTexts(files: Files, texts: ReadonlyMap<string, string>): Files {
