@@ -39,7 +39,7 @@
       meta: end_host
       when: etcd_before.sizes is not defined
 
-    - name: Find the Node of the host
+    - name: Check the Node of the host
       node_identity: {}
 
     - name: Read the members of etcd

@@ -51,7 +51,6 @@
       import_role:
         name: remove_node
         tasks_from: check
-      when: not remove_node_is_gone
 
 - name: Check that no node reaches the API only through a host that leaves
   hosts: "{{ 'retiring' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"

@@ -34,7 +34,6 @@
       import_role:
         name: remove_node
         tasks_from: check
-      when: not remove_node_is_gone
 
 - name: Remove the node from the cluster
   hosts: retiring

@@ -74,7 +74,6 @@
       import_role:
         name: remove_node
         tasks_from: check
-      when: not remove_node_is_gone
 
 - name: Join the new control plane and update every balancer
   import_playbook: add-control-plane.yml

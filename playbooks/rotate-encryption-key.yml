@@ -20,7 +20,7 @@
     - role: stacked_etcd
       stacked_etcd_work: prove which key encrypts the Secrets
   tasks:
-    - name: Find the Node of the host
+    - name: Check the Node of the host
       node_identity: {}
 
     - name: Read the current keys and choose the new one

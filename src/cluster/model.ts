@@ -66,7 +66,7 @@ export const NodeModel = z.object({
   node_name: z.string(),
   /** The name in the inventory. */
   name: z.string(),
-  /** Which of `node_address` and `node_name` the inventory sets. The others are defaults, which the host may correct. */
+  /** Which of `node_address` and `node_name` the inventory sets. The others are defaults. */
   stated: z.array(z.enum(['node_address', 'node_name'])).default([]),
   is_node: z.boolean(),
   /** Whether the host is in the group "control_plane", retiring or not. */

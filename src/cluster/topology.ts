@@ -120,7 +120,7 @@ const countOf = (size: string, total: number): number =>
   size.endsWith('%') ? Math.max(1, Math.floor((total * Number.parseInt(size, 10)) / 100)) : Number(size);
 
 const addressOf = (host: DescribedHost): string => host.settings.node_address ?? host.ansibleHost ?? host.name;
-const nodeNameOf = (host: DescribedHost): string => host.settings.node_name ?? host.name.toLowerCase();
+export const nodeNameOf = (host: DescribedHost): string => host.settings.node_name ?? host.name.toLowerCase();
 const isRetiring = ({ groups }: DescribedHost): boolean => groups.includes(clusterGroups.retiring);
 const isNode = ({ groups }: DescribedHost): boolean =>
   groups.includes(clusterGroups.controlPlane) || groups.includes(clusterGroups.workers);

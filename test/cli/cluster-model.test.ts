@@ -47,8 +47,17 @@ describe('hlb_cluster and hlb_node', () => {
 
   it('are shown by hlb vars', async () => {
     const { hlb } = await setupHlb({ hosts });
-    const { stdout } = await hlb(['vars', 'w1', 'hlb_node', '-i', 'hosts', '--json', '-e', 'node_name=other']);
-    expect(JSON.parse(stdout)).toMatchObject({ hlb_node: { value: { name: 'w1', node_name: 'other' } } });
+    const { stdout } = await hlb([
+      'vars',
+      'w1',
+      'hlb_node',
+      '-i',
+      'hosts',
+      '--json',
+      '-e',
+      'node_name={{ inventory_hostname }}-other',
+    ]);
+    expect(JSON.parse(stdout)).toMatchObject({ hlb_node: { value: { name: 'w1', node_name: 'w1-other' } } });
   });
 });
 

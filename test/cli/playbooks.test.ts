@@ -112,7 +112,7 @@ describe('the playbooks that come with hlb', () => {
   it('create no cluster whose Nodes would share a name, or whose API servers have no address', async () => {
     const rig = await setupHlb({ inventory: here + inventory });
     const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_name=one']);
-    expect(named.stdout).toContain('cp1, w1: these hosts would share the Node "one"');
+    expect(named.stderr).toContain('cp1, w1: these hosts would share the Node "one"');
     const nowhere = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_address=cp1']);
     expect(nowhere.stdout).toContain('Set "node_address" of each control plane in the inventory');
   });

@@ -17,7 +17,7 @@ export const nodes = {
     node_name: setting(filledText.exactOptional(), {
       topic: 'Nodes',
       description: 'The name of the Node in Kubernetes. It need not be the host name.',
-      computedDefault: 'the name that a running Node has; for a new one, the name in the inventory in lower case',
+      computedDefault: 'the name in the inventory, in lower case',
       change: refused('A node keeps the name with which it joined: remove it, and add it again.'),
     }),
     node_ips: setting(

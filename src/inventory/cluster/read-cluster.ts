@@ -6,7 +6,7 @@ import { parseSettings } from '../../cluster/parse-settings.ts';
 import { settingConflicts } from '../../cluster/setting-conflicts.ts';
 import type { SettingProblem } from '../../cluster/setting-problem.ts';
 import { ClusterSettings, HostSettings, settings } from '../../cluster/settings.ts';
-import { clusterGroups, clusterModel, type DescribedHost, nodeModel } from '../../cluster/topology.ts';
+import { clusterGroups, clusterModel, type DescribedHost, nodeModel, nodeNameOf } from '../../cluster/topology.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import { once, perObject } from '../../core/memo.ts';
@@ -82,7 +82,7 @@ export function readCluster(inventory: Inventory, around: Surroundings): Cluster
   });
   // A setting that could not be read has its default, which may conflict with the others.
   if (found.diagnostics.length === 0 && found.requests.length === 0)
-    report(found, definitions, settingConflicts(model));
+    report(found, definitions, [...settingConflicts(model), ...sharedNodes([...controlPlanes, ...workers])]);
   return {
     model,
     definitions,
@@ -93,6 +93,20 @@ export function readCluster(inventory: Inventory, around: Surroundings): Cluster
       return { model: nodeModel(model, hosts.get(name) ?? readHost(inventory, name, now, own)), ...own };
     },
   };
+}
+
+/** One of these hosts would get the certificate of the other's Node. */
+function sharedNodes(hosts: readonly DescribedHost[]): readonly SettingProblem[] {
+  const byNode = new Map<string, string[]>();
+  for (const host of new Set(hosts)) addTo(byNode, nodeNameOf(host), host.name);
+  return [...byNode]
+    .filter(([, names]) => names.length > 1)
+    .map(([node, names]) => ({
+      code: 'cluster/bad-value',
+      path: ['node_name'],
+      message: `${names.join(', ')}: these hosts would share the Node "${node}"`,
+      help: 'Correct "node_name" of these hosts in the inventory',
+    }));
 }
 
 function readHost(inventory: Inventory, name: string, around: Surroundings, found: Findings): DescribedHost {

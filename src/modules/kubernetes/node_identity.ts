@@ -9,13 +9,13 @@ import { bool, choice, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubesprayQuery, kubesprayRefusal } from '../lib/kubespray.ts';
-import { adopting, nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
+import { nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
 
 const params = z.strictObject({
   source: withDefault(
     choice(['host', 'api']),
     'host',
-    '`host` asks its kubelet. `api` is for a host that is gone or was reset: it takes the Node that has its address and is not ready',
+    '`host` asks its kubelet. `api` is for a host that is gone or was reset: a Node of a different name must not have its address',
   ),
   allow_unfinished: withDefault(bool(), false, 'Accept a host on which `kubeadm init` or `join` has not finished'),
   api: apiParam('With `api`: the result of `cluster_info`'),
@@ -25,7 +25,7 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-function nameOf({ source, api, node }: Params, seen: Seen): string {
+function claimedName({ source, api, node }: Params, seen: Seen): string {
   if (source === 'host') return seen(kubeletKubeconfigQuery).exists ? nodeNameOf(seen) : node.node_name;
   if (!api.nodes.answered || node.node_name in api.nodes.value || node.stated.includes('node_name'))
     return node.node_name;
@@ -35,13 +35,13 @@ function nameOf({ source, api, node }: Params, seen: Seen): string {
   return found === undefined || second !== undefined ? node.node_name : found[0];
 }
 
-/** Later tasks find the name in `hlb_node.node_name`. */
+/** The name comes from the inventory. What a host or its Node says can only cause a refusal. */
 export default defineModule({
   name: 'node_identity',
-  summary: 'Finds the Node of a host, also if the inventory does not state its name; changes nothing on the host',
+  summary: 'Checks that a host has the Node that the inventory names; changes nothing',
   examples: ['node_identity: {}', 'node_identity:\n  source: api\n  api: "{{ cluster }}"'],
   params,
-  returns: z.object({ node_name: z.string().meta({ description: 'Name of the Node' }) }),
+  returns: z.object({}),
   convergence: () => 'reads',
   observe: (p, seen) =>
     p.source === 'host' ? [...progressQueries(seen.maybe), ...nodeNameQueries, kubesprayQuery] : [],
@@ -55,11 +55,16 @@ export default defineModule({
         help: `Run ${completingPlaybook(unfinished, node.is_control_plane)} first, which completes it`,
       });
     }
-    const name = nameOf(p, seen);
-    if (name !== node.node_name && node.stated.includes('node_name'))
-      return refuse(`${node.name}: ${otherNameText(node.node_name, name)}`);
-    return plan([], { effects: adopting(node, name), why: `its Node is ${name}` });
+    const name = claimedName(p, seen);
+    if (name === node.node_name) return plan([], { why: `its Node is ${name}` });
+    if (p.source === 'host') return refuse(`${node.name}: ${otherNameText(node.node_name, name)}`);
+    return refuse(
+      `The cluster has no Node "${node.node_name}", and the Node "${name}" reports the address of ${node.name}`,
+      {
+        help: `Set "node_name" of ${node.name} in the inventory: to "${name}" if that is its Node, or else to "${node.node_name}"`,
+      },
+    );
   },
-  result: (p, seen) => ({ node_name: nameOf(p, seen) }),
+  result: () => ({}),
   mayDisrupt: () => ['nothing'],
 });

@@ -25,7 +25,7 @@ import { plan } from '../../module/plan.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../lib/backup-archive.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubesprayQuery, kubesprayRefusal } from '../lib/kubespray.ts';
-import { adopting, nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
+import { nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
 import {
   apiReadyQuery,
   certificatesOf,
@@ -43,9 +43,7 @@ import { HealthCluster, type HealthSubject, healthQueries, nodeHealth } from './
 
 const params = z.strictObject({
   cluster: clusterParam(HealthCluster.extend({ api_port: ClusterModel.shape.api_port })),
-  node: nodeParam(
-    RuleNode.pick({ name: true, node_name: true, node_address: true, is_control_plane: true, stated: true }),
-  ),
+  node: nodeParam(RuleNode.pick({ node_address: true, is_control_plane: true })),
   gather: withDefault(
     list(choice(['certificates', 'versions', 'health'])),
     [],
@@ -122,7 +120,6 @@ function healthSubject(p: Params, seen: Seen): HealthSubject {
   };
 }
 
-/** If the inventory does not state the name of a joined Node, later tasks find it in `hlb_node.node_name`. */
 export default defineModule({
   name: 'node_info',
   summary: 'Reports the state of a host: whether it has joined a cluster, its health, clock, certificates and versions',
@@ -155,9 +152,7 @@ export default defineModule({
     ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
     ...(p.gather.includes('health') ? healthQueries(healthSubject(p, seen), seen) : []),
   ],
-  plan: (p, seen) =>
-    kubesprayRefusal(seen) ??
-    plan([], { effects: seen(joined).exists ? adopting(p.node, nodeNameOf(seen)) : [], why: 'asking changes nothing' }),
+  plan: (_p, seen) => kubesprayRefusal(seen) ?? plan([], { why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
     const isJoined = hasJoined(seen.maybe);

@@ -80,11 +80,11 @@ workers: {hosts: {${worker}: {ansible_host: ${w1}, ${settings}}}}`;
     expect((await hlb('plan')).stdout).toContain('its Node has the address 198.19.250.21');
     describeHosts('w1', `${address}, node_name: other`);
     const { text } = await unchanged(lab, () => play('drain-node.yml', '--limit', 'w1'));
-    expect(text).toContain('its Node has the name "w1", and "node_name" is "other"');
+    expect(text).toContain('it claims the Node "w1", and its Node in the inventory is "other"');
   });
 
-  it('are planned, drained and removed under a name that the inventory does not state', async () => {
-    describeHosts('renamed', address);
+  it('are planned, drained and removed under the name of "node_name"', async () => {
+    describeHosts('renamed', `${address}, node_name: w1`);
     expect(await hlb('plan')).toMatchObject({ code: 0, stdout: expect.not.stringContaining('no node') });
     for (const words of [
       ['drain-node.yml', '--limit', 'renamed'],

@@ -1,5 +1,5 @@
 # Sets "maintenance_contact": the control plane for requests to the cluster while this node is out of service.
-- name: Find the Node of the host
+- name: Check the Node of the host
   node_identity: {}
 
 - name: Choose a control plane for requests to the cluster

@@ -22,7 +22,7 @@
     fail_msg: '{{ inventory_hostname }} answers, so it is not gone. Run this without "-e gone=true"'
   when: gone | default(false) | bool
 
-- name: Find the Node of the host
+- name: Check the Node of the host
   node_identity:
     allow_unfinished: true
   when: mark_for_removal_ping is reachable

@@ -1,9 +1,15 @@
-# Stops the playbook before its first change, with everything that would stop the drain of a host, or if a key would leave with it.
+# Stops the playbook before its first change, with everything that would stop the removal of a host.
 - name: Read the Nodes of the cluster
   cluster_info:
     gather: [nodes]
   delegate_to: "{{ remove_node_contact }}"
   register: remove_node_cluster
+
+- name: Check the Node of a host that is gone or was reset
+  node_identity:
+    source: api
+    api: "{{ remove_node_cluster }}"
+  delegate_to: "{{ remove_node_contact }}"
 
 - name: Check that the node can be drained
   rollout_check:
@@ -12,6 +18,7 @@
         drains: true
     api: "{{ remove_node_cluster }}"
   delegate_to: "{{ remove_node_contact }}"
+  when: not remove_node_is_gone
 
 - name: Check that the cluster keeps the encryption keys of a control plane
   import_role:
@@ -20,4 +27,4 @@
   vars:
     encryption_source: "{{ remove_node_contact }}"
     encryption_holders: ["{{ inventory_hostname }}"]
-  when: hlb_node.is_control_plane
+  when: hlb_node.is_control_plane and not remove_node_is_gone

@@ -1,16 +1,4 @@
 # Takes a host out of the cluster. The steps on the cluster run on the control plane that "living_control_plane" has found.
-- name: Read the Nodes of the cluster
-  cluster_info:
-    gather: [nodes]
-  delegate_to: "{{ remove_node_contact }}"
-  register: remove_node_cluster
-
-- name: Find the Node of a host that is gone or was reset
-  node_identity:
-    source: api
-    api: "{{ remove_node_cluster }}"
-  delegate_to: "{{ remove_node_contact }}"
-
 - name: Look up the Node of the host
   kube_node:
     name: "{{ hlb_node.node_name }}"

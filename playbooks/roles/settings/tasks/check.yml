@@ -1,5 +1,5 @@
 # Stops a play before its first change if kubeadm rejects the settings, or if the playbook would erase a hand edit.
-- name: Find the Node of the host
+- name: Check the Node of the host
   node_identity: {}
 
 - name: Choose a control plane for requests to the cluster

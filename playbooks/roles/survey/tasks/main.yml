@@ -27,7 +27,7 @@
   ignore_unreachable: true
   register: survey_cluster
 
-- name: Find the Node of the host
+- name: Check the Node of the host
   node_identity: {}
   ignore_unreachable: true
   failed_when: false

@@ -22,9 +22,8 @@ describe('the first play of a playbook that joins hosts', () => {
   });
 
   it.each([
-    [healthy, 'other', /^w1: its Node has the name "w1", and "node_name" is "other"/],
+    [healthy, 'other', /^w1: it claims the Node "w1", and its Node in the inventory is "other"/],
     [fresh, 'w_1', /^w1: expected lower-case letters.* found "w_1"$/],
-    [fresh, 'cp2', /^cp2, w1: these hosts would share the Node "cp2"$/],
   ])('refuses a name that the Node cannot have (%#)', async (state, name, text) => {
     expect(await decided(state, {}, `named: {hosts: {w1: {node_name: ${name}}}}`)).toMatch(text);
   });

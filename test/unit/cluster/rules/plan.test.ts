@@ -323,7 +323,7 @@ describe('a node that is not what the inventory says', () => {
 
   it('is broken if the inventory states another name', async () => {
     expect(await found({ groups: 'named: {hosts: {w1: {node_name: other}}}' })).toEqual([
-      starting('broken w1 -: its Node has the name "w1"'),
+      starting('broken w1 -: it claims the Node "w1"'),
     ]);
   });
 

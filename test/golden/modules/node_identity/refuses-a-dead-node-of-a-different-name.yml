@@ -11,4 +11,4 @@ params:
       value:
         new: { ready: true, version: v1.34.9, addresses: [192.0.2.21], cordoned_by_hlb: false, labels: {}, annotations: {}, taints: [] }
         old: { ready: false, version: v1.34.9, addresses: [192.0.2.21], cordoned_by_hlb: false, labels: {}, annotations: {}, taints: [] }
-result: { node_name: old }
+refuse: the Node "old" reports the address of w1

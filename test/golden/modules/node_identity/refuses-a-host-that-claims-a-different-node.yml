@@ -1,8 +1,9 @@
-params: { node: { name: w1, node_name: w1, node_address: 192.0.2.21, is_control_plane: false, stated: [node_name] } }
+why: hlb would drain or delete that Node
+params: { node: { name: w1, node_name: w1, node_address: 192.0.2.21, is_control_plane: false } }
 host:
   - { ask: { kind: file, path: /etc/kubernetes/kubelet.conf }, fact: { exists: true } }
   - { ask: { kind: file, path: /var/lib/kubelet/pki/kubelet-client-current.pem }, fact: { exists: true } }
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
-  - { ask: { kind: command }, fact: { stdout: "name=ip-10-0-0-1\n" } }
+  - { ask: { kind: command }, fact: { stdout: "name=cp1\n" } }
   - { ask: { kind: hostname }, fact: { current: other } }
-refuse: its Node has the name "ip-10-0-0-1", and "node_name" is "w1"
+refuse: it claims the Node "cp1", and its Node in the inventory is "w1"
