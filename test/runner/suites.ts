@@ -47,6 +47,7 @@ export const suites: readonly Suite[] = [
 
   suite('all', 'worst-day', 'k8s/worst-day'),
   suite('all', 'restore', 'k8s/restore'),
+  suite('all', 'lying-worker', 'k8s/lying-worker'),
   suite('all', 'kinds', 'k8s/kinds'),
   suite('all', 'keys', 'k8s/keys'),
   suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
