@@ -7,7 +7,7 @@ import { requires } from '../rig/selection.ts';
 const play = (...tasks: readonly string[]): string =>
   lines('- hosts: all', '  gather_facts: false', '  tasks:', ...tasks.map((task) => `    - ${task}`));
 
-describe("hlb check --untrusted in a stranger's project", () => {
+describe('hlb check --untrusted in an untrusted project', () => {
   it.each([
     ['hlb.yml', 'inventory: inv.sh\nvault_password_file: pw.sh\n'],
     ['ansible.cfg', '[defaults]\ninventory = inv.sh\nvault_password_file = pw.sh\n'],
