@@ -1,3 +1,6 @@
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { lines, setupHlb } from '../rig/hlb.ts';
 
@@ -34,7 +37,24 @@ describe('hlb init', () => {
     const { hlb, read } = await setupHlb({ '.gitignore': '*.log\nkubeconfig' });
     await hlb(['init', '--control-plane', 'cp1']);
     const patterns = (await read('.gitignore')).split('\n').filter((line) => /^[^#]/.test(line));
-    expect(patterns).toEqual(['*.log', 'kubeconfig', 'snapshots/', '*.kubeconfig']);
+    expect(patterns.slice(0, 4)).toEqual(['*.log', 'kubeconfig', 'snapshots/', '*.kubeconfig']);
+  });
+
+  it('makes git ignore every key, kubeconfig and opened backup of the guides, and nothing of the project', async () => {
+    const { hlb, dir } = await setupHlb();
+    await hlb(['init', '--control-plane', 'cp1']);
+    const guides = join(import.meta.dirname, '../../docs/guide');
+    const text = readdirSync(guides)
+      .map((name) => readFileSync(join(guides, name), 'utf8'))
+      .join('');
+    const created =
+      text.match(/(?<=age-keygen -o |identity=|^hlb kubeconfig .*(--output|-o|>) |tar -xz -C )[a-z][\w./-]*/gm) ?? [];
+    expect(created).toEqual(expect.arrayContaining(['backup-key.txt', 'ci.kubeconfig', 'snapshots/opened']));
+    const git = (...words: readonly string[]) => execFileSync('git', words, { cwd: dir, encoding: 'utf8' });
+    git('init', '--quiet');
+    expect(git('check-ignore', ...created, ...readdirSync(dir), 'certs/ca.pem', 'files/chrony.conf')).toBe(
+      lines(...created),
+    );
   });
 
   it('asks for the hosts on a terminal', async () => {

@@ -53,7 +53,7 @@ export function addKubeconfig(program: Command, system: System, end: End): void 
         'Examples:',
         '  hlb kubeconfig -i inventory --merge',
         '  hlb kubeconfig -i inventory --merge --tunnel',
-        '  hlb kubeconfig -i inventory --name ci --group deployers --valid-for 30m -o ci.conf',
+        '  hlb kubeconfig -i inventory --name ci --group deployers --valid-for 30m -o ci.kubeconfig',
       ].join('\n'),
     )
     .action(async (options: KubeconfigOptions) => {

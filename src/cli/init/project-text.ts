@@ -17,12 +17,14 @@ export function readHosts(text: string): readonly NewHost[] | string {
 export const settingsText = (inventory: string): string =>
   `# Applies to every hlb command in this folder and below it.\n${stringify({ inventory })}`;
 
-/** Returns a .gitignore with the lines that it lacks for snapshots and kubeconfigs. */
+/** Returns a .gitignore with the lines that it lacks for the snapshots, keys and kubeconfigs of the guides. */
 export function gitignoreText(before: string): string {
   const present = before.split(/\r?\n/);
-  const missing = ['snapshots/', 'kubeconfig', '*.kubeconfig'].filter((line) => !present.includes(line));
+  const missing = ['snapshots/', 'kubeconfig', '*.kubeconfig', '*admin.conf', '*key.txt', '*.age'].filter(
+    (line) => !present.includes(line),
+  );
   if (missing.length === 0) return before;
-  const reason = "# A snapshot of etcd contains the cluster's Secrets, and a kubeconfig a private key.";
+  const reason = "# A snapshot of etcd contains the cluster's Secrets, and the other files contain private keys.";
   return [...(before === '' ? [] : [before.replace(/\n?$/, '\n')]), reason, ...missing, ''].join('\n');
 }
 
