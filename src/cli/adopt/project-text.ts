@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Document, isMap, Scalar } from 'yaml';
 import { type Draft, valuesOf } from '../../cluster/adoption/draft.ts';
 import { asData, yamlText } from '../../cluster/inventory-data.ts';
-import { withoutSecrets } from '../../cluster/kubeadm-config/describe.ts';
+import { withoutSecrets } from '../../cluster/kubeadm-config/secrets.ts';
 import type { ClusterModel } from '../../cluster/model.ts';
 import { settings } from '../../cluster/settings.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
@@ -69,7 +69,7 @@ function written(values: JsonObject, seal: Seal): Readonly<Record<string, unknow
   return Object.fromEntries(
     Object.entries(values).map(([name, value]) => {
       if (!settings.has(name)) return [name, value];
-      return [name, marked(value, /_(config|flags)$/.test(name) ? withoutSecrets(value, name) : value, seal)];
+      return [name, marked(value, /_(config|flags)$/.test(name) ? withoutSecrets(value, [name]) : value, seal)];
     }),
   );
 }

@@ -3,7 +3,8 @@ import { sameAddress } from '../../core/address.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import { asTemplate } from '../inventory-data.ts';
-import { documentOf, type Entry } from '../kubeadm-config/fields.ts';
+import { documentIn, documentOf, type Entry, Mapping } from '../kubeadm-config/fields.ts';
+import { mayHaveSecret } from '../kubeadm-config/secrets.ts';
 import type { ClusterModel, NodeModel } from '../model.ts';
 import { parseSettings } from '../parse-settings.ts';
 import { settingConflicts } from '../setting-conflicts.ts';
@@ -112,7 +113,7 @@ function kubeVipFiles({ nodes }: FoundCluster): ReadonlyMap<string, ProjectFile>
       {
         path: areEqual ? kubeVipFile : `kube-vip/${name}.yaml`,
         bytes: bytesOf(asTemplate(text)),
-        isSecret: /bgp_peer(pass|s)\b/.test(text),
+        isSecret: mayHaveSecret(documentIn(text, Mapping) ?? { value: text }),
       },
     ]),
   );

@@ -5,9 +5,10 @@ import { addTo } from '../../core/lists-by-key.ts';
 import type { Json } from '../../core/value.ts';
 import type { Difference } from '../differences.ts';
 import type { Comparison, Target } from '../kubeadm-config/comparison.ts';
-import { keeping, withoutSecrets } from '../kubeadm-config/describe.ts';
+import { keeping } from '../kubeadm-config/describe.ts';
 import { documentOf, type Entry, fieldsOf, flagEntries, type Path, pathOf } from '../kubeadm-config/fields.ts';
 import { type Component, components } from '../kubeadm-config/files.ts';
+import { mayHaveSecret } from '../kubeadm-config/secrets.ts';
 import type { Compared } from '../rules/settings.ts';
 import { isOlder } from '../versions.ts';
 import { type Draft, modelsOf, type ProjectFile, withEntries } from './draft.ts';
@@ -196,7 +197,7 @@ function patchOf(proof: Proof, target: Component): readonly ProjectFile[] {
     {
       path: `${patchesFolder}/${target}-adopted.yaml`,
       bytes: bytesOf(`# What "hlb adopt" found in the manifest of ${target}, and no setting can express.\n${text}`),
-      isSecret: !isDeepStrictEqual(withoutSecrets(documents, ''), documents),
+      isSecret: mayHaveSecret(documents),
     },
   ];
 }

@@ -56,7 +56,7 @@ const Harmless = z.object({
 
 /** Every file counts as a secret unless it is known to be none. */
 function isSecret(text: string): boolean {
-  if (/PRIVATE KEY|\b(password|token|secret|[kK]ey-?[dD]ata)"?:/.test(text)) return true;
+  if (/PRIVATE KEY|:\/\/\S*[@?]|\b(password|token|secret|[kK]ey-?[dD]ata)"?:/.test(text)) return true;
   return !/^\s*-----BEGIN (CERTIFICATE|PUBLIC KEY)-----/.test(text) && documentIn(text, Harmless) === undefined;
 }
 

@@ -24,7 +24,7 @@ export function unequalControlPlanes({ nodes }: FoundCluster): readonly string[]
     return [...new Set(all.flatMap(({ fields }) => [...fields.keys()]))].flatMap((field) => {
       const texts = all.map(({ node, fields }) => ({ node, text: valueText(fields.get(field), field) }));
       const isEqual = (form: (node: ReachedNode, text: string) => string): boolean =>
-        new Set(texts.map(({ node, text }) => form(node, text))).size === 1;
+        new Set(all.map(({ node, fields }) => form(node, JSON.stringify(fields.get(field) ?? null)))).size === 1;
       if (isEqual((_, text) => text) || isEqual(withoutOwn)) return [];
       const hosts = new Map<string, string[]>();
       for (const { node, text } of texts) addTo(hosts, text, node.name);

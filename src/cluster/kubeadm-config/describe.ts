@@ -6,6 +6,7 @@ import { dataLines } from '../inventory-data.ts';
 import { insteadOfOwned } from '../owned-fields.ts';
 import type { Target } from './comparison.ts';
 import { documentOf, type Entry, type Path, pathOf } from './fields.ts';
+import { withoutSecrets } from './secrets.ts';
 
 const titles: Readonly<Partial<Record<Target, string>>> = {
   'kubeadm-config': 'ConfigMap kubeadm-config',
@@ -25,33 +26,10 @@ export function fieldName(target: Target, field: string): string {
   return [titleOf(target), kind === 'field' ? '' : kind, name].filter((part) => part !== '').join(' ');
 }
 
-/** Hand edits come from no vault, so the redactor of a run does not know their secrets. */
-export function withoutSecrets(value: Json, name: string): Json {
-  if (Array.isArray(value)) return value.map((one) => withoutSecrets(one, name));
-  if (isJsonObject(value)) {
-    const owner = typeof value['name'] === 'string' ? value['name'] : name;
-    const inner = Object.entries(value).map(([key, one]) => [key, withoutSecrets(one, key === 'value' ? owner : key)]);
-    return Object.fromEntries(inner);
-  }
-  if (typeof value !== 'string') return value;
-  const isSecret = (owner: string, text: string): boolean =>
-    /(password|secret|token|(?<!service-account-)credentials?|[_-](key(_id)?|pass(wd)?))$/i.test(owner) &&
-    !/^(\/|(true|false)$)/.test(text);
-  if (isSecret(name, value)) return 'HIDDEN';
-  // Such as an argument of a sidecar.
-  const [, flag = '', given = ''] = /^(--?[\w.-]+)=(.*)$/s.exec(value) ?? [];
-  if (isSecret(flag, given)) return `${flag}=HIDDEN`;
-  return value.replace(/(:\/\/[^/:@\s]*):[^/@\s]*@/g, '$1:HIDDEN@');
-}
-
-/** The "value" of a named item, such as a variable of a sidecar, is judged by the name of the item. */
-const shown = (value: Json, path: Path): Json =>
-  withoutSecrets(value, (path.at(path.at(-1) === 'value' ? -2 : -1) ?? '').replace(/^\[|\]$/g, ''));
-
 export function valueText(value: Json | undefined, field: string): string {
   if (value === undefined) return '(not set)';
   const path = pathOf(field);
-  const safe = shown(value, path);
+  const safe = withoutSecrets(value, path);
   const inner = path[0] === 'env' && isJsonObject(safe) ? (safe['value'] ?? safe) : safe;
   if (typeof inner === 'string') return inner === '' ? '""' : inner;
   return stringify(inner, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim();
@@ -153,7 +131,7 @@ export function linesThatKeep(
 ): readonly string[] {
   const all = edits.map(({ target, difference }) => {
     const { field, live } = difference;
-    const safe = { ...difference, live: live === undefined ? live : shown(live, pathOf(field).slice(1)) };
+    const safe = { ...difference, live: live === undefined ? live : withoutSecrets(live, pathOf(field)) };
     return { target, difference, kept: keeping(target, safe, (path) => path.join('.') in places) };
   });
   const entries = (as: string, of = all): readonly Entry[] =>

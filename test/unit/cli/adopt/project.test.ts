@@ -112,7 +112,7 @@ describe('The inventory of an adopted cluster', () => {
   });
 
   it('is read back as it was found, also with texts that YAML or templates would change', async () => {
-    const values = { a: 'no', b: '0644', c: '1:30', d: '{{ x }}', e: '1.10', f: '' };
+    const values = { mode: 'no', b: '0644', range: '1:30', prefix: '{{ x }}', e: '1.10', f: '' };
     const { cluster, node } = await modelOf(inventoryWith(flags(values)));
     expect(cluster.kubeadm_config.scheduler?.extraArgs).toEqual(
       Object.entries(values).map(([name, value]) => ({ name, value })),
@@ -120,6 +120,19 @@ describe('The inventory of an adopted cluster', () => {
     expect(Object.keys(kubelets).map((name) => node(name).kubelet_config)).toEqual(
       Object.values(kubelets).map((maxPods) => ({ maxPods, podPidsLimit: 9 })),
     );
+  });
+
+  it('has a variable or a flag only in a vault, unless it is known to be harmless', () => {
+    const variables = { AWS_SECRET_ACCESS_KEY: '/s3cret', VAULT_SECRET_ID: 's3cret', X: 's3cret', GOGC: '50' };
+    const text = inventoryWith([
+      [
+        ['kubeadm_config', 'scheduler', 'extraEnvs'],
+        Object.entries(variables).map(([name, value]) => ({ name, value })),
+      ],
+      [['kubelet_flags', 'manifest-url-header'], 'Authorization:Bearer s3cret'],
+    ]);
+    expect(text.match(/!vault/g)).toHaveLength(4);
+    expect(text).not.toContain('s3cret');
   });
 
   it('has a password only in a vault', () => {

@@ -178,7 +178,7 @@ describe('The import', () => {
       `  - {name: logs, image: logs, args: [${word}]}\n$&`,
     ];
     const isSealed = (word: string) => step(withPatches, controlPlanes([sidecar(word)])).draft.files[0]?.isSecret;
-    expect(['--token=abc', '--db-pass=abc', '--use-credentials=true'].map(isSealed)).toEqual([true, true, false]);
+    expect(['--token=abc', '--token, abc', '--use-credentials=true'].map(isSealed)).toEqual([true, true, false]);
   });
 
   it('does not offer to remove a stored flag that runs, and that the project cannot have', () => {

@@ -64,6 +64,24 @@ describe('A secret in a hand edit', () => {
     [['env', 'AWS_SECRET_ACCESS_KEY'], { name: 'AWS_SECRET_ACCESS_KEY', value: 's3cret' }],
     [['env', 'HTTPS_PROXY'], { name: 'HTTPS_PROXY', value: 'http://me:s3cret@proxy:3128' }],
     [['field', 'spec', 'containers', '[kms]', 'env', '[VAULT_TOKEN]', 'value'], 's3cret'],
+    [['env', 'AWS_SECRET_ACCESS_KEY'], { name: 'AWS_SECRET_ACCESS_KEY', value: '/s3cret' }],
+    [['env', 'APIKEY'], { name: 'APIKEY', value: 's3cret' }],
+    [
+      ['env', 'OTEL_EXPORTER_OTLP_HEADERS'],
+      { name: 'OTEL_EXPORTER_OTLP_HEADERS', value: 'authorization=Bearer s3cret' },
+    ],
+    [['flag', 'manifest-url-header'], 'Authorization:Bearer s3cret'],
+    [['flag', 'manifest-url'], 'https://s3cret@example.org/0123456789abcdefs3cret?sig=s3cret'],
+    [['field', 'staticPodURLHeader', 'X-Auth'], ['s3cret']],
+    [['field', 'metadata', 'annotations', 'login'], 's3cret'],
+    [
+      ['field', 'spec', 'containers', '[kms]', 'args'],
+      ['--token', 's3cret', '-ps3cret', '--name=s3cret'],
+    ],
+    [
+      ['field', 'spec', 'containers', '[kms]', 'livenessProbe', 'httpGet', 'httpHeaders', '[Cookie]', 'value'],
+      's3cret',
+    ],
   ])('is never printed: %j', (path, live) => {
     const field = JSON.stringify(path);
     const difference = { field, live, wanted: undefined, edited: true };
