@@ -12,6 +12,8 @@ import { encryptionFlag } from './keys-path.ts';
 
 export const kubeadmApi = 'kubeadm.k8s.io/v1beta4';
 export const criSocket = 'unix:///run/containerd/containerd.sock';
+/** Distinguishes the bootstrap tokens of hlb from the operator's. */
+export const tokenDescription = 'Created by hlb for one run';
 
 /** What the configuration depends on besides the inventory. */
 export interface Situation {
@@ -59,6 +61,7 @@ function withAdditions(
   return {
     ...given,
     extraArgs: withoutProfiling(given.extraArgs ?? []),
+    extraEnvs: undefined,
     extraVolumes: [...(given.extraVolumes ?? []), ...added],
   };
 }
@@ -90,6 +93,7 @@ function apiServer(cluster: ClusterModel, situation: Situation): object {
   };
 }
 
+/** Every node and every join token can read this in a ConfigMap, so `patchesOf` has the `extraEnvs` instead. */
 export function clusterConfiguration(cluster: ClusterModel, situation: Situation): object {
   const given = cluster.kubeadm_config;
   const { etcd } = situation;
@@ -107,12 +111,23 @@ export function clusterConfiguration(cluster: ClusterModel, situation: Situation
     scheduler: withAdditions(cluster, 'kube-scheduler', situation),
     etcd:
       cluster.external_etcd === null
-        ? { ...given.etcd, local: { imageTag: etcd?.imageTag, ...given.etcd?.local, extraArgs } }
+        ? { ...given.etcd, local: { imageTag: etcd?.imageTag, ...given.etcd?.local, extraArgs, extraEnvs: undefined } }
         : given.etcd,
     dns: { ...given.dns, disabled: !hasAddOn(cluster, 'coredns') },
     proxy: { ...given.proxy, disabled: !hasAddOn(cluster, 'kube-proxy') },
   };
 }
+
+/** The fields of a ClusterConfiguration from which kubeadm renders a kubelet. A worker gets no others. */
+const ofKubelet = [
+  'apiVersion',
+  'kind',
+  'certificatesDir',
+  'kubernetesVersion',
+  'networking',
+  'imageRepository',
+  'featureGates',
+];
 
 /** Returns the `nodeRegistration` of init and join. `nodeIps` is empty if kubelet chooses the address of the Node. */
 export function nodeRegistration(cluster: ClusterModel, node: NodeModel, nodeIps: string) {
@@ -139,15 +154,18 @@ export function kubeadmInput(
 ): string {
   // On a worker, the address is not used, but kubeadm would look for a default route without one.
   const advertiseAddress = node.is_control_plane ? node.node_address : cluster.control_planes[0]?.address;
+  const fields = Object.entries(clusterConfiguration(cluster, situation));
   const documents = [
     {
       apiVersion: kubeadmApi,
       kind: 'InitConfiguration',
+      // "kubeadm init" always creates a token, and hlb never uses that one.
+      bootstrapTokens: [{ description: tokenDescription, ttl: '1s' }],
       localAPIEndpoint: { advertiseAddress, bindPort: cluster.api_port },
       nodeRegistration: nodeRegistration(cluster, node, options.nodeIps ?? ''),
       patches: { directory: options.patches },
     },
-    clusterConfiguration(cluster, situation),
+    Object.fromEntries(fields.filter(([name]) => node.is_control_plane || ofKubelet.includes(name))),
     {
       apiVersion: 'kubelet.config.k8s.io/v1beta1',
       kind: 'KubeletConfiguration',

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 import type { ClusterModel, NodeModel } from '../model.ts';
-import type { Flag } from '../setting-types.ts';
 import { gracePeriodSeconds } from './graceful-shutdown.ts';
 
 /** The static pods that kubeadm creates on a control plane, in the order in which it upgrades them. */
@@ -35,9 +34,9 @@ export type Volume = NonNullable<Section['extraVolumes']>[number];
 export function sectionOf(
   { kubeadm_config: config }: ClusterModel,
   component: Component,
-): { readonly extraArgs?: readonly Flag[]; readonly extraVolumes?: readonly Volume[] } {
+): Pick<Section, 'extraArgs' | 'extraEnvs' | 'extraVolumes'> {
   const sections = {
-    etcd: { extraArgs: config.etcd?.local?.extraArgs ?? [] },
+    etcd: { extraArgs: config.etcd?.local?.extraArgs ?? [], extraEnvs: config.etcd?.local?.extraEnvs ?? [] },
     'kube-apiserver': config.apiServer,
     'kube-controller-manager': config.controllerManager,
     'kube-scheduler': config.scheduler,
@@ -149,6 +148,10 @@ export function patchesOf(
   const ofShutdown = { spec: { terminationGracePeriodSeconds: grace } };
   return [
     ...given.patches.filter((patch) => !ofKubelet.includes(patch)),
+    ...componentsIn(cluster).flatMap((name) => {
+      const { extraEnvs: env = [] } = sectionOf(cluster, name);
+      return env.length === 0 ? [] : [own(`${name}~hlb-env+strategic.json`, { spec: { containers: [{ name, env }] } })];
+    }),
     ...(grace === undefined ? [] : [own('kube-apiserver~hlb+merge.json', ofShutdown)]),
     ...(volumes.length === 0 ? [] : [own('etcd~hlb+strategic.json', { spec })]),
     ...ofKubelet,

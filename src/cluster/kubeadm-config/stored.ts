@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Json } from '../../core/value.ts';
@@ -89,6 +90,12 @@ export function compareStored(
 ): readonly Comparison<ClusterTarget>[] {
   return [...fields.wanted].flatMap(([target, wanted]): readonly Comparison<ClusterTarget>[] => {
     const own = { live: fields.live.get(target) ?? new Map(), wanted, applied: fields.applied.get(target) };
+    if (target === 'kubeadm-config') {
+      // Stored variables that the inventory has too are no hand edit: they only move to the patches.
+      const given = [...fieldsOf(clusterEntries(Mapping.parse(cluster.kubeadm_config)))];
+      const moved = given.filter(([field, value]) => isDeepStrictEqual(own.live.get(field), value));
+      return [compare(target, { ...own, applied: own.applied && new Map([...own.applied, ...moved]) })];
+    }
     if (target !== 'kube-proxy' && target !== 'coredns') return [compare(target, own)];
     // An add-on that is turned off belongs to the operator.
     if (!hasAddOn(cluster, target)) return [];

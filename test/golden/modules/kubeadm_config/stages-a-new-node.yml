@@ -38,6 +38,12 @@ changes:
       {
         "apiVersion": "kubeadm.k8s.io/v1beta4",
         "kind": "InitConfiguration",
+        "bootstrapTokens": [
+          {
+            "description": "Created by hlb for one run",
+            "ttl": "1s"
+          }
+        ],
         "localAPIEndpoint": {
           "advertiseAddress": "192.0.2.11",
           "bindPort": 6443
@@ -63,53 +69,9 @@ changes:
         "apiVersion": "kubeadm.k8s.io/v1beta4",
         "kind": "ClusterConfiguration",
         "kubernetesVersion": "v1.34.3",
-        "controlPlaneEndpoint": "127.0.0.1:16443",
         "networking": {
           "podSubnet": "10.244.0.0/16",
           "serviceSubnet": "10.96.0.0/12"
-        },
-        "apiServer": {
-          "extraArgs": [
-            {
-              "name": "profiling",
-              "value": "false"
-            }
-          ],
-          "extraVolumes": [],
-          "certSANs": [
-            "127.0.0.1",
-            "::1",
-            "localhost"
-          ]
-        },
-        "controllerManager": {
-          "extraArgs": [
-            {
-              "name": "profiling",
-              "value": "false"
-            }
-          ],
-          "extraVolumes": []
-        },
-        "scheduler": {
-          "extraArgs": [
-            {
-              "name": "profiling",
-              "value": "false"
-            }
-          ],
-          "extraVolumes": []
-        },
-        "etcd": {
-          "local": {
-            "extraArgs": []
-          }
-        },
-        "dns": {
-          "disabled": false
-        },
-        "proxy": {
-          "disabled": false
         }
       }
       ---

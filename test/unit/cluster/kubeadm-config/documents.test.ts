@@ -65,6 +65,18 @@ describe('The configuration for kubeadm', () => {
     expect(own.match(/encryption-provider-config/g)).toHaveLength(1);
   });
 
+  it('gives a worker no setting of the control plane, and stores no variable in the cluster', async () => {
+    const own = { extraEnvs: [{ name: 'CLOUD_TOKEN', value: 's3cret' }], extraArgs: { 'a-flag': '1' } };
+    const { cluster, node } = await described({
+      kubeadm_config: { apiServer: own, controllerManager: own, scheduler: own, etcd: { local: own } },
+    });
+    const input = (host: string) => kubeadmInput(cluster, node(host), situation, { kubelet: 'node', patches: 'p' });
+    const patches = (host: string) => patchesOf(cluster, node(host), { patches: [], files: [] });
+    expect(JSON.stringify([input('w1'), patches('w1')])).not.toMatch(/s3cret|a-flag/);
+    expect(input('cp1')).not.toContain('s3cret');
+    expect(patches('cp1').filter(({ text }) => text.includes('s3cret'))).toHaveLength(4);
+  });
+
   it('stores only the fields of kubelet that all nodes share, and patches the others', async () => {
     const text = inventoryWith({ kubelet_config: { podPidsLimit: 9 } }).replace(
       /^( +)node_address: 192.0.2.21/m,

@@ -72,6 +72,7 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       'due: kube-scheduler env GOGC: (not set) -> 50',
       'due: kubelet maxPods: 110 -> 200',
       'due: kubelet shutdownGracePeriod: (not set) -> 1m30s',
+      'due: file /etc/kubernetes/hlb/patches/kube-scheduler~hlb-env+strategic.json: added',
       'due: file /etc/kubernetes/hlb/patches/kubeletconfiguration~hlb+merge.json: added',
     ]);
   });

@@ -86,6 +86,12 @@ const kubeletPatch = {
   content: `${JSON.stringify(accepted.tuned.kubelet_config, null, 2)}\n`,
 };
 
+const scheduler = { name: 'kube-scheduler', env: [{ name: 'GOGC', value: '50' }] };
+const schedulerPatch = {
+  path: 'kube-scheduler~hlb-env+strategic.json',
+  content: `${JSON.stringify({ spec: { containers: [scheduler] } }, null, 2)}\n`,
+};
+
 function nodeFacts({ version, made = 'plain', wanted = made, edit }: Situation): readonly object[] {
   const live = (file: string): string => edited(file, recorded(version, made, file), edit);
   const rendered = ['config', ...components].map(
@@ -104,7 +110,7 @@ function nodeFacts({ version, made = 'plain', wanted = made, edit }: Situation):
       fact: { stdout: edited('command line', 'words:\n/usr/bin/kubelet\n--config=/c\n', edit) },
     },
     { ask: { kind: 'file' }, fact: { exists: false } },
-    { ask: { kind: 'directory' }, fact: { entries: made === 'tuned' ? [kubeletPatch] : [] } },
+    { ask: { kind: 'directory' }, fact: { entries: made === 'tuned' ? [schedulerPatch, kubeletPatch] : [] } },
     { ask: { kind: 'containers' } },
   ];
 }
