@@ -37,6 +37,11 @@ export const clusterCodes = {
     explanation:
       'The paths of "control_plane_files" and "kubeadm_patches" begin at the folder of the inventory. A file must stay below /etc/kubernetes and must not replace one of kubeadm or hlb. kubeadm applies only patches named TARGET[SUFFIX][+TYPE].yaml or .json, and skips other files.',
   },
+  'cluster/exposed-secret': {
+    title: 'A setting has a secret that others can read in the cluster',
+    explanation:
+      'kubeadm stores its settings in ConfigMaps that every node can read, and flags and URLs are in the process list of a host. Put a secret of the control plane into "extraEnvs", "control_plane_files" or "kubeadm_patches", which only the control planes get. If the value is no secret, take it out of the vault.',
+  },
   'cluster/misspelled-setting': {
     title: 'A variable that nothing reads has nearly the name of a setting',
     explanation:

@@ -16,6 +16,8 @@ export interface Redactor {
   readonly register: (secret: string) => void;
   /** Replaces registered secrets and the passwords in URLs, which need no registration. */
   readonly text: (text: string) => string;
+  /** Reports whether `text` would replace anything. */
+  readonly finds: (text: string) => boolean;
   /** Replaces secrets in strings and keys at any depth, and numbers that equal a secret. */
   readonly json: (value: Json) => Json;
   /** Replaces each character of a secret by `*`, so that offsets into the text stay valid. */
@@ -57,6 +59,7 @@ export function createRedactor(): Redactor {
   return {
     register,
     text,
+    finds: (whole) => text(whole) !== whole,
     // Until a secret is registered, only URLs can contain one.
     json: (value) => (secrets.size === 0 && !hasUrl(value) ? value : json(value)),
     cover: (whole) => replace(whole, spansIn(whole), ({ start, end }) => '*'.repeat(end - start)),

@@ -113,6 +113,7 @@ export interface RunOptions {
   readonly emit: Emit;
   /** Receives every secret that is found while the play runs. */
   readonly onSecret: (secret: string) => void;
+  readonly hasSecret: (text: string) => boolean;
   readonly journal: Journal;
   /** Returns plays that end interim states of hosts. Without it, the run does not end them. */
   readonly endingPlays?: (states: readonly InterimState[]) => readonly Play[];

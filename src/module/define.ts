@@ -122,6 +122,8 @@ export interface Interim {
   readonly state: string;
   /** Set if the state belongs to the cluster, so that a task on any host may end it. */
   readonly ofCluster?: true;
+  /** Set if every run ends the state, also one that has failed or lost a host. */
+  readonly endsWithRun?: true;
   /** The arguments of a task that ends the state. Absent if this task only ends it. The journal contains them as text. */
   readonly end?: JsonObject;
   /** True if the state is over when this task has succeeded. */
@@ -186,6 +188,8 @@ export interface ModuleDefinition<Params> {
   waitsFor?(params: Params, lastError: string): string | undefined;
   /** Returns the module that a computed action stands for. */
   chosen?(params: Params): Chosen;
+  /** Returns the texts that a program accepts only as arguments, and where a secret among them belongs instead. */
+  exposes?(params: Params): { readonly words: readonly (string | undefined)[]; readonly instead: string };
   /** Returns the interim state that the task begins or ends; undefined if it does neither. */
   interim?(params: Params): Interim | undefined;
   /** Lists what the plan disrupts. Default: `nothing`. */

@@ -32,6 +32,8 @@ export interface LoadOptions extends Files {
   readonly extraVars?: Variables;
   /** Reads an environment variable of the controller. Absent: none is set. */
   readonly env?: (name: string) => string | undefined;
+  /** Reports whether a text contains a decrypted value or a password. */
+  readonly hasSecret?: (text: string) => boolean;
   /** Decrypts `!vault` values. */
   readonly decrypt?: Decrypt | undefined;
   /** Folders searched for roles, after `roles/` beside the playbook. */

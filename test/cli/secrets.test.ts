@@ -134,3 +134,47 @@ describe('a vault that hlb ships to control planes', () => {
     expect(stdout).not.toMatch(leak);
   });
 });
+
+describe('hlb warns of a secret that others could read', () => {
+  it('in the arguments of helm and git, also in check mode, but not of one in the values', async () => {
+    const url = 'https://ci:{{ health_token }}@127.0.0.1:1';
+    const release = { name: 'a', namespace: 'a', chart_ref: 'a', binary_path: '/bin/false' };
+    const tasks = [
+      { helm: { ...release, set_values: [{ value: 'auth.password={{ health_token }}' }] } },
+      { helm: { ...release, chart_repo_url: url } },
+      { helm: { ...release, values: { password: '{{ health_token }}' }, set_values: [{ value: 'a=1' }] } },
+      { helm_repository: { name: 'a', url, binary_path: '/bin/false' } },
+      { git: { repo: url, dest: '/nowhere' } },
+    ];
+    const site = [{ hosts: 'w1', gather_facts: false, ignore_errors: true, vars_files: ['sec.yml'], tasks }];
+    const { stdout, stderr } = await (await vaulted({ 'site.yml': JSON.stringify(site, null, 1) })).play('--check');
+    expect(`${stdout}${stderr}`.match(/\w+(?=" passes a secret as an argument)/g)).toEqual([
+      'helm',
+      'helm',
+      'helm_repository',
+      'git',
+    ]);
+    expect(stdout + stderr).not.toMatch(leak);
+  });
+
+  it('in a ConfigMap or a flag, and names kubeadm_patches', async () => {
+    const value = '{{ health_token }}';
+    const vars = {
+      kubeadm_config: { apiServer: { extraEnvs: [{ name: 'A', value }] }, scheduler: { extraArgs: { master: value } } },
+      kubelet_flags: { 'manifest-url-header': `Authorization:${value}` },
+    };
+    const inventory = { control_plane: { hosts: { cp1: { ansible_host: '192.0.2.11' } }, vars } };
+    const { hlb } = await vaulted({ 'hosts.yml': JSON.stringify(inventory, null, 1) });
+    const { code, stdout, stderr } = await hlb(
+      'check configure.yml -i hosts.yml -e @sec.yml --vault-password-file pass'.split(' '),
+    );
+    const said = stdout + stderr;
+    expect(code, said).toBe(0);
+    expect(said.match(/[\w.-]+(?=" has a secret)/g)).toEqual([
+      'kubeadm_config.scheduler.extraArgs.0.value',
+      'kubelet_flags.manifest-url-header',
+    ]);
+    for (const text of ['cluster/exposed-secret', 'kubeadm_patches']) expect(said).toContain(text);
+    expect(said).not.toMatch(leak);
+  });
+});

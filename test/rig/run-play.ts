@@ -151,6 +151,7 @@ export async function runPlay(dir: string, options: PlayOptions = {}): Promise<P
     random: Math.random,
     emit: (event) => events.push(withoutSecrets(event)),
     onSecret: redactor.register,
+    hasSecret: redactor.finds,
     journal: openFileJournal(journal, {
       key: createJournalKey(Buffer.alloc(32, 1), 'test'),
       redact: redactor.text,

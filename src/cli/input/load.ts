@@ -85,6 +85,7 @@ export async function loadInput(
     ...files,
     home: system.home,
     decrypt,
+    hasSecret: redactor.finds,
     env: (name) => system.env[name],
     registry,
     // ansible-doc imports the Python files of collections.

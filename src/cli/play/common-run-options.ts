@@ -48,6 +48,7 @@ export function commonRunOptions({ runId, input, options, passwords, system, red
     clock,
     random,
     onSecret: redactor.register,
+    hasSecret: redactor.finds,
     forks: options.forks,
   } satisfies Partial<RunOptions>;
 }

@@ -33,6 +33,7 @@ import type { Background, Call, Item } from './call.ts';
 import { holds } from './conditions.ts';
 import { interpretersOf } from './interpreters.ts';
 import { type Evaluated, flag, numeric, optional } from './keyword.ts';
+import { warnOfExposure } from './register-secrets.ts';
 
 /** A task that is being prepared on one host. */
 export interface Preparation {
@@ -199,6 +200,7 @@ async function evaluateCall(
       args.error.kind === 'expression' ? templateFailure(args.error.error) : refused(args.error.message, task.at),
     );
   }
+  warnOfExposure(task, args.value.params, options);
   if (!check.ok) return fail(templateFailure(check.error));
   const keywords = await callKeywords(task, env, answers, options.diff);
   if (!keywords.ok) return fail(templateFailure(keywords.error));

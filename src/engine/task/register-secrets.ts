@@ -1,3 +1,4 @@
+import { perObject } from '../../core/memo.ts';
 import { randomWordsOf } from '../../core/redact-needles.ts';
 import { type DataObject, type Json, jsonFields } from '../../core/value.ts';
 import { secretFields } from '../../module/arguments.ts';
@@ -24,6 +25,17 @@ export function registerSecrets(
   const fields = jsonFields(result);
   const texts = answers.flatMap((name) => textsIn(fields[name] ?? null));
   for (const word of texts.flatMap(randomWordsOf)) onSecret(word);
+}
+
+const warnedTasks = perObject((_run: RunOptions) => new Set<Call['task']>());
+
+/** Warns once for each task whose module has to pass a secret as an argument of a program. */
+export function warnOfExposure(task: Call['task'], params: unknown, options: RunOptions): void {
+  const exposed = task.module.exposes?.(params);
+  if (exposed?.words.some((word = '') => options.hasSecret(word)) !== true || warnedTasks(options).has(task)) return;
+  warnedTasks(options).add(task);
+  const message = `"${task.action}" passes a secret as an argument, which every user of the host can read. ${exposed.instead}`;
+  options.emit({ type: 'warning', at: options.clock.now(), message, place: task.at });
 }
 
 function textsIn(value: Json): readonly string[] {

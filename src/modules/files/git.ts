@@ -69,6 +69,7 @@ export default defineModule({
     after: z.string().nullable().optional().meta({ description: 'The commit afterwards' }),
     remote_url_changed: z.boolean().optional().meta({ description: 'Whether the URL of the remote changed' }),
   }),
+  exposes: (p) => ({ words: [p.repo], instead: 'Use "key_file", or a credential helper of git' }),
   convergence: () => 'converges',
   observe: (p) => gitQueries(specOf(p), p.update || p.clone),
   plan: (p, seen) => {

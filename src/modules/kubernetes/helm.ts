@@ -7,6 +7,7 @@ import { helmAccess, helmAlone, scriptRun } from '../lib/kube-access.ts';
 import { askedBy } from '../lib/manifest-source.ts';
 import { type Params, params } from './helm/params.ts';
 import { aboutOf, helmLine, Listed, releaseOf, valuesOf, type Work, workOf } from './helm/release.ts';
+import { chartWords } from './helm/words.ts';
 
 const repositoryUpdate = (p: Params): Run =>
   scriptRun(helmAlone(p), 'helm repo update', {
@@ -58,6 +59,10 @@ export default defineModule({
         'The release as `helm list` shows it, with its `release_values`. In check mode it is the release before the change',
     }),
     ...helmReturns,
+  }),
+  exposes: (p) => ({
+    words: chartWords(p),
+    instead: 'Put a value into "release_values", and a login into "repo_password" of "helm_repository"',
   }),
   convergence: () => 'converges',
   observe: (p, seen, _inputs, { diff }) => askedBy(seen, (ask) => workOf(p, ask, diff)),

@@ -77,6 +77,7 @@ export default defineModule({
     repo_url: z.string().nullable().meta({ description: 'URL of the repository' }),
     ...helmReturns,
   }),
+  exposes: (p) => ({ words: [p.repo_url], instead: 'Use "repo_username" and "repo_password"' }),
   convergence: (p) => (p.force_update && p.repo_state === 'present' ? 'always' : 'converges'),
   observe: (p) => [listQuery(p)],
   plan: (p, seen) => {

@@ -103,6 +103,7 @@ export default defineModule({
   ],
   params,
   returns: z.object({ id: z.string().nullable().meta({ description: 'The id that was given' }) }),
+  exposes: (p) => ({ words: [p.url], instead: 'Download the key with "get_url" first' }),
   convergence: (p) => (p.id === undefined ? 'always' : 'converges'),
   observe: (p) => [listQuery(p)],
   plan: (p, seen) => {

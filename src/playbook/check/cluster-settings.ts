@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { exposedSecrets } from '../../cluster/exposed-secrets.ts';
 import { missingHosts } from '../../cluster/setting-conflicts.ts';
 import { authorityProblems, fileProblems } from '../../cluster/setting-files.ts';
 import { meantSetting, removedSettings } from '../../cluster/setting-names.ts';
@@ -62,6 +63,8 @@ function checkValues(world: World, inventory: Inventory, extra: Variables, mayGr
     ...authorityProblems(model, nodes, options),
   ];
   report.add([...diagnostics, ...problems.map((problem) => diagnosticOf(problem, definitions))]);
+  const exposed = options.hasSecret === undefined ? [] : exposedSecrets(model, nodes, options.hasSecret);
+  report.add(exposed.map((problem) => ({ ...diagnosticOf(problem, definitions), severity: 'warning' })));
   for (const path of new Set(nodes.flatMap((one) => [one.before_node, one.after_node])))
     if (typeof path === 'string' && path !== '' && options.exists(path)) checkHook(world, path);
 }
