@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Replaces the API balancers of a running cluster, for another "lb_image" or "lb_placement" (static_pod or service).
+# Replaces the API balancers of a running cluster, for another "lb_image" or "lb_placement" (static_pod or service),
+# and those that run as root.
 # move-endpoint.yml changes "lb_port", and moves to and from all other placements.
 #
 #   hlb play migrate-balancers.yml -i inventory -e lb_image=docker.io/library/haproxy:3.2
@@ -11,7 +12,7 @@
 # hand over its listener, so a rule of iptables sends new connections to the stand-in meanwhile.
 
 - name: Compare the balancers with the inventory
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   any_errors_fatal: true
   check_mode: true
@@ -30,7 +31,7 @@
       register: migration
 
 - name: Check the new image
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -38,15 +39,16 @@
       import_role:
         name: offline
         tasks_from: maintenance
+      when: hlb_node.is_node
 
     - name: Pull and test the image
       import_role:
         name: balancer
         tasks_from: image
-      when: migration.due
+      when: migration.due and 'static_pod' in [migration.from, hlb_cluster.lb_placement]
 
 - name: Replace the balancers
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   rolling:
     when: migration.due
@@ -55,6 +57,8 @@
       - api_backends:
           allow_gap: true
   vars:
+    # kubelet stops a pod whose manifest changes.
+    migration_stops: "{{ migration.moves or (migration.replaces and migration.from == 'service') }}"
     balancer_migrates: true
     balancer_min_up: "{{ 1 if membership_node.joined else 0 }}"
   tasks:
@@ -69,24 +73,24 @@
     - name: Start a stand-in that keeps the port open
       balancer_stand_in:
         state: started
-        image: "{{ hlb_cluster.lb_image }}"
+        image: "{{ hlb_cluster.lb_image if 'static_pod' in [migration.from, hlb_cluster.lb_placement] else omit }}"
         placement: "{{ migration.from }}"
       when: migration.replaces
 
-    - name: Stop the balancer of the old placement
+    - name: Stop the old balancer
       import_role:
         name: balancer
         tasks_from: stop
       vars:
         balancer_placement: "{{ migration.from }}"
-      when: migration.moves
+      when: migration_stops
 
     - name: Wait until the old balancer has stopped
       wait_for:
         port: "{{ hlb_node.lb_health_port }}"
         state: stopped
         timeout: 120
-      when: migration.moves
+      when: migration_stops
 
     - name: Start the new balancer
       import_role:
@@ -103,6 +107,7 @@
     - name: Stop the stand-in when the new balancer has a live API server
       balancer_stand_in:
         state: stopped
+        health_port: "{{ hlb_node.lb_health_port }}"
 
     - name: Remove the files of the old balancer
       import_role:

@@ -13,6 +13,8 @@ export interface Balancer {
   readonly endpoint: string;
   /** The checksum of the pod's manifest; undefined if there is none. */
   readonly manifest: string | undefined;
+  /** Whether it is a service that runs as root. */
+  readonly isRoot?: boolean;
 }
 
 export const BalancerMigration = z.object({
@@ -33,7 +35,7 @@ export type BalancerMigration = z.output<typeof BalancerMigration>;
 const unitFile = `/etc/systemd/system/${defaultPlace.unit}`;
 export const leftoversFor: Readonly<Record<NodePlacement, readonly string[]>> = {
   static_pod: [unitFile, `${unitFile}.d`, serviceLayout.directory],
-  service: [podLayout.directory],
+  service: [podLayout.directory, `/etc/tmpfiles.d/${defaultPlace.pod}.conf`],
 };
 
 const portOf = (endpoint: string): number => Number(endpoint.slice(endpoint.lastIndexOf(':') + 1));
@@ -41,7 +43,7 @@ const portOf = (endpoint: string): number => Number(endpoint.slice(endpoint.last
 /** Returns the steps that take a node from its running balancer to that of the inventory. */
 export function balancerMigration(running: Balancer, wanted: Balancer, isUnfinished = false): BalancerMigration {
   // kubelet replaces the pod whenever its manifest is written, changed or removed.
-  const replaces = running.manifest !== wanted.manifest;
+  const replaces = running.manifest !== wanted.manifest || running.isRoot === true;
   const moves = running.placement !== wanted.placement;
   // A service has no manifest that shows whether an interrupted run has finished its installation.
   const starts = replaces || wanted.placement === 'service';

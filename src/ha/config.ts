@@ -65,6 +65,8 @@ export const oldestVersion: HaproxyVersion = { major: 2, minor: 6 };
  * - `hard-stop-after`: watches keep old workers alive;
  * - the state file: a dead server counts as up after each reload;
  * - `monitor fail`: the health endpoint reports ready although no server is;
+ * - `maxconn` for each frontend, `inspect-delay` and `timeout http-request`: any user of the node can fill the balancer with
+ *   connections that send nothing. A client of the API always sends first;
  * - the served hash: it is the only way to find out which configuration the process has loaded;
  * - `expose-fd listeners`: a balancer that is replaced closes the port before its successor opens it. Through the socket,
  *   the successor takes over the open listener.
@@ -126,7 +128,7 @@ function linesOf(config: BalancerConfig): readonly string[] {
     '# Written by hlb. Changes by hand are seen as a difference and replaced.',
     'global',
     '  log stdout format raw local0',
-    `  maxconn ${config.maxConnections}`,
+    `  maxconn ${2 * config.maxConnections}`,
     '  noreuseport',
     '  hard-stop-after 10m',
     `  stats socket ${config.socket} mode 600 level admin expose-fd listeners`,
@@ -135,6 +137,7 @@ function linesOf(config: BalancerConfig): readonly string[] {
     'defaults',
     '  log global',
     '  mode tcp',
+    `  maxconn ${config.maxConnections}`,
     '  timeout connect 2s',
     '  timeout client 15m',
     '  timeout server 15m',
@@ -146,12 +149,15 @@ function linesOf(config: BalancerConfig): readonly string[] {
     `  bind 127.0.0.1:${config.healthPort}`,
     '  mode http',
     '  timeout client 10s',
+    '  timeout http-request 2s',
     '  monitor-uri /healthz',
     `  monitor fail if { nbsrv(${backendName}) lt 1 }`,
     hashPlace,
     `  http-request return status 200 content-type text/plain lf-string "${upText(servers)}" if { path /hlb-servers }`,
     'frontend api',
     ...[endpointText(config.bind, config.port), ...(config.formerBinds ?? [])].map((place) => `  bind ${place}`),
+    '  tcp-request inspect-delay 3s',
+    '  tcp-request content reject unless { req.len gt 0 }',
     `  default_backend ${backendName}`,
     `backend ${backendName}`,
     '  balance leastconn',

@@ -1,4 +1,3 @@
-import { defaultPlace } from './balancer-place.ts';
 import { bindsIn } from './config.ts';
 import { podLayout } from './layout.ts';
 
@@ -17,28 +16,31 @@ export const standIn = {
   port: 16446,
 } as const;
 
-/** Returns the configuration of a stand-in: that of the balancer, with its own socket and health port. */
-export function standInConfig(balancerConfig: string): string {
-  return (
-    balancerConfig
-      .replaceAll(/^ {2}stats socket \S+/gm, `  stats socket ${standIn.socket}`)
-      // ctr gives a container 1024 open files, and haproxy needs two for each connection.
-      .replaceAll(/^ {2}maxconn .*/gm, '  maxconn 480')
-      .replaceAll(/^ {2}hard-stop-after .*/gm, '  hard-stop-after 30s')
-      .replaceAll(`127.0.0.1:${defaultPlace.healthPort}`, `127.0.0.1:${standIn.healthPort}`)
-  );
+/**
+ * Returns the configuration of a stand-in: that of the balancer, with its own socket and health port. If the stand-in starts
+ * as root, it becomes the user of the pod or of the service before it accepts a connection.
+ */
+export function standInConfig(balancerConfig: string, inContainer: boolean): string {
+  const [user, group] = inContainer ? ['uid 99', 'gid 99'] : ['user haproxy', 'group haproxy'];
+  // ctr gives a container 1024 open files, and haproxy needs two for each connection. The second limit is that of a frontend.
+  const limits = inContainer ? ['480', '460'] : [];
+  return balancerConfig
+    .replace(/^ {2}stats socket \S+/m, `  ${user}\n  ${group}\n  stats socket ${standIn.socket} ${user}`)
+    .replaceAll(/(?<=^ {2}maxconn ).*/gm, (limit) => limits.shift() ?? limit)
+    .replace(/^ {2}hard-stop-after .*/m, '  hard-stop-after 30s')
+    .replace(/(?<=^frontend health\n {2}bind ).*/m, `127.0.0.1:${standIn.healthPort}`);
 }
 
 /**
- * For a balancer without a socket: returns the configuration of a stand-in on a port of its own, and the rule of iptables
+ * For a balancer without a socket: moves the configuration of a stand-in to a port of its own, and returns the rule of iptables
  * that sends new connections there. Sharing the port would need the balancer's user, and would reset the connections that
  * wait in its queue when it ends.
  */
-export function standInBeside(balancerConfig: string): { readonly config: string; readonly rule: readonly string[] } {
-  const port = bindsIn(balancerConfig)[0]?.split(':').at(-1);
+export function standInBeside(config: string): { readonly config: string; readonly rule: readonly string[] } {
+  const port = bindsIn(config)[0]?.split(':').at(-1);
   const own = `127.0.0.1:${standIn.port}`;
   return {
-    config: standInConfig(balancerConfig).replace(/^frontend api\n( {2}bind .*\n)+/m, `frontend api\n  bind ${own}\n`),
+    config: config.replace(/^frontend api\n( {2}bind .*\n)+/m, `frontend api\n  bind ${own}\n`),
     rule: `OUTPUT -t nat -d 127.0.0.1 -p tcp --syn --dport ${port} -j DNAT --to-destination ${own}`.split(' '),
   };
 }

@@ -41,9 +41,33 @@ async function bootstraps(
   return lab;
 }
 
+/** Restarts the service of a host as root, and expects that `hlb apply` replaces it while no request fails. */
+async function dropsRoot(lab: TestLab, host: string, address: string, settings: object): Promise<void> {
+  const { ok } = clusterOn(lab);
+  const users = () => ok(host, 'ps -o user= -C haproxy | sort -u');
+  expect(await users()).toBe('haproxy\n');
+  const unit = 'haproxy-apiserver-lb.service';
+  await ok(host, `sed -i /^User=/d /etc/systemd/system/${unit}; systemctl daemon-reload; systemctl restart ${unit}`);
+  expect(await users()).toBe('root\n');
+  const applies = async (): Promise<void> => {
+    const { code, stdout, stderr } = await ranHlb([
+      'apply',
+      '--yes',
+      '-i',
+      lab.inventory,
+      '-e',
+      JSON.stringify(settings),
+    ]);
+    expect(code, stdout + stderr).toBe(0);
+    expect(stdout).toContain(`migrate-balancers.yml: ${host}: its balancer runs with more privileges`);
+  };
+  await losesNone(lab, ['w1'], applies, { address });
+  expect(await users()).toBe('haproxy\n');
+}
+
 describe('playbooks/bootstrap.yml', skipFor(reason), () => {
   // The story of bootstrap.yml has the balancer as a static pod, on real Kubernetes.
-  it('makes a cluster with the balancer as a service of every node', async () => {
+  it('makes a cluster with the balancer as a service of every node, and hlb apply replaces one that runs as root', async () => {
     const settings = { node_labels: { disk: 'ssd' }, pods_on_control_planes: true };
     const lab = await bootstraps('service', { controlPlanes: 1 }, () => '127.0.0.1:16443', settings);
     const node = await lab.sh('cp1', 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get node cp1 --output=json');
@@ -51,15 +75,19 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     expect(node.stdout).not.toContain('NoSchedule');
     const { stdout } = await lab.sh('w1', 'systemctl is-active haproxy-apiserver-lb');
     expect(stdout.trim()).toBe('active');
+    await dropsRoot(lab, 'w1', '127.0.0.1', { ...settings, lb_placement: 'service' });
     await lab.down();
   });
 
-  it('makes a cluster with the balancer on a host of its own', async () => {
+  it('makes a cluster with the balancer on a host of its own, and hlb apply replaces one that runs as root', async () => {
     const lab = await bootstraps(
       'external',
       { controlPlanes: 1, balancers: 1 },
       (one) => `${one.hosts.find((host) => host.group === 'balancers')?.address}:16443`,
     );
+    await dropsRoot(lab, 'lb1', lab.hosts.find(({ name }) => name === 'lb1')?.address ?? '', {
+      lb_placement: 'external',
+    });
     await lab.down();
   });
 

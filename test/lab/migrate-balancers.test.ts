@@ -63,7 +63,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
       `migrate-balancers.yml: ${hosts.join(', ')}: its balancer runs as service, and the inventory says static_pod`,
     );
     // Like a watch, this connection outlasts the time that the service gets to stop.
-    await on('systemd-run --quiet --collect socat -u TCP:127.0.0.1:16443 OPEN:/dev/null');
+    await on('systemd-run --quiet --collect socat -u OPENSSL:127.0.0.1:16443,verify=0 OPEN:/dev/null');
     await losesNone(lab, hosts, () => works());
     expect(await on(running)).toEqual(['inactive\n1', 'inactive\n1']);
   });

@@ -17,7 +17,7 @@ import { plan, refuse } from '../../module/plan.ts';
 import { manifestTemplate } from '../lib/manifest-template.ts';
 
 const params = z.strictObject({
-  placement: required(filledText(), 'How the balancer is to run: static_pod or service'),
+  placement: required(filledText(), 'How the balancer is to run: static_pod, service or external'),
   endpoint: required(filledText(), 'The endpoint that the node is to use, such as 127.0.0.1:16443'),
   template: required(filledText(), "Template of the pod's manifest"),
   state: required(
@@ -29,7 +29,15 @@ type Params = z.output<typeof params>;
 
 const manifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`, { hashes: ['sha256'] });
 
-const placementOf = (p: Params): NodePlacement | undefined => nodePlacements.find((one) => one === p.placement);
+const placementOf = (p: Params): NodePlacement | undefined =>
+  p.placement === 'external' && p.state.balancer === '' ? 'service' : nodePlacements.find((one) => one === p.placement);
+
+const service = unit(defaultPlace.unit);
+/** The unit's file may be newer than its process, whose directory belongs to the user that it runs as. */
+function processQueries(p: Params, seen: Seen) {
+  const pid = placementOf(p) === 'service' ? (seen.maybe(service)?.mainPid ?? 0) : 0;
+  return pid === 0 ? [] : [file(`/proc/${pid}`)];
+}
 
 const standInUnit = unit(standIn.name);
 const leftovers = (p: Params) =>
@@ -49,7 +57,7 @@ export default defineModule({
   returns: BalancerMigration,
   convergence: () => 'reads',
   needs: (p) => [manifestTemplate(p.template)],
-  observe: (p) => [manifest, standInUnit, ...leftovers(p)],
+  observe: (p, seen) => [manifest, standInUnit, service, ...leftovers(p), ...processQueries(p, seen)],
   plan: (p) => {
     if (placementOf(p) === undefined) {
       return refuse(
@@ -81,6 +89,9 @@ export default defineModule({
       placement: p.state.balancer || placement,
       endpoint: p.state.joined ? p.state.endpoint : p.endpoint,
       manifest: current.exists ? current.hashes.sha256 : undefined,
+      isRoot: processQueries(p, seen)
+        .map((query) => seen(query))
+        .some((one) => one.exists && one.uid === 0),
     };
     const next = placement === 'static_pod' ? inputs(manifestTemplate(p.template)).content.sha256 : undefined;
     const steps = balancerMigration(
@@ -89,6 +100,8 @@ export default defineModule({
       isUnfinished(p, seen),
     );
     // A new host gets its balancer when it joins, and may have no container runtime so far.
-    return p.state.joined || current.exists ? steps : { ...steps, due: false };
+    const isInstalled =
+      p.placement === 'external' ? seen(service).loadState === 'loaded' : p.state.joined || current.exists;
+    return isInstalled ? steps : { ...steps, due: false };
   },
 });

@@ -8,7 +8,7 @@ import type { Condition } from '../../host/condition.ts';
 import { contentOf } from '../../host/content.ts';
 import { run, writeFile } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { choice, filledText, optional, required, withDefault } from '../../module/params.ts';
+import { choice, filledText, int, optional, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 
 const params = z
@@ -17,10 +17,14 @@ const params = z
       choice(['started', 'stopped']),
       '`started`: before the balancer is replaced; `stopped`: afterwards, as soon as the new balancer has a live API server',
     ),
-    image: optional(filledText(), 'With `started`: the image of haproxy, which must be on the host'),
+    image: optional(
+      filledText(),
+      'With `started`: the image of haproxy, which must be on the host. Without one, the haproxy of the host stands in for a service',
+    ),
+    health_port: withDefault(int({ min: 1, max: 65535 }), defaultPlace.healthPort, 'Health port of the balancer'),
     placement: withDefault(choice(['static_pod', 'service']), 'static_pod', 'How the balancer runs now'),
   })
-  .refine((p) => p.state === 'stopped' || p.image !== undefined, {
+  .refine((p) => p.state === 'stopped' || p.placement === 'service' || p.image !== undefined, {
     error: '"state: started" needs the image of haproxy',
     path: ['image'],
   });
@@ -52,24 +56,24 @@ const configQuery = (p: Params) =>
 
 const successorSeconds = 120;
 /** A balancer that hlb did not write may answer /healthz on the same port. */
-const successorServes: Condition = {
+const successorServes = (p: Params): Condition => ({
   kind: 'http',
-  url: `http://127.0.0.1:${defaultPlace.healthPort}/hlb-servers`,
+  url: `http://127.0.0.1:${p.health_port}/hlb-servers`,
   statuses: [200],
   search: '^[1-9][0-9]* ',
   verifyTls: false,
   timeoutMs: 3000,
-};
+});
 /** In check mode, looks only once, because the task that starts the new balancer has not run. */
-const successorQuery = ({ check }: Pick<Context, 'check'>) =>
-  wait(successorServes, { timeoutMs: check ? 0 : successorSeconds * 1000 });
+const successorQuery = (p: Params, { check }: Pick<Context, 'check'>) =>
+  wait(successorServes(p), { timeoutMs: check ? 0 : successorSeconds * 1000 });
 
 /** systemctl exits with 5 if the unit is not loaded, and a transient unit is unloaded as soon as it ends. */
 const stopUnit = (...flags: readonly string[]): Change =>
   run(['systemctl', 'stop', ...flags, standIn.name], { allowed: [0, 5] });
 
 /** With `rule`, the stand-in has a port of its own, and the rule ends with its unit: before it stops, or after it has crashed. */
-function startUnit({ placement, image = '' }: Params, rule: readonly string[] | undefined): Change {
+function startUnit({ placement, image }: Params, rule: readonly string[] | undefined): Change {
   const { directory, inside } = layoutOf(placement);
   const systemdRun = ['systemd-run', '--quiet', '--collect', `--unit=${standIn.name}`];
   const softStop = ['--property=KillSignal=SIGUSR1', '--property=TimeoutStopSec=40'];
@@ -82,8 +86,10 @@ function startUnit({ placement, image = '' }: Params, rule: readonly string[] | 
   const ending = (rule === undefined ? [] : ['ExecStop', 'ExecStopPost']).map(
     (when) => `--property=${when}=-iptables -w -D ${rule?.join(' ')}`,
   );
-  const haproxy = ['haproxy', '-W', '-db', ...handOver, '-f', `${inside}/${standIn.configName}`];
-  return run([...systemdRun, ...softStop, ...ending, ...ctr, ...mounts, image, standIn.name, ...haproxy], {
+  const program = image === undefined ? ['/usr/sbin/haproxy'] : [...ctr, ...mounts, image, standIn.name, 'haproxy'];
+  // Without "-W", since a master process would stay root.
+  const haproxy = [...program, '-db', ...handOver, '-f', `${inside}/${standIn.configName}`];
+  return run([...systemdRun, ...softStop, ...ending, ...haproxy], {
     summary: `start a stand-in, which ${rule === undefined ? 'takes over the listener of' : 'listens beside'} the balancer`,
   });
 }
@@ -121,17 +127,18 @@ function start(p: Params, seen: Seen): Plan {
       help: 'Run update-backends.yml, which writes it',
     });
   }
-  const current = new TextDecoder().decode(config.content);
-  const beside = seen(listening).code === 0 ? undefined : standInBeside(current);
-  const text = beside?.config ?? standInConfig(current);
+  const own = standInConfig(new TextDecoder().decode(config.content), p.image !== undefined);
+  const beside = seen(listening).code === 0 ? undefined : standInBeside(own);
+  const text = beside?.config ?? own;
+  const owner = p.image === undefined ? 'haproxy' : '99';
   return plan([
     writeFile(`${layoutOf(p.placement).directory}/${standIn.configName}`, contentOf(text), { mode: 0o644 }),
     stopUnit(),
-    // The stand-in runs as the user of the image (99). The socket of a service belongs to root.
+    // A container starts as the user of the image (99), and the socket of a service has a different owner.
     run(
       beside === undefined
-        ? ['chown', '99', socketDirectory, balancerSocket]
-        : ['install', '--directory', '--owner=99', socketDirectory],
+        ? ['chown', '--no-dereference', owner, socketDirectory, balancerSocket]
+        : ['install', '--directory', `--owner=${owner}`, socketDirectory],
     ),
     startUnit(p, beside?.rule),
     {
@@ -146,8 +153,8 @@ function start(p: Params, seen: Seen): Plan {
   ]);
 }
 
-function stop(seen: Seen, context: Context): Plan {
-  const { met, last } = seen(successorQuery(context));
+function stop(p: Params, seen: Seen, context: Context): Plan {
+  const { met, last } = seen(successorQuery(p, context));
   if (!met && context.check) return plan([], { unknown: 'check mode does not start the new balancer' });
   if (!met) {
     return refuse(`The balancer has no live API server after ${successorSeconds} s: ${last}`, {
@@ -174,11 +181,11 @@ export default defineModule({
   returns: z.object({}),
   convergence: () => 'converges',
   observe: (p, seen, _inputs, context) => {
-    if (p.state === 'stopped') return [successorQuery(context), standInUnit, standInSocket];
+    if (p.state === 'stopped') return [successorQuery(p, context), standInUnit, standInSocket];
     const rule = earlierRule(p, seen);
     return [standInHealth, listening, configQuery(p), ...(rule === undefined ? [] : [besideQuery, ruleQuery(rule)])];
   },
-  plan: (p, seen, _inputs, context) => (p.state === 'started' ? start(p, seen) : stop(seen, context)),
+  plan: (p, seen, _inputs, context) => (p.state === 'started' ? start(p, seen) : stop(p, seen, context)),
   result: () => ({}),
   disrupts: () => ['nothing'],
   mayDisrupt: () => ['nothing'],

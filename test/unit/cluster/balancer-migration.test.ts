@@ -26,7 +26,7 @@ describe('the migration of a balancer', () => {
       replaces: true,
       starts: true,
       old_ports: [],
-      leftovers: ['/etc/kubernetes/haproxy'],
+      leftovers: ['/etc/kubernetes/haproxy', '/etc/tmpfiles.d/haproxy-apiserver-lb.conf'],
     });
   });
 

@@ -22,6 +22,18 @@
 - name: Let firewalld and SELinux pass the balancer's connections
   node_system: {}
 
+- name: Let the user haproxy read the configuration, whatever the umask
+  file:
+    path: /etc/haproxy-apiserver-lb
+    state: directory
+    mode: "0755"
+
+- name: Remove the settings with which an earlier service was stopped
+  systemd_dropin:
+    unit: haproxy-apiserver-lb.service
+    name: stop
+    state: absent
+
 - name: Write the systemd unit of the balancer
   systemd_unit:
     name: haproxy-apiserver-lb.service

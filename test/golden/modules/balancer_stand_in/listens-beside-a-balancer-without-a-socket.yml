@@ -17,7 +17,7 @@ changes:
       --mount, "type=bind,src=/etc/kubernetes/haproxy,dst=/usr/local/etc/haproxy,options=rbind:ro",
       --mount, "type=bind,src=/run/haproxy-apiserver-lb,dst=/run/haproxy-apiserver-lb,options=rbind:rw",
       "haproxy:lts", hlb-stand-in,
-      haproxy, -W, -db, -f, /usr/local/etc/haproxy/.stand-in.cfg ]
+      haproxy, -db, -f, /usr/local/etc/haproxy/.stand-in.cfg ]
   - kind: wait-until
     summary: wait until the stand-in has a live API server
     until: { kind: http, url: "http://127.0.0.1:16445/healthz", statuses: [200], verifyTls: false, timeoutMs: 3000 }

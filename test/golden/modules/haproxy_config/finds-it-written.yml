@@ -11,7 +11,7 @@ host:
         # Written by hlb. Changes by hand are seen as a difference and replaced.
         global
           log stdout format raw local0
-          maxconn 2100
+          maxconn 4200
           noreuseport
           hard-stop-after 10m
           stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
@@ -20,6 +20,7 @@ host:
         defaults
           log global
           mode tcp
+          maxconn 2100
           timeout connect 2s
           timeout client 15m
           timeout server 15m
@@ -31,12 +32,15 @@ host:
           bind 127.0.0.1:16444
           mode http
           timeout client 10s
+          timeout http-request 2s
           monitor-uri /healthz
           monitor fail if { nbsrv(apiservers) lt 1 }
-          http-request return status 200 content-type text/plain string "1a8529aaec2e323068e414aafd8b9b60674dd18fe793ddbc750f209c0f70da6e" if { path /hlb-config }
+          http-request return status 200 content-type text/plain string "7a90d47b43c64fa9564d8c3c4b18315fd5d6fd2c474b7fd238b46dce84faa402" if { path /hlb-config }
           http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
         frontend api
           bind 127.0.0.1:16443
+          tcp-request inspect-delay 3s
+          tcp-request content reject unless { req.len gt 0 }
           default_backend apiservers
         backend apiservers
           balance leastconn

@@ -58,7 +58,7 @@ changes:
       # Written by hlb. Changes by hand are seen as a difference and replaced.
       global
         log stdout format raw local0
-        maxconn 2100
+        maxconn 4200
         noreuseport
         hard-stop-after 10m
         stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
@@ -67,6 +67,7 @@ changes:
       defaults
         log global
         mode tcp
+        maxconn 2100
         timeout connect 2s
         timeout client 15m
         timeout server 15m
@@ -78,13 +79,16 @@ changes:
         bind 127.0.0.1:16444
         mode http
         timeout client 10s
+        timeout http-request 2s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "151fe05a146dfc68e8a315b71c932adc5662c5db5cfe96e3d9db04c565a3342e" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "008dc158f65675604aa513dcf42a3438eea26302f4f62d842b35ce2111e50575" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
         bind 127.0.0.1:17443
+        tcp-request inspect-delay 3s
+        tcp-request content reject unless { req.len gt 0 }
         default_backend apiservers
       backend apiservers
         balance leastconn
