@@ -63,3 +63,9 @@ export const podsOf = (cluster: Cluster, host: string): Promise<readonly z.infer
 /** Returns the IDs of the running containers with these names, in the order of the names. */
 export const containersOf = (cluster: Cluster, host: string, names: readonly string[]): Promise<readonly string[]> =>
   Promise.all(names.map(async (name) => (await cluster.ok(host, `crictl ps -q --name '^${name}$'`)).trim()));
+
+/** Lists the bootstrap tokens and the uploaded certificates. */
+export async function joinSecretsOf(cluster: Cluster, host: string): Promise<readonly string[]> {
+  const names = await kubectl(cluster, host, 'get secrets --namespace=kube-system --output=name');
+  return names.split('\n').filter((name) => /bootstrap-token-|kubeadm-certs/.test(name));
+}

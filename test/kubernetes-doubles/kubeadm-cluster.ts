@@ -162,14 +162,14 @@ function decrypt(text: string, key: string): Buffer {
 }
 
 /** Puts the authorities' certificates and keys into a Secret that only who has `key` can read; earlier keys are dead then. */
-export async function uploadCertificates(api: ApiClient, key: string): Promise<void> {
+export async function uploadCertificates(api: ApiClient, key: string, owner: string): Promise<void> {
   const data = Object.fromEntries(
     sharedFiles.map(({ name }) => [name.replace('/', '-'), encrypt(readFileSync(join(pkiDir, name)), key)]),
   );
   const secret = {
     apiVersion: 'v1',
     kind: 'Secret',
-    metadata: { name: 'kubeadm-certs', namespace: 'kube-system' },
+    metadata: { name: 'kubeadm-certs', namespace: 'kube-system', ownerReferences: [{ kind: 'Secret', name: owner }] },
     data,
   };
   await putObject(api, inSystem('secrets'), secret);

@@ -68,6 +68,7 @@ export interface KubeadmInput {
   readonly join: JoinConfig;
   readonly certificateKey: string | undefined;
   readonly token: string | undefined;
+  readonly tokenDescription: string;
   readonly tokenTtlMs: number;
   readonly skipPhases: readonly string[];
 }
@@ -211,6 +212,7 @@ export function kubeadmInput(flags: Parsed): KubeadmInput {
     },
     certificateKey,
     token: textAt(initToken, 'token') ?? option(flags, 'token'),
+    tokenDescription: textAt(initToken, 'description') ?? '',
     tokenTtlMs: parseDuration(textAt(initToken, 'ttl') ?? option(flags, 'token-ttl')) ?? 86_400_000,
     skipPhases: [...listOption(flags, 'skip-phases'), ...listAt(own, 'skipPhases').map(String)],
   };

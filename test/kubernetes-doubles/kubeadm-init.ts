@@ -155,7 +155,6 @@ async function bootstrapCluster(input: KubeadmInput): Promise<void> {
 export async function uploadCertsPhase(key: string, admin?: string): Promise<void> {
   print('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
   const api = apiOf(admin);
-  await patiently(() => uploadCertificates(api, key));
   // kubeadm's own proxy for the secret's end: a token that nobody can use.
   const proxy = { ...randomToken(), expires: new Date(Date.now() + 7_200_000).toISOString().replace(/\.\d+Z/, 'Z') };
   await patiently(() =>
@@ -166,6 +165,7 @@ export async function uploadCertsPhase(key: string, admin?: string): Promise<voi
       description: 'Proxy for managing TTL for the kubeadm-certs secret',
     }),
   );
+  await patiently(() => uploadCertificates(api, key, `bootstrap-token-${proxy.id}`));
   print(`[upload-certs] Using certificate key:\n${key}`);
 }
 
@@ -186,7 +186,7 @@ async function tokenPhase(input: KubeadmInput): Promise<string> {
       ...token,
       expires: input.tokenTtlMs === 0 ? undefined : expires,
       usages: ['authentication', 'signing'],
-      description: '',
+      description: input.tokenDescription,
       groups: 'system:bootstrappers:kubeadm:default-node-token',
     }),
   );

@@ -173,9 +173,10 @@ function jsonPath(template: string, value: Json): string {
     if (path.startsWith('"')) return String(JSON.parse(path));
     let found: readonly Json[] = [value];
     for (const step of path.match(/\?\(.*?\)|(?:\\\.|[^.[\]])+/g) ?? []) {
-      const [, field, wanted] = /^\?\(@\.(\w+)==(.*)\)$/.exec(step) ?? [];
+      const [, field, wanted] = /^\?\(@\.([\w.-]+)==(.*)\)$/.exec(step) ?? [];
       found = found.flatMap((one) => {
-        if (field !== undefined) return listAt(one).filter((item) => JSON.stringify(at(item, field)) === wanted);
+        if (field !== undefined)
+          return listAt(one).filter((item) => JSON.stringify(at(item, ...field.split('.'))) === wanted);
         if (step === '*') return listAt(one);
         const next = at(one, step.replaceAll(/['\\]/g, ''));
         return next === undefined || next === null ? [] : [next];

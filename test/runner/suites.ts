@@ -50,6 +50,7 @@ export const suites: readonly Suite[] = [
   suite('all', 'lying-worker', 'k8s/lying-worker'),
   suite('all', 'kinds', 'k8s/kinds'),
   suite('all', 'keys', 'k8s/keys'),
+  suite('all', 'secrets', 'k8s/secrets'),
   suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
   ...machines,
   suite('all', 'running-cluster', 'lab/running-cluster'),

@@ -134,8 +134,8 @@ export function createResultReporter(
         ...calls.flatMap((call) => {
           const interim = interimOf(call);
           if (interim?.end === undefined) return [];
-          const { state, ofCluster, end } = interim;
-          const begun = { module: call.task.module.name, state, end, keywords, ...(ofCluster ? { ofCluster } : {}) };
+          const { isOver: _, end, ...state } = interim;
+          const begun = { module: call.task.module.name, ...state, end, keywords };
           return [{ kind: 'interim', at: clock.now(), host: call.delegate ?? host.name, ...begun } as const];
         }),
       ]);

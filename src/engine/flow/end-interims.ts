@@ -8,9 +8,13 @@ import { createRunContext } from './run-context.ts';
  * Ends the states that an interrupted run left and that must not last, such as drained servers. Works on all hosts that
  * have such a state, whatever `--limit` says. A state that cannot be ended stays in the journal for the next run.
  */
-export async function endInterims({ options, nextId }: RunContext, signal: AbortSignal): Promise<void> {
+export async function endInterims(
+  { options, nextId }: RunContext,
+  signal: AbortSignal,
+  isDue: (state: InterimState) => boolean = () => true,
+): Promise<void> {
   const { journal, clock, emit, endingPlays } = options;
-  const states = journal.interims();
+  const states = journal.interims().filter(isDue);
   if (states.length === 0 || options.check || endingPlays === undefined) return;
   emit({ type: 'warning', at: clock.now(), message: `Ending what was interrupted: ${interimsText(states)}` });
   const { limit: _, limitText: __, startAtTask: ___, earlier: ____, ...all } = options;
@@ -22,7 +26,7 @@ export async function endInterims({ options, nextId }: RunContext, signal: Abort
     context.locks?.end();
     await context.pool.close();
   }
-  const left = journal.interims();
+  const left = journal.interims().filter(isDue);
   if (left.length === 0) return;
   const message = `Could not be ended: ${interimsText(left)}. The next run of these playbooks tries again`;
   emit({ type: 'warning', severity: 'error', at: clock.now(), message });

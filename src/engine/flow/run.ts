@@ -62,7 +62,7 @@ export async function run(options: RunOptions): Promise<RunOutcome> {
   }
   // If `halt` was aborted too, the next run ends the interim states.
   const { signal, halt = new AbortController().signal } = options;
-  if (signal.aborted && !halt.aborted) await endInterims(context, halt);
+  if (!halt.aborted) await endInterims(context, halt, (state) => signal.aborted || state.endsWithRun === true);
   // No rescue runs on a host that cannot be reached.
   const isHostLost = [...context.states.values()].some((state) => state.stopped?.kind === 'unreachable');
   if (isHostLost && !signal.aborted && journal.interims().length > 0) {

@@ -20,8 +20,8 @@ export function createInterims(): Interims {
     open.delete(keyOf(one, true));
     open.delete(keyOf(one, false));
   };
-  const begin = ({ host, module, state, ofCluster, end, keywords }: InterimState): void => {
-    const one = { host, module, state, end, keywords };
+  const begin = ({ host, module, state, ofCluster, endsWithRun, end, keywords }: InterimState): void => {
+    const one = { host, module, state, end, keywords, ...(endsWithRun && { endsWithRun }) };
     remove(one);
     open.set(keyOf(one, ofCluster === true), ofCluster === undefined ? one : { ...one, ofCluster });
   };

@@ -31,6 +31,7 @@ const interimState = z.object({
   module: z.string(),
   state: z.string(),
   ofCluster: z.literal(true).optional(),
+  endsWithRun: z.literal(true).optional(),
   /** The arguments of the task that ends the state. */
   end: z.record(z.string(), json),
   /** The keywords that gave the interrupted task its connection and user. */

@@ -7,6 +7,8 @@ import type { PreparedCall } from './prepare-call.ts';
 
 /** Returns whether running a call again would do its work twice, since the host does not show whether it was done. */
 export function repeatsWork({ task, params }: Call): boolean {
+  // What the interrupted run has made is gone, so its recorded result is of no use.
+  if (task.module.interim?.(params)?.endsWithRun === true) return false;
   return !declaresNoChange(task) && task.module.convergence(params) === 'always';
 }
 

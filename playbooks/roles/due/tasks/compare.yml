@@ -11,6 +11,12 @@
   register: due_backups
   when: hlb_node.is_control_plane
 
+- name: List the join tokens of hlb
+  kubeadm_token:
+    state: compared
+  register: due_tokens
+  when: inventory_hostname == due_contact
+
 - name: Read the version and the configuration of containerd
   containerd:
     state: compared
@@ -33,6 +39,15 @@
     balancer_min_up: "{{ 1 if due_node.joined else 0 }}"
   when: due_found.working[inventory_hostname].compare_balancer
 
+- name: Compare the pod or the service of the balancer
+  balancer_migration:
+    placement: "{{ hlb_cluster.lb_placement }}"
+    endpoint: "{{ hlb_cluster.endpoint }}"
+    template: "{{ role_path }}/../balancer/templates/haproxy-apiserver-lb.yaml.j2"
+    state: "{{ due_node }}"
+  register: due_migration
+  when: due_found.working[inventory_hostname].compare_balancer
+
 - name: Find API servers that are drained in the balancer
   node_service: {}
   register: due_service
@@ -41,6 +56,18 @@
 - name: Report the differences of encryption, backups, containerd and the settings
   due:
     findings: "{{ [due_encryption, due_backups, due_containerd, due_settings] | reject('skipped') | map(attribute='findings') | flatten }}"
+
+- name: Report join tokens that an interrupted run has left
+  due:
+    playbook: add-worker.yml
+    reason: an interrupted run has left a join token or uploaded certificates, which this playbook deletes
+  when: due_tokens.left | default([]) | length > 0
+
+- name: Report a balancer that must be replaced
+  due:
+    playbook: migrate-balancers.yml
+    reason: its balancer runs with more privileges than it needs, or with a different image or manifest
+  when: due_migration.replaces | default(false)
 
 - name: Report a balancer that differs from the inventory
   due:

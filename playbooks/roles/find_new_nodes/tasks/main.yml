@@ -10,3 +10,11 @@
     key: joining
   changed_when: false
   when: find_new_nodes_group in group_names and not membership_node.joined
+
+# Otherwise the role "join" does this.
+- name: Delete the join tokens that an interrupted run has left
+  kubeadm_token:
+    state: absent
+  delegate_to: "{{ membership.contact }}"
+  run_once: true
+  when: "'joining' not in groups"

@@ -54,6 +54,14 @@
     ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
   when: not membership_node.joined
 
+# Whoever knows the token can register a Node of any new name. If no host gets here, the end of the run deletes it.
+- name: Delete the token and the uploaded certificates
+  kubeadm_token:
+    state: absent
+  delegate_to: "{{ membership.contact }}"
+  run_once: true
+  when: membership.exists or not ansible_check_mode
+
 - name: Record the settings of the node
   kubeadm_config:
     state: recorded
