@@ -99,7 +99,7 @@
       disrupts: balancer
       vars:
         balancer_replace: true
-        balancer_configures: "{{ migration.moves }}"
+        balancer_configures: "{{ migration_stops }}"
         balancer_keep_loaded: false
         balancer_other_ports: "{{ migration.old_ports }}"
       when: migration.starts
