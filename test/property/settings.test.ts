@@ -11,12 +11,14 @@ import {
   flagEntries,
   leaves,
   Mapping,
+  pathOf,
   podEntries,
   podIn,
   recordIn,
   recordText,
 } from '../../src/cluster/kubeadm-config/fields.ts';
 import { components, sectionOf } from '../../src/cluster/kubeadm-config/files.ts';
+import { withoutSecrets } from '../../src/cluster/kubeadm-config/secrets.ts';
 import type { Json } from '../../src/core/value.ts';
 import { type Described, modelOf } from '../unit/cluster/described.ts';
 import { inventoryWith, versions } from '../unit/cluster/kubeadm-config/inventories.ts';
@@ -114,10 +116,7 @@ describe.each(versions)('The lines that keep hand edits of what kubeadm %s write
   const ofDocument = (yaml = '') => leaves(documentIn(yaml, Mapping) ?? {});
   const flagsOf = (manifest: string): readonly Entry[] => {
     const pod = podIn(manifest);
-    // The lines hide the value of a key that is no path.
-    return pod === undefined
-      ? []
-      : podEntries(pod).filter(([[kind, name]]) => kind === 'flag' && !name?.endsWith('-key'));
+    return pod === undefined ? [] : podEntries(pod).filter(([[kind]]) => kind === 'flag');
   };
   /** Each configuration with its fields, and with those that a model asks for. */
   const targets: readonly (readonly [Target, readonly Entry[], (model: Described) => readonly Entry[]])[] = [
@@ -153,7 +152,7 @@ describe.each(versions)('The lines that keep hand edits of what kubeadm %s write
       const lines = linesThatKeep(edits, {});
       const vars = lines.map((line) => `    ${line}\n`).join('');
       const asked = fieldsOf(askedFor(await modelOf(inventoryWith({}).replace('  vars:\n', () => `  vars:\n${vars}`))));
-      for (const [field, value] of asked) expect(live.get(field)).toEqual(value);
+      for (const [field, value] of asked) expect(withoutSecrets(live.get(field) ?? null, pathOf(field))).toEqual(value);
       // A comment names each edit that the inventory must not have.
       expect(lines.filter((line) => line.startsWith('#'))).toHaveLength(live.size - asked.size);
       expect(asked.size === 0).toBe(parse(lines.join('\n')) === null);
