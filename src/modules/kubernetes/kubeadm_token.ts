@@ -32,14 +32,15 @@ const label = 'hlb-join';
 const ownNames = [`data.description=="${btoa(tokenDescription)}"`, `metadata.labels.${label}=="true"`]
   .map((test) => `{.items[?(@.${test})].metadata.name}`)
   .join(' ');
-const ownQuery = kubectlQuery(adminKubeconfig, [...inSystem, 'get', 'secrets', `--output=jsonpath=${ownNames}`]);
+const ownQuery = kubectlQuery(adminKubeconfig, [...inSystem, 'get', 'secrets', `--output=jsonpath=names: ${ownNames}`]);
 const ownSecrets = (seen: Seen): string[] =>
   seen(ownQuery)
     .stdout.split(/\s+/)
     .filter((name) => /^(bootstrap-token-[a-z0-9]{6}|kubeadm-certs)$/.test(name));
 
 function deleting(seen: Seen): Plan {
-  if (seen(ownQuery).code !== 0) return refuse(`kubectl did not list the join tokens: ${complaintOf(seen(ownQuery))}`);
+  if (seen(ownQuery).code !== 0 || !seen(ownQuery).stdout.startsWith('names:'))
+    return refuse(`kubectl did not list the join tokens: ${complaintOf(seen(ownQuery))}`);
   const names = ownSecrets(seen);
   if (names.length === 0) return plan([], { why: 'the cluster has no token of hlb' });
   return plan([kubectlRun(adminKubeconfig, [...inSystem, 'delete', 'secrets', '--ignore-not-found', ...names])]);
