@@ -16,6 +16,7 @@ import {
   type Member,
   memberOf,
   reverting,
+  revisionBump,
   stagedIn,
   staging,
   swapping,
@@ -65,6 +66,8 @@ function confirming({ versions, timeout }: Params, seen: Seen): string {
   const flag = (name: string): string => flagIn(manifestText('kube-apiserver', seen) ?? '', name) ?? '';
   const server = `--server=https://${endpointText(flag('advertise-address'), flag('secure-port'))}`;
   const get = quoteAll(kubectlWords(adminKubeconfig, [server, `--request-timeout=${timeout}s`, 'get']));
+  // While no controller manager renews the Lease, the old data has the same versions. Only a restore raises the revision.
+  const raised = Math.max(...Object.values(versions)) + revisionBump;
   return `check() {
 found=$(${get} --namespace=kube-system "$1" '--output=jsonpath={.metadata.resourceVersion}') || exit
 [ "$found" = "$2" ] || { echo "The API does not serve the backup: expected $1 at version $2, found $found" >&2; exit 1; }
@@ -72,6 +75,8 @@ found=$(${get} --namespace=kube-system "$1" '--output=jsonpath={.metadata.resour
 ${Object.entries(versions)
   .map(([object, version]) => `check ${quote(object)} ${version}`)
   .join('\n')}
+revision=$(${get} '--raw=/api/v1/namespaces?limit=1' | grep -o '"resourceVersion":"[0-9]*' | head -n 1 | tr -dc 0-9)
+[ "$revision" -ge ${raised} ] || { echo "The API does not serve the backup: expected at least revision ${raised}, found $revision" >&2; exit 1; }
 ${get} secrets --all-namespaces >/dev/null`;
 }
 
@@ -131,6 +136,7 @@ export default defineModule({
       .optional()
       .meta({ description: 'With `tested`: the resourceVersion of a few objects in kube-system' }),
     started: z.array(z.string()).optional().meta({ description: 'With `tested`: the components that are not stopped' }),
+    stderr: z.string().optional().meta({ description: 'Why a step has failed' }),
     kept: z.string().optional().meta({ description: 'With `swapped`: the folder with the old data and keys' }),
   }),
   convergence: () => 'always',
@@ -148,6 +154,7 @@ export default defineModule({
     return planFor(p, seen, etcd, context);
   },
   result: (p, seen, _plan, [done], _inputs, context) => {
+    if (done?.status === 'failed') return { stderr: done.stderr.trim() };
     if (done?.status !== 'done') return {};
     if (p.state === 'tested') return resultOfTest(p, seen, done.stdout);
     return p.state === 'swapped' ? { kept: keptPath(memberOf(seen)?.data ?? '', context) } : {};

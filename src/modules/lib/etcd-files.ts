@@ -78,7 +78,7 @@ export function statusIn(stdout: string): z.output<typeof Status> | undefined {
 }
 
 /** More writes than a cluster makes between two snapshots. */
-const revisionBump = 1_000_000_000;
+export const revisionBump = 1_000_000_000;
 
 export interface Restore {
   readonly path: string;

@@ -11,7 +11,7 @@ const listeners = [
   '--advertise-client-urls=http://127.0.0.1:2379',
 ].join(' ');
 
-/** The controller manager renews its Lease every two seconds, so no other state of the cluster has it in the same version. */
+/** The controller manager renews its Lease every two seconds, so its version tells two states of the cluster apart. */
 const witnesses = '/(configmaps/kube-system/kubeadm-config|leases/kube-system/kube-controller-manager)$';
 
 /**
