@@ -11,6 +11,11 @@
 #
 # A second run changes nothing. After an interrupted run, run it again.
 
+- operation:
+    danger: safe
+    inputs:
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Find the control planes that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   gather_facts: false

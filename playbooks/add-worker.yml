@@ -6,6 +6,11 @@
 #
 # A second run changes nothing. After an interrupted run, run it again.
 
+- operation:
+    danger: safe
+    inputs:
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Find the workers that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false

@@ -10,6 +10,11 @@
 # plane comes back this way.
 # inventory/example.yml describes the groups "control_plane" and "workers", and all settings.
 
+- operation:
+    danger: safe
+    inputs:
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Find out which hosts belong to a cluster
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false

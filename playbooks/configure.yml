@@ -12,6 +12,13 @@
 # 3. kube-proxy and CoreDNS get their settings, and the cluster stores all settings for later joins and upgrades.
 # 4. The Nodes get their labels, taints and serving certificates.
 
+- operation:
+    danger: disruptive
+    warning: Components whose settings have changed restart, and some settings require a drain.
+    stops: node
+    inputs:
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Clean up after an interrupted run
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
@@ -77,9 +84,6 @@
   rolling:
     when: survey_visit
     batch: 1
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   pre_tasks:
     - name: Configure containerd
       import_role:
@@ -103,10 +107,6 @@
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
     zone: "{{ survey_zone }}"
-    guard:
-      - nodes_ready:
-          max_unavailable: "{{ hlb_cluster.worker_batch }}"
-          ignore: "{{ hlb_cluster.skipped_nodes }}"
   pre_tasks:
     - name: Configure containerd
       import_role:

@@ -8,13 +8,17 @@
 # With the alarm and "-e accept_downtime=true", it asks no guard, and leaves out the members that do not answer.
 # After an interrupted run, run it again.
 
+- operation:
+    danger: disruptive
+    warning: Each member of etcd is unavailable while it is defragmented.
+    inputs:
+      defragment_all: { type: bool, description: Whether etcd is defragmented although it is not fragmented }
+
 - name: Find out whether etcd needs a defragmentation
   hosts: control_plane
   gather_facts: false
   check_mode: true
   any_errors_fatal: true
-  vars_schema:
-    defragment_all: { type: bool, description: Whether etcd is defragmented although that is not due }
   vars:
     defragment_all: false
   roles:

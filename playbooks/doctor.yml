@@ -5,6 +5,9 @@
 #
 # Copy this playbook to add checks of your own with the module "due".
 
+- operation:
+    danger: read-only
+
 - name: Check every host
   hosts: all
   gather_facts: false

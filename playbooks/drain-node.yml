@@ -4,21 +4,20 @@
 #   hlb play drain-node.yml -i inventory --limit worker1
 #   hlb play drain-node.yml -i inventory --limit worker1 -e uncordon=true
 
+- operation:
+    danger: disruptive
+    warning: The pods of these nodes are evicted, unless "uncordon" is set.
+    hosts: named
+    inputs:
+      uncordon: { type: bool, description: Whether the nodes are uncordoned instead of drained }
+
 - name: Drain the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   serial: 1
-  vars_schema:
-    uncordon: { type: bool, description: Whether the nodes are uncordoned instead of drained }
   vars:
     uncordon: false
   tasks:
-    - name: Check that --limit names the nodes
-      assert:
-        that: ansible_limit is defined
-        fail_msg: Name the nodes to drain with --limit, such as "--limit worker1"
-        quiet: true
-
     - name: Find a control plane that reaches the cluster
       import_role:
         name: maintenance

@@ -6,6 +6,11 @@
 #
 # Copy this playbook to add checks of your own with the module "due".
 
+- operation:
+    danger: read-only
+    inputs:
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Find the playbooks that are due
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false

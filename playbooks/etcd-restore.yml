@@ -13,6 +13,16 @@
 #
 # All changes to the cluster since the snapshot are lost. After an interrupted run, run it again: it starts over.
 
+- operation:
+    danger: irreversible
+    warning: The API stops, and all changes since the snapshot are lost.
+    hosts: all
+    inputs:
+      snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
+      identity: { type: str, description: The file with the private key of an encrypted backup }
+      trust_snapshot: { type: bool, description: "Use a plain snapshot, whose origin hlb cannot verify" }
+      confirm: { type: str, description: The name of the cluster }
+
 - name: Confirm the name of the cluster and ping every host
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
@@ -33,13 +43,6 @@
   vars:
     clients_of_etcd: [kube-apiserver, kube-controller-manager, kube-scheduler]
   tasks:
-    - name: Check that every control plane takes part
-      assert:
-        that: ansible_play_hosts | length == hlb_cluster.control_planes | length
-        fail_msg: A restore of only some members would split etcd. Run this without --limit
-        quiet: true
-      run_once: true
-
     - name: Test and restore the backup
       block:
         - name: Copy the snapshot to every control plane

@@ -7,12 +7,15 @@
 # With the setting "backup_recipients", the file is a complete backup: it also has the CAs, the keys and the files of the
 # control plane, and is encrypted. A plain snapshot contains all Secrets, but not the key that encrypts them at rest.
 
+- operation:
+    danger: safe
+    inputs:
+      snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
+      allow_two_cas: { type: bool, description: Save a snapshot during a rotation of the CA }
+
 - name: Save a snapshot of etcd
   hosts: control_plane
   gather_facts: false
-  vars_schema:
-    snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
-    allow_two_cas: { type: bool, description: Save a snapshot although a rotation of the CA has not ended }
   vars:
     snapshots_kept: 10
     allow_two_cas: false

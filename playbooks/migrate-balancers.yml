@@ -11,6 +11,10 @@
 # After an interrupted run, run it again. It also takes over a pod haproxy-apiserver-lb that hlb did not write. Such a pod cannot
 # hand over its listener, so a rule of iptables sends new connections to the stand-in meanwhile.
 
+- operation:
+    danger: disruptive
+    warning: The balancers are replaced one at a time, which ends long-lived connections.
+
 - name: Compare the balancers with the inventory
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false

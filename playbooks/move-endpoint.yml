@@ -13,6 +13,13 @@
 #
 # Hosts that have not joined are left alone. After an interrupted run, run it again, or set the old values and run it.
 
+- operation:
+    danger: disruptive
+    warning: Every kubelet and kube-proxy restarts with the new endpoint.
+    inputs:
+      keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Check that the endpoint can move
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
@@ -265,8 +272,6 @@
   hosts: moving
   gather_facts: false
   any_errors_fatal: true
-  vars_schema:
-    keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
   tasks:
     # kube-vip also announces Services, and a node that was left out may need it when it returns.
     - name: Decide what to remove

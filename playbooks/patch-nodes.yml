@@ -6,6 +6,11 @@
 #   hlb play patch-nodes.yml -i inventory
 #   hlb play patch-nodes.yml -i inventory --limit workers
 
+- operation:
+    danger: disruptive
+    warning: Nodes with package updates are drained, and reboot if the updates require it.
+    stops: node
+
 - name: Find the updates of every node
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
@@ -42,9 +47,6 @@
   rolling:
     when: survey_visit
     batch: 1
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - patch
 
@@ -55,8 +57,5 @@
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
     zone: "{{ survey_zone }}"
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
-      - etcd_quorum
   roles:
     - patch

@@ -4,6 +4,13 @@
 #   hlb play reboot-nodes.yml -i inventory
 #   hlb play reboot-nodes.yml -i inventory --limit worker1 -e reboot_all=true
 
+- operation:
+    danger: disruptive
+    warning: Nodes are drained and rebooted.
+    stops: node
+    inputs:
+      reboot_all: { type: bool, description: Whether nodes reboot although their packages do not require it }
+
 - name: Find the nodes that need a reboot
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
@@ -29,9 +36,6 @@
   rolling:
     when: survey_visit
     batch: 1
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - reboot
 
@@ -42,8 +46,5 @@
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
     zone: "{{ survey_zone }}"
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}" }
-      - etcd_quorum
   roles:
     - reboot

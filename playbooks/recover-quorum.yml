@@ -13,12 +13,19 @@
 #
 # After an interrupted run, or if a lost machine has come back, run it again. Then add-control-plane.yml joins new members.
 
+- operation:
+    danger: irreversible
+    warning: Only the data of the survivor stays in use.
+    hosts: all
+    inputs:
+      survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
+      lost: { description: The control planes that stay off }
+      confirm: { type: str, description: The name of the cluster }
+
 - name: Find the newest data of etcd
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
-  vars_schema:
-    survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
   vars:
     lost: []
     survivor: ""

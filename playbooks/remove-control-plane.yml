@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Removes a control plane from the cluster, even if its machine is dead or if it is the first in the inventory.
 #
-#   hlb play remove-control-plane.yml -i inventory -e node=cp3
-#   hlb play remove-control-plane.yml -i inventory -e node=cp1 -e gone=true      its machine will not come back
+#   hlb play remove-control-plane.yml -i inventory --limit cp3
+#   hlb play remove-control-plane.yml -i inventory --limit cp1 -e gone=true      its machine will not come back
 #
 # 1. etcd must keep its quorum without the member, and no pod may block the drain. Otherwise the playbook stops before any change.
 # 2. Every balancer removes the API server from its list.
@@ -11,24 +11,24 @@
 #
 # After an interrupted run, run it again. Then take the host out of the inventory.
 
+- operation:
+    danger: irreversible
+    warning: These control planes leave etcd and are reset.
+    removes: control_plane
+    inputs:
+      gone: { type: bool, description: Whether the machine will never come back }
+
 - name: Mark the hosts to remove
-  hosts: "{{ node | default('retiring') }}"
+  hosts: "{{ ansible_limit }}"
   gather_facts: false
   roles:
     - role: stacked_etcd
       stacked_etcd_work: remove a control plane
-    - role: mark_for_removal
-      mark_for_removal_group: control_plane
+    - mark_for_removal
 
 - name: Check that etcd keeps its quorum
   hosts: control_plane:!retiring
   gather_facts: false
-  pre_tasks:
-    - name: Check that a host is marked for removal
-      import_role:
-        name: mark_for_removal
-        tasks_from: require
-
   roles:
     - living_control_plane
   tasks:
@@ -36,14 +36,14 @@
       etcd_member:
         member: "{{ hostvars[item].hlb_node.node_address }}"
         state: absent
-      loop: "{{ groups['retiring'] }}"
+      loop: "{{ groups['leaving'] }}"
       delegate_to: "{{ living_control_plane }}"
       run_once: true
       check_mode: true
       changed_when: false
 
 - name: Check that nothing would stop the drain
-  hosts: retiring
+  hosts: leaving
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -53,7 +53,7 @@
         tasks_from: check
 
 - name: Check that no node reaches the API only through a host that leaves
-  hosts: "{{ 'retiring' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
+  hosts: "{{ 'leaving' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
   gather_facts: false
   rolling:
     batch: "100%"
@@ -72,11 +72,6 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check that a host is marked for removal
-      import_role:
-        name: mark_for_removal
-        tasks_from: require
-
     - name: Look for the kubeconfig of kubelet
       stat:
         path: /etc/kubernetes/kubelet.conf
@@ -97,14 +92,14 @@
         timeout: 0
         # An API server that still runs will move its clients itself.
         shutdown_sessions: "{{ gone | default(false) | bool }}"
-      loop: "{{ groups['retiring'] }}"
+      loop: "{{ groups['leaving'] }}"
       when: hlb_node.runs_balancer
 
 - name: Remove the API server from every balancer
   import_playbook: update-backends.yml
 
 - name: Remove the node from the cluster
-  hosts: retiring
+  hosts: leaving
   gather_facts: false
   rolling:
     batch: 1

@@ -1,32 +1,32 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Removes a worker from the cluster, even if its machine is dead: evicts its pods, resets the host, and deletes its Node.
 #
-#   hlb play remove-worker.yml -i inventory -e node=w2
-#   hlb play remove-worker.yml -i inventory -e node=w2 -e gone=true       its machine will not come back
+#   hlb play remove-worker.yml -i inventory --limit w2
+#   hlb play remove-worker.yml -i inventory --limit w2 -e gone=true       its machine will not come back
 #
 # After an interrupted run, run it again. Then take the host out of the inventory.
 
+- operation:
+    danger: irreversible
+    warning: These workers are drained and reset, and their Nodes are deleted.
+    removes: workers
+    inputs:
+      gone: { type: bool, description: Whether the machine will never come back }
+
 - name: Mark the hosts to remove
-  hosts: "{{ node | default('retiring') }}"
+  hosts: "{{ ansible_limit }}"
   gather_facts: false
   roles:
-    - role: mark_for_removal
-      mark_for_removal_group: workers
+    - mark_for_removal
 
 - name: Find a control plane that answers
   hosts: control_plane
   gather_facts: false
-  pre_tasks:
-    - name: Check that a host is marked for removal
-      import_role:
-        name: mark_for_removal
-        tasks_from: require
-
   roles:
     - living_control_plane
 
 - name: Check that nothing would stop the drain
-  hosts: retiring
+  hosts: leaving
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -36,7 +36,7 @@
         tasks_from: check
 
 - name: Remove the node from the cluster
-  hosts: retiring
+  hosts: leaving
   gather_facts: false
   serial: 1
   roles:

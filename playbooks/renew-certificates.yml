@@ -4,6 +4,13 @@
 #   hlb play renew-certificates.yml -i inventory
 #   hlb play renew-certificates.yml -i inventory -e renew_within=180
 
+- operation:
+    danger: disruptive
+    warning: Control planes restart one at a time.
+    stops: control-plane
+    inputs:
+      restart_all: { type: bool, description: Whether all components of the control plane restart }
+
 # If the certificates of all API servers have expired, guards cannot query the cluster. So this play renews them without a
 # guard. It disrupts nothing, since API servers and etcd reload the files.
 - name: Renew certificates that have already expired
@@ -38,9 +45,6 @@
   rolling:
     when: survey_visit
     batch: 1
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - role: certificates
       certificates_renew: true

@@ -8,6 +8,9 @@
 #
 # One fault of a host may hide the next, so run "hlb plan" again afterwards.
 
+- operation:
+    danger: safe
+
 - name: Find what is broken
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false

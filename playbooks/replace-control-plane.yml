@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Replaces a control plane by another host, even if its machine is dead or if it is the first in the inventory.
 #
-#   hlb play replace-control-plane.yml -i inventory -e node=cp1
-#   hlb play replace-control-plane.yml -i inventory -e node=cp1 -e gone=true      its machine will not come back
+#   hlb play replace-control-plane.yml -i inventory --limit cp1
+#   hlb play replace-control-plane.yml -i inventory --limit cp1 -e gone=true      its machine will not come back
 #
 # 1. Put the new host into the group "control_plane", and leave the old one there.
 # 2. If the old machine is dead, its member of etcd is removed first, because a new one cannot join before that.
@@ -12,25 +12,25 @@
 # A machine that was reinstalled under its old name and address is not replaced: add-control-plane.yml joins it again.
 # After an interrupted run, run it again. Then take the old host out of the inventory.
 
+- operation:
+    danger: irreversible
+    warning: These control planes leave etcd and are reset.
+    removes: control_plane
+    inputs:
+      gone: { type: bool, description: Whether the machine will never come back }
+
 - name: Mark the hosts to remove
-  hosts: "{{ node | default('retiring') }}"
+  hosts: "{{ ansible_limit }}"
   gather_facts: false
   roles:
     - role: stacked_etcd
       stacked_etcd_work: replace a control plane
-    - role: mark_for_removal
-      mark_for_removal_group: control_plane
+    - mark_for_removal
 
 - name: Check that another control plane takes its place
   hosts: control_plane:!leaving
   gather_facts: false
   any_errors_fatal: true
-  pre_tasks:
-    - name: Check that a host is marked for removal
-      import_role:
-        name: mark_for_removal
-        tasks_from: require
-
   roles:
     - membership
     - living_control_plane
@@ -66,7 +66,7 @@
       when: gone | default(false) | bool
 
 - name: Check that nothing would stop the drain
-  hosts: retiring
+  hosts: leaving
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -80,7 +80,7 @@
 
 # After the join, since the new control plane may be the only other one.
 - name: Check that no node reaches the API only through a host that leaves
-  hosts: "{{ 'retiring' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
+  hosts: "{{ 'leaving' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
   gather_facts: false
   rolling:
     batch: "100%"
@@ -95,7 +95,7 @@
       when: not gone | default(false) | bool
 
 - name: Remove the old control plane from the cluster
-  hosts: retiring
+  hosts: leaving
   gather_facts: false
   serial: 1
   roles:

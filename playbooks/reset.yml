@@ -7,6 +7,13 @@
 # Its name is "cluster_name", or the name of the inventory's file. The hosts keep their packages, so that bootstrap.yml can
 # create a new cluster. After an interrupted run, run it again.
 
+- operation:
+    danger: irreversible
+    warning: Every host of the inventory loses the cluster and its data.
+    hosts: all
+    inputs:
+      confirm: { type: str, description: The name of the cluster }
+
 - name: Confirm the name of the cluster and ping every host
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false

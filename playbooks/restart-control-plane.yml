@@ -7,6 +7,13 @@
 # A component restarts if it does not run, or if one of its certificates has changed since it started; an API server also if
 # it is not ready. "restart_all" restarts all components.
 
+- operation:
+    danger: disruptive
+    warning: Control planes restart one at a time.
+    stops: control-plane
+    inputs:
+      restart_all: { type: bool, description: Whether all components of the control plane restart }
+
 - name: Find the control planes that need a restart
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
@@ -32,9 +39,6 @@
   rolling:
     when: survey_visit
     batch: 1
-    guard:
-      - api_backends: { allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - role: certificates
       certificates_renew: false

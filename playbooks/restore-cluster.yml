@@ -13,6 +13,16 @@
 #
 # All changes to the cluster since the backup are lost. After an interrupted run, run it again.
 
+- operation:
+    danger: irreversible
+    warning: The lost control planes must stay off, and all changes since the backup are lost.
+    hosts: all
+    inputs:
+      snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
+      identity: { type: str, description: The file with the private key of an encrypted backup }
+      trust_snapshot: { type: bool, description: "Use a plain snapshot, whose origin hlb cannot verify" }
+      confirm: { type: str, description: The name of the cluster }
+
 - name: Restore the first control plane
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false

@@ -6,6 +6,9 @@
 # The next run of the interrupted playbook does the same, but only for the same user on the same machine. Nodes that you have
 # cordoned or drained yourself stay cordoned.
 
+- operation:
+    danger: safe
+
 - name: Find the nodes that are out of service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false

@@ -11,6 +11,15 @@
 # A round begins when the one before it has ended on all hosts. After an interrupted run, run it again: it continues with the
 # same CA. The CAs of etcd and of the front proxy, and the key of the service accounts, stay.
 
+- operation:
+    danger: irreversible
+    warning: Every kubeconfig with a certificate of the present CA stops working.
+    hosts: all
+    stops: control-plane
+    inputs:
+      keep_pods_in: { description: The namespaces whose pods hlb does not restart }
+      confirm: { type: str, description: The name of the cluster }
+
 - name: Find the control planes that an interrupted run has left out of service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false

@@ -12,6 +12,11 @@
 # A phase starts when every API server reports that it has loaded the configuration of the previous one. After an interrupted
 # run, run it again: it continues with the same key.
 
+- operation:
+    danger: disruptive
+    warning: All Secrets are rewritten, and earlier plain snapshots become unreadable.
+    hosts: all
+
 - name: Add the new key to every API server
   hosts: control_plane
   gather_facts: false

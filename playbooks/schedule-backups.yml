@@ -6,6 +6,9 @@
 # The settings are backup_hours, backup_recipients, backups_kept and backup_hook. With "backup_hours: 0" it removes the timer.
 # It makes a backup at once if the timer has changed or one is overdue, and fails if that or the hook fails.
 
+- operation:
+    danger: safe
+
 - name: Schedule the backups
   hosts: control_plane
   gather_facts: false

@@ -13,6 +13,9 @@
 #
 # To remove a control plane from every balancer, put it into the group "retiring" as well.
 
+- operation:
+    danger: safe
+
 - name: Find the balancers that differ from the inventory
   # The hosts in "leaving" are being removed from the cluster, together with their balancers.
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"

@@ -15,6 +15,13 @@
 # Over several minor versions, these steps repeat for each of them.
 # After an interrupted run, run it again: it skips upgraded nodes. Then set "kubernetes_version" in the inventory.
 
+- operation:
+    danger: disruptive
+    warning: Nodes are drained and upgraded. Kubernetes does not support a downgrade.
+    stops: node
+    inputs:
+      overwrite_edits: { type: bool, description: Whether to erase hand edits }
+
 - name: Find the nodes that need the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
@@ -80,11 +87,6 @@
   rolling:
     when: survey_visit
     batch: 1
-    guard:
-      - api_backends:
-          allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
-          accept_downtime: "{{ hlb_cluster.accept_downtime }}"
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   roles:
     - upgrade
 
@@ -95,11 +97,5 @@
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
     zone: "{{ survey_zone }}"
-    guard:
-      - api_backends:
-          allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
-      - nodes_ready:
-          max_unavailable: "{{ hlb_cluster.worker_batch }}"
-          ignore: "{{ hlb_cluster.skipped_nodes }}"
   roles:
     - upgrade

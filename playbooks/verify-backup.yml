@@ -4,6 +4,13 @@
 #   hlb play verify-backup.yml -i inventory                takes the newest complete backup
 #   hlb play verify-backup.yml -i inventory -e snapshot=FILE.tar.gz.age -e identity=key.txt
 
+- operation:
+    danger: safe
+    inputs:
+      snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
+      identity: { type: str, description: The file with the private key of an encrypted backup }
+      trust_snapshot: { type: bool, description: "Use a plain snapshot, whose origin hlb cannot verify" }
+
 - name: Choose a control plane
   hosts: control_plane
   gather_facts: false

@@ -51,6 +51,16 @@ export const clusterCodes = {
     title: 'A variable is no longer a setting',
     explanation: 'Another setting has replaced it, so the value would have no effect. The message shows the new form.',
   },
+  'cluster/unknown-input': {
+    title: 'An operation does not have this input',
+    explanation:
+      'A playbook that begins with "operation" accepts only its inputs, settings, variables of the inventory and "ansible_*" from -e. It would ignore any other name, so "-e node=w1" would change all nodes. Name hosts with --limit.',
+  },
+  'cluster/bad-limit': {
+    title: 'An operation cannot run on these hosts',
+    explanation:
+      'A drain and a removal require the names of hosts in --limit, and accept no group or pattern. A restore, a reset and a rotation concern the whole cluster, and accept no --limit.',
+  },
   'cluster/misplaced-setting': {
     title: 'A setting is defined where hlb does not read it',
     explanation:

@@ -1,5 +1,6 @@
 import { oneSlipAway } from '../core/near.ts';
 import type { Json } from '../core/value.ts';
+import { nodeGroups } from './operation.ts';
 import { settings } from './settings.ts';
 
 /** Variables that were settings, with what replaces them. */
@@ -13,6 +14,38 @@ export const removedSettings: ReadonlyMap<string, string> = new Map([
   ['node_sysctls_always', 'Use "node_sysctls"'],
   ['node_sysctls_ipv6', 'Use "node_sysctls"'],
 ]);
+
+const byName = (names: Readonly<Record<string, readonly string[]>>): ReadonlyMap<string, string> =>
+  new Map(Object.entries(names).flatMap(([meant, all]) => all.map((name) => [name, meant] as const)));
+
+/** What `-e` once took, or what operators expect it to take, with the way that works. */
+export const removedInputs = byName({
+  'Name hosts with --limit': ['node', 'nodes', 'host', 'limit'],
+  'Use --check': ['check', 'dry_run'],
+  'Write "-e kubernetes_version=VERSION"': ['version'],
+});
+
+/** The settings under the names that Kubespray, k3s-ansible and widely used roles have for them. */
+export const foreignNames = byName({
+  kubernetes_version: ['kube_version', 'k8s_version', 'kubeadm_version'],
+  pod_subnet: ['pod_cidr', 'pod_network_cidr', 'cluster_cidr', 'kube_pods_subnet'],
+  service_subnet: ['service_cidr', 'kube_service_addresses'],
+  network_plugin: ['cni', 'cni_plugin', 'kube_network_plugin'],
+  api_port: ['apiserver_port', 'kube_apiserver_port'],
+  vip_address: ['kube_vip_address'],
+});
+
+const foreignGroups = byName({
+  control_plane: ['controlplanes', 'kubecontrolplane', 'kubemaster'],
+  workers: ['kubenode', 'workernodes'],
+});
+
+/** Returns the groups whose names seem to mean a group of the cluster. */
+export const misnamedGroups = (names: Iterable<string>): readonly { readonly name: string; readonly meant: string }[] =>
+  [...names].flatMap((name) => {
+    const meant = foreignGroups.get(letters(name)) ?? oneSlipAway(name, nodeGroups);
+    return meant === undefined || meant === name ? [] : [{ name, meant }];
+  });
 
 export interface Resemblance {
   readonly setting: string;

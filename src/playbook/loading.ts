@@ -24,6 +24,8 @@ export interface LoadOptions extends Files {
   readonly inventory?: Inventory;
   /** True if the hosts were named on the command line: an unknown name is an error then. */
   readonly needsHosts?: boolean;
+  /** True for `hlb check` without a playbook. */
+  readonly isInventoryCheck?: boolean;
   /** Returns the names of playbooks that are found from every folder, for suggestions. */
   readonly commonPlaybooks?: () => readonly string[];
   /** Names of the variables given with `-e`. */

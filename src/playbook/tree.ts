@@ -1,3 +1,4 @@
+import type { Operation } from '../cluster/operation.ts';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import type { Location } from '../core/source.ts';
 import type { Value } from '../core/value.ts';
@@ -18,7 +19,14 @@ export interface Playbook {
 export const orders = ['inventory', 'reverse_inventory', 'sorted', 'reverse_sorted', 'shuffle'] as const;
 export const strategies = ['linear', 'free', 'host_pinned'] as const;
 
+export interface DeclaredOperation extends Operation {
+  /** Those of imported playbooks too. */
+  readonly inputs: VarsSchema['options'];
+}
+
 export interface Play {
+  /** The same object in all plays of the operation. */
+  readonly operation?: DeclaredOperation;
   /** The same in every run of the same text, such as `site.yml#0`. */
   readonly id: string;
   readonly name?: Term;

@@ -86,7 +86,7 @@ describe('the playbooks that come with hlb', () => {
   it('refuse to remove a host that is not in the inventory', async () => {
     const rig = await setupHlb({ inventory: here + inventory });
     for (const name of ['remove-worker.yml', 'remove-control-plane.yml', 'replace-control-plane.yml']) {
-      const { code, stdout } = await rig.hlb(['play', name, '-i', 'inventory', '-e', 'node=w9', '--check']);
+      const { code, stdout } = await rig.hlb(['play', name, '-i', 'inventory', '--limit', 'w9', '--check']);
       expect({ name, code }).toEqual({ name, code: 2 });
       expect(stdout).toContain('"w9" is not in the inventory');
     }

@@ -109,7 +109,7 @@ describe('An adopted cluster whose owner rotates the encryption keys by hand', s
     }));
 
   it('loses a control plane only if no key leaves with it', async () => {
-    const removal = ['play', 'remove-control-plane.yml', '-e', 'node=cp1', ...newer];
+    const removal = ['play', 'remove-control-plane.yml', '--limit', 'cp1', ...newer];
     await made.cluster.write('cp1', keysFile, keysText(3, 2));
     expect(await said(2, ...removal)).toContain(`cp1 has an encryption key in ${keysFile} that cp2 lacks`);
     expect(await nodesOf(made.cluster, 'cp1')).toMatchObject(both.map((name) => ({ name, cordoned: false })));

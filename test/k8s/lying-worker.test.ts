@@ -85,7 +85,7 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
     return all;
   }
   const drain = ['play', 'drain-node.yml', '--limit', 'w1'];
-  const removal = ['play', 'remove-worker.yml', '-e', 'node=w1'];
+  const removal = ['play', 'remove-worker.yml', '--limit', 'w1'];
 
   beforeAll(async () => {
     made = await madeByHand('lying', 'single', { controlPlanes: 1, workers: 2 });

@@ -136,7 +136,7 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     const work = async (): Promise<void> => {
       for (const args of [
         ['restart-control-plane.yml', '-e', 'restart_all=true', '--limit', 'cp1'],
-        ['remove-control-plane.yml', '-e', 'node=cp2'],
+        ['remove-control-plane.yml', '--limit', 'cp2'],
       ]) {
         const [name = '', ...more] = args;
         expectChanges(await play(shipped(name), lab.inventory, [...placed, ...more]));

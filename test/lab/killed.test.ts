@@ -68,7 +68,7 @@ describe('a playbook that is killed at every change', skipFor(reason), () => {
 
   it('removes a control plane, and no client notices', async () => {
     await losesNone(cluster.lab, ['cp1', 'cp2', 'w1'], () =>
-      survives(large, 'remove-control-plane.yml', '-e', 'node=cp3'),
+      survives(large, 'remove-control-plane.yml', '--limit', 'cp3'),
     );
   });
 });

@@ -73,7 +73,7 @@ describe('the playbooks that change membership', skipFor(reason), () => {
 
   it('refuse before the first change if etcd would lose its quorum, or a host does not answer', async () => {
     const hosts = { control: ['cp1', 'cp2', 'cp3', 'cp4'], workers: ['w1'] };
-    await refuses(['w1 is not in the group "control_plane"'], hosts, 'remove-control-plane.yml', '-e', 'node=w1');
+    await refuses(['w1 is not in the group "control_plane"'], hosts, 'remove-control-plane.yml', '--limit', 'w1');
     await cluster.ok('cp1', 'mv /etc/kubernetes/manifests/etcd.yaml /root/');
     await until(
       'the end of a member',
@@ -84,8 +84,8 @@ describe('the playbooks that change membership', skipFor(reason), () => {
       ['1 of 2 voting members without cp2', 'quorum is then 2'],
       hosts,
       'remove-control-plane.yml',
-      '-e',
-      'node=cp2',
+      '--limit',
+      'cp2',
     );
     await refuses(['2 healthy of 3 voting members', 'cp1: '], hosts, 'add-control-plane.yml');
     await cluster.ok('cp1', 'mv /root/etcd.yaml /etc/kubernetes/manifests/');
@@ -96,9 +96,9 @@ describe('the playbooks that change membership', skipFor(reason), () => {
     );
     await cluster.ok('w1', 'systemctl stop ssh');
     await refuses(['w1'], hosts, 'add-control-plane.yml');
-    await refuses(['w1 cannot be reached', 'gone=true'], hosts, 'remove-worker.yml', '-e', 'node=w1');
+    await refuses(['w1 cannot be reached', 'gone=true'], hosts, 'remove-worker.yml', '--limit', 'w1');
     await cluster.ok('w1', 'systemctl start ssh');
-    await refuses(['w1 answers, so it is not gone'], hosts, 'remove-worker.yml', '-e', 'node=w1', '-e', 'gone=true');
+    await refuses(['w1 answers, so it is not gone'], hosts, 'remove-worker.yml', '--limit', 'w1', '-e', 'gone=true');
   });
 
   it('etcd-restore.yml and reset.yml refuse the name of another cluster', async () => {
@@ -109,7 +109,7 @@ describe('the playbooks that change membership', skipFor(reason), () => {
 
   it('replace-control-plane.yml replaces the first control plane, whose machine is alive', async () => {
     const hosts = { control: ['cp1', 'cp2', 'cp3', 'cp4'], workers: ['w1'] };
-    await converges(['cp2', 'cp3', 'w1'], hosts, 'replace-control-plane.yml', '-e', 'node=cp1');
+    await converges(['cp2', 'cp3', 'w1'], hosts, 'replace-control-plane.yml', '--limit', 'cp1');
     await consistsOf({ control: ['cp2', 'cp3', 'cp4'], workers: ['w1'] });
   });
 
@@ -122,7 +122,7 @@ describe('the playbooks that change membership', skipFor(reason), () => {
     const plan = await ranHlb(['plan', '-i', inventoryWith(hosts)]);
     expect(plan, plan.stderr).toMatchObject({ code: 3 });
     expect(plan.stdout).toContain('remove-control-plane.yml: cp2: its member has left etcd');
-    await converges(['cp3', 'cp4', 'w1'], hosts, 'remove-control-plane.yml', '-e', 'node=cp2');
+    await converges(['cp3', 'cp4', 'w1'], hosts, 'remove-control-plane.yml', '--limit', 'cp2');
     await consistsOf({ control: ['cp3', 'cp4'], workers: ['w1'] });
   });
 });

@@ -1,6 +1,7 @@
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
+import { loadPlaybooks } from '../../playbook/load.ts';
 import { counted } from '../../report/counted.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { type Input, loadInput } from '../input/load.ts';
@@ -21,6 +22,7 @@ export async function check(
   const help = 'Name playbooks, or an inventory with -i';
   const diagnostics = [
     ...input.diagnostics,
+    ...(playbooks.length > 0 ? [] : loadPlaybooks([], { ...input.loadOptions, isInventoryCheck: true }).diagnostics),
     ...(isNothing ? [problem('cli/no-inventory', 'There is nothing to check', help)] : []),
   ];
   writeDiagnostics(diagnostics, {

@@ -2,21 +2,12 @@ import { z } from 'zod';
 import { Finding } from '../../cluster/rules/finding.ts';
 import { inOrderOfWork } from '../../cluster/rules/order.ts';
 import type { Event } from '../../core/events.ts';
-import { addTo } from '../../core/lists-by-key.ts';
+import { getOrAdd } from '../../core/memo.ts';
 import type { JsonObject } from '../../core/value.ts';
 
 /** Work that the module `due` reported, with the hosts and reasons. */
-export interface DueWork {
-  /** The playbook that does the work. Absent if there is none, for example for an unreachable host. */
-  readonly playbook?: string;
-  /** A command that does the work if no playbook does. */
-  readonly command?: string;
-  /** Variables for the playbook. */
+export interface DueWork extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars'> {
   readonly vars: JsonObject;
-  /** See the parameter `kind` of the module. */
-  readonly kind: Finding['kind'];
-  /** For hand edits: the lines of inventory that would keep them. */
-  readonly keep?: readonly string[];
   readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change'>[];
 }
 
@@ -31,7 +22,7 @@ export function createDueCollector(): {
   readonly work: () => readonly DueWork[];
 } {
   const tasks = new Set<string>();
-  const groups = new Map<string, Finding[]>();
+  const findings: Finding[] = [];
   return {
     emit: (event) => {
       if (event.type === 'task-start' && event.module === 'due') tasks.add(event.taskId);
@@ -39,27 +30,21 @@ export function createDueCollector(): {
       // The result of a loop repeats those of its items.
       const { data } = Reported.safeParse(event.result);
       if (event.outcome !== 'ok' || data === undefined) return;
-      for (const one of data.findings)
-        addTo(groups, JSON.stringify([one.kind, one.playbook ?? '', one.command ?? '', one.vars ?? {}, one.keep]), one);
+      for (const one of data.findings) findings.push(one);
     },
-    work: () => inOrderOfWork([...groups.values()].flatMap(workOf)),
+    work: () => workOf(findings),
   };
 }
 
-function workOf(findings: readonly Finding[]): readonly DueWork[] {
-  const hosts = findings.map(({ host, reason, change }) => ({
-    host,
-    reason,
-    ...(change === undefined ? {} : { change }),
-  }));
-  return findings.slice(0, 1).map(({ playbook, command, vars = {}, kind, keep }) => ({
-    ...(keep === undefined ? {} : { keep }),
-    ...(playbook === undefined ? {} : { playbook }),
-    ...(command === undefined || command === '' ? {} : { command }),
-    vars,
-    kind,
-    hosts,
-  }));
+/** Groups the findings that have the same remedy. */
+export function workOf(findings: readonly Finding[]): readonly DueWork[] {
+  const groups = new Map<string, DueWork & { readonly hosts: DueWork['hosts'][number][] }>();
+  for (const { host, reason, change, repair: _, vars = {}, command, ...rest } of findings) {
+    const key = JSON.stringify([rest.kind, rest.playbook, command || '', rest.limit, vars, rest.keep]);
+    const work = getOrAdd(groups, key, () => ({ ...rest, ...(command ? { command } : {}), vars, hosts: [] }));
+    work.hosts.push({ host, reason, ...(change === undefined ? {} : { change }) });
+  }
+  return inOrderOfWork([...groups.values()]);
 }
 
 /** Returns what must be dealt with before any other work. In a broken cluster, a refusal may be only a consequence. */

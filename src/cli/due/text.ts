@@ -13,10 +13,11 @@ export interface PreviewedWork extends DueWork {
 }
 
 /** Returns the command that does the work alone. `options` are the operator's own, such as `-i inventory`. */
-export function commandOf({ playbook, command, vars }: DueWork, options: string): string | undefined {
+export function commandOf({ playbook, command, limit, vars }: DueWork, options: string): string | undefined {
   if (playbook === undefined) return command?.startsWith('hlb ') ? `${command} ${options}`.trimEnd() : command;
   const words = Object.entries(vars).map(([name, value]) => shellQuote(variableText(name, value)));
-  return ['hlb play', shellQuote(playbook), options, ...words.map((word) => `-e ${word}`)]
+  const hosts = limit === undefined ? '' : `--limit ${shellQuote(limit)}`;
+  return ['hlb play', shellQuote(playbook), options, hosts, ...words.map((word) => `-e ${word}`)]
     .filter((word) => word !== '')
     .join(' ');
 }

@@ -10,6 +10,7 @@ import { loadInput } from '../input/load.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
+import { limitProblems } from '../input/operation-hosts.ts';
 import { planJson } from './json.ts';
 import type { PlanOptions } from './options.ts';
 import { preflightReport } from './preflight.ts';
@@ -27,7 +28,7 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
   const { supposed, diagnostics } = readWhatIfs(options.whatIf ?? [], input.inventory);
   const setting = {
     input,
-    diagnostics: [...(limit?.diagnostics ?? []), ...diagnostics],
+    diagnostics: [...(limit?.diagnostics ?? []), ...limitProblems(input, options.limit), ...diagnostics],
     options,
     limit: limit === undefined ? undefined : new Set(limit.hosts),
     system,

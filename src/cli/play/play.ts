@@ -13,6 +13,7 @@ import { type Input, loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withFailedHosts } from '../runs/failed-hosts.ts';
 import type { System } from '../../system/system.ts';
+import { limitProblems } from '../input/operation-hosts.ts';
 import { execute } from './execute.ts';
 import { listing } from './listing.ts';
 import type { PlayOptions } from './options.ts';
@@ -94,6 +95,7 @@ export async function loadPlay(
       ...withoutInventory(input),
       ...(named?.ok === false ? [named.error] : []),
       ...(limit?.diagnostics ?? []),
+      ...limitProblems(input, options.limit),
       ...startProblems(input, options),
       ...unknownTags(input, options),
       ...reportProblems(options),

@@ -68,7 +68,7 @@ export async function readOnlyRun(
   const { signal } = ending;
   const runOptions = {
     ...readOnlyRunOptions({ input, options, passwords: passwords.value, system, redactor, ask, signal }),
-    ...(limit === undefined ? {} : { limit }),
+    ...(limit === undefined ? {} : { limit, limitText: [...limit].join(',') }),
   };
   const run = createRunContext(runOptions);
   try {

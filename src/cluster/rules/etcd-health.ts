@@ -15,7 +15,7 @@ export function replacingMember({ node, contact }: NodeView, reason: string): Wo
   return {
     kind: 'broken',
     playbook: 'remove-control-plane.yml',
-    vars: { node: node.name },
+    limit: node.name,
     reason: `${reason}. The other members have all data, so you can take the host out of the cluster; add-control-plane.yml joins it again`,
   };
 }

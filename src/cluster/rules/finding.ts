@@ -20,6 +20,8 @@ export const Finding = z.object({
   reason: z.string(),
   playbook: z.string().exactOptional(),
   command: z.string().exactOptional(),
+  /** The host that `--limit` names for the playbook. */
+  limit: z.string().exactOptional(),
   vars: z.record(z.string(), z.json()).exactOptional(),
   /** For a changed setting: whose it is, and what applying it does, such as "restarts kubelet". */
   change: z.object({ of: z.enum(['control plane', 'worker', 'cluster']), effect: z.string() }).exactOptional(),

@@ -7,7 +7,7 @@ export const leftEtcd: Rule = ({ cluster, node, state, api: { etcd } }) => {
   return {
     kind: 'broken',
     playbook: 'remove-control-plane.yml',
-    vars: { node: node.name },
+    limit: node.name,
     reason:
       'its member has left etcd, so somebody has begun to take it out of the cluster. Finish that; add-control-plane.yml joins it again',
   };

@@ -68,7 +68,7 @@ export function recoveryOf(input: RecoveryInput): Recovery | Refusal {
   if (survivor.quorum && (survivor.members.length === 0 || silent.some(isMember))) {
     return {
       message: `etcd has a quorum on ${survivor.name}, so it must not be rebuilt`,
-      help: 'See "hlb plan". To remove a machine that is gone, run remove-control-plane.yml -e node=NAME -e gone=true',
+      help: 'See "hlb plan". To remove a machine that is gone, run remove-control-plane.yml --limit NAME -e gone=true',
     };
   }
   if (silent.some(({ name }) => !input.lost.includes(name))) {

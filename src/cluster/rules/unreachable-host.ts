@@ -32,12 +32,14 @@ export function unreachableHost(host: LostHost): Work | undefined {
       reason: `${cause}. It is not in the cluster: take it out of the inventory, or bring a machine up there`,
     };
   const reason = `${cause}. Bring it back, or take it out of the cluster if its machine is gone`;
-  const vars = { node: node.name, gone: true };
-  if (node.is_control_plane) return { kind: 'broken', playbook: 'remove-control-plane.yml', vars, reason };
+  const vars = { gone: true };
+  if (node.is_control_plane)
+    return { kind: 'broken', playbook: 'remove-control-plane.yml', limit: node.name, vars, reason };
   if (!node.is_node) return { kind: 'broken', reason };
   return {
     kind: 'broken',
     playbook: 'remove-worker.yml',
+    limit: node.name,
     vars,
     reason: reason + skipping(node),
   };

@@ -48,7 +48,9 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
   const title = name?.ok === true ? toText(name.value) : text;
   for (const one of matched.diagnostics)
     emit({ type: 'warning', at: clock.now(), message: one.message, place: play.at });
-  const allowed = matched.hosts.filter((host) => options.limit === undefined || options.limit.has(host));
+  // A removal changes the other hosts too, and reads the names of its own from `ansible_limit`.
+  const limit = play.operation?.removes === undefined ? options.limit : undefined;
+  const allowed = matched.hosts.filter((host) => limit === undefined || limit.has(host));
   const settings = await playSettings(play, bare, options);
   if (!settings.ok) return settings;
   const ordered = orderHosts(allowed, settings.value.order, options.random).map(run.host);

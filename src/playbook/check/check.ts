@@ -18,6 +18,7 @@ import { checkLoop } from './loops.ts';
 import { checkModelReads } from './model-reads.ts';
 import { checkBehindEnds, checkNever, isEnd, isRefusal } from './never-runs.ts';
 import { isCaught, loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
+import { checkOperationInputs } from './operation-inputs.ts';
 import { failsAllHosts, reachOf } from './reach.ts';
 import { checkPlaySettings } from './play-settings.ts';
 import { checkRoleArguments } from './role-arguments.ts';
@@ -49,7 +50,10 @@ export function checkPlaybooks(
     texts,
     settings,
   );
-  checkUnreadExtra(world, scopes, texts, settings);
+  const operations = [...new Set(scopes.flatMap(({ play }) => play.operation ?? []))];
+  if (playbooks.some(({ plays }) => plays.length > 0 && plays.every(({ operation }) => operation !== undefined)))
+    checkOperationInputs(loading, operations, scopes, settings);
+  else checkUnreadExtra(world, scopes, texts, settings);
   return world.bridged.all;
 }
 

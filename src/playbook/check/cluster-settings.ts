@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { exposedSecrets } from '../../cluster/exposed-secrets.ts';
 import { missingHosts } from '../../cluster/setting-conflicts.ts';
 import { authorityProblems, fileProblems } from '../../cluster/setting-files.ts';
-import { meantSetting, removedSettings } from '../../cluster/setting-names.ts';
+import { foreignNames, meantSetting, misnamedGroups, removedSettings } from '../../cluster/setting-names.ts';
 import { settings } from '../../cluster/settings.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
 import type { Location } from '../../core/source.ts';
@@ -11,7 +11,7 @@ import { diagnosticOf, readCluster } from '../../inventory/cluster/read-cluster.
 import type { Surroundings } from '../../inventory/host-scope.ts';
 import { layersOutsidePlays } from '../../inventory/host-scope.ts';
 import type { Inventory } from '../../inventory/model.ts';
-import { hostsOf } from '../../inventory/relations.ts';
+import { groupNames, hostsOf } from '../../inventory/relations.ts';
 import { constantOf } from '../../vars/constant.ts';
 import type { Term, Variables } from '../../vars/term.ts';
 import { readOnlyName } from '../../vars/variables.ts';
@@ -24,7 +24,7 @@ import { createExpander, tasksBelow } from './walk.ts';
 import { type PlayScope, readsModel, type World } from './world.ts';
 
 /**
- * Checks the settings of the cluster, if a play reads them. Returns the names that this check accounts for: the settings, and
+ * Checks the settings of the cluster, if a play reads them or the inventory is checked alone. Returns the names that this check accounts for: the settings, and
  * the variables that it has reported.
  */
 export function checkClusterSettings(
@@ -34,10 +34,28 @@ export function checkClusterSettings(
 ): ReadonlySet<string> {
   const { inventory, extraVars = new Map() } = world.loading.options;
   const first = scopes.find(readsModel);
-  if (inventory === undefined || first === undefined) return new Set();
-  checkValues(world, inventory, extraVars, first.mayHaveMoreHosts);
+  if (inventory === undefined) return new Set();
+  const groups = new Set([...inventory.groups.keys()].filter((name) => hostsOf(inventory, name).length > 0));
+  const misnamed = misnamedGroups(groups).filter(({ name }) =>
+    hostsOf(inventory, name).some((host) => isOutside(inventory, host)),
+  );
+  const isCluster =
+    groups.has(clusterGroups.controlPlane) || misnamed.some(({ meant }) => meant === clusterGroups.controlPlane);
+  if (first === undefined && !(world.loading.options.isInventoryCheck === true && isCluster)) return new Set();
+  world.loading.report.add(
+    misnamed.map(({ name, meant }) => ({
+      code: 'cluster/missing-hosts',
+      severity: groups.has(meant) ? 'warning' : 'error',
+      message: `The group "${name}" has hosts that are in no group of the cluster, so no playbook would visit them`,
+      help: `Rename the group to "${meant}". If its hosts are not nodes of this cluster, give it a different name`,
+    })),
+  );
+  checkValues(world, inventory, extraVars, first?.mayHaveMoreHosts === true);
   return new Set([...settings.keys(), ...checkNames(world.loading, inventory, extraVars, scopes, texts)]);
 }
+
+const isOutside = (inventory: Inventory, host: string): boolean =>
+  !Object.values(clusterGroups).some((group) => groupNames(inventory, host).includes(group));
 
 function checkValues(world: World, inventory: Inventory, extra: Variables, mayGrow: boolean): void {
   const { options, report } = world.loading;
@@ -95,12 +113,17 @@ function checkNames(
     const value = constantOf(term);
     const replacement = removedSettings.get(name);
     const meant = meantSetting(name, value === undefined ? undefined : toJson(value));
-    if (replacement === undefined && meant === undefined) continue;
+    const foreign = foreignNames.get(name);
+    const isForeign = foreign !== undefined && (!terms.has(foreign) || extra.has(name));
+    if (replacement === undefined && meant === undefined && !isForeign) continue;
     if (scopes.some(({ readNames }) => readNames.has(name)) || isReadByVariable(name, layers)) continue;
     const at = placeOfName(name, term.at);
     if (replacement !== undefined)
       report.error('cluster/removed-setting', at, `"${name}" is no longer a setting`, replacement);
-    else if (meant !== undefined && ![...texts.values()].some((text) => hasWord(text, name))) {
+    else if (isForeign) {
+      const help = `In hlb, this setting is "${foreign}". If other tools read "${name}", set both`;
+      report.error('cluster/misspelled-setting', at, `hlb does not read "${name}"`, help);
+    } else if (meant !== undefined && ![...texts.values()].some((text) => hasWord(text, name))) {
       const message = `Nothing reads the variable "${name}", and a setting has nearly the same name`;
       const help = `Did you mean "${meant.setting}"? If the variable is your own, give it another name`;
       report[meant.isSure ? 'error' : 'warning']('cluster/misspelled-setting', at, message, help);
@@ -111,7 +134,7 @@ function checkNames(
 }
 
 /** A template may also read a name through `hostvars`, so its text is searched. */
-function isReadByVariable(name: string, layers: ReadonlySet<Variables>): boolean {
+export function isReadByVariable(name: string, layers: ReadonlySet<Variables>): boolean {
   const reads = (term: Term): boolean => formulasOf(term).some(({ text }) => hasWord(text, name));
   return [...layers].some((layer) => [...layer.values()].some(({ term }) => reads(term)));
 }
@@ -119,7 +142,7 @@ function isReadByVariable(name: string, layers: ReadonlySet<Variables>): boolean
 const hasWord = (text: string, word: string): boolean => text.includes(word) && text.split(/\W+/).includes(word);
 
 /** Finds the name before a value in YAML, or in `name=value`. */
-function placeOfName(name: string, value: Location): Location {
+export function placeOfName(name: string, value: Location): Location {
   const { source, start } = value;
   const key = start - name.length - 1;
   return source.text.startsWith(`${name}=`, key) ? { source, start: key, end: start - 1 } : placeOfKey(name, value);

@@ -162,8 +162,8 @@ export function isEmpty(inventory: Inventory): boolean {
   return inventory.hosts.size === 0 && inventory.groups.size <= 2;
 }
 
-export function readsModel({ readNames }: PlayScope): boolean {
-  return readNames.has('hlb_cluster') || readNames.has('hlb_node');
+export function readsModel({ readNames, play }: PlayScope): boolean {
+  return play.operation !== undefined || readNames.has('hlb_cluster') || readNames.has('hlb_node');
 }
 
 /** Returns the hosts of the inventory that a literal pattern matches. */

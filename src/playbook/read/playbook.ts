@@ -12,6 +12,7 @@ import { findInCollections } from './role/role-files.ts';
 import { meant, similarFile } from '../search.ts';
 import { isNothing } from './text.ts';
 import type { Play, Playbook } from '../tree.ts';
+import { withOperation } from './operation.ts';
 import { kindOf, scalarText } from './values.ts';
 
 /** Reads a playbook, including the plays of the playbooks it imports. */
@@ -46,9 +47,15 @@ function readPlays(loading: Loading, path: string, id: string, setting: PlaySett
     );
     return [];
   }
-  if (root.items.length === 0) loading.report.error('playbook/empty-playbook', root.at, 'This playbook has no plays');
-  return root.items.flatMap((item, index) => readItem(loading, item, path, `${id}#${index}`, setting));
+  const [first] = root.items;
+  const header = first?.kind === 'mapping' && isHeader(first) ? first : undefined;
+  const items = root.items.filter((item) => item !== header);
+  if (items.length === 0) loading.report.error('playbook/empty-playbook', root.at, 'This playbook has no plays');
+  const plays = items.flatMap((item, index) => readItem(loading, item, path, `${id}#${index}`, setting));
+  return header === undefined ? plays : withOperation(loading, header, path, plays);
 }
+
+const isHeader = (node: YamlMapping): boolean => fieldsOf(node).get('operation') !== undefined;
 
 function readItem(loading: Loading, node: YamlNode, path: string, id: string, setting: PlaySetting): readonly Play[] {
   if (node.kind !== 'mapping') {
@@ -57,6 +64,10 @@ function readItem(loading: Loading, node: YamlNode, path: string, id: string, se
       node.at,
       `A play is a mapping with "hosts:", found ${kindOf(node)}`,
     );
+    return [];
+  }
+  if (isHeader(node)) {
+    loading.report.error('playbook/not-a-playbook', node.at, '"operation" must be the first item of the playbook');
     return [];
   }
   const imported = node.entries.find(({ key }) => isImportPlaybook(scalarText(key)));

@@ -97,7 +97,7 @@ function durationTerm(loading: Loading, node: YamlNode): Term | undefined {
   return undefined;
 }
 
-function readGuards(loading: Loading, node: YamlNode): Rolling['guards'] {
+export function readGuards(loading: Loading, node: YamlNode): Rolling['guards'] {
   const nodes = node.kind === 'sequence' ? node.items : [node];
   return nodes.flatMap((item) => guardOf(loading, item) ?? []);
 }

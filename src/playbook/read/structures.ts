@@ -1,3 +1,4 @@
+import { dangers, hostChoices, nodeGroups, stoppedParts } from '../../cluster/operation.ts';
 import type { KeywordType } from '../keywords.ts';
 
 /** A key of the mapping that a keyword takes. */
@@ -40,6 +41,20 @@ export const rollingKeys: readonly Key[] = [
     'stop',
     'rollback',
   ]),
+];
+
+export const operationKeys: readonly Key[] = [
+  key(
+    'danger',
+    'literal-text',
+    "disruptive, the default, asks y/N; irreversible asks for the cluster's name.",
+    dangers,
+  ),
+  key('warning', 'literal-text', 'What the operator confirms.'),
+  key('inputs', 'anything', 'The variables that -e may set besides settings, in the form of vars_schema.'),
+  key('hosts', 'literal-text', 'named requires host names in --limit, and all refuses --limit.', hostChoices),
+  key('removes', 'literal-text', 'The group from which the hosts of --limit are removed.', nodeGroups),
+  key('stops', 'literal-text', 'What the rollouts stop. Those without "guard" get the guards for it.', stoppedParts),
 ];
 
 export const promptKeys: readonly Key[] = [

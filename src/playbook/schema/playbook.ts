@@ -3,7 +3,7 @@ import type { Module } from '../../module/define.ts';
 import { isObject, type JsonSchema } from '../../module/params-schema.ts';
 import { findKeyword, type Holder, type Keyword, keywordsOf } from '../keywords.ts';
 import { olderLoops } from '../read/loop.ts';
-import { loopControlKeys, promptKeys, rollingKeys } from '../read/structures.ts';
+import { loopControlKeys, operationKeys, promptKeys, rollingKeys } from '../read/structures.ts';
 import { strategies } from '../tree.ts';
 import { actionSchemas, keysSchema } from './modules.ts';
 import { anyOf, batch, nothing, oneOrList, template, valueSchema } from './values.ts';
@@ -12,7 +12,11 @@ export const draft = 'http://json-schema.org/draft-07/schema#';
 
 /** Returns the schema of a playbook, which is a list of plays. */
 export function playbookSchema(modules: readonly Module[]): JsonSchema {
-  return root('A playbook of hlb', { type: 'array', minItems: 1, items: reference('play_or_import') }, modules);
+  return root(
+    'A playbook of hlb',
+    { type: 'array', minItems: 1, items: either(['operation'], 'operation', 'play_or_import') },
+    modules,
+  );
 }
 
 /** Returns the schema of a tasks file. */
@@ -52,6 +56,7 @@ function definitions(modules: readonly Module[]): JsonObject {
   const all = (names: readonly string[], schema: JsonSchema): JsonObject =>
     Object.fromEntries(names.map((name) => [name, schema]));
   return {
+    operation: { type: 'object', properties: { operation: keysSchema(operationKeys) }, additionalProperties: false },
     play_or_import: either(importNames, 'import_playbook', 'play'),
     import_playbook: holderSchema('import_playbook', [], all(importNames, { type: 'string' })),
     play: holderSchema('play', ['hosts'], { hosts: hosts() }),

@@ -148,7 +148,7 @@ const restoreCluster: Story = {
     expect(await workloadOn(cluster, 'w1')).toEqual(expect.arrayContaining([...workload]));
 
     await listHosts(cluster.lab, { ...standard, control: [...standard.control, 'cp4'] });
-    await changes('replace-control-plane.yml', '-e', 'node=cp4');
+    await changes('replace-control-plane.yml', '--limit', 'cp4');
   },
 };
 

@@ -34,9 +34,9 @@ const removeWorker: Story = {
   does: 'removes the second worker',
   from: withTwoWorkers,
   run: async ({ cluster, measured }) => {
-    await measured(() => changes('remove-worker.yml', '-e', 'node=w2'), namesOf(standard));
+    await measured(() => changes('remove-worker.yml', '--limit', 'w2'), namesOf(standard));
     await expectReset(cluster, 'w2');
-    await changesNothing('remove-worker.yml', '-e', 'node=w2');
+    await changesNothing('remove-worker.yml', '--limit', 'w2');
   },
 };
 
@@ -46,9 +46,9 @@ const removeControlPlane: Story = {
   to: withoutFirst,
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
-    await measured(() => changes('remove-control-plane.yml', '-e', 'node=cp1'), namesOf(withoutFirst));
+    await measured(() => changes('remove-control-plane.yml', '--limit', 'cp1'), namesOf(withoutFirst));
     await expectReset(cluster, 'cp1');
-    await changesNothing('remove-control-plane.yml', '-e', 'node=cp1');
+    await changesNothing('remove-control-plane.yml', '--limit', 'cp1');
   },
 };
 
@@ -80,7 +80,7 @@ const replaceControlPlane: Story = {
         expect(await nodesOf(cluster, 'cp2')).toContainEqual(expect.objectContaining({ name: 'cp1', ready: false }));
       await vi.waitFor(noticed, { timeout: 300_000, interval: 2000 });
       await listHosts(cluster.lab, { ...standard, control: [...standard.control, 'cp4'] });
-      const args = ['-e', 'node=cp1', '-e', 'gone=true'];
+      const args = ['--limit', 'cp1', '-e', 'gone=true'];
       await measured(() => changes('replace-control-plane.yml', ...args), namesOf(withoutFirst));
     } finally {
       // A kept lab only starts if all its hosts answer.

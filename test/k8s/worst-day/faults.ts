@@ -204,10 +204,10 @@ systemctl start kubelet`,
     causes: [/^cp1: the control planes have more than one cluster of etcd/],
     refuses: {
       'etcd-snapshot.yml': /Expected one cluster of etcd/,
-      'remove-control-plane.yml -e node=cp2': /Expected one cluster of etcd/,
+      'remove-control-plane.yml --limit cp2': /Expected one cluster of etcd/,
       // These two ask only the empty cluster, which knows no administrator.
       'etcd-snapshot.yml --limit cp1': /Expected the ConfigMap kubeadm-config/,
-      'remove-control-plane.yml -e node=cp2,cp3': /forbidden/i,
+      'remove-control-plane.yml --limit cp2,cp3': /forbidden/i,
     },
     decides: ['-e', 'survivor=cp2'],
   },

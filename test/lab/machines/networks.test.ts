@@ -89,7 +89,7 @@ workers: {hosts: {${worker}: {ansible_host: ${w1}, ${settings}}}}`;
     for (const words of [
       ['drain-node.yml', '--limit', 'renamed'],
       ['drain-node.yml', '--limit', 'renamed', '-e', 'uncordon=true'],
-      ['remove-worker.yml', '-e', 'node=renamed'],
+      ['remove-worker.yml', '--limit', 'renamed'],
     ]) {
       const [file = '', ...rest] = words;
       const { code, text } = await play(file, ...rest);

@@ -7,9 +7,6 @@
   rolling:
     when: hlb_node.is_control_plane and 'control-plane-' ~ ca_rotation_round not in ca_rotation_found.done
     batch: 1
-    guard:
-      - api_backends: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
-      - etcd_quorum: { accept_downtime: "{{ hlb_cluster.accept_downtime }}" }
   block:
     - name: Change the control plane while it is out of service
       import_role:

@@ -1,10 +1,5 @@
 # Adds the hosts of the play to the groups "retiring" (hosts to remove from the cluster) and "leaving" (hosts whose own
 # balancers need no update). Later plays read these groups, and "hlb_cluster.api_servers" no longer lists the hosts.
-- name: Check that the host is in the group {{ mark_for_removal_group }}
-  assert:
-    that: inventory_hostname in groups[mark_for_removal_group]
-    fail_msg: "{{ inventory_hostname }} is not in the group \"{{ mark_for_removal_group }}\""
-
 - name: Ping the host
   ping:
   register: mark_for_removal_ping

@@ -1,1 +1,0 @@
-keep_pods_in: { description: The namespaces whose pods hlb does not restart }

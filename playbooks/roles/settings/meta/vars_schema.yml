@@ -1,1 +1,0 @@
-overwrite_edits: { type: bool, description: Whether to erase hand edits of settings that the inventory manages }

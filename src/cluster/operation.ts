@@ -1,0 +1,17 @@
+/** What a playbook declares with `- operation:`. The check of its inputs, its guards and its confirmation follow from it. */
+export interface Operation {
+  /** The file name of the playbook, as the remedy of a finding has it. */
+  readonly name: string;
+  readonly danger: (typeof dangers)[number];
+  /** What the operator confirms, in whole sentences. */
+  readonly warning: string;
+  readonly hosts: (typeof hostChoices)[number];
+  /** The group from which the hosts of `--limit` are removed. All other hosts take part too. */
+  readonly removes: (typeof nodeGroups)[number] | undefined;
+  readonly stops: (typeof stoppedParts)[number] | undefined;
+}
+
+export const dangers = ['read-only', 'safe', 'disruptive', 'irreversible'] as const;
+export const hostChoices = ['any', 'named', 'all'] as const;
+export const nodeGroups = ['control_plane', 'workers'] as const;
+export const stoppedParts = ['control-plane', 'node'] as const;

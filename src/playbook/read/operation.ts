@@ -1,0 +1,75 @@
+import { basename } from 'node:path';
+import { dangers, hostChoices, nodeGroups, stoppedParts } from '../../cluster/operation.ts';
+import type { YamlMapping, YamlNode } from '../../yaml/node.ts';
+import { parseYaml } from '../../yaml/parse.ts';
+import type { Loading } from '../loading.ts';
+import type { DeclaredOperation, Entry, Play, Rolling } from '../tree.ts';
+import { readVarsSchema } from './arguments/argument-spec.ts';
+import { checkNames, fieldsOf } from './fields.ts';
+import { readGuards } from './rolling.ts';
+import { namesOf, operationKeys } from './structures.ts';
+import { literalText, literalWord, wrongType } from './values.ts';
+
+/** Reads the item `- operation:` of the playbook at `path`, and gives it to the plays that follow. */
+export function withOperation(
+  loading: Loading,
+  item: YamlMapping,
+  path: string,
+  plays: readonly Play[],
+): readonly Play[] {
+  const node = checkNames(loading, fieldsOf(item), 'the first item of a playbook', ['operation']).get('operation');
+  const own = node && readOperation(loading, node, path);
+  if (own === undefined) return plays;
+  // An import is a step of this operation, unless that would drop its typed confirmation or its rule for hosts.
+  const isStep = ({ operation }: Play): boolean =>
+    operation === undefined || (operation.hosts === 'any' && operation.danger !== 'irreversible');
+  const inputs = new Map([...plays.flatMap((play) => [...(play.operation?.inputs ?? [])]), ...own.inputs]);
+  const operation = { ...own, inputs };
+  return plays.map((play) => {
+    const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
+    return isStep(play) ? { ...withGuards(loading, play, own), operation, varsSchema } : play;
+  });
+}
+
+function readOperation(loading: Loading, node: YamlNode, path: string): DeclaredOperation | undefined {
+  if (node.kind !== 'mapping') return wrongType(loading, node, 'operation', 'a mapping, such as {stops: node}');
+  const fields = checkNames(loading, fieldsOf(node), 'operation', namesOf(operationKeys));
+  const read = <T>(name: string, reader: (loading: Loading, node: YamlNode, name: string) => T): T | undefined => {
+    const found = fields.get(name);
+    return found && reader(loading, found, name);
+  };
+  const word = <Word extends string>(name: string, words: readonly Word[]): Word | undefined =>
+    read(name, (...given) => literalWord(...given, words));
+  const removes = word('removes', nodeGroups);
+  return {
+    name: basename(path),
+    danger: word('danger', dangers) ?? 'disruptive',
+    warning: read('warning', literalText) ?? '',
+    hosts: removes === undefined ? (word('hosts', hostChoices) ?? 'any') : 'named',
+    removes,
+    stops: word('stops', stoppedParts),
+    inputs: read('inputs', readVarsSchema)?.options ?? new Map(),
+  };
+}
+
+const guardsOfApi = `
+- api_backends: {allow_unknown: "{{ hlb_cluster.skipped_hosts }}", accept_downtime: "{{ hlb_cluster.accept_downtime }}"}
+- etcd_quorum: {accept_downtime: "{{ hlb_cluster.accept_downtime }}"}`;
+const guardOfWorkers = `
+- nodes_ready: {max_unavailable: "{{ hlb_cluster.worker_batch }}", ignore: "{{ hlb_cluster.skipped_nodes }}"}`;
+
+function withGuards(loading: Loading, play: Play, { name, stops }: DeclaredOperation): Play {
+  if (stops === undefined) return play;
+  const { source, start, end } = play.hosts.at;
+  // A worker that is not ready must not hold up the maintenance of the control planes.
+  const mayHaveWorkers = !/(^["']?|&)control_plane["']?$/.test(source.text.slice(start, end));
+  const text = guardsOfApi + (stops === 'node' && mayHaveWorkers ? guardOfWorkers : '');
+  const guarded = <Holder extends { readonly rolling?: Rolling }>(holder: Holder): Holder => {
+    if (holder.rolling?.guards.length !== 0) return holder;
+    const { root } = parseYaml({ path: `(the guards of ${name})`, text });
+    return { ...holder, rolling: { ...holder.rolling, guards: root === undefined ? [] : readGuards(loading, root) } };
+  };
+  const inside = (entries: readonly Entry[]): readonly Entry[] =>
+    entries.map((one) => (one.kind === 'block' ? { ...guarded(one), entries: inside(one.entries) } : one));
+  return { ...guarded(play), sections: play.sections.map((one) => ({ ...one, entries: inside(one.entries) })) };
+}

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { setupHlb } from '../rig/hlb.ts';
+
+const cluster =
+  'control_plane: {hosts: {cp1: {ansible_host: 127.0.0.1, ansible_port: 1}}}\nworkers: {hosts: {w1: {}}}\n';
+
+async function typed(words: string, files: Readonly<Record<string, string>> = {}) {
+  const { hlb } = await setupHlb({ 'hosts.yml': cluster, ...files });
+  const { code, stdout, stderr } = await hlb([...words.split(' '), '-i', 'hosts.yml']);
+  return [code, stdout + stderr];
+}
+
+describe('an operation', () => {
+  it.each([
+    ['reboot-nodes.yml -e node=w1 -e reboot_all=true', 'Name hosts with --limit'],
+    ['reset.yml -e dry_run=true', 'Use --check'],
+    ['reset.yml -e @vars.yml', 'vars.yml:1:1'],
+    ['restore-cluster.yml -e backup=FILE', 'Its inputs are snapshot, identity'],
+    ['upgrade.yml -e version=v1.35.1', 'kubernetes_version=VERSION'],
+    ['rotate-ca.yml -e keep_pod_in=databases', 'Did you mean "keep_pods_in"'],
+    ['drain-node.yml --limit w1 -e uncordon=perhaps', '"uncordon"'],
+    ['remove-worker.yml', 'requires the names of hosts'],
+    ['remove-worker.yml --limit workers', 'found "workers"'],
+    ['remove-worker.yml --limit w*', 'found "w*"'],
+    ['remove-worker.yml --limit w1,cp1', 'a host of the group "workers" in --limit, found "cp1"'],
+    ['reset.yml --limit w1', 'concerns the whole cluster'],
+    ['wrapper.yml --limit workers', 'remove-worker.yml expects the name'],
+  ])('refuses "%s" before it connects', async (words, reason) => {
+    const files = {
+      'vars.yml': 'node: w1\n',
+      'wrapper.yml': `- operation: {danger: safe}\n- import_playbook: ${import.meta.dirname}/../../playbooks/remove-worker.yml\n`,
+    };
+    expect(await typed(`play ${words}`, files)).toEqual([5, expect.stringContaining(reason)]);
+  });
+
+  it('accepts the inputs of its imports, settings, ansible_*, and what the inventory defines or reads', async () => {
+    const files = { 'group_vars/all.yml': 'site: a\nnode_labels: {rack: "{{ rack }}"}\n' };
+    const words = 'check upgrade.yml -e snapshots_kept=3 -e worker_batch=2 -e ansible_user=ops -e site=b -e rack=r1';
+    expect(await typed(words, files)).toEqual([0, expect.stringContaining('No mistakes')]);
+  });
+});
+
+describe('hlb check without a playbook', () => {
+  it('checks the values and the names of settings, and recognizes those of other tools', async () => {
+    const vars =
+      '{kubernetes_version: latest, lb_placement: banana, kubelet_confg: {}, pod_cidr: 10.0.0.0/8, cni: calico}';
+    const [code, text] = await typed('check', { 'group_vars/all.yml': vars });
+    for (const part of ['found "latest"', 'found "banana"', '"kubelet_config"', '"pod_subnet"', '"network_plugin"'])
+      expect(text).toContain(part);
+    expect(code).toBe(5);
+  });
+
+  it.each([
+    ['worker', 'workers'],
+    ['control-plane', 'control_plane'],
+  ])('finds the group "%s"', async (name, meant) => {
+    const files = { 'hosts.yml': cluster.replace(meant, name) };
+    expect(await typed('check', files)).toEqual([5, expect.stringContaining(`Rename the group to "${meant}"`)]);
+  });
+});
