@@ -13,8 +13,6 @@
 
 - operation:
     danger: safe
-    inputs:
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Find the control planes that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"

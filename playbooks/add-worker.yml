@@ -2,34 +2,17 @@
 # Joins new workers of the inventory to the cluster, in parallel. Nothing changes on the other nodes.
 #
 #   hlb play add-worker.yml -i inventory
-#   hlb play add-worker.yml -i inventory -e allow_unknown=w3      skips w3, which is switched off
+#   hlb play add-worker.yml -i inventory --allow host/unreachable=w3      skips w3, which is switched off
 #
 # A second run changes nothing. After an interrupted run, run it again.
 
 - operation:
     danger: safe
-    inputs:
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Find the workers that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
-  pre_tasks:
-    - name: Ping the host
-      ping:
-      ignore_unreachable: true
-      register: host_ping
-
-    - name: Check that the host answers
-      assert:
-        that: host_ping is reachable
-        fail_msg: >-
-          {{ inventory_hostname }} cannot be reached: {{ host_ping.msg | default('') }}.
-          Bring it back. If it is switched off, add the workers without it:
-          "-e allow_unknown={{ inventory_hostname }}", or "--limit 'all:!{{ inventory_hostname }}'"
-        quiet: true
-
   roles:
     - membership
     - role: find_new_nodes

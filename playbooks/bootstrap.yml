@@ -12,8 +12,6 @@
 
 - operation:
     danger: safe
-    inputs:
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Find out which hosts belong to a cluster
   hosts: "{{ hlb_cluster.patterns.nodes }}"
@@ -107,7 +105,7 @@
       join_as_control_plane: true
 
 - name: Join the workers
-  hosts: "{{ 'workers' if hlb_cluster.workers else '!all' }}"
+  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   gather_facts: false
   roles:
     - join

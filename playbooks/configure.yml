@@ -5,7 +5,7 @@
 #   hlb apply -i inventory      runs this playbook if it is due
 #
 # 1. kubeadm validates and renders the settings on every node. A change that a running cluster does not support is refused, and so
-#    is one that would erase a hand edit, unless "-e overwrite_edits=true" is given. Nothing has changed so far.
+#    is one that would erase a hand edit, unless "--allow drift/settings" is given. Nothing has changed so far.
 # 2. The control planes get their settings one at a time, the workers in batches. An API server is drained in every balancer
 #    before it or its etcd restarts. A component that fails with its new settings gets the old ones back, and the run stops.
 #    containerd comes first on each node, and a node is drained before containerd gets another version.
@@ -16,8 +16,6 @@
     danger: disruptive
     warning: Components whose settings have changed restart, and some settings require a drain.
     stops: node
-    inputs:
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Clean up after an interrupted run
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

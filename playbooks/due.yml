@@ -8,8 +8,6 @@
 
 - operation:
     danger: read-only
-    inputs:
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Find the playbooks that are due
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"

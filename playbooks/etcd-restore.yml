@@ -2,7 +2,7 @@
 # Restores all members of etcd from one snapshot. The API is down meanwhile; pods keep running.
 #
 #   hlb play etcd-restore.yml -i inventory -e snapshot=etcd-20260102T030405Z.tar.gz.age -e identity=key.txt
-#   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db -e trust_snapshot=true -e confirm=prod
+#   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db --allow backup/unverified -e confirm=prod
 #
 # A file name without a directory stands for a snapshot that etcd-snapshot.yml saved beside the inventory.
 #
@@ -20,7 +20,6 @@
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
-      trust_snapshot: { type: bool, description: "Use a plain snapshot, whose origin hlb cannot verify" }
       confirm: { type: str, description: The name of the cluster }
 
 - name: Confirm the name of the cluster and ping every host

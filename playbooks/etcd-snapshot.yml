@@ -11,14 +11,12 @@
     danger: safe
     inputs:
       snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
-      allow_two_cas: { type: bool, description: Save a snapshot during a rotation of the CA }
 
 - name: Save a snapshot of etcd
   hosts: control_plane
   gather_facts: false
   vars:
     snapshots_kept: 10
-    allow_two_cas: false
     on_host: /var/lib/hlb/snapshot
     is_complete: "{{ hlb_cluster.backup_recipients | length > 0 }}"
     is_live: "{{ living_control_plane_info.etcd.answered | default(false) }}"
@@ -43,10 +41,10 @@
 
     - name: Check that the cluster has one CA
       assert:
-        that: rotation.next == '' or allow_two_cas | bool
+        that: rotation.next == '' or 'backup/two-cas' in hlb_node.allow
         fail_msg: >-
           A rotation of the CA has not ended, and a restore of this snapshot would bring the old CA back.
-          Run rotate-ca.yml first, or pass "-e allow_two_cas=true"
+          Run rotate-ca.yml first, or pass "--allow backup/two-cas"
       run_once: true
 
     - name: Save a snapshot and copy it to this machine

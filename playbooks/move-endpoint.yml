@@ -18,14 +18,13 @@
     warning: Every kubelet and kube-proxy restarts with the new endpoint.
     inputs:
       keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Check that the endpoint can move
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Leave out the hosts of "allow_unknown"
+    - name: Leave out the hosts that are allowed to be unreachable
       meta: end_host
       when: hlb_node.skipped
 
@@ -92,7 +91,7 @@
     - name: Check that the network plugin can get the new endpoint
       pod_network:
         cluster_exists: true
-        overwrite_edits: "{{ overwrite_edits | default(false) }}"
+        overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
       when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0 and inventory_hostname == move_contact
 
 - name: Fetch the images of the new endpoint

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schemas/playbook.json
 # Rebuilds etcd from the control plane with the newest data, after most members are lost for good.
 #
-#   hlb play recover-quorum.yml -i inventory -e lost=cp1,cp2                      asks for the cluster's name
-#   hlb play recover-quorum.yml -i inventory -e lost=cp1,cp2 -e confirm=prod
+#   hlb play recover-quorum.yml -i inventory --allow host/lost=cp1,cp2                      asks for the cluster's name
+#   hlb play recover-quorum.yml -i inventory --allow host/lost=cp1,cp2 -e confirm=prod
 #
-# "lost" confirms that these machines, which hlb cannot reach, stay off until they are reinstalled.
+# "host/lost" confirms that these machines, which hlb cannot reach, stay off until they are reinstalled.
 #
 # 1. hlb compares the data of the control planes, and says which writes can be lost. Nothing has changed so far.
 # 2. The other control planes that answer stop for good, so that they cannot form a second cluster.
@@ -19,7 +19,6 @@
     hosts: all
     inputs:
       survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
-      lost: { description: The control planes that stay off }
       confirm: { type: str, description: The name of the cluster }
 
 - name: Find the newest data of etcd
@@ -27,7 +26,6 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    lost: []
     survivor: ""
   roles:
     - role: stacked_etcd
@@ -41,7 +39,7 @@
     - name: Choose the survivor
       etcd_survivor:
         hosts: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'member_data'))) }}"
-        lost: "{{ lost }}"
+        lost: "{{ hlb_cluster.allowed['host/lost'] | default([]) }}"
         survivor: "{{ survivor }}"
       run_once: true
       register: recovery

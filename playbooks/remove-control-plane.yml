@@ -2,7 +2,7 @@
 # Removes a control plane from the cluster, even if its machine is dead or if it is the first in the inventory.
 #
 #   hlb play remove-control-plane.yml -i inventory --limit cp3
-#   hlb play remove-control-plane.yml -i inventory --limit cp1 -e gone=true      its machine will not come back
+#   hlb play remove-control-plane.yml -i inventory --limit cp1 --allow host/lost=cp1      its machine will not come back
 #
 # 1. etcd must keep its quorum without the member, and no pod may block the drain. Otherwise the playbook stops before any change.
 # 2. Every balancer removes the API server from its list.
@@ -15,8 +15,6 @@
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     removes: control_plane
-    inputs:
-      gone: { type: bool, description: Whether the machine will never come back }
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
@@ -65,7 +63,7 @@
       changed_when: false
       disrupts: node
       ignore_unreachable: true
-      when: not gone | default(false) | bool
+      when: "'host/lost' not in hlb_node.allow"
 
 - name: Send new connections to the other API servers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!retiring"
@@ -91,7 +89,7 @@
         placement: "{{ hlb_cluster.lb_placement }}"
         timeout: 0
         # An API server that still runs will move its clients itself.
-        shutdown_sessions: "{{ gone | default(false) | bool }}"
+        shutdown_sessions: "{{ 'host/lost' in hostvars[item].hlb_node.allow }}"
       loop: "{{ groups['leaving'] }}"
       when: hlb_node.runs_balancer
 

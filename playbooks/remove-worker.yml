@@ -2,7 +2,7 @@
 # Removes a worker from the cluster, even if its machine is dead: evicts its pods, resets the host, and deletes its Node.
 #
 #   hlb play remove-worker.yml -i inventory --limit w2
-#   hlb play remove-worker.yml -i inventory --limit w2 -e gone=true       its machine will not come back
+#   hlb play remove-worker.yml -i inventory --limit w2 --allow host/lost=w2       its machine will not come back
 #
 # After an interrupted run, run it again. Then take the host out of the inventory.
 
@@ -10,8 +10,6 @@
     danger: irreversible
     warning: These workers are drained and reset, and their Nodes are deleted.
     removes: workers
-    inputs:
-      gone: { type: bool, description: Whether the machine will never come back }
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"

@@ -2,7 +2,7 @@
 # Replaces a control plane by another host, even if its machine is dead or if it is the first in the inventory.
 #
 #   hlb play replace-control-plane.yml -i inventory --limit cp1
-#   hlb play replace-control-plane.yml -i inventory --limit cp1 -e gone=true      its machine will not come back
+#   hlb play replace-control-plane.yml -i inventory --limit cp1 --allow host/lost=cp1      its machine will not come back
 #
 # 1. Put the new host into the group "control_plane", and leave the old one there.
 # 2. If the old machine is dead, its member of etcd is removed first, because a new one cannot join before that.
@@ -16,8 +16,6 @@
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     removes: control_plane
-    inputs:
-      gone: { type: bool, description: Whether the machine will never come back }
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
@@ -63,7 +61,7 @@
       loop: "{{ groups['leaving'] }}"
       delegate_to: "{{ living_control_plane }}"
       run_once: true
-      when: gone | default(false) | bool
+      when: "'host/lost' in hostvars[item].hlb_node.allow"
 
 - name: Check that nothing would stop the drain
   hosts: leaving
@@ -92,7 +90,7 @@
       changed_when: false
       disrupts: node
       ignore_unreachable: true
-      when: not gone | default(false) | bool
+      when: "'host/lost' not in hlb_node.allow"
 
 - name: Remove the old control plane from the cluster
   hosts: leaving

@@ -20,7 +20,6 @@
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
-      trust_snapshot: { type: bool, description: "Use a plain snapshot, whose origin hlb cannot verify" }
       confirm: { type: str, description: The name of the cluster }
 
 - name: Restore the first control plane

@@ -48,6 +48,7 @@
         batch: [1, "25%"]
         guard:
           - api_backends:
+              allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
               servers: "{{ hlb_cluster.api_servers }}"
               nodes: "all{{ ':!leaving' if 'leaving' in groups else '' }}"
         on_failure: rollback
@@ -67,6 +68,7 @@
         batch: [1, "25%"]
         guard:
           - api_backends:
+              allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
               servers: "{{ hlb_cluster.api_servers }}"
               nodes: "all{{ ':!leaving' if 'leaving' in groups else '' }}"
         on_failure: rollback

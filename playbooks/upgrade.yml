@@ -19,8 +19,6 @@
     danger: disruptive
     warning: Nodes are drained and upgraded. Kubernetes does not support a downgrade.
     stops: node
-    inputs:
-      overwrite_edits: { type: bool, description: Whether to erase hand edits }
 
 - name: Find the nodes that need the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

@@ -35,6 +35,9 @@ export function addInputOptions(command: Command): Command {
   );
 }
 
+export const addAllowOption = (command: Command): Command =>
+  command.option('--allow <code[=hosts]>', 'override the refusal with this code; repeatable', collect);
+
 /** Adds the options of the commands that read the operator's own tasks. */
 export function addPlaybookOptions(command: Command): Command {
   return addInputOptions(command).option('--ansible-modules', "run modules that hlb lacks from this machine's Ansible");
@@ -85,6 +88,7 @@ export interface InventoryInput extends VaultInput {
 
 export interface InputOptions extends InventoryInput {
   readonly extraVars?: readonly string[];
+  readonly allow?: readonly string[];
   readonly ansibleModules?: true;
   /** Of `hlb check`: no program or module of the project runs, and no vault is opened. */
   readonly untrusted?: true;

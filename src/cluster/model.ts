@@ -37,7 +37,11 @@ export const ClusterModel = z.object({
   worker_batch: z.int().default(1),
   /** The hosts that run a balancer, without skipped ones. */
   balancer_hosts: names,
-  /** The hosts that `allow_unknown` names. */
+  /** The hosts that entries of `allow` name, by code. */
+  allowed: z.record(z.string(), names).default({}),
+  /** Whether `api/downtime` is allowed. */
+  accept_downtime: z.boolean().default(false),
+  /** The hosts for which `host/unreachable` is allowed. */
   skipped_hosts: names,
   /** The names of their Nodes. A name that the inventory lacks counts as that of a Node. */
   skipped_nodes: names.default([]),
@@ -48,7 +52,7 @@ export const ClusterModel = z.object({
   inventory_dir: z.string(),
   /** The top-level fields of `kubelet_config` that have the same value on all nodes. */
   common_kubelet_config: passingThrough({}),
-  /** Patterns for `hosts:`, which name only groups that exist. */
+  /** Patterns for `hosts:`, which name only groups that exist. None has a skipped worker. */
   patterns: z.object({
     nodes: z.string(),
     nodes_not_skipped: z.string(),
@@ -62,6 +66,8 @@ export type ClusterModel = z.output<typeof ClusterModel>;
 /** The variable `hlb_node`: one host as the inventory describes it. Hosts outside the cluster have one too. */
 export const NodeModel = z.object({
   ...HostSettings.shape,
+  /** The codes that are allowed for this host. */
+  allow: names.default([]),
   node_address: z.string(),
   node_name: z.string(),
   /** The name in the inventory. */

@@ -9,7 +9,19 @@ export const removedSettings: ReadonlyMap<string, string> = new Map([
   ['apiserver_names', 'Write "kubeadm_config: {apiServer: {certSANs: [NAME]}}"'],
   ['apiserver_volumes', 'Write "kubeadm_config: {apiServer: {extraVolumes: [...]}}", or use "control_plane_files"'],
   ['local_storage_isolation', 'Write "kubelet_config: {localStorageCapacityIsolation: false}"'],
-  ['maintenance_eviction', 'Use "drain_timeout", "drain_delete_emptydir_data" and "drain_force"'],
+  ['maintenance_eviction', 'Use "drain_timeout" and "allow"'],
+  ...Object.entries({
+    accept_downtime: 'api/downtime',
+    allow_changes: 'change:NAME',
+    allow_two_cas: 'backup/two-cas',
+    allow_unknown: 'host/unreachable=HOSTS',
+    allow_unsupported: 'unsupported/NAME',
+    drain_delete_emptydir_data: 'drain/emptydir-data',
+    drain_force: 'drain/unmanaged-pods',
+    drain_ignore_budgets: 'drain/disruption-budget',
+    overwrite_edits: 'drift/settings',
+    trust_snapshot: 'backup/unverified',
+  }).map(([name, code]) => [name, `Use "--allow ${code}", or "allow: [${code}]" in the inventory`] as const),
   ['runs_balancer', 'Use "lb_placement" and the group "balancers"'],
   ['node_sysctls_always', 'Use "node_sysctls"'],
   ['node_sysctls_ipv6', 'Use "node_sysctls"'],
@@ -21,6 +33,8 @@ const byName = (names: Readonly<Record<string, readonly string[]>>): ReadonlyMap
 /** What `-e` once took, or what operators expect it to take, with the way that works. */
 export const removedInputs = byName({
   'Name hosts with --limit': ['node', 'nodes', 'host', 'limit'],
+  'Use "--allow host/lost=HOSTS"': ['gone', 'lost'],
+  'Answer the question, or use --yes': ['confirm'],
   'Use --check': ['check', 'dry_run'],
   'Write "-e kubernetes_version=VERSION"': ['version'],
 });

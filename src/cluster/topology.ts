@@ -4,7 +4,7 @@ import { endpointText } from '../core/address.ts';
 import type { Placement } from '../ha/layout.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
 import { proxyOf } from './proxy.ts';
-import { commaSeparated } from './setting-types.ts';
+import { allowanceOf } from './settings/checks.ts';
 import type { ClusterSettings, HostSettings } from './settings.ts';
 
 /** The groups that describe a cluster. */
@@ -43,8 +43,11 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
   const podSubnet = settings.pod_subnet ?? (hasIpv6 ? 'fd00:10:244::/56' : '10.244.0.0/16');
   const serviceSubnet = settings.service_subnet ?? (hasIpv6 ? 'fd00:10:96::/112' : '10.96.0.0/12');
   const endpoint = endpointOf(described);
-  const skipped = settings.allow_unknown.flatMap(commaSeparated);
   const nodes = [...controlPlanes, ...workers];
+  const allowed: ClusterModel['allowed'] = {};
+  for (const { code, hosts } of [...new Set(nodes.flatMap((host) => host.settings.allow))].map(allowanceOf))
+    if (hosts !== undefined) allowed[code] = [...new Set([...(allowed[code] ?? []), ...hosts])];
+  const skipped = allowed['host/unreachable'] ?? [];
   const withBalancer = [...nodes, ...balancers].filter((host) => runsBalancer(settings, host));
   return {
     ...settings,
@@ -73,6 +76,8 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
     workers: workers.map((host) => host.name),
     worker_batch: countOf(settings.worker_batch, workers.length),
     balancer_hosts: [...new Set(withBalancer.map((host) => host.name))].filter((one) => !skipped.includes(one)),
+    allowed,
+    accept_downtime: controlPlanes.some((host) => allowedOn(host, allowed).includes('api/downtime')),
     skipped_hosts: skipped,
     skipped_nodes: skipped.map((name) => nodes.filter((host) => host.name === name).map(nodeNameOf)[0] ?? name),
     external_etcd: settings.kubeadm_config.etcd?.external ?? null,
@@ -96,6 +101,7 @@ export function nodeModel(cluster: ClusterModel, host: DescribedHost): NodeModel
     );
   return {
     ...settings,
+    allow: allowedOn(host, cluster.allowed),
     node_address: address,
     kube_vip_manifest: settings.kube_vip_manifest && resolve(cluster.inventory_dir, settings.kube_vip_manifest),
     node_name: nodeNameOf(host),
@@ -114,6 +120,11 @@ export function nodeModel(cluster: ClusterModel, host: DescribedHost): NodeModel
     places: host.places,
   };
 }
+
+const allowedOn = ({ name, settings }: DescribedHost, allowed: ClusterModel['allowed']): string[] => [
+  ...settings.allow.filter((entry) => allowanceOf(entry).hosts === undefined),
+  ...Object.keys(allowed).filter((code) => allowed[code]?.includes(name)),
+];
 
 /** A percentage is rounded down, but stands for at least one. */
 const countOf = (size: string, total: number): number =>
@@ -166,11 +177,13 @@ function commonKubeletConfig(nodes: readonly DescribedHost[]): HostSettings['kub
 function patternsOf({ workers, balancers }: DescribedCluster, skipped: readonly string[]): ClusterModel['patterns'] {
   const nodes = [clusterGroups.controlPlane, ...(workers.length === 0 ? [] : [clusterGroups.workers])];
   const excluded = skipped.map((name) => `!${name}`);
+  // Keys and data must reach every control plane, so only maintenance skips one.
+  const down = workers.filter(({ name }) => skipped.includes(name)).map(({ name }) => `!${name}`);
   return {
-    nodes: nodes.join(':'),
+    nodes: [...nodes, ...down].join(':'),
     nodes_not_skipped: [...nodes, ...excluded].join(':'),
     workers_not_skipped: workers.length === 0 ? '!all' : [clusterGroups.workers, ...excluded].join(':'),
-    nodes_and_balancers: [...nodes, ...(balancers.length === 0 ? [] : [clusterGroups.balancers])].join(':'),
+    nodes_and_balancers: [...nodes, ...(balancers.length === 0 ? [] : [clusterGroups.balancers]), ...down].join(':'),
   };
 }
 

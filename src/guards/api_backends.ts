@@ -427,7 +427,7 @@ function unknownHelp({ servers }: Params, nodes: readonly string[]): string {
   const names = nodes.join(', ');
   if (servers !== undefined)
     return `Make ${names} reachable: with its old list it may find no API server when it comes back. If its machine is permanently gone, remove the node from the cluster first`;
-  return `Make ${names} reachable. If it is switched off, leave it out with "allow_unknown", which hlb's playbooks take as "-e allow_unknown=${nodes.join(',')}"`;
+  return `Make ${names} reachable. If it is switched off, leave it out with "allow_unknown", which hlb's playbooks take as "--allow host/unreachable=${nodes.join(',')}"`;
 }
 
 function awayText(away: ReadonlySet<string>): string {

@@ -82,7 +82,7 @@ export default defineGuard({
       : {
           verdict: 'refuse',
           message,
-          help: 'Repair the nodes, or name those that need not be ready with "ignore". hlb\'s playbooks take "-e allow_unknown=NAME"',
+          help: 'Repair the nodes, or name those that need not be ready with "ignore". hlb\'s playbooks take "--allow host/unreachable=NAME"',
           numbers,
         };
   },

@@ -191,7 +191,7 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
       ...kubernetes,
       cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
       // The hosts have the cgroups of the machine, and every image of etcd that the lab builds contains the same one.
-      allow_unsupported: ['cgroup', 'etcd'],
+      allow: ['unsupported/cgroup', 'unsupported/etcd'],
       kubelet_config: { localStorageCapacityIsolation: false },
       // A container cannot load modules, so those of the machine's kernel are used.
       node_kernel_modules: [],

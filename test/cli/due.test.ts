@@ -61,12 +61,10 @@ describe('hlb plan without a playbook', () => {
   it('prints a repair whose command has a setting', async () => {
     const { hlb } = await setupHlb({
       hosts: lines('[control_plane]', 'a ansible_connection=local ansible_host=192.0.2.1'),
-      'due.yml': play(
-        'due: {kind: broken, playbook: defragment-etcd.yml, reason: full, vars: {accept_downtime: true}}',
-      ),
+      'due.yml': play('due: {kind: broken, playbook: defragment-etcd.yml, reason: full, vars: {worker_batch: 2}}'),
     });
     const { code, stdout, stderr } = await hlb(['plan', '-i', 'hosts']);
-    expect([code, stdout], stderr).toEqual([3, expect.stringContaining('accept_downtime')]);
+    expect([code, stdout], stderr).toEqual([3, expect.stringContaining('worker_batch')]);
   });
 
   it('begins with bootstrap.yml if there is no cluster yet', async () => {
@@ -105,11 +103,11 @@ describe('hlb plan without a playbook', () => {
       hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]', off),
     });
     const broken = await hlb(['plan', '-i', 'hosts']);
-    expect(broken).toMatchObject({ code: 3, stdout: expect.stringContaining('"-e allow_unknown=w1"') });
+    expect(broken).toMatchObject({ code: 3, stdout: expect.stringContaining('"--allow host/unreachable=w1"') });
     const upgrade = await hlb(['play', 'upgrade.yml', '-i', 'hosts', '-e', 'kubernetes_version=v1.35.1']);
-    expect(upgrade).toMatchObject({ code: 2, stdout: expect.stringContaining('"-e allow_unknown=w1"') });
+    expect(upgrade).toMatchObject({ code: 2, stdout: expect.stringContaining('"--allow host/unreachable=w1"') });
     expect(upgrade.stdout).toContain('changed=0');
-    const { code, stdout } = await hlb(['plan', '-i', 'hosts', '-e', 'allow_unknown=w1']);
+    const { code, stdout } = await hlb(['plan', '-i', 'hosts', '--allow', 'host/unreachable=w1']);
     expect(stdout).toContain('1. bootstrap.yml: cp1: it does not belong to the cluster yet\n');
     expect(code).toBe(0);
   });

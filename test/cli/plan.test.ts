@@ -106,8 +106,8 @@ describe('hlb plan', () => {
       'w1 ansible_connection=ssh ansible_host=127.0.0.1 ansible_port=1 ',
     );
     await write('hosts', off);
-    expect((await plan()).stdout).toContain('"-e allow_unknown=w1"');
-    const told = await plan('-e', 'allow_unknown=w1');
+    expect((await plan()).stdout).toContain('"--allow host/unreachable=w1"');
+    const told = await plan('--allow', 'host/unreachable=w1');
     expect(told.stdout).toContain('api_backends');
     expect(told.stdout).not.toContain('w1 cannot be asked');
   });

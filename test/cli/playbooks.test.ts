@@ -98,9 +98,9 @@ describe('the playbooks that come with hlb', () => {
     const play = ['play', 'add-worker.yml', '-i', 'inventory', '--check'];
     const { code, stdout } = await rig.hlb(play);
     expect(code, stdout).toBe(2);
-    expect(stdout).toContain(`"-e allow_unknown=w1", or "--limit 'all:!w1'"`);
+    expect(stdout).toContain(`"--allow host/unreachable=w1", or "--limit 'all:!w1'"`);
     for (const advice of [
-      ['-e', 'allow_unknown=w1'],
+      ['--allow', 'host/unreachable=w1'],
       ['--limit', 'all:!w1'],
     ]) {
       const skipped = await rig.hlb([...play, ...advice]);

@@ -107,7 +107,7 @@ describe('hlb status', () => {
     const broken = await hlb(['status', '-i', 'hosts']);
     expect(broken.stdout).toMatch(/^Broken, repair this first:\n {2}w2: it cannot be reached/m);
     expect(broken.code).toBe(4);
-    const skipped = await hlb(['status', '-i', 'hosts', '--json', '-e', 'allow_unknown=w2']);
+    const skipped = await hlb(['status', '-i', 'hosts', '--json', '--allow', 'host/unreachable=w2']);
     expect(JSON.parse(skipped.stdout)).toMatchObject({ verdict: 'ok', broken: [], unreachable: [{ host: 'w2' }] });
     expect(skipped.code).toBe(0);
   });

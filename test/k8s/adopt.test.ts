@@ -189,7 +189,7 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
   it('keeps all of it in an upgrade that is the first playbook', onlyInAll, async () => {
     const { cluster, hosts } = made;
     const newer = ['-e', `kubernetes_version=${versions.newer}`];
-    const ran = await made.hlb(['play', 'upgrade.yml', ...newer, '-e', 'accept_downtime=true']);
+    const ran = await made.hlb(['play', 'upgrade.yml', ...newer, '--allow', 'api/downtime']);
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
     await expectOwnSettings(cluster, hosts);
     expect(await kubectl(cluster, 'cp1', 'get secret kept -o jsonpath={.data.word}')).toBe(btoa('encrypted'));

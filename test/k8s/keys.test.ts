@@ -13,7 +13,7 @@ import { versions } from './story.ts';
 describe('An adopted cluster whose owner rotates the encryption keys by hand', skipFor(noKubernetesReason()), () => {
   let made: HandMade;
   const both = ['cp1', 'cp2'];
-  const overwriting = ['-e', 'overwrite_edits=true accept_downtime=true'];
+  const overwriting = ['--allow', 'drift/settings', '--allow', 'api/downtime'];
   const newer = ['-e', `kubernetes_version=${versions.newer}`];
   const patiently = (check: () => Promise<unknown>) => vi.waitFor(check, { timeout: 180_000, interval: 2000 });
 

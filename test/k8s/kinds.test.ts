@@ -37,7 +37,7 @@ async function said({ hlb }: HandMade, codes: readonly number[], ...words: reado
   return `${ran.stdout}${ran.stderr}`.replaceAll(/\s+/g, ' ');
 }
 
-const downtime = ['-e', 'accept_downtime=true'];
+const downtime = ['--allow', 'api/downtime'];
 const upgrade = ['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`, ...downtime];
 const endpointSettings = ['control_plane_endpoint', 'vip_address', 'vip_name', 'kube_vip_manifest', 'kube_vip_image'];
 const namesOf = ({ hosts }: HandMade): readonly string[] => [...hosts.control, ...hosts.workers];
@@ -142,7 +142,7 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
 
 async function removesOnlyWhatNoNodeNeeds(made: HandMade): Promise<void> {
   const { cluster } = made;
-  const removal = ['play', 'remove-control-plane.yml', '-e', `node=cp2 kubernetes_version=${versions.newer}`];
+  const removal = ['play', 'remove-control-plane.yml', '--limit', 'cp2', '-e', `kubernetes_version=${versions.newer}`];
   await pointName(cluster, ['cp1'], cluster.address('cp2'));
   expect(await unchanged(cluster.lab, () => said(made, [3], ...removal))).toContain('move-endpoint.yml');
   await pointName(cluster, ['cp1'], cluster.address('lb1'));

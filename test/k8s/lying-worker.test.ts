@@ -187,7 +187,16 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
       );
     }
     expect((await succeeds('plan')).text).not.toMatch(/quarantine|untrusted|cordoned/);
-    const configure = ['play', 'configure.yml', '--limit', 'w1', '-e', 'overwrite_edits=true'];
+    const configure = [
+      'play',
+      'configure.yml',
+      '--limit',
+      'w1',
+      '--allow',
+      'drift/labels',
+      '--allow',
+      'drift/settings',
+    ];
     await succeeds(...configure, '-e', '{node_labels: {own: ""}, node_taints: [{key: own, effect: NoSchedule}]}');
     expect(JSON.stringify(await nodeOf('w1'))).toMatch(/"own":"".*"key":"own"/);
     await succeeds(...configure);

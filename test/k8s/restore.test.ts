@@ -33,7 +33,7 @@ describe('etcd-restore.yml', skipFor(noKubernetesReason()), () => {
   let key: Key;
 
   const onAll = (script: string) => Promise.all(standard.control.map((host) => cluster.ok(host, script)));
-  const trusting = (path: string) => ['-e', `snapshot=${path}`, '-e', 'trust_snapshot=true', ...confirm];
+  const trusting = (path: string) => ['-e', `snapshot=${path}`, '--allow', 'backup/unverified', ...confirm];
   const snapshot = async (): Promise<string> =>
     join(snapshotFolder, ...(await savedBy(() => succeeds('etcd-snapshot.yml'))));
 
@@ -64,7 +64,7 @@ describe('etcd-restore.yml', skipFor(noKubernetesReason()), () => {
 
   it("refuses a plain snapshot without the operator's word, without its checksum, or with one changed bit", async () => {
     const good = await snapshot();
-    await refusesBeforeTheStop('-e trust_snapshot=true', '-e', `snapshot=${good}`, ...confirm);
+    await refusesBeforeTheStop('--allow backup/unverified', '-e', `snapshot=${good}`, ...confirm);
     await refusesBeforeTheStop('without --limit', ...trusting(good), '--limit', 'cp1');
     const [data, bad] = [readFileSync(good), join(projectFolder, 'bad.db')];
     const letter = data.indexOf('ClusterConfiguration');

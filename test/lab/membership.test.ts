@@ -96,9 +96,17 @@ describe('the playbooks that change membership', skipFor(reason), () => {
     );
     await cluster.ok('w1', 'systemctl stop ssh');
     await refuses(['w1'], hosts, 'add-control-plane.yml');
-    await refuses(['w1 cannot be reached', 'gone=true'], hosts, 'remove-worker.yml', '--limit', 'w1');
+    await refuses(['w1 cannot be reached', 'host/lost=w1'], hosts, 'remove-worker.yml', '--limit', 'w1');
     await cluster.ok('w1', 'systemctl start ssh');
-    await refuses(['w1 answers, so it is not gone'], hosts, 'remove-worker.yml', '--limit', 'w1', '-e', 'gone=true');
+    await refuses(
+      ['w1 answers, so it is not gone'],
+      hosts,
+      'remove-worker.yml',
+      '--limit',
+      'w1',
+      '--allow',
+      'host/lost=w1',
+    );
   });
 
   it('etcd-restore.yml and reset.yml refuse the name of another cluster', async () => {

@@ -31,7 +31,7 @@ const fixed = {
   kubeadm_config: '{networking: {dnsDomain: example.org}}',
 };
 const unread = {
-  allow_unknown: '[w9]',
+  allow: '[host/unreachable=w9]',
   clock_seconds: '90',
   node_ips: '10.97.0.1',
   kube_proxy: 'false',

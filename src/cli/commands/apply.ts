@@ -1,14 +1,16 @@
 import type { Command } from 'commander';
 import type { ApplyOptions } from '../due/show.ts';
 import type { End } from './end.ts';
-import { addInputOptions, positiveInteger } from '../option-values.ts';
+import { addAllowOption, addInputOptions, positiveInteger } from '../option-values.ts';
 import { addReportOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';
 
 export function addApply(program: Command, system: System, end: End): void {
-  const command = addInputOptions(
-    program.command('apply').description('list the playbooks that are due on the cluster, ask, and run them'),
+  const command = addAllowOption(
+    addInputOptions(
+      program.command('apply').description('list the playbooks that are due on the cluster, ask, and run them'),
+    ),
   )
     .optionsGroup('Run:')
     .option('-y, --yes', 'do not ask')

@@ -1,6 +1,12 @@
 import type { Command } from 'commander';
 import type { End } from './end.ts';
-import { addPlaybookOptions, addOutputOptions, type InputOptions, type OutputOptions } from '../option-values.ts';
+import {
+  addAllowOption,
+  addPlaybookOptions,
+  addOutputOptions,
+  type InputOptions,
+  type OutputOptions,
+} from '../option-values.ts';
 import type { System } from '../../system/system.ts';
 
 export function addCheck(program: Command, system: System, end: End): void {
@@ -8,7 +14,7 @@ export function addCheck(program: Command, system: System, end: End): void {
     .command('check')
     .argument('[playbooks...]', 'playbooks to check; without one, only the inventory is checked')
     .description('find every mistake in playbooks and inventory without connecting to any host (exit code 0 or 5)');
-  addPlaybookOptions(command)
+  addAllowOption(addPlaybookOptions(command))
     .optionsGroup('Another tree:')
     .option('--untrusted', 'execute nothing of the project and open no vault, as for a pull request')
     .option(

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { ShowDueOptions } from '../due/show.ts';
 import type { End } from './end.ts';
-import { addInputOptions } from '../option-values.ts';
+import { addAllowOption, addInputOptions } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
 import { addReadOnlyOptions } from './read-only-options.ts';
 
@@ -11,7 +11,7 @@ export function addDoctor(program: Command, system: System, end: End): void {
     .description(
       "list what is missing on the hosts for hlb's playbooks, with the commands that fix it; changes nothing",
     );
-  addReadOnlyOptions(addInputOptions(command), 'the findings as JSON')
+  addReadOnlyOptions(addAllowOption(addInputOptions(command)), 'the findings as JSON')
     .addHelpText(
       'after',
       ['', 'Exit codes:', '  0 nothing is missing   2 something is missing   5 bad input'].join('\n'),

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { End } from './end.ts';
-import { addPlaybookOptions, collect } from '../option-values.ts';
+import { addAllowOption, addPlaybookOptions, collect } from '../option-values.ts';
 import type { PlanOptions } from '../plan/options.ts';
 import type { System } from '../../system/system.ts';
 import { addReadOnlyOptions } from './read-only-options.ts';
@@ -12,7 +12,7 @@ export function addPlan(program: Command, system: System, end: End): void {
     .description(
       'list the playbooks that are due on the cluster; with playbooks, preview their rollouts: the batches, the verdicts of the guards, and each single failure that would stop them; changes nothing',
     );
-  addPlaybookOptions(command)
+  addAllowOption(addPlaybookOptions(command))
     .option('-l, --limit <pattern>', 'change only the hosts of this pattern; guards still ask all hosts')
     .optionsGroup('Look:')
     .option('--exit-code', 'without playbooks: exit code 10 if something is due')

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { End } from './end.ts';
-import { addPlaybookOptions, collectList, integer } from '../option-values.ts';
+import { addAllowOption, addPlaybookOptions, collectList, integer } from '../option-values.ts';
 import { addForksOptions, addLimitOption, addReportOptions } from '../play/add-options.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { addReachOptions } from '../reach-options.ts';
@@ -11,7 +11,7 @@ export function addPlay(program: Command, system: System, end: End): void {
     .command('play')
     .argument('<playbooks...>', 'playbooks to run, one after the other')
     .description('run playbooks; everything is checked before the first connection is opened');
-  addLimitOption(addPlaybookOptions(command));
+  addLimitOption(addAllowOption(addPlaybookOptions(command)));
   command
     .optionsGroup('Tasks:')
     .option('-t, --tags <tags>', 'only tasks with one of these tags; repeatable', collectList)

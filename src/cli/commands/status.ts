@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { End } from './end.ts';
-import { addInputOptions, positiveInteger } from '../option-values.ts';
+import { addAllowOption, addInputOptions, positiveInteger } from '../option-values.ts';
 import type { StatusOptions } from '../status/options.ts';
 import type { System } from '../../system/system.ts';
 import { addReadOnlyOptions } from './read-only-options.ts';
@@ -11,7 +11,7 @@ export function addStatus(program: Command, system: System, end: End): void {
     .description(
       'show the balancers of a cluster with the API servers behind them, and what is broken; changes nothing',
     );
-  addInputOptions(command)
+  addAllowOption(addInputOptions(command))
     .optionsGroup('Look:')
     .option('-w, --watch', 'update the table until Ctrl-C')
     .option('--interval <seconds>', 'with --watch: seconds between two updates', positiveInteger, 2)

@@ -40,7 +40,7 @@ export function createDueCollector(): {
 export function workOf(findings: readonly Finding[]): readonly DueWork[] {
   const groups = new Map<string, DueWork & { readonly hosts: DueWork['hosts'][number][] }>();
   for (const { host, reason, change, repair: _, vars = {}, command, ...rest } of findings) {
-    const key = JSON.stringify([rest.kind, rest.playbook, command || '', rest.limit, vars, rest.keep]);
+    const key = JSON.stringify([rest.kind, rest.playbook, command || '', rest.limit, rest.allow, vars, rest.keep]);
     const work = getOrAdd(groups, key, () => ({ ...rest, ...(command ? { command } : {}), vars, hosts: [] }));
     work.hosts.push({ host, reason, ...(change === undefined ? {} : { change }) });
   }

@@ -60,7 +60,7 @@ export async function findDue(
     const warnings = collector.work().filter(({ kind }) => kind === 'warning');
     for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
       // The operator types the command of a repair, so its variables may be settings, which an import cannot have.
-      if (one.playbook === undefined || isBlocked) {
+      if (one.playbook === undefined || one.kind === 'drift' || isBlocked) {
         work.push(one);
         continue;
       }

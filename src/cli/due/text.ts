@@ -13,11 +13,12 @@ export interface PreviewedWork extends DueWork {
 }
 
 /** Returns the command that does the work alone. `options` are the operator's own, such as `-i inventory`. */
-export function commandOf({ playbook, command, limit, vars }: DueWork, options: string): string | undefined {
+export function commandOf({ playbook, command, limit, allow, vars }: DueWork, options: string): string | undefined {
   if (playbook === undefined) return command?.startsWith('hlb ') ? `${command} ${options}`.trimEnd() : command;
   const words = Object.entries(vars).map(([name, value]) => shellQuote(variableText(name, value)));
+  const override = allow === undefined ? '' : `--allow ${shellQuote(allow)}`;
   const hosts = limit === undefined ? '' : `--limit ${shellQuote(limit)}`;
-  return ['hlb play', shellQuote(playbook), options, hosts, ...words.map((word) => `-e ${word}`)]
+  return ['hlb play', shellQuote(playbook), options, hosts, override, ...words.map((word) => `-e ${word}`)]
     .filter((word) => word !== '')
     .join(' ');
 }

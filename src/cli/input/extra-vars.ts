@@ -27,6 +27,15 @@ export function readExtraVars(given: readonly string[], readFile: (path: string)
   };
 }
 
+/** Adds each `--allow` as one more definition of the setting `allow`. */
+export function withAllowed(extra: ExtraVars, entries: readonly string[] = []): ExtraVars {
+  const parts = entries.map((text): Variables => {
+    const at = { source: { path: '--allow', text }, start: 0, end: text.length };
+    return new Map([['allow', { term: { kind: 'constant', value: text, at }, level: 'extra', origin: '--allow' }]]);
+  });
+  return { ...extra, variables: joinVariables([extra.variables, ...parts]) };
+}
+
 /** Returns the text of `-e` that gives a variable this value. */
 export function variableText(name: string, value: Json): string {
   return typeof value === 'string' && /^[^\s'"\\]+$/.test(value)

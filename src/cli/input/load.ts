@@ -14,7 +14,7 @@ import type { LoadOptions } from '../../playbook/loading.ts';
 import type { Playbook } from '../../playbook/tree.ts';
 import type { Variables } from '../../vars/term.ts';
 import { connectionSecrets } from './connection-secrets.ts';
-import { readExtraVars } from './extra-vars.ts';
+import { readExtraVars, withAllowed } from './extra-vars.ts';
 import { localFiles } from '../../system/files.ts';
 import { inventorySources } from './inventory-sources.ts';
 import { createModules, openBridge } from './modules.ts';
@@ -62,7 +62,7 @@ export async function loadInput(
   const decrypt = vault.ok ? vault.value : undefined;
   const { files: noted, readTexts } = notingTexts(withTexts(localFiles, texts));
   const files = openedFiles(noted, decrypt, redactor);
-  const extra = readExtraVars(options.extraVars ?? [], files.readFile);
+  const extra = withAllowed(readExtraVars(options.extraVars ?? [], files.readFile), options.allow);
   const read = async () => {
     const found = await loadInventory({
       sources,

@@ -1,7 +1,7 @@
 import { Command, type Option } from 'commander';
 import { toJson } from '../../core/value.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
-import { addInputOptions } from '../option-values.ts';
+import { addAllowOption, addInputOptions } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { CommandText } from '../../report/recap-text.ts';
 import { constantOf } from '../../vars/constant.ts';
@@ -37,7 +37,7 @@ export const givenOptions = (command: Command): string =>
   ).join(' ');
 
 function inputNames(): ReadonlySet<string> {
-  const { options } = addReachOptions(addInputOptions(new Command()));
+  const { options } = addReachOptions(addAllowOption(addInputOptions(new Command())));
   return new Set(options.map((option) => option.attributeName()));
 }
 

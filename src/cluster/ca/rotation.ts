@@ -68,7 +68,7 @@ function leftOut(members: readonly RotatingHost[], { nodes, balancers }: Rotatio
   if (missing.length === 0) return undefined;
   return {
     message: `The rotation would leave out ${someOf(missing)}, which could not reach the API afterwards`,
-    help: 'Add the hosts to the inventory, switch them on, and run without --limit and "allow_unknown". Remove a machine that is gone with remove-worker.yml or remove-control-plane.yml',
+    help: 'Add the hosts to the inventory, switch them on, and run without "--allow host/unreachable". Remove a machine that is gone with remove-worker.yml or remove-control-plane.yml',
   };
 }
 

@@ -25,7 +25,7 @@ export const MoveCluster = z.object(
 );
 export const MoveNode = z.object(
   NodeModel.pick({
-    allow_changes: true,
+    allow: true,
     is_control_plane: true,
     is_node: true,
     lb_health_port: true,

@@ -81,7 +81,7 @@ export function releaseWork(chart: Chart, release: PluginRelease, record: Plugin
         reason: `${title(one)} is ${shown(one, one.live)} in the cluster, and ${shown(one, one.wanted)} in the inventory`,
         keep: keepLines(edits),
         playbook: 'bootstrap.yml',
-        vars: { overwrite_edits: true },
+        allow: 'drift/network',
       }),
     ),
   ];

@@ -4,7 +4,7 @@ import type { NodeModel } from '../model.ts';
 import type { Work } from './finding.ts';
 import { refusedIntrusions } from './machine/intrusions.ts';
 
-type Node = Pick<NodeModel, 'allow_changes' | 'is_control_plane'>;
+type Node = Pick<NodeModel, 'allow' | 'is_control_plane'>;
 
 /** Returns what forbids a change of containerd, in whole sentences. */
 export function containerdObstacles(node: Node, decision: Result<Decision, string>): readonly string[] {

@@ -26,5 +26,5 @@ export const changedLabels = ({ cluster, node, kubeNode }: View): readonly Work[
   // With an outdated record, the next change of the inventory would look like a hand edit.
   if (changes.length === 0 && record.length > 0)
     due.push({ playbook, reason: 'hlb has to record which labels and taints it manages there' });
-  return [...due, ...handEdits(edits.map(describeEdit), linesThatKeep(node, edits))];
+  return [...due, ...handEdits(edits.map(describeEdit), linesThatKeep(node, edits), 'drift/labels')];
 };

@@ -1,5 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
+import { allows, type Code } from '../finding-codes.ts';
 import type { NodeModel } from '../model.ts';
 import type { KubeNode } from '../state.ts';
 
@@ -55,10 +56,7 @@ export interface Workload {
   readonly budgets: readonly Budget[];
 }
 
-export type DrainedNode = Pick<
-  NodeModel,
-  'name' | 'node_name' | 'drain_force' | 'drain_delete_emptydir_data' | 'drain_ignore_budgets'
->;
+export type DrainedNode = Pick<NodeModel, 'name' | 'node_name' | 'allow'>;
 
 export interface DrainView extends Workload {
   readonly drained: readonly DrainedNode[];
@@ -97,20 +95,23 @@ function selects(selector: Selector | null, labels: Labels): boolean {
   );
 }
 
-/** Judges the pods that lose something when they are evicted, which a setting of their node has to allow. */
+/** Judges the pods that lose something when they are evicted, which the operator has to allow. */
 function losses(
   pods: readonly Evicted[],
-  setting: 'drain_force' | 'drain_delete_emptydir_data',
+  code: Code,
   text: { readonly what: string; readonly remedy: string },
 ): Verdict {
-  const [allowed, refused] = [pods.filter(({ node }) => node[setting]), pods.filter(({ node }) => !node[setting])];
+  const [allowed, refused] = [
+    pods.filter(({ node }) => allows(node, code)),
+    pods.filter(({ node }) => !allows(node, code)),
+  ];
   return {
-    obstacles: refused.length === 0 ? [] : [`${text.what}: ${listOf(refused)}\n  ${text.remedy} "-e ${setting}=true"`],
-    notices: allowed.length === 0 ? [] : [`${text.what}, as ${setting} allows: ${listOf(allowed)}`],
+    obstacles: refused.length === 0 ? [] : [`${text.what}: ${listOf(refused)}\n  ${text.remedy} "--allow ${code}"`],
+    notices: allowed.length === 0 ? [] : [`${text.what}, as ${code} allows: ${listOf(allowed)}`],
   };
 }
 
-const ignoreBudgets = 'To delete the pods regardless of their budgets, add "-e drain_ignore_budgets=true"';
+const ignoreBudgets = 'To delete the pods regardless of their budgets, add "--allow drain/disruption-budget"';
 
 /** Errs on the side of yes: it knows neither affinities nor resources. hlb uncordons the nodes that it has cordoned. */
 const mayRunOn = ({ nodeSelector, tolerates }: Pod, { labels, taints, cordoned_by_hlb: returns }: KubeNode): boolean =>
@@ -168,7 +169,7 @@ function budgetVerdicts(evicted: readonly Evicted[], { budgets, nodes, hasBegun 
   for (const budget of budgets) addTo(byNamespace, budget.namespace, budget);
   const podsOf = new Map<Budget, Evicted[]>();
   const doubled = new Map<string, Evicted[]>();
-  for (const one of evicted.filter(({ pod, node }) => pod.isRunning && !node.drain_ignore_budgets)) {
+  for (const one of evicted.filter(({ pod, node }) => pod.isRunning && !allows(node, 'drain/disruption-budget'))) {
     const own = (byNamespace.get(one.pod.namespace) ?? []).filter(({ selector }) => selects(selector, one.pod.labels));
     for (const budget of own) addTo(podsOf, budget, one);
     if (own.length > 1) addTo(doubled, own.map(titleOf).join(' and '), one);
@@ -194,7 +195,7 @@ export function judgeDrains(view: DrainView): Verdict {
   const verdicts = [
     losses(
       evicted.filter(({ pod }) => pod.controller === ''),
-      'drain_force',
+      'drain/unmanaged-pods',
       {
         what: 'A drain deletes pods without a controller for good',
         remedy: 'Delete them yourself. To let hlb delete them, add',
@@ -202,7 +203,7 @@ export function judgeDrains(view: DrainView): Verdict {
     ),
     losses(
       evicted.filter(({ pod }) => pod.hasEmptyDir),
-      'drain_delete_emptydir_data',
+      'drain/emptydir-data',
       { what: 'A drain deletes the data of pods with an emptyDir', remedy: 'If they can do without that data, add' },
     ),
     ...budgetVerdicts(evicted, view),

@@ -64,11 +64,11 @@ export function etcdRefusesWrites(
   if (node.name !== contact) return undefined;
   if (storage?.answered === true && storage.value.no_space) {
     // The guards would refuse to block a member, and the repair of other faults may need writes.
-    const vars = isDegraded || cluster.control_planes.length < 3 ? { accept_downtime: true } : {};
+    const needsDowntime = isDegraded || cluster.control_planes.length < 3;
     return {
       kind: 'broken',
       playbook: 'defragment-etcd.yml',
-      vars,
+      ...(needsDowntime && { allow: 'api/downtime' }),
       reason: defragmentationReason(storage.value) ?? '',
     };
   }

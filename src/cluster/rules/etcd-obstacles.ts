@@ -29,7 +29,7 @@ export function joinObstacle(cluster: RuleCluster, etcd: Etcd, joining: readonly
     .filter((member) => !member.healthy && !isMemberAt(member, addresses))
     .map((member) => `${titleOf(member)}: ${member.problem}`);
   if (joining.length === 0 || down.length === 0) return undefined;
-  return `etcd has ${etcd.healthy} healthy of ${etcd.voting} voting members, and a new one can only join when all are healthy: ${down.join(', ')}. Bring them back, see "hlb status", or remove a machine that is gone: remove-control-plane.yml --limit NAME -e gone=true`;
+  return `etcd has ${etcd.healthy} healthy of ${etcd.voting} voting members, and a new one can only join when all are healthy: ${down.join(', ')}. Bring them back, see "hlb status", or remove a machine that is gone: remove-control-plane.yml --limit NAME --allow host/lost=NAME`;
 }
 
 /** With an even number of members, the new one has already joined in an interrupted run. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Code } from '../finding-codes.ts';
 
 /** What repair-nodes.yml can do on a host. `kubelet` restarts it, and the name of a component writes its manifest again. */
 export const Repair = z.enum([
@@ -22,6 +23,8 @@ export const Finding = z.object({
   command: z.string().exactOptional(),
   /** The host that `--limit` names for the playbook. */
   limit: z.string().exactOptional(),
+  /** The value of `--allow` that the playbook needs. */
+  allow: z.string().exactOptional(),
   vars: z.record(z.string(), z.json()).exactOptional(),
   /** For a changed setting: whose it is, and what applying it does, such as "restarts kubelet". */
   change: z.object({ of: z.enum(['control plane', 'worker', 'cluster']), effect: z.string() }).exactOptional(),
@@ -54,11 +57,15 @@ export function findingsOf<View extends { readonly node: { readonly name: string
 }
 
 /** Reports hand edits, each in one sentence, with the lines of inventory that keep all of them. */
-export const handEdits = (reasons: readonly string[], keep: readonly string[]): readonly Work[] =>
+export const handEdits = (
+  reasons: readonly string[],
+  keep: readonly string[],
+  allow: Code = 'drift/settings',
+): readonly Work[] =>
   reasons.map((reason) => ({
     kind: 'drift',
     reason,
     keep: [...keep],
     playbook: 'configure.yml',
-    vars: { overwrite_edits: true },
+    allow,
   }));

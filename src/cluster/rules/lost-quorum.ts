@@ -25,7 +25,7 @@ export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[
     host: node.name,
     kind: 'broken',
     playbook: 'recover-quorum.yml',
-    vars: silent.length === 0 ? {} : { lost: silent.join(',') },
+    ...(silent.length > 0 && { allow: `host/lost=${silent.join(',')}` }),
     reason: `${reason}. Bring the others back, which loses no write. Only if they are lost for good, rebuild etcd`,
   }));
 }

@@ -5,7 +5,7 @@ import type { Rule, RuleNode } from './rule.ts';
 /** The inventory names each Node. A host that could choose would get the certificate of another Node, or have that one drained. */
 
 export const otherNameText = (wanted: string, claimed: string): string =>
-  `it claims the Node ${JSON.stringify(claimed)}, and its Node in the inventory is "${wanted}". If "kubectl get nodes -o wide" shows the address of this host for the claimed Node, set "node_name" to that name. Otherwise the host may be compromised: switch it off, and remove it with "-e gone=true"`;
+  `it claims the Node ${JSON.stringify(claimed)}, and its Node in the inventory is "${wanted}". If "kubectl get nodes -o wide" shows the address of this host for the claimed Node, set "node_name" to that name. Otherwise the host may be compromised: switch it off, and remove it with "--allow host/lost=NAME"`;
 
 export const otherNodeName: Rule = ({ node, state }) =>
   node.is_node && state.joined && state.node_name !== node.node_name

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
 import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
+import { allows } from '../finding-codes.ts';
 import { ClusterModel, NodeModel } from '../model.ts';
 import type { Answer, ClusterState } from '../state.ts';
 import { versionIn } from '../versions.ts';
@@ -25,10 +26,7 @@ export const RolloutCluster = z.object(
 export const RolloutHost = z.object({
   node: z.object(
     NodeModel.pick({
-      allow_unsupported: true,
-      drain_delete_emptydir_data: true,
-      drain_force: true,
-      drain_ignore_budgets: true,
+      allow: true,
       is_control_plane: true,
       name: true,
       node_name: true,
@@ -91,7 +89,9 @@ export const stoppedHosts = ({ hosts }: Hosts): readonly Host[] =>
 function failuresOf({ node, results }: Host, needsBalancers: boolean): readonly string[] {
   const lost = results.find(({ unreachable }) => unreachable === true);
   if (lost !== undefined) {
-    const skip = node.is_control_plane ? '' : `. If it is switched off, skip it with "-e allow_unknown=${node.name}"`;
+    const skip = node.is_control_plane
+      ? ''
+      : `. If it is switched off, skip it with "--allow host/unreachable=${node.name}"`;
     return [`it cannot be reached: ${lost.msg ?? 'no reason is known'}\n  Bring it back${skip}`];
   }
   return results.flatMap(({ msg, help, drained }) => {
@@ -148,19 +148,18 @@ function silentServers(view: RolloutView): readonly string[] {
 
 /** https://kubernetes.io/docs/reference/using-api/deprecation-guide/#locate-use-of-deprecated-apis */
 function removedApis(view: RolloutView): readonly string[] {
-  const allowed = stoppedHosts(view)[0]?.node.allow_unsupported ?? [];
   const wanted = versionIn(view.steps.at(-1) ?? '')?.minor ?? 0;
   const now = view.api.version.answered ? (versionIn(view.api.version.value)?.minor ?? 0) : 0;
   const used = [...view.requested.values()]
     .flatMap((answer) => (answer.answered ? answer.value : []))
     .filter(({ removedIn }) => now < removedIn && removedIn <= wanted)
     .map(({ name, removedIn }) => `${name} (removed in v1.${removedIn})`);
-  if (used.length === 0 || allowed.includes('apis')) return [];
+  if (used.length === 0 || stoppedHosts(view).some(({ node }) => allows(node, 'unsupported/apis'))) return [];
   return [
     [
       `Since the API servers started, clients have used APIs that the upgrade removes: ${someOf([...new Set(used)])}`,
       'The audit log marks these requests with "k8s.io/removed-release". Move the clients to the newer APIs.',
-      `The API servers remember the requests until they restart, so then add "-e allow_unsupported=${[...allowed, 'apis'].join(',')}"`,
+      'The API servers remember the requests until they restart, so then add "--allow unsupported/apis"',
     ].join('\n  '),
   ];
 }
@@ -196,7 +195,7 @@ function forClients(view: RolloutView): Verdict {
   const { cluster } = view;
   const downtime = downtimeOf(view);
   if (downtime !== undefined) {
-    const remedy = 'To accept the downtime, add "-e accept_downtime=true". Three control planes have none';
+    const remedy = 'To accept the downtime, add "--allow api/downtime". Three control planes have none';
     return cluster.accept_downtime
       ? { obstacles: [], notices: [`Downtime, as accepted: ${downtime}`] }
       : { obstacles: [`${downtime}\n  ${remedy}`], notices: [] };

@@ -138,7 +138,7 @@ function changes(compared: Compared): readonly Work[] {
 function hardening({ of, openFiles = [], keepsProfiling }: Compared): readonly Work[] {
   const change = { of, effect: 'added by hlb; restarts nothing' };
   const reason =
-    'kube-apiserver serves profiles. Turning that off restarts the only API server: hlb play configure.yml -e accept_downtime=true';
+    'kube-apiserver serves profiles. Turning that off restarts the only API server: hlb play configure.yml --allow api/downtime';
   return [
     ...openFiles.map(({ path, mode }) => ({
       playbook,
@@ -211,7 +211,7 @@ function erasedEdits(comparisons: readonly Comparison[], places: Compared['place
       ...edits.map(({ target, difference }) => `  ${editText(target, difference)}`),
       'To keep them, merge these lines into the inventory and run "hlb apply":',
       ...linesThatKeep(edits, places).map((line) => `  ${line}`),
-      'To erase them, add "-e overwrite_edits=true"',
+      'To erase them, add "--allow drift/settings"',
     ].join('\n'),
   ];
 }

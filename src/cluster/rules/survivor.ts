@@ -68,13 +68,13 @@ export function recoveryOf(input: RecoveryInput): Recovery | Refusal {
   if (survivor.quorum && (survivor.members.length === 0 || silent.some(isMember))) {
     return {
       message: `etcd has a quorum on ${survivor.name}, so it must not be rebuilt`,
-      help: 'See "hlb plan". To remove a machine that is gone, run remove-control-plane.yml --limit NAME -e gone=true',
+      help: 'See "hlb plan". To remove a machine that is gone, run remove-control-plane.yml --limit NAME --allow host/lost=NAME',
     };
   }
   if (silent.some(({ name }) => !input.lost.includes(name))) {
     return {
       message: `hlb cannot reach ${namesOf(silent)} to stop etcd there, and members that come back can form a second cluster (${allData(reached)})`,
-      help: `Bring back what you can, which loses no write. Otherwise make sure that each of them stays off until it is reinstalled, and confirm that with "-e lost=${silent.map(({ name }) => name).join(',')}"`,
+      help: `Bring back what you can, which loses no write. Otherwise make sure that each of them stays off until it is reinstalled, and confirm that with "--allow host/lost=${silent.map(({ name }) => name).join(',')}"`,
     };
   }
   const isOfOtherEtcd = ({ cluster_id }: Reached): boolean => cluster_id !== '' && cluster_id !== survivor.cluster_id;
@@ -104,7 +104,7 @@ function inputRefusal(input: RecoveryInput, reached: readonly Reached[]): Refusa
   const unknown = input.lost.filter((name) => !input.controlPlanes.some((one) => one.name === name));
   if (unknown.length > 0) {
     return {
-      message: `"lost" names ${someOf(unknown)}, expected only hosts of the group "control_plane"`,
+      message: `host/lost names ${someOf(unknown)}, expected only hosts of the group "control_plane"`,
       help: 'Leave the lost machines in the inventory until the recovery has ended',
     };
   }

@@ -8,7 +8,7 @@ export interface LostHost extends Pick<NodeView, 'cluster' | 'node' | 'api' | 'c
 }
 
 const skipping = ({ name }: LostHost['node']): string =>
-  `. If it stays off for a while, skip it with "-e allow_unknown=${name}"`;
+  `. If it stays off for a while, skip it with "--allow host/unreachable=${name}"`;
 
 function hasLeft({ cluster, node, api: { nodes, etcd } }: LostHost): boolean {
   if (!node.is_control_plane || cluster.external_etcd !== null || !nodes.answered || !etcd.answered) return false;
@@ -32,15 +32,15 @@ export function unreachableHost(host: LostHost): Work | undefined {
       reason: `${cause}. It is not in the cluster: take it out of the inventory, or bring a machine up there`,
     };
   const reason = `${cause}. Bring it back, or take it out of the cluster if its machine is gone`;
-  const vars = { gone: true };
+  const allow = `host/lost=${node.name}`;
   if (node.is_control_plane)
-    return { kind: 'broken', playbook: 'remove-control-plane.yml', limit: node.name, vars, reason };
+    return { kind: 'broken', playbook: 'remove-control-plane.yml', limit: node.name, allow, reason };
   if (!node.is_node) return { kind: 'broken', reason };
   return {
     kind: 'broken',
     playbook: 'remove-worker.yml',
     limit: node.name,
-    vars,
+    allow,
     reason: reason + skipping(node),
   };
 }

@@ -41,7 +41,7 @@ function versionFor(minor: number, offered: readonly (readonly string[])[]): str
 const listOf = (nodes: readonly (readonly [string, KubeNode])[]): string =>
   someOf(nodes.map(([name, { version }]) => `${name} (${version})`));
 
-/** Judges the nodes that the run does not change, because of --limit or `allow_unknown`. */
+/** Judges the nodes that the run does not change, because of --limit or `host/unreachable`. */
 function leftBehind({ cluster, nodes, api }: RouteView, steps: readonly string[]): readonly string[] {
   if (!api.version.answered || !api.nodes.answered) return [];
   const wanted = cluster.kubernetes_version;

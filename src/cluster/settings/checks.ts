@@ -1,19 +1,23 @@
 import { z } from 'zod';
-import { integer, texts } from '../setting-types.ts';
+import { oneSlipAway } from '../../core/near.ts';
+import { allowableCodes, codesWithHosts } from '../finding-codes.ts';
+import { commaSeparated, integer } from '../setting-types.ts';
 import { nextRun, setting } from './setting.ts';
 
-const Unsupported = z.enum([
-  'system',
-  'architecture',
-  'selinux',
-  'cgroup',
-  'containerd',
-  'etcd',
-  'flags',
-  'apis',
-  'disk',
-]);
-export type Unsupported = z.output<typeof Unsupported>;
+/** Splits `CODE` or `CODE=HOST,HOST`. */
+export function allowanceOf(entry: string): { readonly code: string; readonly hosts: readonly string[] | undefined } {
+  const [code = '', hosts] = entry.split(/=(.*)/);
+  return { code, hosts: hosts === undefined ? undefined : commaSeparated(hosts) };
+}
+
+const allowance = z.string().superRefine((input, context) => {
+  const { code, hosts } = allowanceOf(input);
+  const expect = (message: string): void => context.addIssue({ code: 'custom', message, input });
+  if (!allowableCodes.includes(code) && !/^change:./.test(code))
+    expect(`a code that can be allowed, such as ${oneSlipAway(code, allowableCodes) ?? 'api/downtime'},`);
+  else if (hosts === undefined ? codesWithHosts.includes(code) : !/^[^*!&~@]+$/.test(hosts.join()))
+    expect(`the names of hosts, as ${code}=NAME,`);
+});
 
 export const checks = {
   ofCluster: {
@@ -45,13 +49,11 @@ export const checks = {
     }),
   },
   ofHost: {
-    allow_unsupported: setting(
-      z.preprocess((value) => texts.safeParse(value).data ?? value, z.array(Unsupported)).default([]),
-      {
-        topic: 'Checks of hosts',
-        description: `Checks of the system and of versions that may fail without stopping a playbook: ${Unsupported.options.join(', ')}.`,
-        change: nextRun,
-      },
-    ),
+    allow: setting(z.preprocess((value) => [value].flat(), z.array(allowance)).default([]), {
+      topic: 'Checks of hosts',
+      description:
+        'The refusals to override, each as CODE or CODE=HOSTS, as a refusal prints it. The lists of all groups, of the host and of --allow add up.',
+      change: nextRun,
+    }),
   },
 };

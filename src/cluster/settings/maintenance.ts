@@ -1,19 +1,8 @@
-import { bool, integer, text, textLike, texts } from '../setting-types.ts';
+import { integer, text, textLike } from '../setting-types.ts';
 import { applied, nextRun, setting } from './setting.ts';
 
 export const maintenance = {
   ofCluster: {
-    allow_unknown: setting(texts.default([]), {
-      topic: 'Maintenance',
-      description: 'Nodes that are switched off for a while. Maintenance and add-worker.yml skip them.',
-      change: nextRun,
-    }),
-    accept_downtime: setting(bool.default(false), {
-      topic: 'Maintenance',
-      description:
-        'Whether maintenance may take the API down, which it has to with fewer than three control planes. Pods keep running. During the alarm NOSPACE, defragment-etcd.yml then asks no guard.',
-      change: nextRun,
-    }),
     worker_batch: setting(
       textLike(/^([1-9]\d*|([1-9]\d?|100)%)$/, 'a number of workers, or a percentage such as 10%').default('10%'),
       {
@@ -38,23 +27,6 @@ export const maintenance = {
     drain_timeout: setting(integer(1).default(600), {
       topic: 'Maintenance',
       description: 'Seconds that the pods have to leave a node that maintenance drains.',
-      change: nextRun,
-    }),
-    drain_delete_emptydir_data: setting(bool.default(false), {
-      topic: 'Maintenance',
-      description: 'Whether maintenance drains a node although pods lose their data in an emptyDir.',
-      change: nextRun,
-    }),
-    drain_force: setting(bool.default(false), {
-      topic: 'Maintenance',
-      description:
-        'Whether a drain, or the removal of a node, deletes pods without a controller, which nothing recreates.',
-      change: nextRun,
-    }),
-    drain_ignore_budgets: setting(bool.default(false), {
-      topic: 'Maintenance',
-      description:
-        'Whether maintenance deletes pods instead of evicting them, so that no disruption budget holds them.',
       change: nextRun,
     }),
     before_node: setting(text.default(''), {

@@ -57,11 +57,5 @@ export const nodes = {
       description: 'Kernel parameters, in addition to those for forwarding and bridges that hlb sets.',
       change: onBootstrap,
     }),
-    allow_changes: setting(texts.default([]), {
-      topic: 'Nodes',
-      description:
-        'Your own packages, units and files that hlb may remove, stop or replace. A playbook that needs others lists them and refuses to start.',
-      change: nextRun,
-    }),
   },
 };

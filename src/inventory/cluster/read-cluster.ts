@@ -109,11 +109,19 @@ function sharedNodes(hosts: readonly DescribedHost[]): readonly SettingProblem[]
     }));
 }
 
+const Allow = HostSettings.pick({ allow: true });
+
 function readHost(inventory: Inventory, name: string, around: Surroundings, found: Findings): DescribedHost {
   const evaluate = evaluator(inventory, name, around, found);
   const definitions = evaluate.definitions(true);
   const { value, problems } = parseSettings(HostSettings, mergedValues(definitions));
   report(found, definitions, [...problems, ...ownedOnHost(value)]);
+  const allow = evaluate.every('allow').flatMap((definition) => {
+    const alone = new Map([['allow', [definition]]]);
+    const parsed = parseSettings(Allow, mergedValues(alone));
+    report(found, alone, parsed.problems);
+    return parsed.value.allow;
+  });
   return {
     name,
     groups: groupNames(inventory, name),
@@ -121,7 +129,7 @@ function readHost(inventory: Inventory, name: string, around: Surroundings, foun
       value.node_address === undefined
         ? (evaluate.text('ansible_host') ?? evaluate.text('ansible_ssh_host'))
         : undefined,
-    settings: value,
+    settings: { ...value, allow },
     places: placesOf(definitions, ['kubelet_config', 'kubelet_flags']),
   };
 }
@@ -162,6 +170,10 @@ function evaluator(inventory: Inventory, host: string, around: Surroundings, fou
         if (setting.perHost === perHost) addTo(terms, setting.name, term);
       return new Map([...terms].map(([name, all]) => [name, effective(all, (term) => evaluate(name, term))]));
     },
+    every: (name: string): readonly Definition[] =>
+      layers
+        .flatMap(settingsIn)
+        .flatMap(({ setting, term }) => (setting.name === name ? (evaluate(name, term) ?? []) : [])),
     text: (name: string): string | undefined => {
       const term = layers.findLast((layer) => layer.has(name))?.get(name)?.term;
       const value = term === undefined ? undefined : evaluate(name, term)?.value;

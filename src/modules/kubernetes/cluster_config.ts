@@ -32,6 +32,7 @@ import { choice, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import {
+  erasesEdits,
   comparedPlan,
   findingsField,
   findingsFor,
@@ -191,7 +192,7 @@ export function compared(p: Params, sources: Sources, seen: Seen): ComparedClust
 }
 
 const keysProblem = (p: Params, found: Compared | string, seen: Seen): string | undefined =>
-  typeof found === 'string' ? undefined : unstoredKeys(found, usedKeys(seen), p.overwrite_edits);
+  typeof found === 'string' ? undefined : unstoredKeys(found, usedKeys(seen), erasesEdits(p));
 
 /** The ConfigMap is the last that a move changes. Until then, nodes may need the name of the old endpoint. */
 function unmovedEndpoint(p: Params, seen: Seen): string | undefined {
@@ -262,12 +263,12 @@ function changing(
 
 /** The plan has one change for each of these, in this order. */
 const dueOf = (p: Params, { comparisons }: ComparedCluster) =>
-  comparisons.filter((one) => changesOf(one, p.overwrite_edits).length > 0);
+  comparisons.filter((one) => changesOf(one, erasesEdits(p)).length > 0);
 
 function applying(p: Params, sources: Sources, seen: Seen): Plan {
   const cluster = compared(p, sources, seen);
   if (typeof cluster === 'string') return refuse(cluster);
-  const obstacles = settingsObstacles('configure', cluster, p.overwrite_edits);
+  const obstacles = settingsObstacles('configure', cluster, erasesEdits(p));
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
   const due = dueOf(p, cluster);
   const changes = due.map(({ target }) => changing(p, sources, seen, cluster, target));

@@ -30,7 +30,7 @@ const params = z.strictObject({
   ),
   timeout: withDefault(int({ min: 1 }), 120, 'Seconds until containerd must answer after a restart'),
   cluster: clusterParam(ContainerdCluster.extend(ClusterModel.pick({ inventory_dir: true }).shape)),
-  node: nodeParam(ContainerdNode.extend(NodeModel.pick({ allow_changes: true, is_control_plane: true }).shape)),
+  node: nodeParam(ContainerdNode.extend(NodeModel.pick({ allow: true, is_control_plane: true }).shape)),
 });
 type Params = z.output<typeof params>;
 

@@ -182,7 +182,7 @@ function planFor(p: Params, node: Node, seen: Seen): Plan {
   const { evicted, blocked } = drained(p, seen);
   if (blocked.length > 0) {
     return refuse(`kubectl would refuse to drain node "${p.name}": ${blocked.join(', ')}`, {
-      help: 'Move these pods, or allow it with the parameter in brackets. hlb\'s playbooks take "-e drain_delete_emptydir_data=true" and "-e drain_force=true"',
+      help: 'Move these pods, or allow it with the parameter in brackets. hlb\'s playbooks take "--allow drain/emptydir-data" and "--allow drain/unmanaged-pods"',
     });
   }
   const leaving = evicted.length === 0 ? [] : [drain(p)];

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { heldPackages, kubernetesRepository, offerFor, suits, upstreamOf } from '../../cluster/package-repository.ts';
-import { commaSeparated } from '../../cluster/setting-types.ts';
 import type { Change } from '../../host/change.ts';
 import type { Observation } from '../../host/observation.ts';
 import { type Context, defineModule, type Plan, type Seen, type Stage } from '../../module/define.ts';
@@ -48,7 +47,7 @@ const params = z.strictObject({
       }).shape,
     }),
   ),
-  node: nodeParam(z.object({ allow_changes: NodeModel.shape.allow_changes })),
+  node: nodeParam(z.object({ allow: NodeModel.shape.allow })),
 });
 type Params = z.output<typeof params>;
 
@@ -75,7 +74,7 @@ function viewOf(
     now,
     version,
     needed: wanted.filter((name) => !suits(name, versions.get(name), version)),
-    allowed: node.allow_changes.flatMap(commaSeparated),
+    allowed: node.allow.flatMap((code) => /^change:(.+)/.exec(code)?.[1] ?? []),
   };
 }
 

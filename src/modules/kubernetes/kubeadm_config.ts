@@ -36,6 +36,7 @@ import {
   stoppedQueryOf,
 } from '../lib/control-plane.ts';
 import {
+  erasesEdits,
   comparedPlan,
   findingsField,
   findingsFor,
@@ -182,7 +183,7 @@ function changing(
   node: observed.ComparedNode,
   own: Comparison,
 ): readonly Change[] {
-  const changes = changesOf(own, p.overwrite_edits);
+  const changes = changesOf(own, erasesEdits(p));
   const named = (kind: string): readonly string[] =>
     changes.map(({ field }) => pathOf(field)).flatMap(([first, name = '']) => (first === kind ? [name] : []));
   const seconds = p.cluster.return_seconds;
@@ -229,9 +230,9 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   if (typeof node === 'string') return refuse(node);
   const own = node?.comparisons.find(({ target }) => target === p.part);
   if (node === undefined || own === undefined) return plan([], { why: `the host has no ${p.part}` });
-  const obstacles = settingsObstacles('configure', { ...node, comparisons: [own] }, p.overwrite_edits);
+  const obstacles = settingsObstacles('configure', { ...node, comparisons: [own] }, erasesEdits(p));
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
-  if (changesOf(own, p.overwrite_edits).length > 0)
+  if (changesOf(own, erasesEdits(p)).length > 0)
     return plan([...changing(p, sources, seen, node, own), ...record(own.target, own.wanted, seen)]);
   if (editsOf(own).length > 0) return plan([], { why: `the hand edits of ${p.part} stay` });
   return plan(recordOfUnchanged(own, seen), { why: 'the settings are in effect' });
@@ -257,9 +258,9 @@ function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
         .at(-1) ?? '',
   );
   if (isOlder(next ?? '', running ?? '')) return plan([], { why: `etcd ${running} is newer than kubeadm's ${next}` });
-  const obstacles = changesOf(own, p.overwrite_edits).flatMap((change) => fixedSetting('etcd', change) ?? []);
+  const obstacles = changesOf(own, erasesEdits(p)).flatMap((change) => fixedSetting('etcd', change) ?? []);
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
-  if (changesOf(own, p.overwrite_edits).length === 0) return plan([], { why: 'etcd is upgraded' });
+  if (changesOf(own, erasesEdits(p)).length === 0) return plan([], { why: 'etcd is upgraded' });
   return plan([...changing(p, sources, seen, node, own), ...record('etcd', own.wanted, seen)]);
 }
 
@@ -337,8 +338,8 @@ export default defineModule({
   result: (p, seen, made, done, inputs) => {
     const found = p.state === 'compared' ? compared(p, sourcesOf(p, inputs), seen) : undefined;
     const node = typeof found === 'object' && !found.isBetweenVersions ? found : undefined;
-    const due = node?.comparisons.filter((one) => changesOf(one, p.overwrite_edits).length > 0) ?? [];
-    const ofKubelet = due.flatMap((one) => (one.target === 'kubelet' ? changesOf(one, p.overwrite_edits) : []));
+    const due = node?.comparisons.filter((one) => changesOf(one, erasesEdits(p)).length > 0) ?? [];
+    const ofKubelet = due.flatMap((one) => (one.target === 'kubelet' ? changesOf(one, erasesEdits(p)) : []));
     const failed = done.find(
       (one, at) => one.status === 'failed' && made.kind === 'plan' && made.changes[at]?.kind === 'transaction',
     );

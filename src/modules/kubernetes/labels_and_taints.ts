@@ -63,7 +63,7 @@ function planFor(p: Params, comparison: NodeComparison): Plan {
   const { edits } = comparison;
   const found = `Node ${p.node.node_name} differs from the inventory: ${edits.map(describeEdit).join('; ')}`;
   const help = [
-    `To erase the edits, add "-e overwrite_edits=true". To keep them, give the host ${p.node.name} these variables:`,
+    `To erase the edits, add "--allow drift/labels". To keep them, give the host ${p.node.name} these variables:`,
     ...linesThatKeep(p.node, edits),
   ].join('\n  ');
   const changes = changesOf(p, comparison);

@@ -129,7 +129,7 @@ function decidePlugin(p: Params, seen: Seen, spec: PluginSpec, running: RunningP
   if (edits.length > 0 && !p.overwrite_edits)
     return refused(
       `The network plugin has values that hlb did not set, and would lose them: ${edits.join('; ')}`,
-      'Add them to "network_plugin_values", as "hlb plan" shows, or erase them with "-e overwrite_edits=true"',
+      'Add them to "network_plugin_values", as "hlb plan" shows, or erase them with "--allow drift/network"',
     );
   const record = recordOf({ origin: spec.origin, values: source.kind === 'chart' ? source.values : {} });
   const fields = { ...common, record, rollouts: rolloutsOf(spec, running) };

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { allows } from '../../cluster/finding-codes.ts';
 import { type Patch, patchesOf, type ShippedFile } from '../../cluster/kubeadm-config/files.ts';
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { Finding, findingsOf } from '../../cluster/rules/finding.ts';
@@ -22,10 +23,12 @@ export const settingsParams = {
     choice(['configure', 'upgrade', 'join']),
     'With `compared`: fail if a refused change, a hand edit or an unfinished change forbids this step',
   ),
-  overwrite_edits: withDefault(bool(), false, 'Whether to erase hand edits'),
+  overwrite_edits: withDefault(bool(), false, 'Whether to erase hand edits even without `--allow drift/settings`'),
   cluster: clusterParam(ClusterModel),
   node: nodeParam(NodeModel),
 };
+
+export const erasesEdits = (p: SettingsParams): boolean => p.overwrite_edits || allows(p.node, 'drift/settings');
 
 export interface SettingsParams {
   readonly before?: 'configure' | 'upgrade' | 'join' | undefined;
@@ -120,8 +123,7 @@ export function renderQuery(input: string, patches: readonly Patch[], body: stri
 export function comparedPlan(p: SettingsParams, compare: () => Compared | string | undefined): Plan {
   const compared = p.before === undefined ? undefined : compare();
   if (p.before === undefined || compared === undefined) return plan([], { why: 'comparing changes nothing' });
-  const obstacles =
-    typeof compared === 'string' ? [compared] : settingsObstacles(p.before, compared, p.overwrite_edits);
+  const obstacles = typeof compared === 'string' ? [compared] : settingsObstacles(p.before, compared, erasesEdits(p));
   return obstacles.length === 0 ? plan([], { why: 'the settings are no obstacle' }) : refuse(obstacles.join('\n'));
 }
 

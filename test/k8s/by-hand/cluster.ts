@@ -31,7 +31,7 @@ export interface HandMade {
 }
 
 const LabVars = z.looseObject({ cgroup_driver: z.string() });
-const ofLabOnly = /^(ansible_.*|kubernetes_key_fingerprints|allow_unsupported|node_kernel_modules)$/;
+const ofLabOnly = /^(ansible_.*|kubernetes_key_fingerprints|allow|node_kernel_modules)$/;
 
 const installation = (driver: string): string => `set -e
 export DEBIAN_FRONTEND=noninteractive

@@ -80,7 +80,7 @@ const replaceControlPlane: Story = {
         expect(await nodesOf(cluster, 'cp2')).toContainEqual(expect.objectContaining({ name: 'cp1', ready: false }));
       await vi.waitFor(noticed, { timeout: 300_000, interval: 2000 });
       await listHosts(cluster.lab, { ...standard, control: [...standard.control, 'cp4'] });
-      const args = ['--limit', 'cp1', '-e', 'gone=true'];
+      const args = ['--limit', 'cp1', '--allow', 'host/lost=cp1'];
       await measured(() => changes('replace-control-plane.yml', ...args), namesOf(withoutFirst));
     } finally {
       // A kept lab only starts if all its hosts answer.

@@ -27,15 +27,15 @@ export const recoverQuorum: Story = {
   outage: { keeps: 'acknowledged writes' },
   run: async ({ cluster, underClients, timed }) => {
     const [playbook, dead] = ['recover-quorum.yml', ['cp1', 'cp2']];
-    const args = ['-e', 'lost=cp1,cp2', ...confirm];
+    const args = ['--allow', 'host/lost=cp1,cp2', ...confirm];
     const last = `last-${Date.now()}`;
     const recover = async (): Promise<void> => {
       await kubectl(cluster, 'cp1', `create configmap ${last}`);
       await each(cluster, dead, die);
       const work = await expectCauses([/^cp1: it cannot be/, /^cp2: it cannot be/, /^cp3: etcd has lost its quorum/]);
-      expect.soft(commandsOf(work)).toContain(`hlb play ${playbook} -e lost=cp1,cp2`);
+      expect.soft(commandsOf(work)).toContain(`hlb play ${playbook} --allow host/lost=cp1,cp2`);
       expect(await savedBy(() => succeeds('etcd-snapshot.yml'))).toHaveLength(1);
-      await refuses('-e lost=cp1,cp2', playbook, ...confirm);
+      await refuses('--allow host/lost=cp1,cp2', playbook, ...confirm);
       await timed(async () => {
         for (const task of [
           'Stop the control plane of the survivor',

@@ -154,7 +154,7 @@ describe('containerd', skipFor(reason), () => {
       registries: { 'mirror.test:5000': { ca: mirror.certificate, username: 'puller', password } },
     };
     setVars('cp1', registries);
-    setVars('w1', { ...registries, ...release.settings, allow_changes: ['containerd.service', imported] });
+    setVars('w1', { ...registries, ...release.settings, allow: ['change:containerd.service', `change:${imported}`] });
     setVars('w2', { ...registries, ...release.settings });
 
     const roles = { ANSIBLE_ROLES_PATH: join(import.meta.dirname, '../../../playbooks/roles') };
@@ -169,7 +169,7 @@ describe('containerd', skipFor(reason), () => {
       `-> ${release.settings.containerd_version} on w1; drains the node and restarts containerd`,
     );
     expect(planned).toContain('new credentials for mirror.test:5000');
-    const applied = await hlb(0, 'play', 'configure.yml', '--diff', '-vvv', '-e', 'accept_downtime=true');
+    const applied = await hlb(0, 'play', 'configure.yml', '--diff', '-vvv', '--allow', 'api/downtime');
     expect(planned + applied).not.toContain('correct horse');
     for (const host of ['cp1', 'w1', 'w2']) {
       await on(host, 'crictl pull private.test/library/busybox:1.37');

@@ -49,7 +49,7 @@ describe('hosts without any network beyond each other', skipFor(reason), () => {
       file,
       lab.inventory,
       '-e',
-      `offline_folder=${folder} snapshots=${home}/snapshots accept_downtime=true`,
+      `offline_folder=${folder} snapshots=${home}/snapshots allow=api/downtime`,
       ...args,
     );
   const upgrade = (): Promise<Recap> => playbook('upgrade.yml', '-e', `kubernetes_version=${next}`);

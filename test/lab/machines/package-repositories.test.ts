@@ -128,7 +128,7 @@ echo 'deb [trusted=yes] file:/srv/mirror ./' > ${sources}/company.list`);
     const before = await operatorsFiles();
     expect(await installs('v1.33.4')).toContain('kubernetes-apt-keyring.gpg, expired on');
     expect(await operatorsFiles()).toBe(before);
-    await installs('v1.33.4', '-e', 'allow_changes=/etc/apt/keyrings/kubernetes-apt-keyring.gpg');
+    await installs('v1.33.4', '--allow', 'change:/etc/apt/keyrings/kubernetes-apt-keyring.gpg');
     await aptWorks();
   });
 

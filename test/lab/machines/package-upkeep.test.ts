@@ -40,7 +40,7 @@ describe('the packages of a running cluster', skipFor(reason), () => {
     const { code, text } = await hlb('play', ...args);
     expect(code, text).toBe(0);
   };
-  const upgraded = ['-e', 'kubernetes_version=v1.34.3', '-e', 'accept_downtime=true'];
+  const upgraded = ['-e', 'kubernetes_version=v1.34.3', '--allow', 'api/downtime'];
   const pidOf = (units: string) => sh(`systemctl show --property=MainPID --value ${units}`);
   const guarded = 'containerd haproxy-apiserver-lb';
   const versionOf = (names: string) => sh(`dpkg-query -W -f '\${Version} ' ${names}`);
@@ -114,7 +114,7 @@ echo 'deb [signed-by=/etc/apt/keyrings/k8s.asc] ${repositoryUrl('v1.33')} /' > /
   it('are not patched until the downtime of the only control plane is accepted', async () => {
     await sh(offerUpdate('libssl3'));
     const ran = await unchanged(cluster.lab, () => hlb('play', 'patch-nodes.yml'));
-    expect(ran).toEqual({ code: 2, text: expect.stringContaining('accept_downtime') });
+    expect(ran).toEqual({ code: 3, text: expect.stringContaining('api/downtime') });
   });
 
   it('follow upgrade.yml to the next minor version with cri-tools, while needrestart restarts nothing', async () => {

@@ -22,7 +22,7 @@ describe('a cluster whose nodes have all rebooted', skipFor(reason), () => {
     await run('bootstrap.yml');
     // A reboot empties /run.
     for (const host of ['cp1', 'w1']) await cluster.ok(host, 'touch /run/reboot-required');
-    await run('reboot-nodes.yml', '-e', 'accept_downtime=true');
+    await run('reboot-nodes.yml', '--allow', 'api/downtime');
     for (const host of ['cp1', 'w1']) await cluster.ok(host, 'test ! -e /run/reboot-required');
     const again = await run('bootstrap.yml');
     expect(again.changed, again.text).toBe(0);

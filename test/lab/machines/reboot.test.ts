@@ -82,7 +82,7 @@ describe('hardened machines with things of their operator', skipFor(reason), () 
     await cluster.ok('w1', 'systemctl stop listener');
     const haproxy = () => cluster.ok('w1', 'systemctl show -p InvocationID,UnitFileState,ActiveState haproxy');
     const before = await haproxy();
-    const ran = await run('bootstrap.yml', '-e', 'allow_changes=/etc/systemd/system/haproxy-apiserver-lb.service');
+    const ran = await run('bootstrap.yml', '--allow', 'change:/etc/systemd/system/haproxy-apiserver-lb.service');
     expect(ran.code, ran.text).toBe(0);
     expect(await haproxy()).toBe(before);
     expect(await cluster.ok('w1', 'tail -qn1 /etc/sysctl.conf /etc/sysctl.d/zzz-late.conf')).toBe(

@@ -80,7 +80,7 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
       hlb('play', 'bootstrap.yml', ...password, '-e', JSON.stringify(vars)),
     );
     expect(ran.code, ran.text).toBe(2);
-    expect(ran.text).toMatch(/it runs Ubuntu 20.04, .* add system to allow_unsupported/);
+    expect(ran.text).toMatch(/it runs Ubuntu 20.04, .* add --allow unsupported\/system/);
     expect(ran.text).toContain('kubelet_flags has the flag register-schedulable');
   });
 
@@ -96,7 +96,7 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
   });
 
   it('is not upgraded to a version that its cgroups and etcd do not allow', async () => {
-    const vars = { kubernetes_version: 'v1.37.4', allow_unsupported: [] };
+    const vars = { kubernetes_version: 'v1.37.4', allow: [] };
     const ran = await unchanged(cluster.lab, () => hlb('play', 'upgrade.yml', ...password, '-e', JSON.stringify(vars)));
     expect(ran.code, ran.text).toBe(2);
     expect(ran.text).toContain('the upgrade to etcd 3.7 is safe only from 3.6.11 on');

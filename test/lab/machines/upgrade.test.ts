@@ -162,7 +162,7 @@ describe('doubles with two control planes that are two minor versions behind', s
   disrupts: nothing
 `,
     });
-    const settings = `kubernetes_version=v1.36.1 accept_downtime=true before_node=${dir}/install.yml snapshots=${dir}/snapshots`;
+    const settings = `kubernetes_version=v1.36.1 allow=api/downtime before_node=${dir}/install.yml snapshots=${dir}/snapshots`;
     const upgrade = ['play', 'upgrade.yml', '-e', settings];
     const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 2, upgrade));
     expect(refused).toContain('cp1, cp2: containerd cannot get registry.k8s.io/kube-apiserver:v1.36.1');

@@ -36,7 +36,8 @@ describe('hlb plan', () => {
     const edit = (host: string, pods: number): DueWork => ({
       kind: 'drift',
       playbook: 'configure.yml',
-      vars: { overwrite_edits: true },
+      vars: {},
+      allow: 'drift/settings',
       keep: ['kubelet_config:', `  maxPods: ${pods}`],
       hosts: [{ host, reason: `kubelet maxPods was set to ${pods} by hand` }],
     });
@@ -52,7 +53,7 @@ describe('hlb plan', () => {
       'Drift, which "hlb apply" does not erase:',
       ...linesOf('w1', 5),
       ...linesOf('w2', 6),
-      expect.stringMatching(/^ {2}To erase the hand edits: hlb play configure.yml -i prod -e .*overwrite_edits/),
+      expect.stringMatching(/^ {2}To erase the hand edits: hlb play configure.yml -i prod --allow drift\/settings/),
     ]);
   });
 });

@@ -288,10 +288,7 @@ describe('containerd on a joined node', () => {
 
   async function plan(before: object, given: Case): Promise<readonly string[]> {
     const { after: files } = await decided({ vars: before });
-    const work = containerdWork(
-      { allow_changes: [], is_control_plane: false },
-      await tried({ files, joined: true, ...given }),
-    );
+    const work = containerdWork({ allow: [], is_control_plane: false }, await tried({ files, joined: true, ...given }));
     return work.map(({ reason, change }) => `${reason}; ${change?.effect}`);
   }
 
@@ -299,9 +296,7 @@ describe('containerd on a joined node', () => {
     'is refused by hlb plan if configure.yml would refuse it: %j',
     async (given) => {
       const decision = await tried({ joined: true, ...given });
-      expect(containerdWork({ allow_changes: [], is_control_plane: false }, decision)).toMatchObject([
-        { kind: 'refused' },
-      ]);
+      expect(containerdWork({ allow: [], is_control_plane: false }, decision)).toMatchObject([{ kind: 'refused' }]);
     },
   );
 

@@ -25,7 +25,7 @@ const host = ({ cluster, node, state, kubeconfigs, ...rest }: Changes = {}): Mov
     ...cluster,
   },
   node: {
-    allow_changes: [],
+    allow: [],
     is_control_plane: true,
     is_node: true,
     lb_health_port: 16_444,
@@ -138,7 +138,7 @@ describe('The move of a node to another endpoint', () => {
     toKubeVip,
     { ...toKubeVip, kubeVip: foreignKubeVip, isAnnounced: true, state: { endpoint_answers: true } },
     { ...named, resolved: [] },
-    { ...named, resolved: ['192.0.2.11'], node: { runs_balancer: false, allow_changes: ['/etc/hosts'] } },
+    { ...named, resolved: ['192.0.2.11'], node: { runs_balancer: false, allow: ['change:/etc/hosts'] } },
   ])('has no obstacle in case %#', (changes) => {
     expect(moveObstacles(host(changes))).toEqual([]);
   });
@@ -156,7 +156,7 @@ describe('The move of a node to another endpoint', () => {
     ['found: connection refused', { endpointProblem: 'connection refused' }],
     ['announces 192.0.2.99', { ...toKubeVip, kubeVip: foreignKubeVip.replace('100', '99') }],
     ['already answers', { ...toKubeVip, state: { endpoint_answers: true } }],
-    ['add /etc/hosts to allow_changes', { ...named, resolved: ['192.0.2.11'] }],
+    ['--allow change:/etc/hosts', { ...named, resolved: ['192.0.2.11'] }],
   ])('is refused with "%s"', (text, changes) => {
     expect(moveObstacles(host(changes))).toEqual([expect.stringContaining(text)]);
   });

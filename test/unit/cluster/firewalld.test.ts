@@ -80,6 +80,6 @@ describe('firewalld', () => {
     const firewalld = { ...fresh, runtime: [zone('public', { openings: ['port 2222/tcp'] })] };
     expect(runtimeOnly(firewalld)).toEqual(['port 2222/tcp in the zone public']);
     expect(await judged({ w1: { firewalld } }, {}, 'join')).toMatchObject([{ host: 'w1', refuses: true }]);
-    expect(await judged({ w1: { firewalld } }, { allow_changes: ['firewalld.service'] }, 'join')).toEqual([]);
+    expect(await judged({ w1: { firewalld } }, { allow: ['change:firewalld.service'] }, 'join')).toEqual([]);
   });
 });

@@ -51,8 +51,8 @@ describe('The topology', () => {
     expect([node('lb1').balancer_address, node('lb2').balancer_address]).toEqual(['::', '0.0.0.0']);
   });
 
-  it('skips the hosts of allow_unknown in patterns and among the balancers', async () => {
-    const { cluster, node } = await withSettings('allow_unknown: "w2, w1"', balancers);
+  it('skips the hosts that may be unreachable in patterns and among the balancers', async () => {
+    const { cluster, node } = await withSettings('allow: ["host/unreachable=w2, w1"]', balancers);
     expect(cluster.balancer_hosts).toEqual(['CP1', 'cp2']);
     expect(cluster.patterns).toEqual({
       nodes: 'control_plane:workers',

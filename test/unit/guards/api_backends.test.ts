@@ -31,7 +31,7 @@ describe('api_backends', () => {
     const single: World = { ready: { cp1: 200 }, loaded: { cp1: ['cp1'], w1: ['cp1'] } };
     const work = { cp1: { disrupts: ['api_server'] } } as const;
     const accepted = { accept_downtime: true };
-    expect(ask(guard, {}, single, work).help).toContain('"-e accept_downtime=true"');
+    expect(ask(guard, {}, single, work).help).toContain('"--allow api/downtime"');
     expect(said(single, work, accepted)).toBe('pass: while cp1 is away: the API is down, as accepted');
     expect(ask(guard, accepted, single, work).downtime).toBe(true);
     expect(ask(guard, accepted, healthy, work).downtime).toBeUndefined();
@@ -64,7 +64,7 @@ describe('api_backends', () => {
     expect(said(world)).toBe(
       'refuse: node w1 cannot be asked (Connection refused) and counts as having no live backend; needs 1',
     );
-    expect(ask(guard, {}, world).help).toContain('"-e allow_unknown=w1"');
+    expect(ask(guard, {}, world).help).toContain('"--allow host/unreachable=w1"');
     expect(ask(guard, { servers: [{ name: 'cp1', address: '10.0.0.1' }] }, world).help).toContain('remove the node');
     expect(said(world, {}, { allow_unknown: ['w1'] })).toBe(
       'pass: weakest node cp1 keeps 3 of 3 backends (cp1, cp2, cp3), needs 1; left out by name: w1',

@@ -1,5 +1,4 @@
 snapshot: "{{ backup_newest | default('') }}"
 identity: "{{ hlb_cluster.backup_identity }}"
-trust_snapshot: false
 # The fingerprints of the cluster's CA on other hosts, by name.
 backup_ca: {}

@@ -16,10 +16,10 @@
 
 - name: Check that the operator vouches for a plain snapshot
   assert:
-    that: backup_is_complete or trust_snapshot | bool
+    that: backup_is_complete or 'backup/unverified' in hlb_node.allow
     fail_msg: >-
       "{{ snapshot }}" is a plain snapshot, so hlb cannot verify who has made it, and its maker would control the cluster.
-      If nobody else could have written the file, add "-e trust_snapshot=true"
+      If nobody else could have written the file, add "--allow backup/unverified"
     quiet: true
   run_once: true
 

@@ -1,5 +1,5 @@
 # Sets "ca_rotation_plan", "ca_rotation_found" and the group "rotating", and changes nothing. The rules are in src/cluster/ca/rotation.ts.
-- name: Leave out the hosts of "allow_unknown"
+- name: Leave out the hosts that are allowed to be unreachable
   meta: end_host
   when: hlb_node.skipped
 

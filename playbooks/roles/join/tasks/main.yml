@@ -13,7 +13,6 @@
 - name: Store the settings of an adopted cluster
   cluster_config:
     state: applied
-    overwrite_edits: "{{ overwrite_edits | default(false) }}"
     node: "{{ hostvars[membership.contact].hlb_node }}"
   delegate_to: "{{ membership.contact }}"
   when: join_as_control_plane and not membership_node.joined and settings_stored.offered is defined

@@ -38,9 +38,9 @@
         name: "{{ hlb_node.node_name }}"
         state: drained
         wait: false
-        delete_emptydir_data: "{{ hlb_node.drain_delete_emptydir_data }}"
-        force: "{{ hlb_node.drain_force }}"
-        disable_eviction: "{{ hlb_node.drain_ignore_budgets }}"
+        delete_emptydir_data: "{{ 'drain/emptydir-data' in hlb_node.allow }}"
+        force: "{{ 'drain/unmanaged-pods' in hlb_node.allow }}"
+        disable_eviction: "{{ 'drain/disruption-budget' in hlb_node.allow }}"
 
 - name: Evict the pods of the node
   import_tasks: evict.yml

@@ -8,14 +8,14 @@
 - name: Check that the host answers
   assert:
     that: mark_for_removal_ping is reachable
-    fail_msg: '{{ inventory_hostname }} cannot be reached. Bring it back. If its machine will never come back, add "-e gone=true"'
-  when: not gone | default(false) | bool
+    fail_msg: '{{ inventory_hostname }} cannot be reached. Bring it back. If its machine will never come back, add "--allow host/lost={{ inventory_hostname }}"'
+  when: "'host/lost' not in hlb_node.allow"
 
 - name: Check that the host is gone
   assert:
     that: mark_for_removal_ping is unreachable
-    fail_msg: '{{ inventory_hostname }} answers, so it is not gone. Run this without "-e gone=true"'
-  when: gone | default(false) | bool
+    fail_msg: '{{ inventory_hostname }} answers, so it is not gone. Run this without "--allow host/lost={{ inventory_hostname }}"'
+  when: "'host/lost' in hlb_node.allow"
 
 - name: Check the Node of the host
   node_identity:

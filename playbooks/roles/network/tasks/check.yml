@@ -14,7 +14,7 @@
     before: "{{ network_before }}"
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'network_host') | list }}"
     cluster_exists: "{{ membership.exists }}"
-    overwrite_edits: "{{ overwrite_edits }}"
+    overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
   environment: "{{ hlb_cluster.proxy_environment }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true

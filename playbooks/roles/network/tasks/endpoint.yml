@@ -2,7 +2,7 @@
 - name: Compare the network plugin with the inventory
   pod_network:
     cluster_exists: true
-    overwrite_edits: "{{ overwrite_edits }}"
+    overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
   delegate_to: "{{ network_contact }}"
   run_once: true
   register: network_choice

@@ -48,7 +48,7 @@
       k8s:
         src: "{{ network_choice.manifest }}"
         apply: true
-        server_side_apply: {field_manager: hlb, force_conflicts: "{{ overwrite_edits }}"}
+        server_side_apply: {field_manager: hlb, force_conflicts: "{{ 'drift/network' in hlb_node.allow }}"}
       when: network_choice.manifest is not none
 
     - name: Create the namespace of the network plugin

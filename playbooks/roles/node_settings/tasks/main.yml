@@ -2,7 +2,7 @@
 # The caller names a control plane whose API server is ready in "node_settings_contact".
 - name: Set the labels and taints of the Node
   labels_and_taints:
-    overwrite_edits: "{{ overwrite_edits }}"
+    overwrite_edits: "{{ 'drift/labels' in hlb_node.allow }}"
   delegate_to: "{{ node_settings_contact }}"
 
 # A kubelet that has just started needs some seconds to send its request.

@@ -14,7 +14,7 @@
 - name: Check that the node can be drained
   rollout_check:
     hosts:
-      - node: "{{ hlb_node | combine({'drain_delete_emptydir_data': true}) }}"
+      - node: "{{ hlb_node | combine({'allow': hlb_node.allow + ['drain/emptydir-data']}) }}"
         drains: true
     api: "{{ remove_node_cluster }}"
   delegate_to: "{{ remove_node_contact }}"

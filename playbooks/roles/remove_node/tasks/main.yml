@@ -17,8 +17,8 @@
     delete_emptydir_data: true
     # A kubelet whose own API server is down ends no pod. The reset does.
     skip_wait_after: 10
-    force: "{{ hlb_node.drain_force }}"
-    disable_eviction: "{{ hlb_node.drain_ignore_budgets }}"
+    force: "{{ 'drain/unmanaged-pods' in hlb_node.allow }}"
+    disable_eviction: "{{ 'drain/disruption-budget' in hlb_node.allow }}"
   delegate_to: "{{ remove_node_contact }}"
   when: remove_node_object.exists and not remove_node_is_gone
 

@@ -7,35 +7,30 @@
       kubeadm_config:
         state: applied
         part: etcd
-        overwrite_edits: "{{ overwrite_edits }}"
       diff: false
 
     - name: Configure the API server
       kubeadm_config:
         state: applied
         part: kube-apiserver
-        overwrite_edits: "{{ overwrite_edits }}"
       diff: false
 
     - name: Configure the controller manager
       kubeadm_config:
         state: applied
         part: kube-controller-manager
-        overwrite_edits: "{{ overwrite_edits }}"
       diff: false
 
     - name: Configure the scheduler
       kubeadm_config:
         state: applied
         part: kube-scheduler
-        overwrite_edits: "{{ overwrite_edits }}"
       diff: false
 
 - name: Configure kubelet
   kubeadm_config:
     state: applied
     part: kubelet
-    overwrite_edits: "{{ overwrite_edits }}"
   diff: false
 
 - name: Let only root read the files of kubelet and etcd
@@ -47,5 +42,4 @@
   kubeadm_config:
     state: applied
     part: files
-    overwrite_edits: "{{ overwrite_edits }}"
   diff: false

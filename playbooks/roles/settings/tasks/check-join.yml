@@ -3,7 +3,6 @@
   cluster_config:
     state: compared
     before: join
-    overwrite_edits: "{{ overwrite_edits | default(false) }}"
     node: "{{ hostvars[membership.contact].hlb_node }}"
   delegate_to: "{{ membership.contact }}"
   run_once: true
@@ -15,7 +14,6 @@
   cluster_config:
     state: compared
     before: configure
-    overwrite_edits: "{{ overwrite_edits | default(false) }}"
     node: "{{ hostvars[membership.contact].hlb_node }}"
   delegate_to: "{{ membership.contact }}"
   any_errors_fatal: true

@@ -18,7 +18,6 @@
   cluster_config:
     state: compared
     before: configure
-    overwrite_edits: "{{ overwrite_edits }}"
     node: "{{ hostvars[settings_contact].hlb_node }}"
   delegate_to: "{{ settings_contact }}"
   run_once: true
@@ -27,5 +26,4 @@
   kubeadm_config:
     state: compared
     before: configure
-    overwrite_edits: "{{ overwrite_edits }}"
   register: settings_node

@@ -3,7 +3,6 @@
 - name: Configure kube-proxy and CoreDNS, and store the settings in the cluster
   cluster_config:
     state: applied
-    overwrite_edits: "{{ overwrite_edits }}"
     node: "{{ hostvars[settings_contact].hlb_node }}"
   delegate_to: "{{ settings_contact }}"
   run_once: true

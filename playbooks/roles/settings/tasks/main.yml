@@ -2,7 +2,6 @@
 - name: Compare the node with the inventory
   kubeadm_config:
     state: compared
-    overwrite_edits: "{{ overwrite_edits }}"
   register: settings_node
 
 # Clients notice a restart of the API server or etcd, and some policies of kubelet need a node without pods.

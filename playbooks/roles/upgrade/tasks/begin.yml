@@ -13,14 +13,12 @@
   kubeadm_config:
     state: applied
     part: files
-    overwrite_edits: "{{ overwrite_edits | default(false) }}"
   diff: false
   when: upgrade_settings.offered is defined
 
 - name: Store the settings of an adopted cluster
   cluster_config:
     state: applied
-    overwrite_edits: "{{ overwrite_edits | default(false) }}"
     node: "{{ hostvars[maintenance_contact].hlb_node }}"
   delegate_to: "{{ maintenance_contact }}"
   run_once: true

@@ -12,7 +12,6 @@
   cluster_config:
     state: compared
     before: upgrade
-    overwrite_edits: "{{ overwrite_edits | default(false) }}"
     node: "{{ hostvars[maintenance_contact].hlb_node }}"
   delegate_to: "{{ maintenance_contact }}"
   run_once: true
@@ -40,7 +39,6 @@
       kubeadm_config:
         state: compared
         before: upgrade
-        overwrite_edits: "{{ overwrite_edits | default(false) }}"
       failed_when: false
       register: upgrade_settings
 

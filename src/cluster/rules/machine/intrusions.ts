@@ -1,20 +1,19 @@
 import { advised } from '../../advised.ts';
 import type { Intrusion } from '../../machine/intrusion.ts';
-import { commaSeparated } from '../../setting-types.ts';
+import { allows } from '../../finding-codes.ts';
 import type { IntrusionRule, MachineRule, MachineWork } from './rule.ts';
 
-/** Refuses each intrusion that the setting `allow_changes` does not name. */
+/** Refuses each intrusion that the operator has not allowed. */
 export function refusedIntrusions(
-  node: { readonly allow_changes: readonly string[] },
+  node: { readonly allow: readonly string[] },
   intrusions: readonly Intrusion[],
 ): readonly MachineWork[] {
-  const allowed = node.allow_changes.flatMap(commaSeparated);
   return intrusions
-    .filter(({ name }) => !allowed.includes(name))
+    .filter(({ name }) => !allows(node, `change:${name}`))
     .map(({ kind, name, action, why }) => ({
       refuses: true,
       reason: `hlb would ${action} the ${kind} ${name}. ${why}`,
-      command: advised`to allow that, add ${name} to allow_changes in the inventory`,
+      command: advised`to allow that, add --allow ${`change:${name}`}`,
     }));
 }
 

@@ -20,7 +20,7 @@ export const unknownArchitecture: MachineRule = (view) => {
   return unsupported(view, 'architecture', reason, 'use another machine');
 };
 
-/** `allow_unsupported` does not lift this: the first installation would fail. */
+/** `--allow` does not lift this: the first installation would fail. */
 export const noPackageManager: MachineRule = ({ cluster, node, state, before }) => {
   const installs = cluster.kubernetes_packages || node.node_packages.length > 0;
   if (!installs || state.joined || !prepares(before) || ['apt', 'dnf'].includes(state.package_manager))

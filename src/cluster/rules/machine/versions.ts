@@ -81,7 +81,7 @@ export const containerdVersion = onNodes((view) => {
   if (!isOlder(used, least) || isAllowed(view, 'containerd')) return undefined;
   return warning(
     `containerd ${used} is not tested with Kubernetes v1.${minorOf(view)}. Tested are ${tested.join(', ')} and their later patches`,
-    `${fix}; or, to keep it without this warning, add containerd to allow_unsupported in the inventory`,
+    `${fix}; or, to keep it without this warning, add unsupported/containerd to "allow" in the inventory`,
   );
 });
 

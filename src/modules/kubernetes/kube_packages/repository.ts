@@ -1,3 +1,4 @@
+import { advised } from '../../../cluster/advised.ts';
 import {
   chooseRepository,
   kubernetesPackages,
@@ -23,7 +24,7 @@ export interface RepositoryView extends KeyView {
   readonly version: string;
   /** The packages that must get that version. */
   readonly needed: readonly string[];
-  /** The names in `allow_changes`. */
+  /** The names of `--allow change:NAME`. */
   readonly allowed: readonly string[];
 }
 
@@ -191,7 +192,7 @@ function renewOthers(view: RepositoryView, key: PublicKeys | undefined): Renewal
       .filter(({ path, old }) => old.expires <= view.now && !mayRenew(path, view))
       .map(
         ({ path, old }) =>
-          `Your copy of the signing key, ${path}, expired on ${dateOf(old)}, so "apt-get update" fails. To let hlb renew it, add its path to "allow_changes"`,
+          `Your copy of the signing key, ${path}, expired on ${dateOf(old)}, so "apt-get update" fails. To let hlb renew it, add ${advised`--allow ${`change:${path}`}`}`,
       ),
   };
 }

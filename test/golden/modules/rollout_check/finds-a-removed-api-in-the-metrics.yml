@@ -13,4 +13,4 @@ refuse: |-
   The playbook cannot begin, because of this obstacle:
   1. Since the API servers started, clients have used APIs that the upgrade removes: flowschemas.v1beta3.flowcontrol.apiserver.k8s.io (removed in v1.32)
      The audit log marks these requests with "k8s.io/removed-release". Move the clients to the newer APIs.
-     The API servers remember the requests until they restart, so then add "-e allow_unsupported=apis"
+     The API servers remember the requests until they restart, so then add "--allow unsupported/apis"

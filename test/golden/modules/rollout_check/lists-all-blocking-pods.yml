@@ -15,9 +15,9 @@ host:
 refuse: |-
   The playbook cannot begin, because of these 3 obstacles:
   1. A drain deletes pods without a controller for good: shop/bare on w1
-     Delete them yourself. To let hlb delete them, add "-e drain_force=true"
+     Delete them yourself. To let hlb delete them, add "--allow drain/unmanaged-pods"
   2. A drain deletes the data of pods with an emptyDir: shop/db-0 on w1
-     If they can do without that data, add "-e drain_delete_emptydir_data=true"
+     If they can do without that data, add "--allow drain/emptydir-data"
   3. The disruption budget shop/db allows no eviction, because it needs 1 of 1 pods. It holds shop/db-0 on w1
      Add a replica, or loosen the budget: kubectl -n shop edit pdb db
-     To delete the pods regardless of their budgets, add "-e drain_ignore_budgets=true"
+     To delete the pods regardless of their budgets, add "--allow drain/disruption-budget"

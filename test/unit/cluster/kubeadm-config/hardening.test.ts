@@ -29,7 +29,10 @@ describe('Profiling', () => {
   it.each([false, true])(
     'of the only API server is optional until a downtime is accepted (%s)',
     async (accept_downtime) => {
-      const { reasons } = await on({ ...lacking('kube-apiserver'), vars: { accept_downtime } });
+      const { reasons } = await on({
+        ...lacking('kube-apiserver'),
+        vars: { allow: accept_downtime ? ['api/downtime'] : [] },
+      });
       expect(reasons.join().includes('optional: kube-apiserver serves profiles')).toBe(!accept_downtime);
     },
   );

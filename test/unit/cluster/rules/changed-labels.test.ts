@@ -20,7 +20,7 @@ it('a label that has changed in the inventory is due', () => {
 
 it('a hand edit is only listed, with the line that keeps it and the option that erases it', () => {
   expect(work('a', 'c', 'a')).toMatchObject([
-    { kind: 'drift', vars: { overwrite_edits: true }, keep: ['node_labels: {zone: c}'] },
+    { kind: 'drift', allow: 'drift/labels', keep: ['node_labels: {zone: c}'] },
   ]);
 });
 

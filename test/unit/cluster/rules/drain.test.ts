@@ -47,7 +47,7 @@ const kubeNode = (changes: Partial<KubeNode> = {}): KubeNode => ({
 });
 
 function judged(view: Partial<DrainView>, settings: Partial<DrainedNode> = {}) {
-  const options = { drain_force: false, drain_delete_emptydir_data: false, drain_ignore_budgets: false };
+  const options = { allow: [''] };
   return judgeDrains({
     pods: [pod()],
     budgets: [],
@@ -65,13 +65,11 @@ describe('a drain', () => {
   it('is refused with every kind of blocking pod, each with its setting', () => {
     const { obstacles } = judged({ pods, budgets: [strict] });
     expect(obstacles).toEqual(saying('shop/bare on w1', 'shop/tmp on w1', 'shop/web allows no eviction'));
-    expect(obstacles).toEqual(
-      saying('drain_force=true', 'drain_delete_emptydir_data=true', 'drain_ignore_budgets=true'),
-    );
+    expect(obstacles).toEqual(saying('drain/unmanaged-pods', 'drain/emptydir-data', 'drain/disruption-budget'));
   });
 
   it('passes with these settings, and announces the losses', () => {
-    const settings = { drain_force: true, drain_delete_emptydir_data: true, drain_ignore_budgets: true };
+    const settings = { allow: ['drain/unmanaged-pods', 'drain/emptydir-data', 'drain/disruption-budget'] };
     expect(judged({ pods, budgets: [strict] }, settings)).toEqual({
       obstacles: [],
       notices: saying('shop/bare', 'shop/tmp'),

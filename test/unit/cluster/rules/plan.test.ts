@@ -28,16 +28,20 @@ describe('what is broken', () => {
     expect((await judged({ states: { cp2: 'unreachable', w1: 'unreachable' } })).findings).toMatchObject([
       {
         playbook: 'remove-worker.yml',
-        vars: { node: 'w1', gone: true },
-        reason: expect.stringContaining('allow_unknown=w1'),
+        limit: 'w1',
+        allow: 'host/lost=w1',
+        reason: expect.stringContaining('host/unreachable=w1'),
       },
-      { playbook: 'remove-control-plane.yml', vars: { node: 'cp2', gone: true }, kind: 'broken' },
+      { playbook: 'remove-control-plane.yml', limit: 'cp2', allow: 'host/lost=cp2', kind: 'broken' },
     ]);
   });
 
-  it('skips an unreachable worker that allow_unknown names, and never a control plane', async () => {
+  it('skips an unreachable worker that is allowed to be, and says what it needs later', async () => {
     const states = { cp2: 'unreachable', w1: 'unreachable' } as const;
-    expect(await found({ vars: { allow_unknown: ['w1', 'cp2'] }, states })).toEqual([starting('broken cp2')]);
+    expect(await found({ vars: { allow: ['host/unreachable=w1'] }, states })).toEqual([
+      starting('warning w1 .*hlb apply'),
+      starting('broken cp2'),
+    ]);
   });
 
   it('has no playbook for an unreachable host that only runs a balancer', async () => {

@@ -20,9 +20,13 @@ const kubeNode = (version: string): KubeNode => ({
 });
 
 function host(name: string, work: object, allowed: readonly string[] = []) {
-  const options = { drain_force: false, drain_delete_emptydir_data: false, drain_ignore_budgets: false };
-  const node = { name, node_name: name, is_control_plane: name.startsWith('cp'), allow_unsupported: allowed };
-  return RolloutHost.parse({ node: { ...node, ...options }, ...work });
+  const node = {
+    name,
+    node_name: name,
+    is_control_plane: name.startsWith('cp'),
+    allow: allowed.map((one) => `unsupported/${one}`),
+  };
+  return RolloutHost.parse({ node, ...work });
 }
 
 function judged(count: number, view: Partial<RolloutView>, cluster: Partial<RolloutView['cluster']> = {}) {
@@ -53,7 +57,7 @@ function judged(count: number, view: Partial<RolloutView>, cluster: Partial<Roll
 
 describe('before a rollout', () => {
   it.each([1, 2])('the downtime of %i control planes is refused, and announced once it is accepted', (count) => {
-    expect(judged(count, {}).obstacles).toEqual(saying('-e accept_downtime=true'));
+    expect(judged(count, {}).obstacles).toEqual(saying('--allow api/downtime'));
     expect(judged(count, {}, { accept_downtime: true })).toMatchObject({
       obstacles: [],
       notices: saying('The API will be down'),
@@ -81,7 +85,7 @@ describe('before a rollout', () => {
       host('w2', { results: [lacking, { unreachable: true, msg: 'refused' }] }),
     ];
     expect(judged(3, { hosts }).obstacles).toEqual(
-      saying('cp1, w1: no package\n  set a version', 'w1: its balancer', '"-e allow_unknown=w2"'),
+      saying('cp1, w1: no package\n  set a version', 'w1: its balancer', '"--allow host/unreachable=w2"'),
     );
   });
 
@@ -93,7 +97,7 @@ describe('before a rollout', () => {
     const view = { steps: ['v1.35.1', 'v1.36.1'], requested: new Map([['cp3', answered(used)]]) };
     const allowing = (...names: string[]) => judged(3, { ...view, hosts: [host('cp1', { stops_etcd: true }, names)] });
     expect(allowing('etcd').obstacles).toEqual(saying('removes: old (removed in v1.35)\n'));
-    expect(allowing('etcd').obstacles).toEqual(saying('"-e allow_unsupported=etcd,apis"'));
+    expect(allowing('etcd').obstacles).toEqual(saying('"--allow unsupported/apis"'));
     expect(allowing('apis').obstacles).toEqual([]);
   });
 

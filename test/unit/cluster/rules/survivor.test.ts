@@ -56,7 +56,9 @@ describe('the recovery of a quorum', () => {
   });
 
   it('needs a confirmation for every host that does not answer or was not asked', () => {
-    expect(decide([dead, dead, at(100)], { lost: ['cp1'] })).toEqual(refusal('second cluster', '-e lost=cp1,cp2'));
+    expect(decide([dead, dead, at(100)], { lost: ['cp1'] })).toEqual(
+      refusal('second cluster', '--allow host/lost=cp1,cp2'),
+    );
     const limited = { states: new Map([['cp3', at(100)]]) };
     expect(decide([at(100), at(100), at(100)], limited)).toEqual(refusal('cannot reach cp1, cp2'));
   });

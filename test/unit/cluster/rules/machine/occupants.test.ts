@@ -13,9 +13,9 @@ async function obstacles(changes: Partial<Occupants>, state: Partial<MachineStat
 }
 
 describe('a new node', () => {
-  it("is refused for each of the operator's files that allow_changes does not name", async () => {
+  it("is refused for each of the operator's files that --allow does not name", async () => {
     const files = { foreign_files: ['/a', '/b', '/c'] };
-    expect(await obstacles(files, {}, { allow_changes: '/a,/c' })).toEqual([
+    expect(await obstacles(files, {}, { allow: ['change:/a', 'change:/c'] })).toEqual([
       expect.stringContaining('replace the file /b.'),
     ]);
     expect(await obstacles(files, { joined: true })).toEqual([]);
@@ -23,7 +23,7 @@ describe('a new node', () => {
 
   it('is refused for data of etcd and for ports, unless an interrupted run has left them', async () => {
     const state = { ports_in_use: [6443, 16_443] };
-    expect(await obstacles({ etcd_data: ['member'] }, state, { allow_changes: '/var/lib/etcd' })).toHaveLength(3);
+    expect(await obstacles({ etcd_data: ['member'] }, state, { allow: ['change:/var/lib/etcd'] })).toHaveLength(3);
     expect(await obstacles({ own_balancer: true }, state)).toEqual([expect.stringContaining('port 6443')]);
     expect(await obstacles({ etcd_data: ['member'], begun: true, own_balancer: true }, state)).toEqual([]);
   });

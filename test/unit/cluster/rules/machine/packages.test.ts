@@ -29,7 +29,7 @@ describe('the rules for packages', () => {
   });
 
   it("refuse to replace the operator's packages on a new host, unless each is allowed or hlb has installed it", async () => {
-    expect(await found(having(false, { kubernetes }), { allow_changes: ['kubeadm'] }, 'join')).toEqual([
+    expect(await found(having(false, { kubernetes }), { allow: ['change:kubeadm'] }, 'join')).toEqual([
       expect.stringContaining('w1: hlb would replace the package kubelet. It has the version 1.30.2'),
     ]);
     expect(await found(having(false, { kubernetes, own_repository: true }), {}, 'join')).toEqual([]);

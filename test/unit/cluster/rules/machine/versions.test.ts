@@ -56,12 +56,14 @@ describe('cgroup v1', () => {
     expect(await verdicts(joined, { kubernetes_version }, 'maintenance')).toEqual([]);
   });
 
-  it('is accepted if both kubelet and kubeadm are told so, or with its own name in allow_unsupported', async () => {
+  it('is accepted if both kubelet and kubeadm are told so, or with its own name in --allow', async () => {
     const ofKubelet = { kubernetes_version, kubelet_config: { failCgroupV1: false } };
     expect(await verdicts(fresh, ofKubelet, 'join')).toEqual([expect.stringMatching(/^refuses: .*SystemVerification/)]);
     expect(await verdicts(fresh, { ...ofKubelet, ignore_preflight_errors: 'SystemVerification' }, 'join')).toEqual([]);
-    expect(await verdicts(fresh, { kubernetes_version, allow_unsupported: 'etcd,cgroup' }, 'join')).toEqual([]);
-    expect(await verdicts(fresh, { kubernetes_version, allow_unsupported: ['etcd'] }, 'join')).toHaveLength(1);
+    expect(
+      await verdicts(fresh, { kubernetes_version, allow: ['unsupported/etcd', 'unsupported/cgroup'] }, 'join'),
+    ).toEqual([]);
+    expect(await verdicts(fresh, { kubernetes_version, allow: ['unsupported/etcd'] }, 'join')).toHaveLength(1);
   });
 });
 
@@ -85,7 +87,7 @@ describe('containerd', () => {
     const refusal = 'refuses: it has containerd 1.7.30, and the kubelet of v1.38 needs 2.0.0 or later';
     const kubernetes_version = 'v1.38.0';
     expect(await verdicts({ cp1 }, { kubernetes_version }, 'upgrade')).toContain(refusal);
-    expect(await verdicts({ cp1 }, { kubernetes_version, allow_unsupported: ['containerd'] }, 'upgrade')).toHaveLength(
+    expect(await verdicts({ cp1 }, { kubernetes_version, allow: ['unsupported/containerd'] }, 'upgrade')).toHaveLength(
       1,
     );
   });
@@ -164,7 +166,7 @@ describe('the system of a host', () => {
   ])('is refused if it is %s %s, unless that is allowed', async (distribution, version) => {
     const changes = { cp1: withSystem({ distribution, version }) };
     expect(await verdicts(changes, {}, 'join')).toEqual([expect.stringContaining(`refuses: it runs ${distribution}`)]);
-    expect(await verdicts(changes, { allow_unsupported: ['system'] }, 'join')).toEqual([]);
+    expect(await verdicts(changes, { allow: ['unsupported/system'] }, 'join')).toEqual([]);
   });
 
   it('is refused on another architecture', async () => {

@@ -1,0 +1,79 @@
+/** What the survey can find broken. Each blocks every operation that neither repairs it nor runs in spite of it. */
+export const faults = {
+  'host/unreachable': 'A host is down. If this is allowed, operations skip the host.',
+  'host/unreadable': 'A host, the API or etcd gives no usable answer.',
+  'host/clock': 'The clock of a host differs from that of the controller by more than `clock_seconds`.',
+  'host/disk-full': 'A file system of Kubernetes is full.',
+  'host/kubespray': 'Kubespray manages the host.',
+  'host/other-cluster': 'A control plane has the CA of a different cluster.',
+  'node/wrong-name': 'A host claims a different Node than the inventory states.',
+  'node/unknown': 'A Node has no host in the inventory.',
+  'node/deleted': 'A host has joined, and its Node is missing.',
+  'node/not-ready': 'A Node is not ready.',
+  'containerd/down': 'containerd does not run.',
+  'kubelet/down': 'kubelet does not run.',
+  'kubelet/expired': 'The client certificate of kubelet has expired.',
+  'manifest/invalid': 'The manifest of a control plane component is missing or invalid.',
+  'manifest/duplicate': 'Two files define the same static pod.',
+  'certificates/expired': 'Certificates of a control plane have expired.',
+  'certificates/ca-expired': 'A CA has expired.',
+  'balancer/down': 'A balancer does not run.',
+  'balancer/no-margin': 'A node reaches at most one of several ready API servers.',
+  'api/unavailable': 'An API server is not ready.',
+  'api/endpoint': 'The shared endpoint does not work.',
+  'api/no-leader': 'The scheduler or the controller manager has no leader.',
+  'etcd/partition': 'A member of etcd cannot connect to its peers.',
+  'etcd/removed-member': 'The member of a control plane has left etcd.',
+  'etcd/unknown-member': 'A member of etcd has no host in the inventory.',
+  'etcd/corrupt': 'The data of a member is damaged.',
+  'etcd/read-only': 'etcd refuses writes.',
+  'etcd/no-quorum': 'etcd has lost its quorum, or a restore has not finished.',
+  'etcd/split': 'The control planes run more than one cluster of etcd.',
+  'pods/no-network': 'A node has no pod network.',
+  'pods/no-dns': 'The DNS of the cluster does not answer.',
+  'pods/webhook': 'An admission webhook without a backend rejects new pods.',
+} as const;
+export type Fault = keyof typeof faults;
+
+/** What the steps of an operation refuse unless the operator allows it. */
+export const risks = {
+  'host/lost': 'A machine that does not answer stays off for good, so a removal or a recovery may go on without it.',
+  'api/downtime': 'The API is unavailable during maintenance, as with fewer than three control planes.',
+  'drain/unmanaged-pods': 'A drain deletes pods without a controller.',
+  'drain/emptydir-data': 'A drain deletes the data of emptyDir volumes.',
+  'drain/disruption-budget': 'A drain deletes pods regardless of their PodDisruptionBudgets.',
+  'drift/settings': 'Hand edits of the control plane, kubelet and the add-ons are erased.',
+  'drift/labels': 'Hand edits of labels and taints are erased.',
+  'drift/network': 'Hand edits of the network plugin are erased.',
+  'backup/unverified': 'A plain snapshot is used, whose origin hlb cannot verify.',
+  'backup/two-cas': 'A snapshot is saved during a rotation of the CA.',
+  'unsupported/system': 'The operating system is not supported.',
+  'unsupported/architecture': 'The processor architecture is not supported.',
+  'unsupported/selinux': 'The mode of SELinux is not supported.',
+  'unsupported/cgroup': 'The host uses cgroup v1.',
+  'unsupported/containerd': 'The version of containerd is not supported.',
+  'unsupported/etcd': 'The version of etcd is not supported.',
+  'unsupported/flags': 'The new version removes a flag that is in use.',
+  'unsupported/apis': 'The new version removes an API that is in use.',
+  'unsupported/disk': 'A disk has too little free space.',
+} as const;
+
+/** `change:NAME` lets hlb remove, stop or replace a package, a unit or a file of the operator. */
+export type Code = Fault | keyof typeof risks | `change:${string}`;
+
+/** With these, hlb would sign invalid certificates or change the wrong cluster or Node. */
+const neverAllowed: readonly string[] = [
+  'host/clock',
+  'host/kubespray',
+  'host/other-cluster',
+  'node/wrong-name',
+  'certificates/ca-expired',
+  'etcd/split',
+] satisfies Code[];
+
+export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code) => !neverAllowed.includes(code));
+
+/** These say something about particular machines, so they never apply to all. */
+export const codesWithHosts: readonly string[] = ['host/unreachable', 'host/lost', 'node/unknown'] satisfies Code[];
+
+export const allows = (node: { readonly allow: readonly string[] }, code: Code): boolean => node.allow.includes(code);
