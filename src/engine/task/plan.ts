@@ -34,6 +34,7 @@ export interface Drawn {
 export function drawPlans(calls: readonly Call[], known: Knowledge): Drawn {
   const planned: Planned[] = [];
   let { facts } = known;
+  const unchanged: Planned[] = [];
   for (const [at, call] of calls.entries()) {
     if (lacks(call, facts)) {
       const problem = problemAmong(namedBy(call, facts), facts);
@@ -51,11 +52,19 @@ export function drawPlans(calls: readonly Call[], known: Knowledge): Drawn {
     const own = namedBy(call, facts).length === 0 ? planWithoutFacts(call) : planOf(call, facts);
     const plan = inBackground(call, own, facts);
     if (plan.kind === 'refuse') return { planned, facts, refusal: { call, plan, facts } };
+    const acts = plan.changes.length > 0 || plan.then !== undefined;
+    if (acts && unchanged.splice(0).some(failsByItself)) break;
+    if (!acts) unchanged.push({ call, plan, facts });
     planned.push({ call, plan, facts });
     facts = afterPlan(facts, call, plan.changes);
     if (endsList(call, plan, calls[at + 1])) break;
   }
   return { planned, facts };
+}
+
+/** The host skips changes only after a step has failed there, and a task such as `assert` sends none. */
+function failsByItself({ call: { task, params, inputs, context }, plan, facts }: Planned): boolean {
+  return task.module.result(params, seenIn(facts), plan, [], inputs, context)['failed'] === true;
 }
 
 function planOf({ task, params, inputs, context }: Given, facts: Facts): Plan {
