@@ -13,14 +13,14 @@
 
 - operation:
     danger: safe
+    despite: [pods, node/not-ready, api/unavailable]
+    needs_stacked_etcd: true
 
 - name: Find the control planes that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   gather_facts: false
   any_errors_fatal: true
   roles:
-    - role: stacked_etcd
-      stacked_etcd_work: add a control plane
     - membership
     - living_control_plane
     - role: find_new_nodes

@@ -8,6 +8,7 @@
 
 - operation:
     danger: safe
+    despite: [pods, node/not-ready, node/unknown, api/unavailable]
 
 - name: Find the workers that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

@@ -12,16 +12,21 @@
 
 - operation:
     danger: safe
+    # It also restores the prerequisites of broken nodes.
+    despite: [all, "!host"]
 
 - name: Find out which hosts belong to a cluster
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   roles:
     - membership
-    - role: stacked_etcd
-      stacked_etcd_work: set up a control plane
-      when: hlb_node.is_control_plane and not membership_node.joined
   tasks:
+    - name: Check that a new control plane gets its etcd from kubeadm
+      fail:
+        msg: hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm
+      any_errors_fatal: true
+      when: hlb_cluster.external_etcd is not none and hlb_node.is_control_plane and not membership_node.joined
+
     - name: Check the offline folder before the manifest of the network plugin is read from it
       import_role:
         name: preflight

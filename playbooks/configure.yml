@@ -16,6 +16,8 @@
     danger: disruptive
     warning: Components whose settings have changed restart, and some settings require a drain.
     stops: node
+    # Wrong settings may be the cause.
+    despite: [containerd, kubelet/down, manifest/invalid, api, pods/no-network, pods/no-dns]
 
 - name: Clean up after an interrupted run
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

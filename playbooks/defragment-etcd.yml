@@ -11,6 +11,8 @@
 - operation:
     danger: disruptive
     warning: Each member of etcd is unavailable while it is defragmented.
+    despite: [pods, node/not-ready]
+    needs_stacked_etcd: true
     inputs:
       defragment_all: { type: bool, description: Whether etcd is defragmented although it is not fragmented }
 
@@ -21,9 +23,6 @@
   any_errors_fatal: true
   vars:
     defragment_all: false
-  roles:
-    - role: stacked_etcd
-      stacked_etcd_work: defragment etcd
   tasks:
     - name: Read the sizes and the alarms of etcd
       etcd_defragment: {}
@@ -56,6 +55,11 @@
         defragment_due: "{{ defragment_all | bool or etcd_before.reason != '' }}"
         defragment_guarded: "{{ not (etcd_before.no_space and hlb_cluster.accept_downtime) }}"
       run_once: true
+
+    - name: Check that the API stays available
+      rollout_check:
+        hosts: [{node: "{{ hlb_node }}", stops_etcd: true}]
+      when: defragment_due and defragment_guarded and hlb_cluster.control_planes | length < 3
 
     - name: Record whether the member leads
       set_fact:

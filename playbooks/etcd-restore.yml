@@ -2,7 +2,7 @@
 # Restores all members of etcd from one snapshot. The API is down meanwhile; pods keep running.
 #
 #   hlb play etcd-restore.yml -i inventory -e snapshot=etcd-20260102T030405Z.tar.gz.age -e identity=key.txt
-#   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db --allow backup/unverified -e confirm=prod
+#   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db --allow backup/unverified --yes
 #
 # A file name without a directory stands for a snapshot that etcd-snapshot.yml saved beside the inventory.
 #
@@ -17,23 +17,20 @@
     danger: irreversible
     warning: The API stops, and all changes since the snapshot are lost.
     hosts: all
+    despite: [all]
+    surveys: control_plane
+    needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
-      confirm: { type: str, description: The name of the cluster }
 
-- name: Confirm the name of the cluster and ping every host
+- name: Check that every host answers
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   any_errors_fatal: true
-  vars_prompt:
-    - name: confirm
-      prompt: The API stops, and all changes since the snapshot are lost. Type the cluster's name
-      private: false
-  roles:
-    - role: stacked_etcd
-      stacked_etcd_work: restore a snapshot
-    - confirm
+  tasks:
+    - name: Ping every host
+      ping:
 
 - name: Restore etcd
   hosts: control_plane

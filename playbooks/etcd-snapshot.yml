@@ -9,6 +9,8 @@
 
 - operation:
     danger: safe
+    despite: [all]
+    surveys: control_plane
     inputs:
       snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
 

@@ -14,6 +14,7 @@
 - operation:
     danger: disruptive
     warning: The balancers are replaced one at a time, which ends long-lived connections.
+    despite: [balancer/down, node/not-ready, pods]
 
 - name: Compare the balancers with the inventory
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"

@@ -16,6 +16,8 @@
 - operation:
     danger: disruptive
     warning: Every kubelet and kube-proxy restarts with the new endpoint.
+    # The old endpoint may be the cause.
+    despite: [api, balancer, node/not-ready, pods, host/unreadable]
     inputs:
       keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
 
@@ -234,13 +236,9 @@
 
     - name: Wait until kubelet is healthy
       listen: Restart what reads the kubeconfigs
-      uri:
-        url: http://127.0.0.1:10248/healthz
-        use_proxy: false
-      register: kubelet_health
-      until: kubelet_health is success
-      retries: 60
-      delay: 1
+      node_wait:
+        node: {is_control_plane: false, api_server: null}
+        timeout: 60
 
     - name: Restart the controller manager and the scheduler, unless they use their own API server
       listen: Restart what reads the kubeconfigs

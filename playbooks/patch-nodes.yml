@@ -10,6 +10,7 @@
     danger: disruptive
     warning: Nodes with package updates are drained, and reboot if the updates require it.
     stops: node
+    despite: [pods/no-network]
 
 - name: Find the updates of every node
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

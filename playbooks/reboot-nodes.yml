@@ -8,6 +8,7 @@
     danger: disruptive
     warning: Nodes are drained and rebooted.
     stops: node
+    despite: [containerd, kubelet/down, pods/no-network]
     inputs:
       reboot_all: { type: bool, description: Whether nodes reboot although their packages do not require it }
 
@@ -23,6 +24,7 @@
 - name: Check that nothing would stop the rollout
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   roles:
     - role: rollout_check

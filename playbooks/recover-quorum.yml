@@ -2,7 +2,7 @@
 # Rebuilds etcd from the control plane with the newest data, after most members are lost for good.
 #
 #   hlb play recover-quorum.yml -i inventory --allow host/lost=cp1,cp2                      asks for the cluster's name
-#   hlb play recover-quorum.yml -i inventory --allow host/lost=cp1,cp2 -e confirm=prod
+#   hlb play recover-quorum.yml -i inventory --allow host/lost=cp1,cp2 --yes
 #
 # "host/lost" confirms that these machines, which hlb cannot reach, stay off until they are reinstalled.
 #
@@ -17,19 +17,19 @@
     danger: irreversible
     warning: Only the data of the survivor stays in use.
     hosts: all
+    despite: [all]
+    surveys: control_plane
+    needs_stacked_etcd: true
     inputs:
       survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
-      confirm: { type: str, description: The name of the cluster }
 
 - name: Find the newest data of etcd
   hosts: control_plane
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   vars:
     survivor: ""
-  roles:
-    - role: stacked_etcd
-      stacked_etcd_work: recover the quorum
   tasks:
     - name: Read the state of the member
       etcd_data: {}
@@ -76,15 +76,9 @@
   hosts: recovering
   gather_facts: false
   any_errors_fatal: true
-  vars_prompt:
-    - name: confirm
-      prompt: Only the data of the survivor stays in use. Type the cluster's name
-      private: false
   vars:
     on_host: /var/lib/hlb/etcd-recovery.db
     parts: [etcd, kube-apiserver, kube-controller-manager, kube-scheduler]
-  roles:
-    - confirm
   tasks:
     - name: Stop the other control planes for good
       etcd_data:

@@ -15,13 +15,13 @@
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     removes: control_plane
+    despite: [pods/no-network]
+    needs_stacked_etcd: true
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
   gather_facts: false
   roles:
-    - role: stacked_etcd
-      stacked_etcd_work: remove a control plane
     - mark_for_removal
 
 - name: Check that etcd keeps its quorum

@@ -10,6 +10,7 @@
     danger: irreversible
     warning: These workers are drained and reset, and their Nodes are deleted.
     removes: workers
+    despite: [node/not-ready, pods/no-network]
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"

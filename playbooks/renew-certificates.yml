@@ -8,6 +8,7 @@
     danger: disruptive
     warning: Control planes restart one at a time.
     stops: control-plane
+    despite: [pods]
     inputs:
       restart_all: { type: bool, description: Whether all components of the control plane restart }
 

@@ -10,23 +10,7 @@
 
 - operation:
     danger: safe
-
-- name: Find what is broken
-  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
-  check_mode: true
-  tasks:
-    - name: Apply the rules of "hlb plan"
-      import_role:
-        name: due
-        tasks_from: health
-
-    - name: Find the control planes that answer
-      set_fact:
-        repair_control_planes: >-
-          {{ ansible_play_hosts | map('extract', hostvars, 'due_host') | selectattr('node.is_control_plane')
-          | selectattr('state.joined', 'defined') | selectattr('state.joined') | map(attribute='node.name') | list }}
-      run_once: true
+    despite: [all]
 
 - name: Repair the hosts
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
@@ -36,7 +20,7 @@
       include_role:
         name: repair
       vars:
-        repair_parts: "{{ due_found.repairs[inventory_hostname] }}"
-        repair_signer: "{{ repair_control_planes | first | default(inventory_hostname) }}"
-        repair_contact: "{{ due_contact }}"
-      when: inventory_hostname in due_found.repairs
+        repair_parts: "{{ hlb_survey.repairs[inventory_hostname] }}"
+        repair_signer: "{{ hlb_survey.joined | first | default(inventory_hostname) }}"
+        repair_contact: "{{ hlb_survey.contact }}"
+      when: inventory_hostname in hlb_survey.repairs

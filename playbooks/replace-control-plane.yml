@@ -16,13 +16,13 @@
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     removes: control_plane
+    despite: [node/not-ready, pods/no-network]
+    needs_stacked_etcd: true
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
   gather_facts: false
   roles:
-    - role: stacked_etcd
-      stacked_etcd_work: replace a control plane
     - mark_for_removal
 
 - name: Check that another control plane takes its place

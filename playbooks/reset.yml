@@ -2,7 +2,7 @@
 # Deletes a whole cluster: removes its data, certificates and balancers from every host. This cannot be undone.
 #
 #   hlb play reset.yml -i inventory                      asks for the cluster's name
-#   hlb play reset.yml -i inventory -e confirm=prod
+#   hlb play reset.yml -i inventory --yes
 #
 # Its name is "cluster_name", or the name of the inventory's file. The hosts keep their packages, so that bootstrap.yml can
 # create a new cluster. After an interrupted run, run it again.
@@ -11,21 +11,17 @@
     danger: irreversible
     warning: Every host of the inventory loses the cluster and its data.
     hosts: all
-    inputs:
-      confirm: { type: str, description: The name of the cluster }
+    despite: [all]
+    surveys: control_plane
+    needs_stacked_etcd: true
 
-- name: Confirm the name of the cluster and ping every host
+- name: Check that every host answers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   any_errors_fatal: true
-  vars_prompt:
-    - name: confirm
-      prompt: Every host of the inventory loses the cluster and its data. Type the cluster's name
-      private: false
-  roles:
-    - role: stacked_etcd
-      stacked_etcd_work: delete the cluster and its data
-    - confirm
+  tasks:
+    - name: Ping every host
+      ping:
 
 - name: Reset the workers and the hosts that run only a balancer
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!control_plane"

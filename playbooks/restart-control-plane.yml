@@ -11,6 +11,7 @@
     danger: disruptive
     warning: Control planes restart one at a time.
     stops: control-plane
+    despite: [pods]
     inputs:
       restart_all: { type: bool, description: Whether all components of the control plane restart }
 
@@ -26,6 +27,7 @@
 - name: Check that nothing would stop the rollout
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   roles:
     - role: rollout_check

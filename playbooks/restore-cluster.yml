@@ -2,7 +2,7 @@
 # Builds new control planes from a complete backup, after all of them are lost. The pods of the workers keep running.
 #
 #   hlb play restore-cluster.yml -i inventory          takes the newest backup, and asks for the cluster's name
-#   hlb play restore-cluster.yml -i inventory -e snapshot=FILE.tar.gz.age -e identity=key.txt -e confirm=prod
+#   hlb play restore-cluster.yml -i inventory -e snapshot=FILE.tar.gz.age -e identity=key.txt --yes
 #
 # First put the new machines into the group "control_plane", instead of the lost ones. Names and addresses may differ.
 #
@@ -17,27 +17,21 @@
     danger: irreversible
     warning: The lost control planes must stay off, and all changes since the backup are lost.
     hosts: all
+    despite: [all]
+    surveys: control_plane
+    needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
-      confirm: { type: str, description: The name of the cluster }
 
 - name: Restore the first control plane
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   any_errors_fatal: true
-  vars_prompt:
-    - name: confirm
-      prompt: The lost control planes must stay off, and all changes since the backup are lost. Type the cluster's name
-      private: false
   vars:
     is_first: "{{ inventory_hostname == restore.first }}"
     creates: "{{ is_first and not restore.is_created }}"
     backup_ca: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['membership_node', 'ca']))) }}"
-  roles:
-    - role: stacked_etcd
-      stacked_etcd_work: restore the cluster
-    - confirm
   tasks:
     - name: Check the clock of the host
       cluster_check:

@@ -8,6 +8,7 @@
 
 - operation:
     danger: safe
+    despite: [all]
 
 - name: Find the nodes that are out of service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

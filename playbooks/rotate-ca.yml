@@ -2,7 +2,7 @@
 # Replaces the CA of the cluster, and with it every certificate that it has signed. Only this revokes a leaked admin.conf.
 #
 #   hlb play rotate-ca.yml -i inventory
-#   hlb play rotate-ca.yml -i inventory -e confirm=NAME -e keep_pods_in=databases      restarts no pod in that namespace
+#   hlb play rotate-ca.yml -i inventory --yes -e keep_pods_in=databases      restarts no pod in that namespace
 #
 # 1. API servers, kubelets, kubeconfigs and balancers trust both CAs. Then the pods that use the API restart.
 # 2. The new CA signs the certificates of the control planes and of every kubelet.
@@ -16,9 +16,10 @@
     warning: Every kubeconfig with a certificate of the present CA stops working.
     hosts: all
     stops: control-plane
+    # An interrupted rotation leaves these behind.
+    despite: [kubelet/down, host/unreadable, pods/no-network]
     inputs:
       keep_pods_in: { description: The namespaces whose pods hlb does not restart }
-      confirm: { type: str, description: The name of the cluster }
 
 - name: Find the control planes that an interrupted run has left out of service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
@@ -31,6 +32,7 @@
 - name: Check that nothing would stop the rollout
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   roles:
     - role: rollout_check
@@ -44,18 +46,18 @@
   any_errors_fatal: true
   roles:
     - ca_rotation
+  tasks:
+    - name: Describe a rotation that begins
+      import_role:
+        name: ca_rotation
+        tasks_from: describe
+      when: ca_rotation_plan.begins
 
 - name: Begin the rotation
   hosts: rotating
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Ask before a rotation begins
-      import_role:
-        name: ca_rotation
-        tasks_from: ask
-      when: ca_rotation_plan.begins
-
     - name: Give every host both CAs
       import_role:
         name: ca_rotation

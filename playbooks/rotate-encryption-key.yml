@@ -16,14 +16,13 @@
     danger: disruptive
     warning: All Secrets are rewritten, and earlier plain snapshots become unreadable.
     hosts: all
+    despite: [pods, node/not-ready, api/unavailable]
+    needs_stacked_etcd: true
 
 - name: Add the new key to every API server
   hosts: control_plane
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - role: stacked_etcd
-      stacked_etcd_work: prove which key encrypts the Secrets
   tasks:
     - name: Check the Node of the host
       node_identity: {}

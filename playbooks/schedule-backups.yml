@@ -8,6 +8,8 @@
 
 - operation:
     danger: safe
+    despite: [all]
+    surveys: control_plane
 
 - name: Schedule the backups
   hosts: control_plane

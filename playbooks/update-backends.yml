@@ -15,6 +15,8 @@
 
 - operation:
     danger: safe
+    # The guard judges every balancer and API server that the inventory has.
+    despite: [all, "!node/unknown", "!etcd/unknown-member", "!host/other-cluster"]
 
 - name: Find the balancers that differ from the inventory
   # The hosts in "leaving" are being removed from the cluster, together with their balancers.

@@ -19,6 +19,8 @@
     danger: disruptive
     warning: Nodes are drained and upgraded. Kubernetes does not support a downgrade.
     stops: node
+    # An interrupted upgrade leaves these behind.
+    despite: [kubelet/down, host/unreadable, pods/no-network]
 
 - name: Find the nodes that need the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

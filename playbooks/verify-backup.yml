@@ -6,6 +6,9 @@
 
 - operation:
     danger: safe
+    despite: [all]
+    surveys: control_plane
+    needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
@@ -14,8 +17,6 @@
   hosts: control_plane
   gather_facts: false
   roles:
-    - role: stacked_etcd
-      stacked_etcd_work: verify a backup
     - role: living_control_plane
       living_control_plane_needs_quorum: false
       living_control_plane_needs_one_cluster: false

@@ -1,4 +1,4 @@
-/** What a playbook declares with `- operation:`. The check of its inputs, its guards and its confirmation follow from it. */
+/** What a playbook declares with `- operation:`. The check of its inputs, its gate, its guards and its confirmation follow from it. */
 export interface Operation {
   /** The file name of the playbook, as the remedy of a finding has it. */
   readonly name: string;
@@ -9,9 +9,17 @@ export interface Operation {
   /** The group from which the hosts of `--limit` are removed. All other hosts take part too. */
   readonly removes: (typeof nodeGroups)[number] | undefined;
   readonly stops: (typeof stoppedParts)[number] | undefined;
+  /** The hosts that the survey reads. With `control_plane`, the steps must verify their result themselves. */
+  readonly surveys: (typeof surveyScopes)[number];
+  readonly needsStackedEtcd: boolean;
+  /** The codes of faults that it repairs, besides those whose remedy names it. */
+  readonly repairs: readonly string[];
+  /** The faults that do not block it: `all`, codes, or their first parts such as `etcd`. `!` marks an exception. */
+  readonly despite: readonly string[];
 }
 
 export const dangers = ['read-only', 'safe', 'disruptive', 'irreversible'] as const;
 export const hostChoices = ['any', 'named', 'all'] as const;
 export const nodeGroups = ['control_plane', 'workers'] as const;
+export const surveyScopes = ['all', 'control_plane'] as const;
 export const stoppedParts = ['control-plane', 'node'] as const;

@@ -71,6 +71,8 @@ const NodeHealth = z.object({
   holds_vip: z.boolean().default(false),
   /** The components whose manifest is no pod. */
   damaged_manifests: z.array(z.string()),
+  /** The files that define the same static pod as another file. */
+  rival_manifests: z.array(z.string()).exactOptional(),
   /** For components that do not run: the error with which each has ended. */
   crashes: z.record(z.string(), z.string()),
   /** Why the member of etcd does not serve. It is asked only while the API server is not ready, and empty otherwise. */
@@ -126,6 +128,7 @@ export const NodeState = z.object({
   restoring: RestoreMark.exactOptional().meta({
     description: 'If restore-cluster.yml has begun on the host and has not finished: `id` and `file` of its backup',
   }),
+  kubespray: z.boolean().exactOptional().meta({ description: 'True if Kubespray manages the host' }),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
   kubelet_healthy: flag('Whether the kubelet of a joined host answers 200 to /healthz'),
   reboot_required: flag('Whether a package asks for a reboot'),
@@ -197,6 +200,14 @@ const Leaders = z.object({
 });
 export type Leaders = z.output<typeof Leaders>;
 
+const DeadWebhook = z.object({
+  name: z.string(),
+  configuration: z.string(),
+  namespace: z.string(),
+  service: z.string(),
+});
+export type DeadWebhook = z.output<typeof DeadWebhook>;
+
 export const ClusterState = z.object({
   version: answer(z.string(), "The version in kubeadm's configuration of the cluster, such as v1.34.9"),
   nodes: answer(
@@ -208,6 +219,10 @@ export const ClusterState = z.object({
     EtcdStorage,
     'If it was gathered: the `quota` of etcd, its alarm `no_space`, and the `size` of its `members`',
   ),
+  webhooks: optionalAnswer(
+    z.array(DeadWebhook),
+    'If it was gathered: the admission webhooks that reject new pods for lack of a backend',
+  ),
   leaders: optionalAnswer(Leaders, 'If it was gathered: the `leases` of scheduler and controller manager'),
 });
 export type ClusterState = z.output<typeof ClusterState>;
@@ -216,5 +231,10 @@ export type ClusterState = z.output<typeof ClusterState>;
 export const unaskedCluster: ClusterState = { version: notAsked, nodes: notAsked, etcd: notAsked };
 
 /** What a task with `ignore_unreachable` registers for a host that it could not reach. */
-export const Unreachable = z.object({ unreachable: z.literal(true), msg: z.string().default('') });
+export const Unreachable = z.object({
+  unreachable: z.literal(true),
+  msg: z.string().default(''),
+  /** Set by the survey if the login has worked, and a question has failed. */
+  logged_in: z.boolean().exactOptional(),
+});
 export type Unreachable = z.output<typeof Unreachable>;

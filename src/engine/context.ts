@@ -31,6 +31,8 @@ export interface RunContext {
   modelInventory?: Inventory | undefined;
   /** The step of a longer upgrade that has begun, with the path of its playbook and the settings that it replaces. */
   step: { readonly version: string; readonly playbook: string; readonly settings: Variables } | undefined;
+  /** The value of `hlb_survey`, which the gate sets before each operation. */
+  survey?: Value;
   /** The versions of the steps that have ended. */
   readonly finishedSteps: Set<string>;
   /** Reads the inventory again and repeats the changes of add_host and group_by on it. */

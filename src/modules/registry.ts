@@ -41,7 +41,6 @@ import cluster_backup from './kubernetes/cluster_backup.ts';
 import cluster_ca from './kubernetes/cluster_ca.ts';
 import cluster_check from './kubernetes/cluster_check.ts';
 import cluster_endpoint from './kubernetes/cluster_endpoint.ts';
-import cluster_findings from './kubernetes/cluster_findings.ts';
 import cluster_info from './kubernetes/cluster_info.ts';
 import cluster_membership from './kubernetes/cluster_membership.ts';
 import ca_rotation from './kubernetes/ca_rotation.ts';
@@ -160,7 +159,6 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     cluster_backup,
     cluster_restore,
     cluster_check,
-    cluster_findings,
     cluster_info,
     cluster_membership,
     cluster_survey,

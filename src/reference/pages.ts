@@ -1,3 +1,4 @@
+import { allowableCodes, faults, risks } from '../cluster/finding-codes.ts';
 import { exitCodes } from '../core/exit-codes.ts';
 import { filters } from '../expr/filters/registry.ts';
 import { functions } from '../expr/globals.ts';
@@ -26,6 +27,7 @@ export function referencePages(explanations: ReadonlyMap<string, CodeEntry>): Re
     ['functions', definitionsPage('Functions', 'Functions that every template can call.', functions)],
     ['keywords', keywordsPage()],
     ['diagnostics', diagnosticsPage(explanations)],
+    ['findings', findingsPage()],
     ['exit-codes', exitCodesPage()],
   ]);
 }
@@ -134,12 +136,25 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   ok: 'All went well.',
   internal: 'A bug of hlb.',
   failed: 'A host failed.',
-  refused: 'Refused by a guard.',
+  refused: 'Refused: by the gate or a check before an operation has changed anything, or by a guard before a batch.',
   unreachable: 'A host could not be reached, and none failed.',
   badInput: 'Bad input; nothing was connected to.',
   pending: 'Changes are due or cannot be known (`hlb play --check --exit-code`).',
   interrupted: 'Interrupted.',
 };
+
+function findingsPage(): Page {
+  const rows = Object.entries({ ...faults, ...risks }).map(([code, meaning]) => [
+    `\`${code}\``,
+    meaning,
+    allowableCodes.includes(code) ? 'yes' : 'no',
+  ]);
+  const change = ['`change:NAME`', 'hlb removes, stops or replaces this package, unit or file of yours.', 'yes'];
+  return {
+    title: 'Refusals and their codes',
+    parts: [{ kind: 'table', head: ['code', 'meaning', '`--allow`'], rows: [...rows, change] }],
+  };
+}
 
 function exitCodesPage(): Page {
   return { title: 'Exit codes', parts: [{ kind: 'table', head: ['code', 'meaning'], rows: exitCodeRows() }] };

@@ -34,6 +34,7 @@ export type CommandText = (change: { readonly limit?: readonly string[]; readonl
  */
 export function recapText(recap: Recap, options: RecapTextOptions): readonly string[] {
   const { paint } = options;
+  if (recap.exitCode === exitCodes.refused && Object.keys(recap.hosts).length === 0) return [];
   const sections = [
     refusalsText(recap, paint),
     failuresText(options),
@@ -232,6 +233,9 @@ function nextText(
     const text = 'No further host is changed.';
     return [paint('red', command === undefined ? text : `${text} When the cause is gone:`), ...next({})];
   }
+  // The same command would be refused again.
+  if (exitCode === exitCodes.refused && changed === 0 && bad.length > 0)
+    return [paint('red', 'Refused. Nothing was changed.')];
   if (bad.length > 0) {
     const head = `${bad.length} of ${counted(count, 'host')} failed: `;
     const text = `${head}${fittingNames(inOrder(bad), columns - head.length - ' Next:.'.length)}.`;

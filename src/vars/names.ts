@@ -13,7 +13,7 @@ export function isMagicName(name: string): boolean {
 
 /** Returns true for the read-only variables that describe the cluster. */
 export function isModelName(name: string): boolean {
-  return name === 'hlb_cluster' || name === 'hlb_node';
+  return name === 'hlb_cluster' || name === 'hlb_node' || name === 'hlb_survey';
 }
 
 /**

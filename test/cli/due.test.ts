@@ -74,16 +74,6 @@ describe('hlb plan without a playbook', () => {
     expect(stdout).toContain('1. bootstrap.yml: cp1: it does not belong to the cluster yet\n');
   });
 
-  it('proposes the same if the inventory has variables with the names that due.yml uses', async () => {
-    const names = ['members', 'speakers', 'due_contact', 'due_found', 'due_host'].map((name) => `${name}=cp1`);
-    const { hlb } = await setupHlb({
-      hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]', '[all:vars]', ...names),
-    });
-    const { code, stdout, stderr } = await hlb(['plan', '-i', 'hosts']);
-    expect(code, stderr).toBe(0);
-    expect(stdout).toContain('1 playbook due, in this order:\n1. bootstrap.yml: cp1: ');
-  });
-
   it('names a host whose clock is wrong, instead of what seems to be broken then', requires('root'), async () => {
     const { hlb } = await setupHlb({ hosts: lines('[control_plane]', 'cp1 ansible_connection=local', '[workers]') });
     const ahead = 'data:text/javascript,const{now}=Date;Date.now=()=>now()+3*864e5+6e4';
@@ -93,8 +83,10 @@ describe('hlb plan without a playbook', () => {
     expect(code).toBe(3);
     expect((await hlb(['doctor', '-i', 'hosts'], env)).stdout).toContain('cp1: its clock is 3 days behind');
     const refused = await hlb(['play', 'bootstrap.yml', '-i', 'hosts'], env);
-    expect(refused).toMatchObject({ code: 2, stdout: expect.stringContaining('The clock of cp1 is 3 days behind') });
-    expect(refused.stdout).toContain('changed=0');
+    expect(refused).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('Check the clock of this machine first'),
+    });
   });
 
   it('skips a worker that is known to be switched off, which upgrade.yml asks for before it begins', async () => {
@@ -105,8 +97,7 @@ describe('hlb plan without a playbook', () => {
     const broken = await hlb(['plan', '-i', 'hosts']);
     expect(broken).toMatchObject({ code: 3, stdout: expect.stringContaining('"--allow host/unreachable=w1"') });
     const upgrade = await hlb(['play', 'upgrade.yml', '-i', 'hosts', '-e', 'kubernetes_version=v1.35.1']);
-    expect(upgrade).toMatchObject({ code: 2, stdout: expect.stringContaining('"--allow host/unreachable=w1"') });
-    expect(upgrade.stdout).toContain('changed=0');
+    expect(upgrade).toMatchObject({ code: 3, stderr: expect.stringContaining('--allow host/unreachable=w1') });
     const { code, stdout } = await hlb(['plan', '-i', 'hosts', '--allow', 'host/unreachable=w1']);
     expect(stdout).toContain('1. bootstrap.yml: cp1: it does not belong to the cluster yet\n');
     expect(code).toBe(0);

@@ -15,5 +15,9 @@ it.each([
     'site.yml': `- {hosts: localhost, gather_facts: false, tasks: [${touch('before')}, {${check}}, ${touch('after')}]}\n`,
   });
   const { code } = await hlb(['play', 'site.yml']);
-  expect([code, existsSync(join(dir, 'before')), existsSync(join(dir, 'after'))]).toEqual([goesOn ? 0 : 2, true, goesOn]);
+  expect([code, existsSync(join(dir, 'before')), existsSync(join(dir, 'after'))]).toEqual([
+    goesOn ? 0 : 2,
+    true,
+    goesOn,
+  ]);
 });

@@ -60,21 +60,17 @@ describe('the role kube_vip', () => {
   });
 });
 
-/** What the earlier tasks of due.yml would have found on a healthy control plane. */
-const healthy = {
-  due_contact: '',
-  due_node: { joined: true },
-  due_found: { findings: [], ready: [], working: { cp1: { compare_balancer: false, compare_kube_vip: true } } },
-};
-
 describe('hlb plan', () => {
   // The manifest has one place on a node, so this machine gets another /etc for a moment.
   it('notices a kube-vip with other settings than the inventory', needs('root', isRoot), async () => {
     const { dir, write } = await project('yield');
     await write('make.yml', '- hosts: control_plane\n  gather_facts: false\n  roles: [kube_vip]\n');
-    await write('found.json', JSON.stringify(healthy));
+    await write(
+      'compare.yml',
+      '- hosts: control_plane\n  gather_facts: false\n  tasks: [import_role: {name: due, tasks_from: kube-vip}]\n',
+    );
     const hlb = `${process.execPath} ${bin} play -i hosts`;
-    const due = `${hlb} ${join(import.meta.dirname, '../../playbooks/due.yml')} -e @found.json --start-at-task 'Skip hosts that are broken or have not joined'`;
+    const due = `${hlb} compare.yml --check`;
     const script = `cp -a /etc etc; mount --bind etc /etc; mkdir -p /etc/kubernetes/manifests
 ${hlb} make.yml >&2; grep vip_interface /etc/kubernetes/manifests/kube-vip.yaml; ${due}; echo =====; ${due} -e vip_interface=eth7`;
     const { stdout } = await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script], {

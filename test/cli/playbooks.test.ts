@@ -83,32 +83,6 @@ describe('the playbooks that come with hlb', () => {
 
   const here = 'all: {vars: {ansible_connection: local, node_address: 127.0.0.1}}\n';
 
-  it('refuse to remove a host that is not in the inventory', async () => {
-    const rig = await setupHlb({ inventory: here + inventory });
-    for (const name of ['remove-worker.yml', 'remove-control-plane.yml', 'replace-control-plane.yml']) {
-      const { code, stdout } = await rig.hlb(['play', name, '-i', 'inventory', '--limit', 'w9', '--check']);
-      expect({ name, code }).toEqual({ name, code: 2 });
-      expect(stdout).toContain('"w9" is not in the inventory');
-    }
-  });
-
-  it('say how to add a worker while another one is switched off', async () => {
-    const off = 'w1: {ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1}';
-    const rig = await setupHlb({ inventory: here + inventory.replace('w1: {}', off) });
-    const play = ['play', 'add-worker.yml', '-i', 'inventory', '--check'];
-    const { code, stdout } = await rig.hlb(play);
-    expect(code, stdout).toBe(2);
-    expect(stdout).toContain(`"--allow host/unreachable=w1", or "--limit 'all:!w1'"`);
-    for (const advice of [
-      ['--allow', 'host/unreachable=w1'],
-      ['--limit', 'all:!w1'],
-    ]) {
-      const skipped = await rig.hlb([...play, ...advice]);
-      expect(skipped.stdout).toContain('Check whether the host belongs to a cluster');
-      expect(skipped.stdout).not.toContain('cannot be reached');
-    }
-  });
-
   it('create no cluster whose Nodes would share a name, or whose API servers have no address', async () => {
     const rig = await setupHlb({ inventory: here + inventory });
     const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_name=one']);

@@ -178,9 +178,17 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
     expect(await adopt('cp1', folder)).toMatchObject({ code: 3, stdout: expect.stringMatching(reason) });
     expect(existsSync(join(folder, 'inventory.yml'))).toBe(false);
     await unchanged(made.cluster.lab, async () => {
-      for (const playbook of ['bootstrap', 'configure', 'upgrade', 'reboot-nodes', 'rotate-encryption-key', 'reset']) {
-        const ran = await made.hlb(['play', `${playbook}.yml`, '-e', 'confirm=project']);
-        expect(ran.code, playbook).not.toBe(0);
+      for (const playbook of [
+        'bootstrap',
+        'configure',
+        'upgrade',
+        'reboot-nodes',
+        'rotate-encryption-key',
+        'schedule-backups',
+        'reset',
+      ]) {
+        const ran = await made.hlb(['play', '--yes', `${playbook}.yml`]);
+        expect(ran.code, playbook).toBe(3);
         expect(ran.stdout + ran.stderr, playbook).toMatch(reason);
       }
     });
@@ -189,7 +197,7 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
   it('keeps all of it in an upgrade that is the first playbook', onlyInAll, async () => {
     const { cluster, hosts } = made;
     const newer = ['-e', `kubernetes_version=${versions.newer}`];
-    const ran = await made.hlb(['play', 'upgrade.yml', ...newer, '--allow', 'api/downtime']);
+    const ran = await made.hlb(['play', '--yes', 'upgrade.yml', ...newer, '--allow', 'api/downtime']);
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
     await expectOwnSettings(cluster, hosts);
     expect(await kubectl(cluster, 'cp1', 'get secret kept -o jsonpath={.data.word}')).toBe(btoa('encrypted'));

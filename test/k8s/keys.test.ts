@@ -62,7 +62,7 @@ describe('An adopted cluster whose owner rotates the encryption keys by hand', s
       expect(readFileSync(join(made.project, 'inventory.yml'), 'utf8')).toContain(
         `encryption-provider-config: ${keysFile}`,
       );
-      await said(0, 'play', 'migrate-balancers.yml');
+      await said(0, 'play', '--yes', 'migrate-balancers.yml');
       const plan = await said(0, 'plan');
       for (const offer of ['kube-scheduler --profiling', 'kube-apiserver serves profiles', 'gets the mode 0600'])
         expect(plan).toContain(offer);
@@ -77,7 +77,7 @@ describe('An adopted cluster whose owner rotates the encryption keys by hand', s
       inventory.setIn(['control_plane', 'hosts', 'cp2'], { ansible_host: made.cluster.address('cp2') });
       writeFileSync(path, String(inventory));
       await made.cluster.write('cp1', keysFile, keysText(2, 1));
-      expect(await said(2, 'play', 'add-control-plane.yml')).toContain(`has not loaded ${keysFile}`);
+      expect(await said(3, 'play', 'add-control-plane.yml')).toContain(`has not loaded ${keysFile}`);
       await made.cluster.ok('cp2', 'test ! -e /etc/kubernetes');
     }));
 
@@ -96,22 +96,22 @@ describe('An adopted cluster whose owner rotates the encryption keys by hand', s
   it('keeps them when configure.yml erases hand edits and restarts the API server', () =>
     made.once('configured', async () => {
       expect(await said(0, 'plan')).not.toContain(keysFile);
-      await said(0, 'play', 'configure.yml', ...overwriting);
+      await said(0, 'play', '--yes', 'configure.yml', ...overwriting);
       await expectNewKey(both);
       await expectHardened(made.cluster, { control: both, workers: [] });
     }));
 
   it('keeps them and the hardening in an upgrade', () =>
     made.once('upgraded', async () => {
-      await said(0, 'play', 'upgrade.yml', ...newer, ...overwriting);
+      await said(0, 'play', '--yes', 'upgrade.yml', ...newer, ...overwriting);
       await expectNewKey(both);
       await expectHardened(made.cluster, { control: both, workers: [] });
     }));
 
   it('loses a control plane only if no key leaves with it', async () => {
-    const removal = ['play', 'remove-control-plane.yml', '--limit', 'cp1', ...newer];
+    const removal = ['play', '--yes', 'remove-control-plane.yml', '--limit', 'cp1', ...newer];
     await made.cluster.write('cp1', keysFile, keysText(3, 2));
-    expect(await said(2, ...removal)).toContain(`cp1 has an encryption key in ${keysFile} that cp2 lacks`);
+    expect(await said(3, ...removal)).toContain(`cp1 has an encryption key in ${keysFile} that cp2 lacks`);
     expect(await nodesOf(made.cluster, 'cp1')).toMatchObject(both.map((name) => ({ name, cordoned: false })));
     await made.cluster.write('cp1', keysFile, keysText(2));
     await said(0, ...removal);

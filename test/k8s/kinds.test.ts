@@ -38,7 +38,7 @@ async function said({ hlb }: HandMade, codes: readonly number[], ...words: reado
 }
 
 const downtime = ['--allow', 'api/downtime'];
-const upgrade = ['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`, ...downtime];
+const upgrade = ['play', '--yes', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`, ...downtime];
 const endpointSettings = ['control_plane_endpoint', 'vip_address', 'vip_name', 'kube_vip_manifest', 'kube_vip_image'];
 const namesOf = ({ hosts }: HandMade): readonly string[] => [...hosts.control, ...hosts.workers];
 
@@ -56,7 +56,7 @@ async function takesOverBalancers(made: HandMade): Promise<void> {
   const plan = await said(made, [0], 'plan');
   expect(plan).toContain('hlb has not taken over its balancer yet');
   expect(plan).not.toContain('cannot be known in advance');
-  const migrates = async () => void (await said(made, [0], 'play', 'migrate-balancers.yml'));
+  const migrates = async () => void (await said(made, [0], 'play', '--yes', 'migrate-balancers.yml'));
   await losesNone(made.cluster.lab, namesOf(made), migrates, { perSecond: 10 });
   for (const host of namesOf(made))
     await made.cluster.ok(
@@ -88,7 +88,7 @@ async function judgesTheUsedEndpoint(made: HandMade): Promise<void> {
 
   // Only the guard sees this, since cp2 is the control plane that the first play asks.
   await pointName(cluster, ['cp2'], cluster.address('lb1'));
-  await refuses('play', 'restart-control-plane.yml', '-e', 'restart_all=true', ...downtime);
+  await refuses('play', '--yes', 'restart-control-plane.yml', '-e', 'restart_all=true', ...downtime);
 
   await pointName(cluster, namesOf(made), cluster.address('lb1'));
   await runBalancer(cluster, ['cp1']);
@@ -112,7 +112,7 @@ ${system} delete pods --selector=k8s-app=kube-proxy; ${system} rollout status da
   expect(await said(made, [0], 'status')).toContain(`${old}, used by kube-proxy on cp1, cp2, leads only to cp1`);
   expect(await said(made, [0], 'plan')).toContain(`kube-proxy reaches the API at ${old}`);
   expect(await said(made, [2, 3], ...upgrade)).toContain('Run move-endpoint.yml');
-  await said(made, [0], 'play', 'move-endpoint.yml');
+  await said(made, [0], 'play', '--yes', 'move-endpoint.yml');
   expect(await said(made, [0], 'status')).not.toContain('kube-proxy');
 }
 
@@ -127,8 +127,8 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
   expect(await said(made, [0], 'plan')).toContain('move-endpoint.yml');
   const servers = () => Promise.all(nodes.map((host) => made.cluster.ok(host, 'pgrep -x kube-apiserver || true')));
   const before = await servers();
-  await said(made, [0], 'play', 'move-endpoint.yml', '--check');
-  expect(await said(made, [0], 'play', 'move-endpoint.yml')).toMatch(
+  await said(made, [0], 'play', '--yes', 'move-endpoint.yml', '--check');
+  expect(await said(made, [0], 'play', '--yes', 'move-endpoint.yml')).toMatch(
     /API requests during the run: [1-9][\d,]*, none failed/,
   );
   expect(await servers()).toEqual(before);
@@ -142,7 +142,15 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
 
 async function removesOnlyWhatNoNodeNeeds(made: HandMade): Promise<void> {
   const { cluster } = made;
-  const removal = ['play', 'remove-control-plane.yml', '--limit', 'cp2', '-e', `kubernetes_version=${versions.newer}`];
+  const removal = [
+    'play',
+    '--yes',
+    'remove-control-plane.yml',
+    '--limit',
+    'cp2',
+    '-e',
+    `kubernetes_version=${versions.newer}`,
+  ];
   await pointName(cluster, ['cp1'], cluster.address('cp2'));
   expect(await unchanged(cluster.lab, () => said(made, [3], ...removal))).toContain('move-endpoint.yml');
   await pointName(cluster, ['cp1'], cluster.address('lb1'));
@@ -171,9 +179,16 @@ async function usesExternalEtcd(made: HandMade): Promise<void> {
       'add-control-plane',
       'reset',
     ])
-      expect(await said(made, [2], 'play', `${playbook}.yml`, '-e', 'confirm=any node=cp1')).toContain(
-        'because this cluster has an external etcd',
-      );
+      expect(
+        await said(
+          made,
+          [3],
+          'play',
+          '--yes',
+          `${playbook}.yml`,
+          ...(playbook.startsWith('remove') ? ['--limit', 'cp1'] : []),
+        ),
+      ).toContain('This cluster has an external etcd');
   });
 }
 

@@ -84,8 +84,8 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
       for (const format of ['--no-color', '--json']) all += (await hlb(command, format, ...more)).text;
     return all;
   }
-  const drain = ['play', 'drain-node.yml', '--limit', 'w1'];
-  const removal = ['play', 'remove-worker.yml', '--limit', 'w1'];
+  const drain = ['play', '--yes', 'drain-node.yml', '--limit', 'w1'];
+  const removal = ['play', '--yes', 'remove-worker.yml', '--limit', 'w1'];
 
   beforeAll(async () => {
     made = await madeByHand('lying', 'single', { controlPlanes: 1, workers: 2 });
@@ -189,6 +189,7 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
     expect((await succeeds('plan')).text).not.toMatch(/quarantine|untrusted|cordoned/);
     const configure = [
       'play',
+      '--yes',
       'configure.yml',
       '--limit',
       'w1',
@@ -221,7 +222,7 @@ openssl x509 -req -in forged.csr -signkey forged.pem -days -1 >> forged.pem; ln 
     await hlb('play', 'repair-nodes.yml');
     expect(await issuer()).toContain(name);
     for (const words of [drain, removal])
-      expect(await hlb(...words)).toMatchObject({ code: exitCodes.failed, text: expect.stringContaining(claim) });
+      expect(await hlb(...words)).toMatchObject({ code: exitCodes.refused, text: expect.stringContaining(claim) });
     expect((await adopt(join(made.project, '../again'))).text).toContain(`that host is ${name}`);
   });
 

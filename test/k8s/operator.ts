@@ -118,7 +118,10 @@ export async function killedAt(phase: Phase, playbook: string, ...args: readonly
 /** Runs a shipped playbook, and expects that it stops with this text. */
 export async function refuses(text: string, playbook: string, ...args: readonly string[]): Promise<Recap> {
   const ran = await play(shipped(playbook), inventory, args, { hlb });
-  expect({ code: ran.code, text: ran.text }).toEqual({ code: 2, text: expect.stringContaining(text) });
+  expect({ code: ran.code, text: ran.text }).toEqual({
+    code: ran.changed > 0 ? 2 : 3,
+    text: expect.stringContaining(text),
+  });
   return ran;
 }
 

@@ -11,7 +11,6 @@ import { labWith } from './new-cluster.ts';
 import { containersOf, kubectl } from './objects.ts';
 import {
   changes,
-  clusterName,
   hasProject,
   killedAt,
   labName,
@@ -25,7 +24,7 @@ import { standard, versions } from './story.ts';
 // Restores that must not happen, that fail half way, or that meet an unusual layout. The story of etcd-restore.yml has the main case.
 
 const keeps = process.env['HLB_KEEP_LAB'] !== undefined;
-const [playbook, confirm] = ['etcd-restore.yml', ['-e', `confirm=${clusterName}`]];
+const playbook = 'etcd-restore.yml';
 const keys = '/etc/kubernetes/enc/config.yaml';
 
 describe('etcd-restore.yml', skipFor(noKubernetesReason()), () => {
@@ -33,7 +32,7 @@ describe('etcd-restore.yml', skipFor(noKubernetesReason()), () => {
   let key: Key;
 
   const onAll = (script: string) => Promise.all(standard.control.map((host) => cluster.ok(host, script)));
-  const trusting = (path: string) => ['-e', `snapshot=${path}`, '--allow', 'backup/unverified', ...confirm];
+  const trusting = (path: string) => ['-e', `snapshot=${path}`, '--allow', 'backup/unverified'];
   const snapshot = async (): Promise<string> =>
     join(snapshotFolder, ...(await savedBy(() => succeeds('etcd-snapshot.yml'))));
 
@@ -64,8 +63,7 @@ describe('etcd-restore.yml', skipFor(noKubernetesReason()), () => {
 
   it("refuses a plain snapshot without the operator's word, without its checksum, or with one changed bit", async () => {
     const good = await snapshot();
-    await refusesBeforeTheStop('--allow backup/unverified', '-e', `snapshot=${good}`, ...confirm);
-    await refusesBeforeTheStop('without --limit', ...trusting(good), '--limit', 'cp1');
+    await refusesBeforeTheStop('--allow backup/unverified', '-e', `snapshot=${good}`);
     const [data, bad] = [readFileSync(good), join(projectFolder, 'bad.db')];
     const letter = data.indexOf('ClusterConfiguration');
     for (const damaged of [data.subarray(0, -32), data.map((byte, at) => (at === letter ? byte ^ 32 : byte))]) {
@@ -81,7 +79,7 @@ sed -i 's|${keys}|/root/canary|' manifest.json; find . -type f ! -name SHA256SUM
     const forged = join(snapshotFolder, 'etcd-20990101T000000Z.tar.gz.age');
     copyFileSync(await altered(good, key, forging), forged);
     onTestFinished(() => rmSync(forged));
-    await refusesBeforeTheStop('it is forged', ...reading(forged, key), ...confirm);
+    await refusesBeforeTheStop('it is forged', ...reading(forged, key));
     await refuses('it is forged', 'verify-backup.yml', ...reading(forged, key));
     expect((await succeeds('verify-backup.yml', '-e', `identity=${key.file}`)).text).toContain(good);
     await onAll('test ! -e /root/canary');
@@ -127,7 +125,7 @@ sed -i 's|${keys}|/root/canary|' manifest.json; find . -type f ! -name SHA256SUM
       await cluster.write(host, wrapper, `#!/bin/sh\ncase "$*" in ${fault};; esac\nexec /usr/bin/${program} "$@"\n`);
       await cluster.ok(host, `chmod +x ${wrapper}`);
     }
-    const { text } = await refuses('has its old data again', playbook, ...reading(backup, key), ...confirm);
+    const { text } = await refuses('has its old data again', playbook, ...reading(backup, key));
     expect(text).toContain(error);
     expect([await later(), await onAll(`sha256sum ${keys}`)]).toEqual([3, before]);
     await onAll(`rm -f ${wrapper}; test ! -e /var/lib/etcd/.hlb-restored -a ! -e /var/lib/hlb/backup`);

@@ -31,7 +31,7 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
     };
     const killedAtJoin = async (playbook: string, host: string): Promise<void> => {
       await beforeKubeadm(host, '[ "$1" != join ] || { rm "$0"; sleep 5; exit 1; }');
-      const run = start('play', playbook);
+      const run = start('play', '--yes', playbook);
       await expect
         .poll(() => cluster.ok(host, 'ls /usr/local/sbin'), { timeout: 300_000, interval: 500 })
         .not.toContain('kubeadm');

@@ -7,7 +7,7 @@ import { selected, skipFor } from '../rig/selection.ts';
 import { expectEtcd } from './final-state.ts';
 import { labWith } from './new-cluster.ts';
 import { kubectl } from './objects.ts';
-import { clusterName, hasProject, hlb, labName, log, logFile } from './operator.ts';
+import { hasProject, hlb, labName, log, logFile } from './operator.ts';
 import { standard, versions } from './story.ts';
 import { commandsOf, expectCauses, linesOf, planned, status, type Work } from './worst-day/advice.ts';
 import { type Fault, faults } from './worst-day/faults.ts';
@@ -21,9 +21,10 @@ process.stderr.write(`hlb's output: ${logFile}\n`);
 
 const mostRounds = 5;
 
-/** These playbooks ask for the name of the cluster, and the test has no terminal to type it. */
-const answerFor = (command: string, { decides = [] }: Fault): readonly string[] =>
-  /recover-quorum|restore-cluster/.test(command) ? ['-e', `confirm=${clusterName}`, ...decides] : [];
+const answerFor = (command: string, { decides = [] }: Fault): readonly string[] => [
+  '--yes',
+  ...(command.includes('recover-quorum') ? decides : []),
+];
 
 /** Runs the printed playbooks until nothing is due. Returns what was done. */
 async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promise<readonly string[]> {
@@ -89,7 +90,7 @@ describe('hlb names the cause, and its advice works', skipFor(reason), () => {
       const expectData = await lastWrite(cluster);
       await fault.breaks(cluster);
       for (const [args, why] of Object.entries(fault.refuses ?? {})) {
-        const { code, stdout, stderr } = await hlb(['play', ...args.split(' ')]);
+        const { code, stdout, stderr } = await hlb(['play', '--yes', ...args.split(' ')]);
         expect(stdout + stderr, args).toMatch(why);
         expect(code, args).not.toBe(0);
       }

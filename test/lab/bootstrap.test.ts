@@ -97,6 +97,7 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     const rig = await setupHlb();
     const args = [
       'play',
+      '--yes',
       shipped('bootstrap.yml'),
       '-i',
       lab.inventory,

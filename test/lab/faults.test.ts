@@ -17,6 +17,7 @@ const reason = noLabReason();
 
 const all: Hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
 const nodes = [...all.control, ...all.workers];
+const fewerServers = ['--allow', 'etcd/unknown-member'];
 /** Where balancers have their configuration. On cp3 it is a small file system of its own, which can be full. */
 const folder = '/etc/kubernetes/haproxy';
 
@@ -38,7 +39,7 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
     for (const host of nodes) await cluster.ok(host, 'mount -o remount,noexec /tmp');
     const rig = await rigFor(all);
     const inventory = join(rig.dir, 'hosts.yml');
-    const args = ['play', shipped('bootstrap.yml'), '-i', inventory, '--view', 'lines'];
+    const args = ['play', '--yes', shipped('bootstrap.yml'), '-i', inventory, '--view', 'lines'];
     const bootOf = async (host: string): Promise<string | undefined> => {
       const ran = await cluster
         .run(host, 'systemctl is-active -q ssh && cat /proc/sys/kernel/random/boot_id')
@@ -90,14 +91,14 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
       const inventory = join(rig.dir, 'hosts.yml');
       await cluster.ok('cp3', fault);
       await losesNone(cluster.lab, nodes, async () => {
-        const broken = await play(shipped('update-backends.yml'), inventory, [], rig);
+        const broken = await play(shipped('update-backends.yml'), inventory, fewerServers, rig);
         expect(broken.code, broken.text).toBe(2);
         expect(broken.text).toContain(says);
         await cluster.ok('cp3', mend);
-        const mended = await play(shipped('update-backends.yml'), inventory, [], rig);
+        const mended = await play(shipped('update-backends.yml'), inventory, fewerServers, rig);
         expectChanges(mended);
       });
-      const again = await play(shipped('update-backends.yml'), inventory, [], rig);
+      const again = await play(shipped('update-backends.yml'), inventory, fewerServers, rig);
       expect(again, again.text).toMatchObject({ code: 0, changed: 0 });
       await expectSettled(cluster, inventory, nodes);
     },
@@ -108,7 +109,9 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
     const inventory = join(rig.dir, 'hosts.yml');
     const jumping = { NODE_OPTIONS: `--import=${join(import.meta.dirname, '..', 'rig', 'jump-clock.mjs')}` };
     const run = (...args: readonly string[]) =>
-      play(shipped('update-backends.yml'), inventory, args, { hlb: (words) => rig.hlb(words, jumping) });
+      play(shipped('update-backends.yml'), inventory, [...fewerServers, ...args], {
+        hlb: (words) => rig.hlb(words, jumping),
+      });
     await losesNone(cluster.lab, nodes, async () => {
       const fewer = await run();
       expectChanges(fewer);

@@ -22,7 +22,7 @@ describe('a playbook that is killed at every change', skipFor(reason), () => {
   /** Runs a playbook until it ends without a kill, then once more without changes. */
   async function survives(hosts: Hosts, file: string, ...more: readonly string[]): Promise<void> {
     const rig = await setupHlb({ 'hosts.yml': inventoryOf(cluster.lab, hosts) });
-    const args = ['play', shipped(file), '-i', 'hosts.yml', '--view', 'lines', ...more];
+    const args = ['play', '--yes', shipped(file), '-i', 'hosts.yml', '--view', 'lines', ...more];
     const from = Date.now();
     let kills = 0;
     for (;;) {

@@ -138,8 +138,6 @@
   law: reads
 - cluster_check: {before: changes}
   law: reads
-- cluster_findings: {hosts: []}
-  law: reads
 - cluster_survey: {hosts: []}
   law: reads
 - node_service: {}

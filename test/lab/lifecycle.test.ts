@@ -140,7 +140,7 @@ describe('a running cluster', skipFor(reason), () => {
 
   it('drains only named nodes, and returns nodes to service while the first control plane is unreachable', async () => {
     const unnamed = await playbook('drain-node.yml');
-    expect(unnamed).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('--limit worker1') });
+    expect(unnamed).toMatchObject({ code: 5, changed: 0, text: expect.stringContaining('--limit NAME') });
     const schedulable = async (): Promise<boolean> =>
       !(await cluster.kubectl('get node w1 --no-headers')).stdout.includes('SchedulingDisabled');
     // The first control plane of the inventory may be down.
@@ -240,12 +240,12 @@ describe('a running cluster', skipFor(reason), () => {
     const tooNew = 'v1.50.0';
     const skipped = await playbook('upgrade.yml', '-e', `kubernetes_version=${tooNew}`);
     const text = expect.stringContaining(`comes before ${tooNew}`);
-    expect(skipped, skipped.text).toMatchObject({ code: 2, changed: 0, text });
+    expect(skipped, skipped.text).toMatchObject({ code: 3, changed: 0, text });
     await cluster.ok('cp3', 'mv /etc/kubernetes/manifests/etcd.yaml /root');
     await until('the member to go', 30_000, async () => (await ready('cp3')) !== 200);
     const sick = await playbook('upgrade.yml', '-e', `kubernetes_version=${nextVersion}`);
     await cluster.ok('cp3', 'mv /root/etcd.yaml /etc/kubernetes/manifests');
-    expect(sick).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('cp3') });
+    expect(sick).toMatchObject({ code: 3, changed: 0, text: expect.stringContaining('cp3') });
     await until('the API server of cp3', 60_000, async () => (await ready('cp3')) === 200);
   });
 

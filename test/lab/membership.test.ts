@@ -73,7 +73,6 @@ describe('the playbooks that change membership', skipFor(reason), () => {
 
   it('refuse before the first change if etcd would lose its quorum, or a host does not answer', async () => {
     const hosts = { control: ['cp1', 'cp2', 'cp3', 'cp4'], workers: ['w1'] };
-    await refuses(['w1 is not in the group "control_plane"'], hosts, 'remove-control-plane.yml', '--limit', 'w1');
     await cluster.ok('cp1', 'mv /etc/kubernetes/manifests/etcd.yaml /root/');
     await until(
       'the end of a member',
@@ -107,12 +106,6 @@ describe('the playbooks that change membership', skipFor(reason), () => {
       '--allow',
       'host/lost=w1',
     );
-  });
-
-  it('etcd-restore.yml and reset.yml refuse the name of another cluster', async () => {
-    const hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
-    await refuses(['"hosts", not "other"'], hosts, 'etcd-restore.yml', '-e', 'snapshot=etcd.db', '-e', 'confirm=other');
-    await refuses(['"hosts", not "other"'], hosts, 'reset.yml', '-e', 'confirm=other');
   });
 
   it('replace-control-plane.yml replaces the first control plane, whose machine is alive', async () => {

@@ -12,7 +12,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   let lab: TestLab;
   const hosts = ['cp1', 'w1'];
   const play = (name: string, ...more: readonly string[]): Promise<Ran> =>
-    ranHlb(['play', shipped(name), '-i', lab.inventory, '--view', 'lines', ...more]);
+    ranHlb(['play', '--yes', shipped(name), '-i', lab.inventory, '--view', 'lines', ...more]);
   const works = async (...more: readonly string[]): Promise<void> => {
     const ran = await play('migrate-balancers.yml', ...more);
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
@@ -29,7 +29,14 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   });
 
   it('runs after bootstrap.yml in the same run, and changes nothing', async () => {
-    const ran = await ranHlb(['play', shipped('bootstrap.yml'), shipped('migrate-balancers.yml'), '-i', lab.inventory]);
+    const ran = await ranHlb([
+      'play',
+      '--yes',
+      shipped('bootstrap.yml'),
+      shipped('migrate-balancers.yml'),
+      '-i',
+      lab.inventory,
+    ]);
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
     expect(ran.stdout).toContain('PLAY [Replace the balancers]');
     expect(ran.stdout).not.toMatch(/changed=[1-9]/);
@@ -71,7 +78,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   it('moves every client to another port before the old one is closed', async () => {
     const port = ['-e', 'lb_port=17443'];
     const rig = await setupHlb();
-    const moving = rig.start(['play', shipped('move-endpoint.yml'), '-i', lab.inventory, ...port]);
+    const moving = rig.start(['play', '--yes', shipped('move-endpoint.yml'), '-i', lab.inventory, ...port]);
     // The old port is closed only when its clients have gone.
     await losesNone(lab, hosts, () => moving.said('Switch kube-proxy, the ConfigMaps'));
     const moved = await moving.ended;
@@ -95,6 +102,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
     const rig = await setupHlb();
     const moving = rig.start([
       'play',
+      '--yes',
       shipped('migrate-balancers.yml'),
       shipped('move-endpoint.yml'),
       '-i',

@@ -54,7 +54,7 @@ const given = (values: Readonly<Record<string, string>>): readonly string[] => [
 describe('bootstrap.yml on a running cluster', skipFor(reason), () => {
   let lab: TestLab;
   const play = (name: string, ...more: readonly string[]): Promise<Ran> =>
-    ranHlb(['play', shipped(name), '-i', lab.inventory, '--view', 'lines', ...more]);
+    ranHlb(['play', '--yes', shipped(name), '-i', lab.inventory, '--view', 'lines', ...more]);
   const ok = async (host: string, script: string): Promise<string> => {
     const { code, stdout, stderr } = await lab.sh(host, script);
     expect(code, `${host}: ${script}\n${stdout}\n${stderr}`).toBe(0);
@@ -81,14 +81,14 @@ describe('bootstrap.yml on a running cluster', skipFor(reason), () => {
   it('refuses or ignores each variable that it must not follow, and no client notices', async () => {
     await losesNone(lab, ['cp1', 'cp2', 'cp3', 'w1'], async () => {
       const all = await play('bootstrap.yml', ...given(refused));
-      expect(all.code, all.stdout).toBe(2);
+      expect(all.code, all.stdout).toBe(3);
       for (const variable of Object.keys(refused)) expect(all.stdout + all.stderr).toContain(variable);
       const image = await play('bootstrap.yml', ...given(refusedAlone));
       expect(image.code, image.stdout).toBe(2);
       expect(image.stdout + image.stderr).toContain('migrate-balancers.yml');
       for (const playbook of ['bootstrap.yml', 'configure.yml']) {
         const { code, stdout, stderr } = await play(playbook, ...given(fixed));
-        expect({ code, changed: /changed=[1-9]/.test(stdout) }, stdout).toEqual({ code: 2, changed: false });
+        expect({ code, changed: /changed=[1-9]/.test(stdout) }, stdout).toEqual({ code: 3, changed: false });
         for (const field of ['podSubnet', 'serviceSubnet', 'dnsDomain'])
           expect(stdout + stderr).toContain(`networking.${field}`);
       }

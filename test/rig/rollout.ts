@@ -41,7 +41,9 @@ export async function roll(
   onReported: (told: NamedValues) => void = () => undefined,
 ): Promise<Roll> {
   const from = Date.now();
-  const child = spawn(process.execPath, [bin, 'play', ...args, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [bin, 'play', '--yes', ...args, '--json'], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const told: NamedValues[] = [];
   let stderr = '';
   child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));

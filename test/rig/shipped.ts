@@ -21,7 +21,7 @@ export async function play(
   args: readonly string[] = [],
   rig: Pick<HlbRig, 'hlb'> = { hlb: ranHlb },
 ): Promise<Recap> {
-  const { code, stdout, stderr } = await rig.hlb(['play', path, '-i', inventory, '--view', 'lines', ...args]);
+  const { code, stdout, stderr } = await rig.hlb(['play', path, '-i', inventory, '--view', 'lines', '--yes', ...args]);
   const sum = (what: string): number =>
     [...stdout.matchAll(new RegExp(`\\b${what}=(\\d+)`, 'g'))].reduce((total, match) => total + Number(match[1]), 0);
   return { code, changed: sum('changed'), failed: sum('failed') + sum('unreachable'), text: `${stdout}\n${stderr}` };

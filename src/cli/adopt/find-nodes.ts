@@ -7,7 +7,7 @@ import type { JsonObject } from '../../core/value.ts';
 import { inOrder } from '../../report/counted.ts';
 import type { Passwords } from '../play/passwords.ts';
 import { problem } from '../problem.ts';
-import { ask, type NoAnswer } from './ask.ts';
+import { ask, isUnreachable } from '../read-only/ask.ts';
 import type { Hosts } from './import.ts';
 import { apiObjects } from './installation.ts';
 import { type Hints, loginsFor, withoutLoop } from './logins.ts';
@@ -22,9 +22,6 @@ export interface Nodes {
   readonly passwords: Passwords;
   readonly signal: AbortSignal;
 }
-
-const isUnreachable = ({ reason = 'aborted' }: NoAnswer): boolean =>
-  ['unreachable', 'auth-failed', 'host-key-mismatch', 'connection-lost'].includes(reason);
 
 /** A name or an address may lead to another machine, so the kubelet there must act as this Node. */
 async function reachNode(

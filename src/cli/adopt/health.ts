@@ -14,7 +14,7 @@ import nodeInfo from '../../modules/kubernetes/node_info.ts';
 import { requestedOf, requestedQuery } from '../../modules/kubernetes/rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from '../../modules/kubernetes/rollout_check/endpoint.ts';
 import { workloadOf, workloadQueries } from '../../modules/kubernetes/rollout_check/workload.ts';
-import { ask, questionsOf } from './ask.ts';
+import { ask, questionsOf } from '../read-only/ask.ts';
 import type { Hosts } from './import.ts';
 import { etcdSize } from './installation.ts';
 

@@ -21,7 +21,7 @@ import { contentOf } from '../../host/content.ts';
 import * as ofStored from '../../modules/kubernetes/cluster_config.ts';
 import * as observed from '../../modules/kubernetes/kubeadm_config/observed.ts';
 import { kubeadmVersion, type Sources, shippedPath } from '../../modules/lib/kubeadm-render.ts';
-import { ask, type Questions } from './ask.ts';
+import { ask, type Questions } from '../read-only/ask.ts';
 import { contents } from './installation.ts';
 
 /** The nodes that were reached. The first is the control plane that the operator named. */

@@ -20,7 +20,7 @@ import { clusterVersionQuery, etcdOf } from '../../modules/lib/cluster-state.ts'
 import { addressQueries, hostAddresses, resolvedAddresses } from '../../modules/lib/host-addresses.ts';
 import { kubectlObject, kubectlQuery } from '../../modules/lib/kubectl.ts';
 import { nodeNameOf, nodeNameQueries } from '../../modules/lib/node-name.ts';
-import type { Questions } from './ask.ts';
+import type { Questions } from '../read-only/ask.ts';
 
 // The questions of "hlb adopt" that need no inventory.
 

@@ -14,7 +14,7 @@ import { problem } from '../problem.ts';
 import { describedHosts, describingPlay } from '../read-only/described-hosts.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
-import { ask, type NoAnswer } from './ask.ts';
+import { ask, type NoAnswer } from '../read-only/ask.ts';
 import { installation } from './installation.ts';
 import type { AdoptOptions } from './options.ts';
 

@@ -7,9 +7,9 @@ import {
   hasApiServer,
   isControlPlane,
   reachedOf,
-  rivalManifests,
 } from '../../cluster/adoption/found.ts';
 import { unequalControlPlanes } from '../../cluster/adoption/unequal.ts';
+import { rivalManifests, rivalsText } from '../../cluster/rules/missing-manifest.ts';
 import { releaseOf, sameVersion, versionIn } from '../../cluster/versions.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import { isMemberAt } from '../../ha/etcd-status.ts';
@@ -230,9 +230,8 @@ function unequal(found: FoundCluster): readonly Section[] {
 
 function nextUpgrade({ nodes }: FoundCluster, { next, obstacles }: Health, imported: Imported | undefined): Section {
   const copies = reachedOf(nodes).flatMap(({ name, host }) => {
-    const files = rivalManifests(host);
-    const text = `${listed(files)} in /etc/kubernetes/manifests define the same pod, so kubelet may run the copy instead of an upgraded manifest. Move the copy to another directory`;
-    return files.length === 0 ? [] : [[name, item('bad', text)] as const];
+    const files = rivalManifests(host.manifests);
+    return files.length === 0 ? [] : [[name, item('bad', rivalsText(files))] as const];
   });
   const ofKubeadm = (): readonly Item[] => {
     if (imported === undefined) return [item('notice', 'hlb has not compared the nodes with what kubeadm would write')];

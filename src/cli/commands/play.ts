@@ -29,6 +29,7 @@ export function addPlay(program: Command, system: System, end: End): void {
     .option('--list-tags', 'print the tags and end')
     .option('--syntax-check', 'check everything without connecting and end, as "hlb check" does');
   addForksOptions(command)
+    .option('-y, --yes', 'do not ask before a disruptive or irreversible operation')
     .option(
       '--lock-timeout <seconds>',
       'how long to wait for the lock of a host that another run is changing',
@@ -53,7 +54,12 @@ export function addPlay(program: Command, system: System, end: End): void {
     )
     .action(async (playbooks: string[], options: PlayOptions, own: Command) => {
       const { play } = await import('../play/play.ts');
-      const { commandTextOf } = await import('../play/command-text.ts');
-      end(await play(playbooks, options, system, { command: (hides) => commandTextOf(own, hides) }));
+      const { commandTextOf, sharedOptions } = await import('../play/command-text.ts');
+      end(
+        await play(playbooks, options, system, {
+          given: sharedOptions(own),
+          command: (hides) => commandTextOf(own, hides),
+        }),
+      );
     });
 }

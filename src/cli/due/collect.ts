@@ -6,9 +6,9 @@ import { getOrAdd } from '../../core/memo.ts';
 import type { JsonObject } from '../../core/value.ts';
 
 /** Work that the module `due` reported, with the hosts and reasons. */
-export interface DueWork extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars'> {
+export interface DueWork extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars' | 'code'> {
   readonly vars: JsonObject;
-  readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change'>[];
+  readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change' | 'code'>[];
 }
 
 const Reported = z.object({ findings: z.array(Finding) });
@@ -39,10 +39,15 @@ export function createDueCollector(): {
 /** Groups the findings that have the same remedy. */
 export function workOf(findings: readonly Finding[]): readonly DueWork[] {
   const groups = new Map<string, DueWork & { readonly hosts: DueWork['hosts'][number][] }>();
-  for (const { host, reason, change, repair: _, vars = {}, command, ...rest } of findings) {
+  for (const { host, reason, change, code, repair: _, vars = {}, command, ...rest } of findings) {
     const key = JSON.stringify([rest.kind, rest.playbook, command || '', rest.limit, rest.allow, vars, rest.keep]);
     const work = getOrAdd(groups, key, () => ({ ...rest, ...(command ? { command } : {}), vars, hosts: [] }));
-    work.hosts.push({ host, reason, ...(change === undefined ? {} : { change }) });
+    work.hosts.push({
+      host,
+      reason,
+      ...(code === undefined ? {} : { code }),
+      ...(change === undefined ? {} : { change }),
+    });
   }
   return inOrderOfWork([...groups.values()]);
 }

@@ -45,14 +45,14 @@ export async function findDue(
   const input = await loadInput([localOrShipped(playbook)], options, system, redactor);
   let found: FoundDue | undefined;
   const setting = { input, diagnostics: [], options, passwords: known, system, redactor };
-  const code = await readOnlyRun(setting, async ({ runOptions: usual, passwords, refuse }) => {
+  const code = await readOnlyRun(setting, async ({ runOptions: usual, gate, passwords, refuse }) => {
     const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
     const collector = createDueCollector();
     const emit: RunOptions['emit'] = (event) => {
       collector.emit(event);
       runOptions.emit(event);
     };
-    const { exitCode } = await run({ ...runOptions, emit });
+    const { exitCode } = await run({ ...runOptions, emit }, gate);
     const isBlocked = blockingIn(collector.work()).length > 0;
     // In a broken cluster later questions may fail, which must not hide the cause.
     if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;

@@ -53,7 +53,7 @@ export async function doctor(options: ShowDueOptions, given: string, system: Sys
 }
 
 /** The options of `hlb apply`. */
-export type ApplyOptions = Omit<PlayOptions, 'fuse'> & { readonly yes?: true };
+export type ApplyOptions = Omit<PlayOptions, 'fuse'>;
 
 /** Runs `hlb apply`: lists the playbooks that are due, asks, runs them, and lists again. */
 export async function applyDue(options: ApplyOptions, given: string, system: System): Promise<number> {
@@ -80,7 +80,11 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
     }
   }
   const texts = new Map([[duePath, duePlayText(due, localOrShipped)]]);
-  const code = await play([duePath], { ...options, fuse: true }, system, { texts, passwords: found.passwords });
+  const code = await play([duePath], { ...options, fuse: true, yes: true }, system, {
+    texts,
+    given,
+    passwords: found.passwords,
+  });
   if (code !== exitCodes.ok) return code;
   const after = await findDue('due.yml', options, system, found.passwords);
   if (typeof after === 'number') return after;

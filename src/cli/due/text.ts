@@ -89,7 +89,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
   ];
 }
 
-function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
+export function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
   const command = commandOf(one, options);
   const { lowest, refused } = one.margin ?? {};

@@ -27,6 +27,8 @@ export interface PlaySettings extends CheckSettings {
   readonly limit?: string;
   readonly tags?: readonly string[];
   readonly skipTags?: readonly string[];
+  /** True to confirm a disruptive or irreversible operation, as `--yes` does. */
+  readonly yes?: boolean;
   /** True to change nothing. */
   readonly check?: boolean;
   /** True to report what changes in files. */
@@ -77,7 +79,7 @@ export function createLibrary(process: NodeJS.Process, importFile: ImportFile): 
       const { becomePassword, onEvent, signal } = settings;
       const system = systemFor(signal);
       const redactor = createRedactor();
-      const options = optionsOf(settings);
+      const options: PlayOptions = { ...optionsOf(settings), ...(settings.yes === true && { yes: true }) };
       const { input, hosts: limit, diagnostics } = await loadPlay(playbooks, options, system, redactor);
       if (hasErrors(diagnostics)) return { exitCode: exitCodes.badInput, diagnostics, hosts: {} };
       let hosts: PlayResult['hosts'] = {};
@@ -96,6 +98,7 @@ export function createLibrary(process: NodeJS.Process, importFile: ImportFile): 
         redactor,
         ownView,
         command: undefined,
+        given: '',
         passwords,
         stopsAtOnce: false,
       });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { run } from '../../engine/flow/run.ts';
+import { type Gate, run } from '../../engine/flow/run.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { tasksIn } from '../../playbook/tasks-in.ts';
 import type { Play } from '../../playbook/tree.ts';
@@ -21,7 +21,7 @@ const Reported = z.object({ report: z.array(z.string()) });
  * Runs each playbook in check mode up to the play that checks the machines or the rollout, so that the preview reports the
  * warnings and the refusal that the run would. Returns the lines of `rollout_check`; undefined if a playbook cannot begin.
  */
-export async function preflightReport(options: RunOptions): Promise<readonly string[] | undefined> {
+export async function preflightReport(options: RunOptions, gate: Gate): Promise<readonly string[] | undefined> {
   const playbooks = options.playbooks
     .map((one) => ({ ...one, plays: upToChecks(one.plays) }))
     .filter(({ plays }) => plays.length > 0);
@@ -34,6 +34,6 @@ export async function preflightReport(options: RunOptions): Promise<readonly str
       for (const line of Reported.safeParse(event.result).data?.report ?? []) lines.add(line);
     options.emit(event);
   };
-  const { exitCode } = await run({ ...options, playbooks, emit });
+  const { exitCode } = await run({ ...options, playbooks, emit }, gate);
   return exitCode === exitCodes.ok ? [...lines] : undefined;
 }

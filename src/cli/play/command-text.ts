@@ -1,7 +1,8 @@
 import { Command, type Option } from 'commander';
+import { settings } from '../../cluster/settings.ts';
 import { toJson } from '../../core/value.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
-import { addAllowOption, addInputOptions } from '../option-values.ts';
+import { addAllowOption, addInputOptions, type InputOptions } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { CommandText } from '../../report/recap-text.ts';
 import { constantOf } from '../../vars/constant.ts';
@@ -35,6 +36,23 @@ export const givenOptions = (command: Command): string =>
     (name) => inputNames().has(name),
     () => false,
   ).join(' ');
+
+/** The same for a different playbook, which would refuse the inputs of this one. */
+export function sharedOptions(command: Command): string {
+  const isShared = (text: string): boolean =>
+    [...readExtraVars([text], () => undefined).variables.keys()].every(
+      (name) => settings.has(name) || name.startsWith('ansible_'),
+    );
+  const { extraVars = [] } = command.opts<InputOptions>();
+  return [
+    ...givenWords(
+      command,
+      (name) => inputNames().has(name) && name !== 'extraVars',
+      () => false,
+    ),
+    ...extraVars.filter(isShared).flatMap((text) => extraVarsWords(text, () => false).map((word) => `-e ${word}`)),
+  ].join(' ');
+}
 
 function inputNames(): ReadonlySet<string> {
   const { options } = addReachOptions(addAllowOption(addInputOptions(new Command())));

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { Emit, Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { painter } from '../../core/paint.ts';
 import type { Redactor } from '../../core/redact.ts';
 import { createRedactEvent } from '../../core/redact-event.ts';
 import { run } from '../../engine/flow/run.ts';
@@ -14,6 +15,7 @@ import { beginRun } from '../runs/begin-run.ts';
 import { endingPlays } from '../runs/ending-plays.ts';
 import { ownName } from '../../runs/process.ts';
 import type { System } from '../../system/system.ts';
+import { createGate } from '../gate/gate.ts';
 import { unexpected } from '../unexpected.ts';
 import { commonRunOptions } from './common-run-options.ts';
 import type { PlayOptions } from './options.ts';
@@ -26,6 +28,7 @@ interface Execution {
   readonly redactor: Redactor;
   readonly ownView: View | undefined;
   readonly command: CommandText | undefined;
+  readonly given: string;
   /** Absent if they have to be read first. */
   readonly passwords: Passwords | undefined;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
@@ -37,7 +40,7 @@ export async function execute(
   input: Input,
   limit: ReadonlySet<string> | undefined,
   options: PlayOptions,
-  { system, redactor, ownView, command, passwords: known, stopsAtOnce }: Execution,
+  { system, redactor, ownView, command, given, passwords: known, stopsAtOnce }: Execution,
 ): Promise<number> {
   const report = (problems: readonly Diagnostic[]): void =>
     writeDiagnostics(problems, { output: system.err, format: options.format, color: system.err.color });
@@ -66,31 +69,41 @@ export async function execute(
   const { notices, journal, events, pending, earlier, changing } = begun.value;
   if (events !== undefined) listeners.push(events.emit);
   for (const notice of notices) warn(notice);
+  const remedies: string[] = [];
+  const gate = createGate({
+    ask: options.yes === true ? undefined : ask,
+    given,
+    paint: painter(false, { ...system.err, redact: redactor.text }),
+    explain: (lines) => remedies.push(...lines),
+  });
   try {
-    const { exitCode } = await run({
-      ...commonRunOptions({ runId, input, options, passwords: passwords.value, system, redactor, ask, warn }),
-      readInventory: input.readInventory,
-      bridged: input.bridged,
-      ...(limit === undefined ? {} : { limit }),
-      ...(options.limit === undefined ? {} : { limitText: options.limit }),
-      emit,
-      journal,
-      endingPlays: (states) => endingPlays(input, states, changing),
-      pending,
-      ...(earlier === undefined ? {} : { earlier }),
-      locks: { who: ownName(), timeoutMs: (options.lockTimeout ?? 60) * 1000 },
-      ...interruptsOf(system, view, stopsAtOnce),
-      check: options.check === true,
-      diff: options.diff === true,
-      pendingCode: options.check === true && options.exitCode === true,
-      fuse: options.fuse,
-      tags: { only: options.tags ?? [], skip: options.skipTags ?? [] },
-      ...(options.startAtTask === undefined ? {} : { startAtTask: options.startAtTask }),
-      forceHandlers: options.forceHandlers === true,
-      allowNoHosts: options.allowNoHosts === true,
-      hidesResults: options.json !== true && ownView === undefined && (options.verbose ?? 0) === 0,
-      verbosity: options.verbose ?? 0,
-    });
+    const { exitCode } = await run(
+      {
+        ...commonRunOptions({ runId, input, options, passwords: passwords.value, system, redactor, ask, warn }),
+        readInventory: input.readInventory,
+        bridged: input.bridged,
+        ...(limit === undefined ? {} : { limit }),
+        ...(options.limit === undefined ? {} : { limitText: options.limit }),
+        emit,
+        journal,
+        endingPlays: (states) => endingPlays(input, states, changing),
+        pending,
+        ...(earlier === undefined ? {} : { earlier }),
+        locks: { who: ownName(), timeoutMs: (options.lockTimeout ?? 60) * 1000 },
+        ...interruptsOf(system, view, stopsAtOnce),
+        check: options.check === true,
+        diff: options.diff === true,
+        pendingCode: options.check === true && options.exitCode === true,
+        fuse: options.fuse,
+        tags: { only: options.tags ?? [], skip: options.skipTags ?? [] },
+        ...(options.startAtTask === undefined ? {} : { startAtTask: options.startAtTask }),
+        forceHandlers: options.forceHandlers === true,
+        allowNoHosts: options.allowNoHosts === true,
+        hidesResults: options.json !== true && ownView === undefined && (options.verbose ?? 0) === 0,
+        verbosity: options.verbose ?? 0,
+      },
+      gate,
+    );
     return exitCode;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);
@@ -99,6 +112,7 @@ export async function execute(
   } finally {
     events?.close();
     await view.end();
+    for (const line of remedies) system.err.write(`${redactor.text(line)}\n`);
     const unwritten = writeReports(files);
     if (unwritten.length > 0) report(unwritten);
   }

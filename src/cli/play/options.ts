@@ -4,6 +4,7 @@ import type { ReachOptions } from '../reach-options.ts';
 /** The options of `hlb play`. Options that were not given are absent. */
 export interface PlayOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly limit?: string;
+  readonly yes?: true;
   readonly tags?: readonly string[];
   readonly skipTags?: readonly string[];
   readonly startAtTask?: string;

@@ -28,6 +28,8 @@ export interface PlayExtras {
   readonly ownView?: View;
   /** Returns the operator's command line with changes; `hides` returns whether a text has a known secret. */
   readonly command?: (hides: (text: string) => boolean) => CommandText;
+  /** The operator's options, for the commands of remedies. */
+  readonly given?: string;
   /** Passwords that the operator has given already. */
   readonly passwords?: Passwords;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
@@ -39,7 +41,7 @@ export async function play(
   paths: readonly string[],
   options: PlayOptions,
   system: System,
-  { texts, ownView, command, passwords, stopsAtOnce = false }: PlayExtras = {},
+  { texts, ownView, command, given = '', passwords, stopsAtOnce = false }: PlayExtras = {},
 ): Promise<number> {
   const { out, err } = system;
   const redactor = createRedactor();
@@ -57,6 +59,7 @@ export async function play(
     system,
     redactor,
     ownView,
+    given,
     command:
       again && (({ limit: some, ...change }) => again(some && runsApart(input) ? { ...change, limit: some } : change)),
     passwords,

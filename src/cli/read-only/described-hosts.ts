@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { toJson } from '../../core/value.ts';
+import { type Json, toJson } from '../../core/value.ts';
 import { hostShell } from '../../engine/connection/open-shell.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import type { RunContext } from '../../engine/context.ts';
@@ -14,29 +14,19 @@ import { environmentOf } from '../../engine/variables/variables.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { valueOf } from '../../vars/value-of.ts';
 
-const Settings = z.object({ cluster: ClusterModel, node: NodeModel, reachedAt: z.coerce.string() });
-
 /** A host of the cluster with its settings. Its shell connects when it is first used. */
-export type DescribedHost = z.output<typeof Settings> & { readonly shell: Shell };
+export interface DescribedHost {
+  readonly cluster: ClusterModel;
+  readonly node: NodeModel;
+  readonly reachedAt: string;
+  readonly shell: Shell;
+}
 
 /** Returns a play that gives hosts their variables. Its task never runs; an empty play would get a warning. */
 export const describingPlay = (hosts: string): string =>
-  stringify([
-    {
-      hosts,
-      gather_facts: false,
-      tasks: [{ ping: null }],
-      vars: {
-        hlb_described: {
-          cluster: '{{ hlb_cluster }}',
-          node: '{{ hlb_node }}',
-          reachedAt: '{{ ansible_host | default(inventory_hostname) }}',
-        },
-      },
-    },
-  ]);
+  stringify([{ hosts, gather_facts: false, tasks: [{ ping: null }] }]);
 
-/** Lists the hosts of a `describingPlay`, without connecting. */
+/** Lists the hosts of a play, without connecting. */
 export async function describedHosts(run: RunContext, play: Play): Promise<Result<readonly DescribedHost[], string>> {
   const opened = await openPlay(run, play);
   if (!opened.ok) return err(opened.error.message);
@@ -47,9 +37,20 @@ export async function describedHosts(run: RunContext, play: Play): Promise<Resul
   for (const host of context.hosts) {
     const answers = createAnswers(answererFor(context, { file: play.at.source.path }));
     const env = environmentOf(batch, host, {}, answers);
-    const read = await settle(() => valueOf('hlb_described', env) ?? { kind: 'value', value: null }, answers);
-    if (read.kind === 'failed') return err(`${host.name}: ${read.error.message}`);
-    found.push({ ...Settings.parse(toJson(read.value)), shell: hostShell(host, batch) });
+    const values: Json[] = [];
+    // The size of the cluster grows with the hosts, so only the first one reads it.
+    for (const name of ['hlb_node', 'ansible_host', ...(found.length === 0 ? ['hlb_cluster'] : [])]) {
+      const read = await settle(() => valueOf(name, env) ?? { kind: 'value', value: null }, answers);
+      if (read.kind === 'failed') return err(`${host.name}: ${read.error.message}`);
+      values.push(toJson(read.value));
+    }
+    const [node, address, cluster] = values;
+    found.push({
+      cluster: found[0]?.cluster ?? ClusterModel.parse(cluster),
+      node: NodeModel.parse(node),
+      reachedAt: z.coerce.string().parse(address ?? host.name),
+      shell: hostShell(host, batch),
+    });
   }
   return ok(found);
 }

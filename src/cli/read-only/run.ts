@@ -1,9 +1,12 @@
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { painter } from '../../core/paint.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
+import type { Gate } from '../../engine/flow/run.ts';
 import type { RunOptions } from '../../engine/options.ts';
+import { shellQuote } from '../../python/shell-quote.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import type { Input } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
@@ -12,6 +15,7 @@ import { noInventory } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { ReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';
+import { createGate } from '../gate/gate.ts';
 import { unexpected } from '../unexpected.ts';
 import { readOnlyRunOptions } from './run-options.ts';
 
@@ -19,6 +23,8 @@ export interface ReadOnlyRun {
   readonly run: RunContext;
   /** The options of `run`, for commands that run several playbooks. */
   readonly runOptions: RunOptions;
+  /** For runs of operations. */
+  readonly gate: Gate;
   readonly passwords: Passwords;
   /** Aborted by SIGINT (Ctrl-C), SIGTERM or SIGHUP. */
   readonly signal: AbortSignal;
@@ -70,9 +76,14 @@ export async function readOnlyRun(
     ...readOnlyRunOptions({ input, options, passwords: passwords.value, system, redactor, ask, signal }),
     ...(limit === undefined ? {} : { limit, limitText: [...limit].join(',') }),
   };
+  const gate = createGate({
+    given: (options.inventory ?? []).map((path) => `-i ${shellQuote(path)}`).join(' '),
+    paint: painter(false, { ...system.err, redact: redactor.text }),
+    explain: (lines) => system.err.write(redactor.text(lines.map((line) => `${line}\n`).join(''))),
+  });
   const run = createRunContext(runOptions);
   try {
-    const code = await work({ run, runOptions, passwords: passwords.value, signal, refuse });
+    const code = await work({ run, runOptions, gate, passwords: passwords.value, signal, refuse });
     return signal.aborted ? exitCodes.interrupted : code;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);

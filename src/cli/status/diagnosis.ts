@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { z } from 'zod';
 import { LastBackup } from '../../cluster/rules/scheduled-backups.ts';
 import type { Event } from '../../core/events.ts';
@@ -7,20 +6,15 @@ import { runPlay } from '../../engine/flow/play.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { ClusterStatus } from '../../ha/cluster-status.ts';
 import type { Play } from '../../playbook/tree.ts';
-import { createDueCollector, type DueWork } from '../due/collect.ts';
-import { shippedFolder } from '../shipped-playbooks.ts';
+import { type DueWork, workOf } from '../due/collect.ts';
+import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { StatusOptions } from './options.ts';
 
-/** Returns the play with the first tasks of `hlb plan`. With `--watch`, they do not wait for what is starting. */
-export const healthPlay = ({
-  watch,
-}: StatusOptions): string => `- hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+export const backupsPlay = `- hosts: control_plane
   gather_facts: false
-  vars: {${watch === true ? 'due_patience: 0' : ''}}
   tasks:
-    - import_role: {name: ${JSON.stringify(join(shippedFolder, 'roles', 'due'))}, tasks_from: health}
     - backup_schedule: {state: compared}
-      when: hlb_cluster.backup_hours > 0 and hlb_node.is_control_plane and due_node.joined | default(false)
+      when: hlb_cluster.backup_hours > 0
 `;
 
 /** What `backup_schedule` reports of a control plane. */
@@ -34,7 +28,7 @@ interface Diagnosis {
   readonly broken: readonly DueWork[];
   /** The hosts on which a task has failed. */
   readonly failed: ClusterStatus['unreachable'];
-  /** The hosts that did not answer. If none is broken, `allow_unknown` names them. */
+  /** The workers that are allowed to be unreachable. */
   readonly lost: readonly string[];
 }
 
@@ -46,37 +40,38 @@ export interface DiagnosedStatus extends ClusterStatus {
 /** These questions cost a control plane much more than those of the guards, so `--watch` asks them less often. */
 const validMs = 30_000;
 
-/** Returns a function that runs the play over the connections of `run`. Without a play, it finds nothing. */
-export function createDiagnosing(run: RunContext, play: Play | undefined): () => Promise<Diagnosis> {
+/** Returns a function that surveys the cluster over the connections of `run`. Without a play, it finds nothing. */
+export function createDiagnosing(
+  run: RunContext,
+  play: Play | undefined,
+  { watch }: StatusOptions,
+): () => Promise<Diagnosis> {
   const { clock } = run.options;
   let last: { readonly at: number; readonly found: Diagnosis } | undefined;
   return async () => {
     if (play === undefined) return { backups: new Map(), broken: [], failed: [], lost: [] };
     if (last === undefined || clock.monotonic() - last.at > validMs)
-      last = { found: await diagnose(run, play), at: clock.monotonic() };
+      last = { found: await diagnose(run, play, watch === true ? 0 : undefined), at: clock.monotonic() };
     return last.found;
   };
 }
 
-async function diagnose({ options, pool }: RunContext, play: Play): Promise<Diagnosis> {
-  const collector = createDueCollector();
-  const failed: { host: string; reason: string }[] = [];
-  const lost: string[] = [];
+async function diagnose(run: RunContext, play: Play, patience: number | undefined): Promise<Diagnosis> {
+  const { options, pool } = run;
   const backups = new Map<string, LastBackup | undefined>();
-  let scheduleTask = '';
+  const hosts = await surveyedHosts(run, play);
+  if (!hosts.ok) return { backups, broken: [], failed: [{ host: 'all', reason: hosts.error }], lost: [] };
+  const { findings, joined } = await survey(hosts.value, options.forks, patience);
+  const failed: { host: string; reason: string }[] = [];
   const emit = (event: Event): void => {
-    collector.emit(event);
-    if (event.type === 'task-start' && event.module === 'backup_schedule') scheduleTask = event.taskId;
-    if (event.type === 'host-result' && event.taskId === scheduleTask && event.outcome === 'ok')
-      backups.set(event.host, Schedule.safeParse(event.result).data?.last_good);
-    if (event.type !== 'host-result' || event.failure === undefined) return;
-    if (event.ignored) lost.push(event.host);
-    else failed.push({ host: event.host, reason: event.failure.message });
+    if (event.type !== 'host-result') return;
+    if (event.outcome === 'ok') backups.set(event.host, Schedule.safeParse(event.result).data?.last_good);
+    if (event.failure !== undefined) failed.push({ host: event.host, reason: event.failure.message });
   };
   // A new state for each host, since one that has failed would take no part in the next play.
-  const done = await runPlay({ ...createRunContext({ ...options, emit }), pool }, play);
-  if (!done.ok) failed.push({ host: 'all', reason: done.error.message });
-  return { backups, broken: collector.work().filter(({ kind }) => kind === 'broken'), failed, lost };
+  await runPlay({ ...createRunContext({ ...options, emit, limit: new Set(joined) }), pool }, play);
+  const lost = hosts.value.flatMap(({ node }) => (node.skipped && !node.is_control_plane ? node.name : []));
+  return { backups, broken: workOf(findings.filter(({ kind }) => kind === 'broken')), failed, lost };
 }
 
 function verdictOf(

@@ -8,7 +8,7 @@ import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { createDiagnosing, healthPlay, withDiagnosis } from './diagnosis.ts';
+import { backupsPlay, createDiagnosing, withDiagnosis } from './diagnosis.ts';
 import type { StatusOptions } from './options.ts';
 import { show } from './show.ts';
 
@@ -26,7 +26,7 @@ export async function status(options: StatusOptions, given: string, system: Syst
   const input = withOwnPlay(
     await loadInput([], options, system, redactor),
     path,
-    play + (options.balancersOnly === true ? '' : healthPlay(options)),
+    play + (options.balancersOnly === true ? '' : backupsPlay),
   );
   return readOnlyRun({ input, diagnostics: [], options, system, redactor }, async ({ run, signal, refuse }) => {
     const [first, second] = input.playbooks.flatMap((playbook) => playbook.plays);
@@ -35,7 +35,7 @@ export async function status(options: StatusOptions, given: string, system: Syst
     if (!sight.ok) return refuse([problem('cli/nothing-to-ask', sight.error.message)]);
     const described = clusterOf(sight.value.cluster.hosts);
     if (!described.ok) return refuse([problem('cli/nothing-to-ask', described.error)]);
-    const diagnose = createDiagnosing(run, second);
+    const diagnose = createDiagnosing(run, second, options);
     const observe = async () => withDiagnosis(await diagnose(), await lookNow(sight.value, options.min));
     return show(observe, { options, given, system, redactor, signal });
   });

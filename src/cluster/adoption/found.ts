@@ -120,19 +120,6 @@ export const podsOn = perObject(
   ({ manifests }: Installation) => new Map(Object.entries(manifests).map(([file, text]) => [file, podIn(text)])),
 );
 
-const Named = z.object({ metadata: z.object({ name: z.string() }) });
-
-/**
- * Returns the files that define the same pod as another one. kubelet reads every file without a leading dot, also a backup:
- * https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
- */
-export function rivalManifests(host: Installation): readonly string[] {
-  const names = [...podsOn(host)].map(([file, pod]) => ({ file, name: Named.safeParse(pod).data?.metadata.name }));
-  return names
-    .filter(({ file, name }) => name !== undefined && names.some((one) => one.name === name && one.file !== file))
-    .map(({ file }) => file);
-}
-
 export function flagOf(node: FoundNode | undefined, component: string, name: string): string | undefined {
   const pod = node?.host && isControlPlane(node) ? podsOn(node.host).get(`${component}.yaml`) : undefined;
   return pod && flagsOfPod(pod).findLast((flag) => flag.name === name)?.value;

@@ -1,9 +1,15 @@
 import type { Rule } from './rule.ts';
 
 export const expiredCertificates: Rule = ({ node, state: { api_ready: isReady, certificates } }) => {
-  if (!node.is_control_plane || isReady || !certificates.answered) return undefined;
-  if (certificates.value.leaves.every(({ days }) => days >= 0)) return undefined;
-  const reason = 'its API server is not ready, and its certificates have expired';
+  if (!node.is_control_plane || !certificates.answered) return undefined;
+  // Nothing that runs uses super-admin.conf.
+  const names = certificates.value.leaves.flatMap(({ name, days }) =>
+    days < 0 && name !== 'super-admin.conf' ? name : [],
+  );
+  if (names.length === 0) return undefined;
+  const reason = isReady
+    ? `its certificates have expired: ${names.join(', ')}`
+    : 'its API server is not ready, and its certificates have expired';
   return { kind: 'broken', playbook: 'renew-certificates.yml', reason };
 };
 

@@ -15,7 +15,11 @@ export const certificatesToRenew = (cluster: RuleCluster, certificates: Certific
 export const expiringCertificates: Rule = ({ cluster, state: { certificates } }) => {
   const soon = certificates.answered ? certificatesToRenew(cluster, certificates.value) : [];
   if (soon.length === 0) return undefined;
-  return { playbook: 'renew-certificates.yml', reason: `certificates expire in ${daysOf(soon)} days` };
+  return {
+    code: 'certificates/expiring',
+    playbook: 'renew-certificates.yml',
+    reason: `certificates expire in ${daysOf(soon)} days`,
+  };
 };
 
 /** renew-certificates.yml would leave these as they are, and stay due. */

@@ -18,6 +18,8 @@ export const Finding = z.object({
   host: z.string(),
   /** `broken`: the cluster does not work, as `hlb status` reports too. `refused`: hlb cannot apply the inventory. */
   kind: z.enum(['due', 'broken', 'refused', 'optional', 'drift', 'warning']),
+  /** Of a fault: its entry in finding-codes.ts. */
+  code: z.string().exactOptional(),
   reason: z.string(),
   playbook: z.string().exactOptional(),
   command: z.string().exactOptional(),

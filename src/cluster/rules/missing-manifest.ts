@@ -1,3 +1,6 @@
+import { z } from 'zod';
+import { addTo } from '../../core/lists-by-key.ts';
+import { documentIn } from '../kubeadm-config/fields.ts';
 import type { ComponentState } from '../state.ts';
 import { replacingMember } from './etcd-health.ts';
 import { Repair, repairing } from './finding.ts';
@@ -34,3 +37,24 @@ export const brokenManifest: Rule = (view) => {
       : repairing(repair, `${problem}. Correct that, or let hlb write it again from the inventory`);
   });
 };
+
+const Named = z.object({ metadata: z.object({ name: z.string(), namespace: z.string().default('default') }) });
+
+/**
+ * Returns the files that define the same pod as another one. kubelet reads every file without a leading dot, also a backup:
+ * https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
+ */
+export function rivalManifests(manifests: Readonly<Record<string, string>>): string[] {
+  const files = new Map<string, string[]>();
+  for (const [file, text] of Object.entries(manifests)) {
+    const pod = documentIn(text, Named)?.metadata;
+    if (pod !== undefined) addTo(files, `${pod.namespace}/${pod.name}`, file);
+  }
+  return [...files.values()].filter((all) => all.length > 1).flat();
+}
+
+export const rivalsText = (files: readonly string[]): string =>
+  `${files.join(', ')} in /etc/kubernetes/manifests define the same pod, so kubelet may run the copy instead of a changed manifest. Move the copy to another directory`;
+
+export const duplicateManifests: Rule = ({ state: { health } }) =>
+  health?.rival_manifests && { kind: 'broken', reason: rivalsText(health.rival_manifests) };

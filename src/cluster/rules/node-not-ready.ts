@@ -8,11 +8,13 @@ export const nodeNotReady: Rule = ({ cluster, kubeNode }) => {
   if (silent)
     return repairing('kubelet', 'its Node is not ready, because its kubelet runs and does not report to the API');
   if (!/NetworkReady=false/.test(message)) return { kind: 'broken', reason: `its Node is not ready: ${message}` };
+  const code = 'pods/no-network';
   const reason = 'its Node is not ready, because it has no pod network';
-  if (cluster.network_plugin !== 'none') return { kind: 'broken', playbook: 'bootstrap.yml', reason };
+  if (cluster.network_plugin !== 'none') return { kind: 'broken', code, playbook: 'bootstrap.yml', reason };
   return {
     // An inventory without a plugin and without DNS asks only for a control plane.
     kind: hasAddOn(cluster, 'coredns') ? 'broken' : 'warning',
+    code,
     reason: `${reason}. Install or repair your network plugin, or name one with "network_plugin"`,
   };
 };

@@ -1,12 +1,15 @@
+import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
-import type { ClusterState, NodeState, Unreachable } from '../state.ts';
+import type { Fault } from '../finding-codes.ts';
+import { type ClusterState, NodeState, type Unreachable } from '../state.ts';
 import { apiServerDown, expiredCertificates } from './api-server-down.ts';
 import { changedLabels } from './changed-labels.ts';
-import { deletedNode } from './deleted-node.ts';
+import { deletedNode, unknownNodes } from './deleted-node.ts';
 import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
-import { type Finding, findingsOf, type Repair } from './finding.ts';
+import { Finding, findingsOf, Repair, type Work } from './finding.ts';
 import { foreignBalancer, hasForeignBalancer, leftStandIn } from './foreign-balancer.ts';
 import { corruptionAlarm, damagedEtcd, etcdRefusesWrites, etcdUpkeep } from './etcd-health.ts';
+import { expiredAuthorities, expiringAuthorities } from './expired-authorities.ts';
 import {
   containerdDown,
   contestedAddress,
@@ -16,19 +19,21 @@ import {
   kubeletDown,
   silentEndpoint,
 } from './host-down.ts';
+import { ofKubespray } from './kubespray.ts';
 import { lostQuorum } from './lost-quorum.ts';
 import { nodeNotReady } from './node-not-ready.ts';
 import { otherCluster } from './other-cluster.ts';
-import { noDns, noLeader } from './services-down.ts';
+import { deadWebhooks, noDns, noLeader } from './services-down.ts';
 import { leftEtcd } from './left-etcd.ts';
 import { missingAnswer } from './missing-answer.ts';
-import { brokenManifest } from './missing-manifest.ts';
+import { brokenManifest, duplicateManifests } from './missing-manifest.ts';
 import { balancerMoves, endpointMoves, movedBalancer, movedEndpoint } from './moved-balancer.ts';
 import { otherNodeAddress } from './node-address.ts';
 import { otherNodeName } from './node-names.ts';
 import { notJoined } from './not-joined.ts';
 import { outOfService } from './out-of-service.ts';
 import { outdatedComponents } from './outdated-components.ts';
+import { partitioned, unreachableServers } from './partition.ts';
 import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
 import { unfinishedRestore } from './restore.ts';
@@ -37,34 +42,54 @@ import { splitEtcd } from './split-etcd.ts';
 import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
 import { rotatingCa } from './unfinished-rotation.ts';
 import { unknownEtcdMembers } from './unknown-etcd-members.ts';
-import { unreachableHost } from './unreachable-host.ts';
+import { type LostHost, unreachableHost } from './unreachable-host.ts';
 import { wrongClock } from './wrong-clock.ts';
 
-/** Steps of rules. A finding of one step would make the later ones report its effects, so they skip the host. */
-const hostSteps: readonly (readonly Rule[])[] = [
-  [wrongClock],
-  [unfinishedKubeadm],
-  [notJoined],
-  [otherNodeName],
-  [fullDisk],
-  [containerdDown],
-  [expiredKubelet],
-  [kubeletDown],
-  [deadBalancer],
-  [leftEtcd],
-  [expiredCertificates],
-  [brokenManifest],
-  [corruptionAlarm],
-  [damagedEtcd],
+const withCode = <One extends Work>(code: Fault, all: readonly One[]): readonly One[] =>
+  all.map((one) => (one.kind === 'broken' ? { code, ...one } : one));
+
+/** Gives a code to what a rule finds broken. */
+const fault =
+  <View>(code: Fault, rule: (view: View) => ReturnType<Rule>) =>
+  (view: View): readonly Work[] =>
+    withCode(code, [rule(view) ?? []].flat());
+
+/** A finding of one step would make the later ones report its effects, so they skip the host. */
+const hostSteps: readonly Rule[] = [
+  unfinishedKubeadm,
+  notJoined,
+  fault('node/wrong-name', otherNodeName),
+  fault('host/disk-full', fullDisk),
+  fault('certificates/ca-expired', expiredAuthorities),
+  fault('containerd/down', containerdDown),
+  fault('kubelet/expired', expiredKubelet),
+  fault('kubelet/down', kubeletDown),
+  fault('balancer/down', deadBalancer),
+  fault('etcd/removed-member', leftEtcd),
+  fault('certificates/expired', expiredCertificates),
+  fault('manifest/duplicate', duplicateManifests),
+  fault('manifest/invalid', brokenManifest),
+  fault('etcd/corrupt', corruptionAlarm),
+  fault('etcd/corrupt', damagedEtcd),
+  fault('etcd/partition', partitioned),
 ];
+
+const servingSteps = [fault('api/unavailable', apiServerDown)];
+
 /** The steps that follow if an API server is ready, and etcd accepts writes. */
-const apiSteps: readonly (readonly Rule[])[] = [[silentEndpoint], [deletedNode], [missingAnswer], [rotatingCa]];
+const apiSteps: readonly Rule[] = [
+  fault('api/endpoint', silentEndpoint),
+  fault('node/deleted', deletedNode),
+  fault('host/unreadable', missingAnswer),
+  rotatingCa,
+];
 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
-  unknownEtcdMembers,
-  nodeNotReady,
-  etcdUpkeep,
+  fault('etcd/unknown-member', unknownEtcdMembers),
+  fault('balancer/no-margin', unreachableServers),
+  fault('node/not-ready', nodeNotReady),
+  fault('host/unreadable', etcdUpkeep),
   changedLabels,
   otherNodeAddress,
   foreignBalancer,
@@ -74,6 +99,7 @@ const dueRules: readonly Rule[] = [
   outOfService,
   expiringCertificates,
   expiringExternalCertificates,
+  expiringAuthorities,
   outdatedComponents,
   pendingUpgrade,
   pendingReboot,
@@ -82,58 +108,101 @@ const dueRules: readonly Rule[] = [
 export interface AskedHost {
   readonly node: RuleNode;
   readonly state: NodeState | Unreachable;
+  readonly blocked?: NodeView['blocked'];
 }
 
-export interface Judged {
-  readonly findings: readonly Finding[];
+/** The verdict of the survey, which the playbook of an operation reads as `hlb_survey`. */
+export const Judged = z.object({
+  /** Causes come before their effects. A fault that is allowed is a warning. */
+  findings: z.array(Finding).readonly(),
   /** The hosts that have passed all steps, with the comparisons that can be made on each. */
-  readonly working: Readonly<
-    Record<string, { readonly compare_balancer: boolean; readonly compare_kube_vip: boolean }>
-  >;
+  working: z.record(
+    z.string(),
+    z.object({ compare_balancer: z.boolean(), compare_kube_vip: z.boolean(), state: NodeState }),
+  ),
+  /** The control planes that answer and have joined. */
+  joined: z.array(z.string()),
   /** The control planes whose API server is ready. */
-  readonly ready: readonly string[];
+  ready: z.array(z.string()),
+  /** The control plane for requests to the cluster; empty if none is ready. */
+  contact: z.string(),
   /** What repair-nodes.yml does, by host. */
-  readonly repairs: Readonly<Record<string, readonly Repair[]>>;
+  repairs: z.record(z.string(), z.array(Repair)),
+});
+export type Judged = z.output<typeof Judged>;
+
+export const reachedIn = <Host extends AskedHost>(hosts: readonly Host[]) =>
+  hosts.flatMap(({ state, ...host }) => (isReached(state) ? [{ ...host, state }] : []));
+
+const isReached = (state: AskedHost['state']): state is NodeState => !('unreachable' in state);
+
+/** kubectl needs the balancer of its host, and etcdctl needs containerd. */
+export function contactOf(hosts: readonly AskedHost[]): string {
+  const ready = reachedIn(hosts).filter(({ node, state }) => node.is_control_plane && state.api_ready);
+  return (ready.find(({ state }) => state.endpoint_answers && state.components.answered) ?? ready[0])?.node.name ?? '';
 }
 
 /** Finds what is broken and what is due, for `hlb plan`. `hosts` have the order of the inventory. */
 export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], api: ClusterState): Judged {
   const lost = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [{ node, state }] : []));
-  const reached = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [] : [{ node, state }]));
+  const reached = reachedIn(hosts);
   const controlPlanes = reached.filter(({ node }) => node.is_control_plane);
   const ready = controlPlanes
     .filter(({ state }) => state.api_ready && state.unfinished === '')
     .map(({ node }) => node.name);
-  const restore = unfinishedRestore(controlPlanes);
-  if (restore !== undefined) return { findings: [restore], working: {}, ready, repairs: {} };
   const common = {
     cluster,
     api,
+    ready,
     contact: ready[0],
     clusterExists: controlPlanes.some(({ state }) => state.joined),
     isEndpointUsed: reached.some(({ state }) => state.endpoint === cluster.endpoint),
   };
-  const views = reached.map(({ node, state }): NodeView => {
+  const views = reached.map(({ node, state, blocked = [] }): NodeView => {
     const kubeNode = node.is_node && api.nodes.answered ? api.nodes.value[node.node_name] : undefined;
-    return { ...common, node, state, kubeNode };
+    return { ...common, node, state, kubeNode, blocked };
   });
-  const foreign = otherCluster(views);
-  const split = findingsOf([foreign], views).length === 0 ? findingsOf([splitEtcd(views)], views) : [];
-  if (split.length > 0) return { findings: split, working: {}, ready, repairs: {} };
   // Workers first, since remove-control-plane.yml needs all other hosts of the inventory to answer.
   const workersFirst = lost
     .map((host) => ({ ...common, ...host }))
     .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
-  const start: Passing = { findings: findingsOf([unreachableHost], workersFirst), passed: views };
-  const ofHosts = passing([[foreign], ...hostSteps], start);
-  const { findings, passed } = ready.length === 0 ? withoutApi(ofHosts, views) : withApi(ofHosts, views);
+  const { findings, passed } = judgeHosts(views, workersFirst);
   const repairs = new Map<string, Repair[]>();
   for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
+  const allowed = new Map(hosts.map(({ node }) => [node.name, node.allow]));
+  const isAllowed = ({ host, code = '' }: Finding) =>
+    allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host);
   return {
-    findings,
+    findings: findings.map((one) =>
+      isAllowed(one) === true
+        ? { host: one.host, kind: 'warning', reason: `${one.code} is allowed: ${one.reason}` }
+        : one,
+    ),
     working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
+    joined: controlPlanes.filter(({ state }) => state.joined).map(({ node }) => node.name),
     ready,
+    contact: contactOf(hosts),
     repairs: Object.fromEntries(repairs),
+  };
+}
+
+function judgeHosts(views: readonly NodeView[], lost: readonly LostHost[]): Passing {
+  const foreign = fault('host/other-cluster', otherCluster(views));
+  // With any of these, the other rules would give harmful advice.
+  const alone = [
+    findingsOf([fault('host/kubespray', ofKubespray)], views),
+    withCode('etcd/no-quorum', [unfinishedRestore(views.filter(({ node }) => node.is_control_plane)) ?? []].flat()),
+    findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', splitEtcd(views))], views) : [],
+  ].find((found) => found.length > 0);
+  if (alone !== undefined) return { findings: alone, passed: [] };
+  const start = { findings: findingsOf([fault('host/unreachable', unreachableHost)], lost), passed: views };
+  const ofHosts = passing([foreign, fault('host/clock', wrongClock(views)), ...hostSteps], start);
+  if (views[0]?.contact === undefined) return withoutApi(ofHosts, views);
+  const { findings, passed } = withApi(ofHosts, views);
+  const ofCluster = [fault('pods/webhook', deadWebhooks)];
+  return {
+    findings: [...findings, ...withCode('node/unknown', unknownNodes(views, lost)), ...findingsOf(ofCluster, views)],
+    passed,
   };
 }
 
@@ -143,27 +212,33 @@ function withoutApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
   const quorum = lostQuorum(views, ofHosts.passed);
   // No host can join, and no API server can be ready, until etcd has a quorum.
   if (quorum !== undefined)
-    return { findings: [...ofHosts.findings.filter(({ kind }) => kind === 'broken'), ...quorum], passed: [] };
-  const { findings, passed } = passing([[apiServerDown]], ofHosts);
+    return {
+      findings: [...ofHosts.findings.filter(({ kind }) => kind === 'broken'), ...withCode('etcd/no-quorum', quorum)],
+      passed: [],
+    };
+  const { findings, passed } = passing(servingSteps, ofHosts);
   return { findings, passed: passed.filter(({ node }) => !node.is_node) };
 }
 
 function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
-  const served = passing([[apiServerDown]], ofHosts);
+  const served = passing(servingSteps, ofHosts);
   const isDegraded = isBroken(served.findings) || views.some(({ state }) => state.health?.endpoint_silent === true);
   // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
-  const ofEtcd = findingsOf([(view) => etcdRefusesWrites(view, { isDegraded })], views);
+  const ofEtcd = withCode('etcd/read-only', findingsOf([(view) => etcdRefusesWrites(view, { isDegraded })], views));
   if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
   // A question to the cluster may have gone to a broken host, or through it.
   const lacksAnswer = views.some(({ api }) =>
     [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
   );
   if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
-  const { findings, passed } = passing([[contestedAddress(views)], ...apiSteps], served);
+  const { findings, passed } = passing([fault('api/endpoint', contestedAddress(views)), ...apiSteps], served);
   const all = [...findings, ...findingsOf(dueRules, passed)];
   if (isBroken(all)) return { findings: all, passed };
-  const leaderless = noLeader(passed);
-  return { findings: [...all, ...(leaderless.length > 0 ? leaderless : noDns(passed))], passed };
+  const leaderless = withCode('api/no-leader', noLeader(passed));
+  return {
+    findings: [...all, ...(leaderless.length > 0 ? leaderless : withCode('pods/no-dns', noDns(passed)))],
+    passed,
+  };
 }
 
 interface Passing {
@@ -171,9 +246,9 @@ interface Passing {
   readonly passed: readonly NodeView[];
 }
 
-function passing(steps: readonly (readonly Rule[])[], start: Passing): Passing {
-  return steps.reduce<Passing>(({ findings, passed }, rules) => {
-    const found = findingsOf(rules, passed);
+function passing(steps: readonly Rule[], start: Passing): Passing {
+  return steps.reduce<Passing>(({ findings, passed }, rule) => {
+    const found = findingsOf([rule], passed);
     const stopped = new Set(found.map(({ host }) => host));
     return { findings: [...findings, ...found], passed: passed.filter(({ node }) => !stopped.has(node.name)) };
   }, start);
@@ -182,6 +257,7 @@ function passing(steps: readonly (readonly Rule[])[], start: Passing): Passing {
 function comparisonsOn(view: NodeView): Judged['working'][string] {
   const { cluster, node, state } = view;
   return {
+    state,
     // A balancer that has to move is not where the inventory says.
     compare_balancer: node.runs_balancer && !balancerMoves(view) && !hasForeignBalancer(view) && !endpointMoves(view),
     compare_kube_vip:

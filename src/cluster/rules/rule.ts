@@ -6,6 +6,7 @@ import type { Work } from './finding.ts';
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
 export const RuleCluster = z.object(
   ClusterModel.pick({
+    allowed: true,
     api_port: true,
     cgroup_driver: true,
     clock_seconds: true,
@@ -29,6 +30,7 @@ export type RuleCluster = z.output<typeof RuleCluster>;
 /** The fields of `hlb_node` that rules read. */
 export const RuleNode = z.object(
   NodeModel.pick({
+    allow: true,
     is_control_plane: true,
     is_node: true,
     name: true,
@@ -56,6 +58,10 @@ export interface NodeView {
   readonly clusterExists: boolean;
   /** Whether the kubeconfig of any node names the endpoint of the inventory. */
   readonly isEndpointUsed: boolean;
+  /** The control planes whose API server is ready. */
+  readonly ready: readonly string[];
+  /** The ports of those to which this host cannot connect. */
+  readonly blocked: readonly { readonly name: string; readonly port: number }[];
   /** The first control plane whose API server is ready. */
   readonly contact: string | undefined;
 }

@@ -1,6 +1,7 @@
+import { advised } from '../advised.ts';
 import type { Leaders } from '../state.ts';
 import type { Finding } from './finding.ts';
-import type { NodeView } from './rule.ts';
+import type { NodeView, Rule } from './rule.ts';
 
 /** The services of the whole cluster. Every other fault may stop them, so they are judged only if there is none. */
 
@@ -54,3 +55,11 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
       command: 'kubectl --namespace=kube-system get pods --output=wide',
     }));
 }
+
+/** https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy */
+export const deadWebhooks: Rule = ({ node, contact, api: { webhooks } }) =>
+  (node.name === contact && webhooks?.answered === true ? webhooks.value : []).map((one) => ({
+    kind: 'broken',
+    reason: `the admission webhook ${one.name} rejects new pods, so evicted pods would not return: its Service ${one.namespace}/${one.service} has no ready endpoint. Start its pods, or delete ${one.configuration}`,
+    command: advised`kubectl get pods --namespace ${one.namespace}`,
+  }));

@@ -19,9 +19,15 @@ function hasLeft({ cluster, node, api: { nodes, etcd } }: LostHost): boolean {
   return !isMember && !isNode;
 }
 
-export function unreachableHost(host: LostHost): Work | undefined {
+export function unreachableHost(host: LostHost): Work {
   const { node, state, contact } = host;
-  if (node.skipped && !node.is_control_plane) return undefined;
+  if (node.skipped && !node.is_control_plane) {
+    const reason =
+      'it is skipped, and misses changes such as new API servers. When it returns, run "hlb apply" without host/unreachable';
+    return { kind: 'warning', reason };
+  }
+  if (state.logged_in === true)
+    return { kind: 'broken', code: 'host/unreadable', reason: `its state cannot be read: ${state.msg}` };
   const cause = `it cannot be reached: ${state.msg}`;
   // The playbooks that remove a host need the API.
   if (contact === undefined)

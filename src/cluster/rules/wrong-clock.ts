@@ -1,5 +1,6 @@
+import { perObject } from '../../core/memo.ts';
 import type { MachineRule } from './machine/rule.ts';
-import type { Rule, RuleCluster } from './rule.ts';
+import type { NodeView, Rule, RuleCluster } from './rule.ts';
 
 const day = 86_400;
 
@@ -13,21 +14,36 @@ function clockError(offset: number, limit: number): string | undefined {
 
 const reasonFor = (error: string): string => `its clock is ${error}, and certificates and etcd depend on it`;
 
+/** Returns the advice for clocks that are all off by the same amount, as after the controller has slept. */
+const ownClockAdvice = perObject((hosts: readonly { readonly state: { readonly clock_offset: number } }[]) => {
+  const offsets = hosts.map(({ state }) => state.clock_offset);
+  const spread = Math.max(...offsets) - Math.min(...offsets);
+  return spread * 10 < Math.min(...offsets.map(Math.abs))
+    ? '. Check the clock of this machine first: all hosts differ from it by the same amount'
+    : '';
+});
+
 /** With a wrong clock, certificates seem to have expired, and renewing them does not help. */
-export const wrongClock: Rule = ({ cluster, state }) => {
-  const error = clockError(state.clock_offset, cluster.clock_seconds);
-  return error === undefined ? undefined : { kind: 'broken', reason: reasonFor(error), command: 'hlb doctor' };
-};
+export const wrongClock =
+  (views: readonly NodeView[]): Rule =>
+  ({ cluster, state }) => {
+    const error = clockError(state.clock_offset, cluster.clock_seconds);
+    return error === undefined
+      ? undefined
+      : { kind: 'broken', reason: reasonFor(error) + ownClockAdvice(views), command: 'hlb doctor' };
+  };
 
 /** `hlb doctor` has a lower limit, so that it warns before playbooks refuse the host. */
-export const driftingClock: MachineRule = ({ cluster, state }) => {
+export const driftingClock: MachineRule = ({ cluster, state, machines }) => {
   const error = clockError(state.clock_offset, cluster.doctor_clock_seconds);
   const install =
     state.system.family === 'rhel'
       ? 'dnf install --assumeyes chrony && timedatectl set-ntp true'
       : 'apt-get install --yes systemd-timesyncd';
   const command = state.can_ntp ? 'timedatectl set-ntp true' : install;
-  return error === undefined ? undefined : { reason: reasonFor(error), command };
+  if (error === undefined) return undefined;
+  const advice = ownClockAdvice(machines);
+  return { reason: reasonFor(error) + advice, ...((advice === '' || machines.length === 1) && { command }) };
 };
 
 /**

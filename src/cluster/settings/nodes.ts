@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { filledText, labels, taint, text, textLike, texts } from '../setting-types.ts';
-import { applied, nextRun, onBootstrap, refused, setting, throughApi } from './setting.ts';
+import { applied, onBootstrap, refused, setting, throughApi } from './setting.ts';
 
 export const nodes = {
   ofCluster: {},

@@ -11,13 +11,23 @@ export interface ExitCode {
 
 /**
  * With `pending`, due or unknown changes have a separate exit code. An aborted `signal` means that the run was
- * interrupted.
+ * interrupted. An operation whose own checks fail before its first change is refused, as by the gate.
  */
-export function createExitCode(options: { readonly signal: AbortSignal; readonly pending: boolean }): ExitCode {
+export function createExitCode(options: {
+  readonly signal: AbortSignal;
+  readonly pending: boolean;
+  readonly isOperation: boolean;
+}): ExitCode {
   let refused = false;
   let pending = false;
+  const sent = new Set<string>();
+  let isUntouched = options.isOperation;
   return {
     note: (event) => {
+      if (event.type === 'intent' && isUntouched) sent.add(event.taskId);
+      // A change that has failed may have been made in part.
+      if (event.type === 'host-result' || event.type === 'item-result')
+        isUntouched &&= event.outcome !== 'changed' && (event.failure === undefined || !sent.has(event.taskId));
       if (event.type === 'guard-verdict') refused ||= event.verdict === 'refuse';
       else if (event.type === 'host-result') pending ||= event.outcome === 'changed' || event.outcome === 'unknown';
     },
@@ -30,6 +40,7 @@ export function createExitCode(options: { readonly signal: AbortSignal; readonly
           return reason === 'locked' || reason === 'aborted' ? reason : stopped?.kind;
         }),
       );
+      if (isUntouched && problem === undefined && ends.has('failed')) return exitCodes.refused;
       // A failed host takes priority over an unreachable one, since it may have been changed.
       if (problem === 'cannot-begin' || ends.has('failed')) return exitCodes.failed;
       if (ends.has('unreachable')) return exitCodes.unreachable;

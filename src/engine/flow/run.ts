@@ -1,4 +1,5 @@
 import type { Emit, HostCounts } from '../../core/events.ts';
+import type { Play } from '../../playbook/tree.ts';
 import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { RunOptions } from '../options.ts';
@@ -15,11 +16,15 @@ export interface RunOutcome {
   readonly hosts: Readonly<Record<string, HostCounts>>;
 }
 
+/** Called before each play, and without a play after the last one. It stops the run by setting `halted`. */
+export type Gate = (run: RunContext, play: Play | undefined) => Promise<void>;
+
 /** Runs all plays of the playbooks, emits events and closes all connections. */
-export async function run(options: RunOptions): Promise<RunOutcome> {
+export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome> {
   const { clock, journal } = options;
   const began = clock.monotonic();
-  const decided = createExitCode({ signal: options.signal, pending: options.pendingCode === true });
+  const isOperation = options.playbooks.every(({ plays }) => plays.every(({ operation }) => operation !== undefined));
+  const decided = createExitCode({ isOperation, signal: options.signal, pending: options.pendingCode === true });
   const emit: Emit = (event) => {
     decided.note(event);
     if (event.type === 'batch-start') {
@@ -44,7 +49,8 @@ export async function run(options: RunOptions): Promise<RunOutcome> {
     const plays = cannotBegin ? [] : options.playbooks.flatMap((playbook) => playbook.plays);
     for (let index = 0; ; index = nextPlay(context, plays, index)) {
       const play = plays[index];
-      if (play === undefined || options.signal.aborted) break;
+      if (!options.signal.aborted) await gate?.(context, play);
+      if (play === undefined || options.signal.aborted || context.halted !== undefined) break;
       const done = await runPlay(context, play);
       if (done.ok && done.value === 'go-on') continue;
       endedEarly = true;
@@ -106,6 +112,8 @@ const noHostMessage =
   'Expected a host for at least one play, found none: nothing was done. Check "hosts", --limit and the inventory; "hlb play --allow-no-hosts" allows it';
 
 /** Returns whether no play matched a host. Usually, a group name is misspelt or the inventory is the wrong one. */
-function matchedNoHost({ playbooks, signal }: RunOptions, { states }: RunContext): boolean {
-  return !signal.aborted && states.size === 0 && playbooks.some(({ plays }) => plays.length > 0);
+function matchedNoHost({ playbooks, signal }: RunOptions, { states, halted }: RunContext): boolean {
+  return (
+    !signal.aborted && halted === undefined && states.size === 0 && playbooks.some(({ plays }) => plays.length > 0)
+  );
 }

@@ -73,6 +73,7 @@ export function ofModel(
   { run, host }: { readonly run: RunContext; readonly host?: HostState },
   answer: Environment['answer'],
 ): Value | Deferred | undefined {
+  if (name === 'hlb_survey') return run.survey;
   return isModelName(name)
     ? run.modelVariables(name, {
         inventory: run.modelInventory ?? run.inventory,

@@ -17,8 +17,9 @@ import {
   leasesQuery,
 } from '../lib/cluster-state.ts';
 import { storageOf, storageQuery } from '../lib/etcd-storage.ts';
+import { backendsQueries, deadWebhooksOf, webhooksQuery } from './cluster_info/webhooks.ts';
 
-const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders'] as const;
+const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks'] as const;
 type Part = (typeof parts)[number];
 
 const params = z.strictObject({
@@ -39,6 +40,7 @@ const queryOf = (p: Params, part: Part) =>
       etcd: etcdQuery,
       storage: storageQuery,
       leaders: leasesQuery,
+      webhooks: webhooksQuery,
     }[part],
   );
 
@@ -53,7 +55,7 @@ export default defineModule({
   params,
   returns: ClusterState,
   convergence: () => 'reads',
-  observe: (p) => p.gather.map((part) => queryOf(p, part)),
+  observe: (p, seen) => [...p.gather.map((part) => queryOf(p, part)), ...backendsQueries(seen)],
   plan: () => plan([], { why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, { now }): ClusterState => {
     const read = <T>(part: Part, decode: (fact: CommandFact) => Answer<T>): Answer<T> => {
@@ -66,6 +68,7 @@ export default defineModule({
       nodes: read('nodes', (fact) => kubeNodesOf(fact, p.node_name)),
       etcd: read('etcd', etcdOf),
       ...(p.gather.includes('storage') && { storage: read('storage', storageOf) }),
+      ...(p.gather.includes('webhooks') && { webhooks: read('webhooks', (fact) => deadWebhooksOf(fact, seen)) }),
       ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
     };
   },

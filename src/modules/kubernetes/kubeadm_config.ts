@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type Comparison, changesOf, editsOf, type NodeTarget } from '../../cluster/kubeadm-config/comparison.ts';
 import { kubeadmInput, nodeRegistration } from '../../cluster/kubeadm-config/documents.ts';
-import { documentIn, Mapping, pathOf, recordText } from '../../cluster/kubeadm-config/fields.ts';
+import { Mapping, pathOf, recordText } from '../../cluster/kubeadm-config/fields.ts';
 import { type Component, components, hlbDirectory, patchesDirectory } from '../../cluster/kubeadm-config/files.ts';
 import type { Restricted } from '../../cluster/kubeadm-config/hardening.ts';
 import {
@@ -14,7 +14,6 @@ import {
 import { fixedSetting } from '../../cluster/rules/fixed-settings.ts';
 import { overriddenFields, settingsObstacles } from '../../cluster/rules/settings.ts';
 import { isOlder } from '../../cluster/versions.ts';
-import { endpointText } from '../../core/address.ts';
 import { containers, file, wait } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
@@ -50,6 +49,7 @@ import {
   sourcesOf,
   withKubeadmInput,
 } from '../lib/kubeadm-render.ts';
+import { kubeletHealthUrl } from '../lib/node-state.ts';
 import * as observed from './kubeadm_config/observed.ts';
 import * as reconfigure from './kubeadm_config/reconfigure.ts';
 
@@ -169,13 +169,6 @@ function recording(p: Params, sources: Sources, seen: Seen): Plan {
 
 const restricted = (one: Restricted): Change => ({ kind: 'set-attributes', ...one, recursive: false, follow: false });
 
-const Health = z.object({ healthzBindAddress: z.string().default('127.0.0.1'), healthzPort: z.int().default(10248) });
-
-function kubeletHealth(config: string): string {
-  const { healthzBindAddress: address, healthzPort: port } = documentIn(config, Health) ?? Health.parse({});
-  return `http://${endpointText(['0.0.0.0', '::', ''].includes(address) ? '127.0.0.1' : address, port)}/healthz`;
-}
-
 function changing(
   p: Params,
   sources: Sources,
@@ -192,8 +185,8 @@ function changing(
       [kubeletConfig, node.wanted.kubeletConfig],
       [kubeletFlagsFile, kubeletFlagsText(node.wanted.kubeletFlags)],
     ]);
-    const former = kubeletHealth(observed.liveDocuments(p, sources, seen).kubeletConfig);
-    const health = { former, next: kubeletHealth(node.wanted.kubeletConfig) };
+    const former = kubeletHealthUrl(observed.liveDocuments(p, sources, seen).kubeletConfig);
+    const health = { former, next: kubeletHealthUrl(node.wanted.kubeletConfig) };
     return [reconfigure.kubeletReconfigured({ files, checkpoints: invalidCheckpoints(changes), health, seconds })];
   }
   if (!isComponent(p.part)) return fileChanges(sources, named('file'));
@@ -288,7 +281,7 @@ function recovering({ part, cluster }: Params, seen: Seen): Plan {
   const saved = seen(savedQuery(isComponent(part) ? part : 'kubelet'));
   if (!saved.exists || part === 'files') return plan([], { why: 'no change was interrupted' });
   const former = new TextDecoder().decode(saved.content);
-  if (!isComponent(part)) return plan(reconfigure.kubeletRestored(kubeletHealth(former), cluster.return_seconds));
+  if (!isComponent(part)) return plan(reconfigure.kubeletRestored(kubeletHealthUrl(former), cluster.return_seconds));
   const seconds = cluster.return_seconds;
   const dependents = dependentsOf(part, manifestText('kube-apiserver', seen));
   // The manifest is written last, so a component that works with it has all of its files.

@@ -24,7 +24,7 @@ import { choice, float, list, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../lib/backup-archive.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
-import { kubesprayQuery, kubesprayRefusal } from '../lib/kubespray.ts';
+import { kubesprayQuery } from '../lib/kubespray.ts';
 import { nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
 import {
   apiReadyQuery,
@@ -33,7 +33,8 @@ import {
   clockQuery,
   componentQueries,
   componentsOf,
-  kubeletHealth,
+  isKubeletHealthy,
+  kubeletHealthQueries,
   kubeVipManifest,
   versionQueries,
   versionsOf,
@@ -147,12 +148,12 @@ export default defineModule({
     endpointQuery(p.cluster.endpoint),
     ...(seen.maybe(apiManifest)?.exists === true ? [readyQuery(p)] : []),
     // Most hosts have joined, and asking at once saves them a round trip.
-    ...(mayHaveJoined(seen) ? [kubeletHealth] : []),
+    ...(mayHaveJoined(seen) ? kubeletHealthQueries(seen) : []),
     ...(readsCertificates(p, seen) ? componentQueries : []),
     ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
     ...(p.gather.includes('health') ? healthQueries(healthSubject(p, seen), seen) : []),
   ],
-  plan: (_p, seen) => kubesprayRefusal(seen) ?? plan([], { why: 'asking changes nothing' }),
+  plan: () => plan([], { why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
     const isJoined = hasJoined(seen.maybe);
@@ -178,9 +179,10 @@ export default defineModule({
       ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),
       ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
       ...(restoring !== undefined && { restoring }),
+      ...(seen(kubesprayQuery).exists && { kubespray: true }),
       cgroup_driver: said(/^cgroupDriver: (\S+)/m),
       kube_vip: seen(kubeVipManifest).exists,
-      kubelet_healthy: isJoined && seen(kubeletHealth).status === 200,
+      kubelet_healthy: isJoined && isKubeletHealthy(seen),
       reboot_required: needsReboot(seen),
       clock_offset: clockOffsetOf(seen, now),
       certificates: readsCertificates(p, seen) ? certificatesOf(seen, now) : notAsked,

@@ -13,7 +13,7 @@ import { defineModule, type Seen } from '../../module/define.ts';
 import { plan } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { stoppedQueryOf } from '../lib/control-plane.ts';
-import { apiReadyQuery, kubeletHealth, kubeVipManifest } from '../lib/node-state.ts';
+import { apiReadyQuery, isKubeletHealthy, kubeletHealthQueries, kubeVipManifest } from '../lib/node-state.ts';
 
 const params = z.strictObject({
   cluster: clusterParam(RuleCluster.pick({ lb_placement: true })),
@@ -46,8 +46,8 @@ export default defineModule({
   params,
   returns: NodeService,
   convergence: () => 'reads',
-  observe: (p) => [
-    ...(p.node.is_node ? [kubeletHealth] : []),
+  observe: (p, seen) => [
+    ...(p.node.is_node ? kubeletHealthQueries(seen) : []),
     ...(p.node.is_control_plane ? [kubeVipManifest] : []),
     ...ownComponents(p).map(stoppedQueryOf),
     ...[readyQuery(p), serversQuery(p)].filter((query) => query !== undefined),
@@ -56,7 +56,7 @@ export default defineModule({
   result: (p, seen): NodeService => {
     const ready = readyQuery(p);
     return {
-      kubelet_healthy: p.node.is_node && seen(kubeletHealth).status === 200,
+      kubelet_healthy: p.node.is_node && isKubeletHealthy(seen),
       api_ready: ready !== undefined && seen(ready).met,
       stopped: ownComponents(p).filter((component) => seen(stoppedQueryOf(component)).exists),
       kube_vip: p.node.is_control_plane && seen(kubeVipManifest).exists,

@@ -8,6 +8,8 @@ import type { WaitQuery } from '../../host/observation.ts';
 import { type Context, defineModule, type Seen } from '../../module/define.ts';
 import { bool, filledText, int, required, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
+import { kubeletFile, kubeletHealthUrl } from '../lib/node-state.ts';
+import { textOf } from '../lib/probe.ts';
 
 const params = z.strictObject({
   node: required(
@@ -35,7 +37,7 @@ const answers = (url: string) => ({ kind: 'http', url, statuses: [200], verifyTl
 const votes: Condition = { kind: 'command', argv: ['sh', '-c', `${etcdctlFunction()}\ne endpoint health`], code: 0 };
 
 /** In check mode, checks only once, because the task that starts the part may not have run. */
-function partsOf({ node, timeout }: Params, { check }: Context): readonly Part[] {
+function partsOf({ node, timeout }: Params, seen: Seen, { check }: Context): readonly Part[] {
   const part = (until: Condition, failure: string): Part => ({
     query: wait(until, { timeoutMs: check ? 0 : timeout * 1000, intervalMs: 1000 }),
     failure,
@@ -43,7 +45,7 @@ function partsOf({ node, timeout }: Params, { check }: Context): readonly Part[]
   const server = node.api_server;
   return [
     part(
-      answers('http://127.0.0.1:10248/healthz'),
+      answers(kubeletHealthUrl(textOf(seen, kubeletFile))),
       `kubelet is not healthy after ${timeout} s. See "journalctl -u kubelet" on the node.`,
     ),
     ...(server === null
@@ -76,13 +78,18 @@ export default defineModule({
   params,
   returns: z.object({ elapsed: z.number().meta({ description: 'Seconds waited' }) }),
   convergence: () => 'reads',
-  observe: (p, seen, _inputs, context) => reached(partsOf(p, context), seen).map(({ query }) => query),
+  observe: (p, seen, _inputs, context) => [
+    kubeletFile,
+    ...(seen.maybe(kubeletFile) === undefined ? [] : reached(partsOf(p, seen, context), seen)).map(
+      ({ query }) => query,
+    ),
+  ],
   plan: (p, seen, _inputs, context) =>
-    context.check && unhealthy(partsOf(p, context), seen) !== undefined
+    context.check && unhealthy(partsOf(p, seen, context), seen) !== undefined
       ? plan([], { unknown: 'what starts the node may be a task that check mode does not run' })
       : plan([], { why: 'waiting changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, context) => {
-    const parts = reached(partsOf(p, context), seen);
+    const parts = reached(partsOf(p, seen, context), seen);
     const elapsed = parts.reduce((sum, { query }) => sum + seen(query).elapsedMs, 0) / 1000;
     const failed = unhealthy(parts, seen);
     if (failed === undefined) return { elapsed };

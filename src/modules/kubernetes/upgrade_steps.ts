@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
+import { imageConfiguration } from '../../cluster/offline/kubeadm.ts';
 import { kubernetesRepository, type Offer } from '../../cluster/package-repository.ts';
 import { imagesOfSteps, minorsBetween, upgradeRoute } from '../../cluster/rules/upgrade-steps.ts';
 import type { Answer } from '../../cluster/state.ts';
@@ -67,6 +68,9 @@ export default defineModule({
     obstacles: names('What forbids these steps, for `rollout_check`'),
     control_plane_images: names('The images of all steps that are known without the new kubeadm'),
     worker_images: names('The same for a worker'),
+    image_config: z
+      .string()
+      .meta({ description: 'The configuration for `kubeadm config images list` in the first step' }),
   }),
   downloads: true,
   convergence: () => 'reads',
@@ -78,7 +82,14 @@ export default defineModule({
   result: (p, seen) => {
     const { steps, obstacles } = upgradeRoute(p, offered(p, seen));
     const { control_plane, worker } = imagesOfSteps(p.cluster, steps);
-    return { steps, obstacles, control_plane_images: control_plane, worker_images: worker };
+    const first = { ...p.cluster, kubernetes_version: steps[0] ?? p.cluster.kubernetes_version };
+    return {
+      steps,
+      obstacles,
+      image_config: imageConfiguration(first),
+      control_plane_images: control_plane,
+      worker_images: worker,
+    };
   },
   mayDisrupt: () => ['nothing'],
 });

@@ -1,3 +1,5 @@
+import { z } from 'zod';
+import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { type Component, components } from '../../cluster/kubeadm-config/files.ts';
 import {
   type Answer,
@@ -13,10 +15,11 @@ import { ofThisCluster } from '../../ha/certificate.ts';
 import { attempt, command, containers, file, http, wait } from '../../host/ask.ts';
 import type { CommandFact, Observation } from '../../host/observation.ts';
 import type { Seen } from '../../module/define.ts';
-import { manifestsDirectory } from '../../module/kubernetes.ts';
+import { kubeletConfig, manifestsDirectory } from '../../module/kubernetes.ts';
 import { daysLeft, expirationOf, expirationQuery, places } from './certificates.ts';
 import { imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
 import { complaintOf } from './kubectl.ts';
+import { textOf, textQuery } from './probe.ts';
 
 /** The parts of a node's state, each with its questions, so that a module asks only for those that its rules read. */
 
@@ -28,7 +31,26 @@ export const clockQuery = command(['date', '+%s'], {
 
 export const clockOffsetOf = (seen: Seen, now: number): number => Number(seen(clockQuery).stdout) - Math.floor(now);
 
-export const kubeletHealth = http('http://127.0.0.1:10248/healthz', { timeoutMs: 5000 });
+const Health = z.object({ healthzBindAddress: z.string().default('127.0.0.1'), healthzPort: z.int().default(10248) });
+
+export function kubeletHealthUrl(config: string): string {
+  const { healthzBindAddress: address, healthzPort: port } = documentIn(config, Health) ?? Health.parse({});
+  return `http://${endpointText(['0.0.0.0', '::', ''].includes(address) ? '127.0.0.1' : address, port)}/healthz`;
+}
+
+export const kubeletFile = textQuery(kubeletConfig);
+
+const healthQuery = (config: string) => http(kubeletHealthUrl(config), { timeoutMs: 5000 });
+
+/** Reads kubelet's own port only if the default one does not answer, which saves most hosts a round trip. */
+export const kubeletHealthQueries = (seen: Seen): readonly Observation[] => [
+  healthQuery(''),
+  ...(seen.maybe(healthQuery(''))?.status === 0 ? [kubeletFile, healthQuery(textOf(seen, kubeletFile))] : []),
+];
+
+export const isKubeletHealthy = (seen: Seen): boolean =>
+  ['', textOf(seen, kubeletFile)].some((config) => seen.maybe(healthQuery(config))?.status === 200);
+
 export const kubeVipManifest = file(`${manifestsDirectory}/kube-vip.yaml`);
 
 /** Waits up to `seconds` for an API server that is starting. */

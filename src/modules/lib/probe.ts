@@ -1,4 +1,4 @@
-import { attempt, command } from '../../host/ask.ts';
+import { attempt, command, file } from '../../host/ask.ts';
 import type { AttemptQuery, CommandQuery } from '../../host/observation.ts';
 import type { Seen } from '../../module/define.ts';
 
@@ -16,4 +16,12 @@ export function outputOf(seen: Seen, query: Probe): string {
 export function succeeds(seen: Seen, query: Probe): boolean {
   const found = seen.maybe(query);
   return found?.answered === true && found.fact.code === 0;
+}
+
+export const textQuery = (path: string) => attempt(file(path, { follow: true, contentLimit: 256 * 1024 }));
+
+/** Empty if the file is missing, or has not been read. */
+export function textOf(seen: Seen, query: ReturnType<typeof textQuery>): string {
+  const found = seen.maybe(query);
+  return found?.answered === true && found.fact.exists ? new TextDecoder().decode(found.fact.content) : '';
 }

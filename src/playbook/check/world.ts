@@ -1,4 +1,5 @@
 import { ClusterModel, NodeModel } from '../../cluster/model.ts';
+import { Judged } from '../../cluster/rules/plan.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { perKey } from '../../core/memo.ts';
@@ -200,7 +201,9 @@ export function sourcesOf(view: View, layers: readonly Sources[], name: string):
 
 /** Returns the source of `hlb_cluster` or `hlb_node`. */
 export const modelSource = perKey(
-  (name: string): Source => ({ type: typeOfSchema(name === 'hlb_cluster' ? ClusterModel : NodeModel) }),
+  (name: string): Source => ({
+    type: typeOfSchema(name === 'hlb_cluster' ? ClusterModel : name === 'hlb_node' ? NodeModel : Judged),
+  }),
 );
 
 /** A role of the play appears twice: as the task's own role and as one that the whole play sees. */

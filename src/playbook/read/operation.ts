@@ -1,5 +1,8 @@
 import { basename } from 'node:path';
-import { dangers, hostChoices, nodeGroups, stoppedParts } from '../../cluster/operation.ts';
+import { faults } from '../../cluster/finding-codes.ts';
+import { covers } from '../../cluster/gate.ts';
+import { dangers, hostChoices, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
+import { didYouMean } from '../../core/suggest.ts';
 import type { YamlMapping, YamlNode } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import type { Loading } from '../loading.ts';
@@ -8,7 +11,7 @@ import { readVarsSchema } from './arguments/argument-spec.ts';
 import { checkNames, fieldsOf } from './fields.ts';
 import { readGuards } from './rolling.ts';
 import { namesOf, operationKeys } from './structures.ts';
-import { literalText, literalWord, wrongType } from './values.ts';
+import { literalBoolean, literalText, literalTexts, literalWord, wrongType } from './values.ts';
 
 /** Reads the item `- operation:` of the playbook at `path`, and gives it to the plays that follow. */
 export function withOperation(
@@ -24,7 +27,8 @@ export function withOperation(
   const isStep = ({ operation }: Play): boolean =>
     operation === undefined || (operation.hosts === 'any' && operation.danger !== 'irreversible');
   const inputs = new Map([...plays.flatMap((play) => [...(play.operation?.inputs ?? [])]), ...own.inputs]);
-  const operation = { ...own, inputs };
+  const needsStackedEtcd = own.needsStackedEtcd || plays.some((play) => play.operation?.needsStackedEtcd === true);
+  const operation = { ...own, inputs, needsStackedEtcd };
   return plays.map((play) => {
     const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
     return isStep(play) ? { ...withGuards(loading, play, own), operation, varsSchema } : play;
@@ -48,8 +52,21 @@ function readOperation(loading: Loading, node: YamlNode, path: string): Declared
     hosts: removes === undefined ? (word('hosts', hostChoices) ?? 'any') : 'named',
     removes,
     stops: word('stops', stoppedParts),
+    surveys: word('surveys', surveyScopes) ?? 'all',
+    needsStackedEtcd: read('needs_stacked_etcd', literalBoolean) ?? false,
+    repairs: read('repairs', readCodes) ?? [],
+    despite: read('despite', readCodes) ?? [],
     inputs: read('inputs', readVarsSchema)?.options ?? new Map(),
   };
+}
+
+function readCodes(loading: Loading, node: YamlNode, name: string): readonly string[] {
+  const codes = Object.keys(faults);
+  return literalTexts(loading, node, name).map(({ text, at }) => {
+    if (!codes.some((code) => covers([text.replace(/^!/, '')], code)))
+      loading.report.error('cluster/bad-value', at, `No fault has the code "${text}"`, didYouMean(text, codes));
+    return text;
+  });
 }
 
 const guardsOfApi = `

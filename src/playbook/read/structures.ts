@@ -1,4 +1,4 @@
-import { dangers, hostChoices, nodeGroups, stoppedParts } from '../../cluster/operation.ts';
+import { dangers, hostChoices, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
 import type { KeywordType } from '../keywords.ts';
 
 /** A key of the mapping that a keyword takes. */
@@ -55,6 +55,10 @@ export const operationKeys: readonly Key[] = [
   key('hosts', 'literal-text', 'named requires host names in --limit, and all refuses --limit.', hostChoices),
   key('removes', 'literal-text', 'The group from which the hosts of --limit are removed.', nodeGroups),
   key('stops', 'literal-text', 'What the rollouts stop. Those without "guard" get the guards for it.', stoppedParts),
+  key('repairs', 'list', 'The codes of the faults that must be gone afterwards.'),
+  key('despite', 'list', 'The faults that do not block it: all, codes, or parts such as etcd. ! marks an exception.'),
+  key('surveys', 'literal-text', 'With control_plane, the gate reads no worker, and no survey follows.', surveyScopes),
+  key('needs_stacked_etcd', 'literal-boolean', 'Whether a cluster with an external etcd is refused.'),
 ];
 
 export const promptKeys: readonly Key[] = [

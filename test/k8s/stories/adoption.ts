@@ -98,7 +98,7 @@ export const adoption: LoneStory = {
     evidence.seconds = 0;
     const play = (playbook: string) => async (): Promise<void> => {
       const start = Date.now();
-      await succeeds(made, 'play', playbook, '--view=lines');
+      await succeeds(made, 'play', '--yes', playbook, '--view=lines');
       evidence.seconds = (evidence.seconds ?? 0) + Math.round((Date.now() - start) / 1000);
     };
     const nodes = namesOf(hosts);

@@ -7,17 +7,7 @@ import type { Hosts } from '../../rig/inventory-of.ts';
 import { altered, backUp, newKey, reading } from '../backups.ts';
 import { expectEtcd } from '../final-state.ts';
 import { kubectl, nodesOf } from '../objects.ts';
-import {
-  changes,
-  changesNothing,
-  clusterName,
-  hlb,
-  killedAt,
-  listHosts,
-  projectFolder,
-  refuses,
-  succeeds,
-} from '../operator.ts';
+import { changes, changesNothing, hlb, killedAt, listHosts, projectFolder, refuses, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, expectCauses, planned } from '../worst-day/advice.ts';
 
@@ -113,7 +103,7 @@ const restoreCluster: Story = {
     expect(stored.stdout).toContain('k8s:enc:');
     const key = await newKey();
     const backup = await backUp(key);
-    const args = ['-e', `backup_identity=${key.file}`, '-e', `confirm=${clusterName}`];
+    const args = ['-e', `backup_identity=${key.file}`];
     const refusesAltered = async (text: string, script: string): Promise<unknown> =>
       refuses(text, playbook, ...args, '-e', `snapshot=${await altered(backup, key, script)}`);
     const expectAdvice = async (): Promise<void> =>

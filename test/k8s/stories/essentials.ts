@@ -13,7 +13,6 @@ import { containersOf, kubectl, releaseOf } from '../objects.ts';
 import {
   changes,
   changesNothing,
-  clusterName,
   hlb,
   inventory,
   io,
@@ -84,8 +83,14 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
   try {
     const before = await state();
     const saved = await savedBy(async () => {
-      const { code, stdout, stderr } = await hlb(['play', 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`]);
-      expect(code, stdout + stderr).toBe(2);
+      const { code, stdout, stderr } = await hlb([
+        'play',
+        '--yes',
+        'upgrade.yml',
+        '-e',
+        `kubernetes_version=${versions.newer}`,
+      ]);
+      expect(code, stdout + stderr).toBe(3);
       expect(stdout + stderr).toContain('kube-scheduler --kube-api-qps was set to 60 by hand');
       expect(stdout + stderr).toContain('extraArgs: {kube-api-qps: "60"}');
     });
@@ -131,13 +136,10 @@ const snapshot: Story = {
   },
 };
 
-const confirm = ['-e', `confirm=${clusterName}`];
-
 async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key: Key): Promise<void> {
   const running = (): Promise<unknown> => containersOf(cluster, 'cp1', ['etcd', 'kube-apiserver']);
   const before = await running();
-  const isRefused = (reason: string, path: string) =>
-    refuses(reason, 'etcd-restore.yml', ...reading(path, key), ...confirm);
+  const isRefused = (reason: string, path: string) => refuses(reason, 'etcd-restore.yml', ...reading(path, key));
   const pki = 'files/etc/kubernetes/pki';
   await isRefused(`is incomplete: it lacks ${pki}/sa.key`, await altered(backup, key, `rm ${pki}/sa.key`));
   const otherKey = `cp ${pki}/etcd/ca.key ${pki}; find . -type f ! -name SHA256SUMS -exec sha256sum {} + >SHA256SUMS`;
@@ -163,7 +165,7 @@ const restore: Story = {
     await cluster.ok('cp1', `echo '# later' >>${keys}`);
     await kubectl(cluster, 'cp1', 'delete configmap before');
     await kubectl(cluster, 'cp1', 'create configmap after');
-    await measured(() => changes('etcd-restore.yml', ...reading(backup, key), ...confirm));
+    await measured(() => changes('etcd-restore.yml', ...reading(backup, key)));
     await cluster.ok('cp1', `! grep '# later' ${keys} && grep '# later' /var/lib/etcd.before-*/keys.yaml`);
     for (const host of standard.control) {
       const words = `--server=https://${cluster.address(host)}:6443 get configmap before after --ignore-not-found -o name`;

@@ -4,7 +4,7 @@ import type { Hosts } from '../../rig/inventory-of.ts';
 import { namesOf } from '../final-state.ts';
 import { leaderElection } from '../losses.ts';
 import { containersOf, nodesOf } from '../objects.ts';
-import { changes, changesNothing, clusterName, listHosts, succeeds } from '../operator.ts';
+import { changes, changesNothing, listHosts, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { upgrade } from './essentials.ts';
 
@@ -95,9 +95,9 @@ const reset: Story = {
   to: 'no cluster',
   outage: 'without clients',
   run: async ({ cluster, timed }) => {
-    await timed(() => changes('reset.yml', '-e', `confirm=${clusterName}`));
+    await timed(() => changes('reset.yml'));
     for (const host of namesOf(standard)) await expectReset(cluster, host);
-    await changesNothing('reset.yml', '-e', `confirm=${clusterName}`);
+    await changesNothing('reset.yml');
   },
 };
 

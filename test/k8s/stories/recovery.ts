@@ -3,11 +3,9 @@ import type { Cluster } from '../../rig/cluster.ts';
 import { savedBy } from '../backups.ts';
 import { expectEtcd } from '../final-state.ts';
 import { kubectl, nodesOf } from '../objects.ts';
-import { changes, clusterName, killedAt, refuses, succeeds } from '../operator.ts';
+import { changes, killedAt, refuses, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, expectCauses } from '../worst-day/advice.ts';
-
-const confirm = ['-e', `confirm=${clusterName}`];
 
 /** To all others the machine is dead. It keeps its disk. */
 const die = `ip link set host0 down
@@ -27,7 +25,7 @@ export const recoverQuorum: Story = {
   outage: { keeps: 'acknowledged writes' },
   run: async ({ cluster, underClients, timed }) => {
     const [playbook, dead] = ['recover-quorum.yml', ['cp1', 'cp2']];
-    const args = ['--allow', 'host/lost=cp1,cp2', ...confirm];
+    const args = ['--allow', 'host/lost=cp1,cp2'];
     const last = `last-${Date.now()}`;
     const recover = async (): Promise<void> => {
       await kubectl(cluster, 'cp1', `create configmap ${last}`);
@@ -35,7 +33,7 @@ export const recoverQuorum: Story = {
       const work = await expectCauses([/^cp1: it cannot be/, /^cp2: it cannot be/, /^cp3: etcd has lost its quorum/]);
       expect.soft(commandsOf(work)).toContain(`hlb play ${playbook} --allow host/lost=cp1,cp2`);
       expect(await savedBy(() => succeeds('etcd-snapshot.yml'))).toHaveLength(1);
-      await refuses('--allow host/lost=cp1,cp2', playbook, ...confirm);
+      await refuses('--allow host/lost=cp1,cp2', playbook);
       await timed(async () => {
         for (const task of [
           'Stop the control plane of the survivor',

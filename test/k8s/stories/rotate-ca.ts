@@ -3,7 +3,7 @@ import type { Cluster } from '../../rig/cluster.ts';
 import { backUp, newKey, reading } from '../backups.ts';
 import { namesOf } from '../final-state.ts';
 import { kubectl } from '../objects.ts';
-import { changes, changesNothing, clusterName, hlb, killedAt, refuses } from '../operator.ts';
+import { changes, changesNothing, hlb, killedAt, refuses } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, planned } from '../worst-day/advice.ts';
 
@@ -23,20 +23,12 @@ export const rotateCa: Story = {
     await cluster.ok('w1', 'sed -i.usual s#/pki/ca.crt#/pki/other.crt# /var/lib/kubelet/config.yaml');
     await refuses('/etc/kubernetes/pki/other.crt', playbook);
     await cluster.ok('w1', 'cd /var/lib/kubelet && mv config.yaml.usual config.yaml');
-    await refuses('-e confirm=NAME', playbook);
     await changesNothing(playbook, '--check');
     expect.soft(await hlb(['plan', playbook])).toMatchObject({ code: 0, stdout: expect.stringContaining('Round 3') });
 
     // Like the programs in pods, the clients read the CAs when they start, so they restart after the first round.
     await underClients(async () => {
-      await killedAt(
-        { task: 'Round 1: restart the components' },
-        playbook,
-        '-e',
-        `confirm=${clusterName}`,
-        '-e',
-        'keep_pods_in=kept',
-      );
+      await killedAt({ task: 'Round 1: restart the components' }, playbook, '-e', 'keep_pods_in=kept');
       await killedAt({ task: 'Restart the workloads', afterMs: 3000 }, playbook, '-e', 'keep_pods_in=two,more');
     });
     expect(await cluster.ok('cp1', 'cat /etc/kubernetes/pki/hlb-rotation/keep_pods_in')).toMatch(/kept\ntwo more/);
@@ -62,7 +54,7 @@ export const rotateCa: Story = {
       expect(await caOf(cluster, host), host).toBe(now);
       await cluster.ok(host, '[ ! -e /etc/kubernetes/pki/hlb-rotation ]');
     }
-    await changes('etcd-restore.yml', ...reading(backup, key), '-e', `confirm=${clusterName}`);
+    await changes('etcd-restore.yml', ...reading(backup, key));
     const accepted = `--namespace=kube-system get configmap extension-apiserver-authentication --output=jsonpath={.data.client-ca-file}`;
     expect(await kubectl(cluster, 'cp1', accepted)).toBe(now);
     for (const host of standard.control) {

@@ -58,7 +58,74 @@ const leaseAge = async (cluster: Cluster): Promise<number> =>
 const noSpace = etcdPost('maintenance/alarm', `'{"action": "ACTIVATE", "alarm": "NOSPACE"}'`);
 const dnsPods = '--namespace=kube-system deployment/coredns';
 
+const admin = 'kubectl --kubeconfig=/etc/kubernetes/admin.conf';
+const create = (object: object): Step => on(`echo '${JSON.stringify(object)}' | ${admin} create -f -`);
+
+/** Adds (I) or deletes (D) the rules that drop all traffic between a host and others. */
+const firewall =
+  (verb: 'I' | 'D', host: string, ...others: readonly string[]): Step =>
+  (cluster) => {
+    const addresses = others.map((name) => cluster.address(name)).join(',');
+    return cluster.ok(
+      host,
+      `iptables -${verb} INPUT -s ${addresses} -j DROP && iptables -${verb} OUTPUT -d ${addresses} -j DROP`,
+    );
+  };
+
+const apiIs = (cluster: Cluster, isReady: boolean) =>
+  until(
+    'the API server of cp1',
+    120_000,
+    async () => ((await cluster.run('cp1', 'curl -fskm 3 https://127.0.0.1:6443/readyz')).code === 0) === isReady,
+  );
+
 export const faults: readonly Fault[] = [
+  {
+    name: 'a Node that the inventory lacks',
+    breaks: create({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'w9' } }),
+    causes: [/^w9: this Node has no host in the inventory/],
+    refuses: { 'update-backends.yml': /blocked by node\/unknown/ },
+    byHand: on(`${admin} delete node w9`),
+  },
+  {
+    name: 'a webhook without a backend',
+    breaks: create({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'policy' },
+      webhooks: [
+        {
+          name: 'policy.example.org',
+          admissionReviewVersions: ['v1'],
+          sideEffects: 'None',
+          clientConfig: { service: { namespace: 'default', name: 'policy' } },
+          rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
+        },
+      ],
+    }),
+    causes: [/^cp1: the admission webhook policy.example.org rejects new pods/],
+    refuses: { 'drain-node.yml --limit w1': /blocked by pods\/webhook/ },
+    byHand: on(`${admin} delete ValidatingWebhookConfiguration/policy`),
+  },
+  {
+    name: 'a copy of a manifest',
+    breaks: on(`cp ${manifests}/kube-scheduler.yaml ${manifests}/kube-scheduler.yaml.bak`),
+    causes: [/^cp1: .*kube-scheduler.yaml.bak .* define the same pod/],
+    refuses: { 'configure.yml': /yaml\.bak/, 'upgrade.yml': /yaml\.bak/ },
+    byHand: on(`mv ${manifests}/kube-scheduler.yaml.bak /root`),
+  },
+  {
+    name: 'a worker that reaches one API server',
+    breaks: firewall('I', 'w1', 'cp1', 'cp2'),
+    causes: [/^w1: it reaches only 1 of 3 ready API servers/],
+    byHand: firewall('D', 'w1', 'cp1', 'cp2'),
+  },
+  {
+    name: 'a network partition',
+    breaks: (cluster) => firewall('I', 'cp1', 'cp2', 'cp3')(cluster).then(() => apiIs(cluster, false)),
+    causes: [/^cp1: a network partition .*cp2:2380/],
+    byHand: (cluster) => firewall('D', 'cp1', 'cp2', 'cp3')(cluster).then(() => apiIs(cluster, true)),
+  },
   {
     name: 'a stopped kubelet',
     breaks: on('systemctl stop kubelet'),
@@ -204,10 +271,10 @@ systemctl start kubelet`,
     causes: [/^cp1: the control planes have more than one cluster of etcd/],
     refuses: {
       'etcd-snapshot.yml': /Expected one cluster of etcd/,
-      'remove-control-plane.yml --limit cp2': /Expected one cluster of etcd/,
-      // These two ask only the empty cluster, which knows no administrator.
+      'remove-control-plane.yml --limit cp2': /etcd\/split/,
+      // This asks only the empty cluster, which knows no administrator.
       'etcd-snapshot.yml --limit cp1': /Expected the ConfigMap kubeadm-config/,
-      'remove-control-plane.yml --limit cp2,cp3': /forbidden/i,
+      'remove-control-plane.yml --limit cp2,cp3': /etcd\/split/,
     },
     decides: ['-e', 'survivor=cp2'],
   },

@@ -96,7 +96,7 @@ describe('containerd', skipFor(reason), () => {
     );
     const wanted = { ...release.settings, registry_mirrors: { 'docker.io': ['https://mirror.example.org'] } };
     for (const host of ['w1', 'w2']) setVars(host, wanted);
-    const said = await unchanged(lab, () => hlb(2, 'play', 'bootstrap.yml'));
+    const said = await unchanged(lab, () => hlb(3, 'play', 'bootstrap.yml'));
     for (const host of ['cp1', 'w2']) await on(host, 'rm -rf /etc/containerd /usr/local/bin/runc');
     expect(said).toContain(`cp1: ${config} is not valid TOML at line 1`);
     expect(said).toContain('w1: hlb would replace the unit containerd.service. Docker runs on this containerd');
@@ -131,7 +131,7 @@ describe('containerd', skipFor(reason), () => {
       containerd_version: brokenRelease,
       registries: { 'a.test': { username: 'a', password: 'bbbb' } },
     });
-    const said = await hlb(2, 'play', 'configure.yml', '--limit', 'w2');
+    const said = await hlb(2, 'play', '--yes', 'configure.yml', '--limit', 'w2');
     expect(said).toContain('containerd did not work with the new settings, and runs with its old ones again');
     expect(said).toContain('this release is broken');
     expect(await on('w2', files)).toBe(before);
@@ -169,7 +169,7 @@ describe('containerd', skipFor(reason), () => {
       `-> ${release.settings.containerd_version} on w1; drains the node and restarts containerd`,
     );
     expect(planned).toContain('new credentials for mirror.test:5000');
-    const applied = await hlb(0, 'play', 'configure.yml', '--diff', '-vvv', '--allow', 'api/downtime');
+    const applied = await hlb(0, 'play', '--yes', 'configure.yml', '--diff', '-vvv', '--allow', 'api/downtime');
     expect(planned + applied).not.toContain('correct horse');
     for (const host of ['cp1', 'w1', 'w2']) {
       await on(host, 'crictl pull private.test/library/busybox:1.37');

@@ -51,7 +51,7 @@ describe('move-endpoint.yml', skipFor(reason), () => {
 
   it('refuses to leave out a node, and changes nothing in check mode', async () => {
     const limited = await play('move-endpoint.yml', kubeVip, '--limit', 'control_plane');
-    expect(limited).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining('leave out the Nodes w1') });
+    expect(limited).toMatchObject({ code: 3, changed: 0, text: expect.stringContaining('leave out the Nodes w1') });
     const checked = await unchanged(cluster.lab, () => play('move-endpoint.yml', kubeVip, '--check'));
     expect(checked.code, checked.text).toBe(0);
     expect(await planned({ lb_placement: 'static_pod' })).not.toContain('move-endpoint.yml');
@@ -64,6 +64,7 @@ describe('move-endpoint.yml', skipFor(reason), () => {
     );
     const running = (await setupHlb()).start([
       'play',
+      '--yes',
       shipped('move-endpoint.yml'),
       '-i',
       cluster.lab.inventory,
@@ -86,7 +87,7 @@ describe('move-endpoint.yml', skipFor(reason), () => {
   it('moves to an endpoint of the operator, once that answers', async () => {
     const endpoint = `${cluster.address('lb1')}:8443`;
     const foreign = { lb_placement: 'none', control_plane_endpoint: endpoint };
-    expect(await play('move-endpoint.yml', foreign)).toMatchObject({ code: 2, changed: 0 });
+    expect(await play('move-endpoint.yml', foreign)).toMatchObject({ code: 3, changed: 0 });
     await cluster.ok(
       'lb1',
       `systemd-run --quiet --unit=own socat TCP-LISTEN:8443,fork TCP:${cluster.address('cp1')}:6443`,

@@ -69,7 +69,7 @@ describe('hosts without any network beyond each other', skipFor(reason), () => {
   const refused = async (work: () => Promise<Recap>, why: string): Promise<readonly string[]> => {
     const ran = await unchanged(lab, work);
     const text = ran.text.replaceAll(/\s+/g, ' ');
-    expect({ ...ran, text }, ran.text).toMatchObject({ code: 2, changed: 0, text: expect.stringContaining(why) });
+    expect({ ...ran, text }, ran.text).toMatchObject({ code: 3, changed: 0, text: expect.stringContaining(why) });
     return /hlb collect((?: --\S+ \S+)+)/.exec(text)?.[1]?.trim().split(' ') ?? [];
   };
   const pinnedOn = async (host: string): Promise<readonly string[]> =>

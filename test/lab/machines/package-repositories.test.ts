@@ -36,7 +36,7 @@ describe('the packages of a host with apt', skipFor(reason), () => {
   };
   const refusesToBootstrap = async (message: string, ...more: readonly string[]): Promise<void> => {
     const ran = await unchanged(host.lab, () => hlb('play', 'bootstrap.yml', ...more));
-    expect(ran).toEqual({ code: 2, text: expect.stringContaining(message) });
+    expect(ran).toEqual({ code: 3, text: expect.stringContaining(message) });
   };
   const aptWorks = () => sh('apt-get -qq update --error-on=any');
   const operatorsFiles = () => sh(`find /etc/apt -type f ! -name '*hlb*' | sort | xargs md5sum`);

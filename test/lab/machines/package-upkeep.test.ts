@@ -37,7 +37,7 @@ describe('the packages of a running cluster', skipFor(reason), () => {
     return { code: ran.code, text: `${ran.stdout}${ran.stderr}`.replaceAll(/\s+/g, ' ') };
   };
   const plays = async (...args: readonly string[]): Promise<void> => {
-    const { code, text } = await hlb('play', ...args);
+    const { code, text } = await hlb('play', '--yes', ...args);
     expect(code, text).toBe(0);
   };
   const upgraded = ['-e', 'kubernetes_version=v1.34.3', '--allow', 'api/downtime'];
@@ -113,7 +113,7 @@ echo 'deb [signed-by=/etc/apt/keyrings/k8s.asc] ${repositoryUrl('v1.33')} /' > /
 
   it('are not patched until the downtime of the only control plane is accepted', async () => {
     await sh(offerUpdate('libssl3'));
-    const ran = await unchanged(cluster.lab, () => hlb('play', 'patch-nodes.yml'));
+    const ran = await unchanged(cluster.lab, () => hlb('play', '--yes', 'patch-nodes.yml'));
     expect(ran).toEqual({ code: 3, text: expect.stringContaining('api/downtime') });
   });
 

@@ -36,7 +36,7 @@ describe('hosts of the RHEL family', skipFor(reason), () => {
   it('are refused without the modules of their kernel, or with firewall rules that a reload would drop', async () => {
     await cluster.ok('w1', 'firewall-cmd --add-port=2222/tcp');
     const vars = { node_kernel_modules: ['br_netfilter'] };
-    const text = await unchanged(cluster.lab, () => hlb(2, ['play', 'bootstrap.yml'], vars));
+    const text = await unchanged(cluster.lab, () => hlb(3, ['play', 'bootstrap.yml'], vars));
     expect(text).toMatch(/its kernel lacks the modules .* no repository has kernel-modules-extra-/);
     expect(text).toContain('port 2222/tcp in the zone public');
     await cluster.ok('w1', 'firewall-cmd --query-port=2222/tcp && firewall-cmd --runtime-to-permanent');

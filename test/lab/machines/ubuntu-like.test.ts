@@ -79,7 +79,7 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
     const ran = await unchanged(cluster.lab, () =>
       hlb('play', 'bootstrap.yml', ...password, '-e', JSON.stringify(vars)),
     );
-    expect(ran.code, ran.text).toBe(2);
+    expect(ran.code, ran.text).toBe(3);
     expect(ran.text).toMatch(/it runs Ubuntu 20.04, .* add --allow unsupported\/system/);
     expect(ran.text).toContain('kubelet_flags has the flag register-schedulable');
   });
@@ -97,17 +97,19 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
 
   it('is not upgraded to a version that its cgroups and etcd do not allow', async () => {
     const vars = { kubernetes_version: 'v1.37.4', allow: [] };
-    const ran = await unchanged(cluster.lab, () => hlb('play', 'upgrade.yml', ...password, '-e', JSON.stringify(vars)));
-    expect(ran.code, ran.text).toBe(2);
+    const ran = await unchanged(cluster.lab, () =>
+      hlb('play', '--yes', 'upgrade.yml', ...password, '-e', JSON.stringify(vars)),
+    );
+    expect(ran.code, ran.text).toBe(3);
     expect(ran.text).toContain('the upgrade to etcd 3.7 is safe only from 3.6.11 on');
     expect(ran.text.includes('it has cgroup v1')).toBe(machineCgroups().version === 1);
   });
 
   it('is not upgraded to a version whose kubelet does not start with its containerd', async () => {
     const ran = await unchanged(cluster.lab, () =>
-      hlb('play', 'upgrade.yml', ...password, '-e', 'kubernetes_version=v1.38.0'),
+      hlb('play', '--yes', 'upgrade.yml', ...password, '-e', 'kubernetes_version=v1.38.0'),
     );
-    expect(ran.code, ran.text).toBe(2);
+    expect(ran.code, ran.text).toBe(3);
     expect(ran.text).toMatch(/it has containerd 1\.7\.\d+, and the kubelet of v1.38 needs 2/);
   });
 });

@@ -79,7 +79,11 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
 
   it('is not upgraded: the run, check mode and the plan name all three and the downtime, and no host changes', async () => {
     await unchanged(cluster.lab, async () => {
-      for (const [code, ...words] of [[2, 'play'] as const, [2, 'play', '--check'] as const, [3, 'plan'] as const]) {
+      for (const [code, ...words] of [
+        [3, 'play', '--yes'] as const,
+        [3, 'play', '--yes', '--check'] as const,
+        [3, 'plan'] as const,
+      ]) {
         const text = await hlbOn(cluster, code, [...words, ...upgrade()]);
         expect(text).toContain('because of these 4 obstacles');
         expect(text).toContain('without a controller for good: default/bare on w1');
@@ -93,8 +97,8 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
   });
 
   it('names the pods of only those nodes that a reboot would drain', async () => {
-    const words = ['play', 'reboot-nodes.yml', '--limit', 'w1', '-e', 'reboot_all=true'];
-    const text = await unchanged(cluster.lab, () => hlbOn(cluster, 2, words));
+    const words = ['play', '--yes', 'reboot-nodes.yml', '--limit', 'w1', '-e', 'reboot_all=true'];
+    const text = await unchanged(cluster.lab, () => hlbOn(cluster, 3, words));
     expect(text).toContain('because of these 2 obstacles');
     expect(text).toContain('default/bare on w1');
   });
@@ -109,7 +113,7 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
 
   it('gets a short preview once the remedies are typed', async () => {
     await unchanged(cluster.lab, async () => {
-      const checked = await hlbOn(cluster, 0, ['play', '--check', ...upgrade(), ...remedies]);
+      const checked = await hlbOn(cluster, 0, ['play', '--yes', '--check', ...upgrade(), ...remedies]);
       expect(checked).not.toMatch(/unknown=[1-9]/);
       for (const text of [checked, await hlbOn(cluster, 0, ['plan', ...upgrade(), ...remedies])]) {
         expect(text).toContain('Upgrade from v1.33.4 to v1.34.3');
@@ -122,14 +126,21 @@ kubectl wait --timeout=100s --for=condition=Available deployment --all && kubect
     const list = "pgrep -f '^(/usr/bin/)?kubeadm upgrade apply'";
     await cluster.ok('cp1', `systemd-run sh -c "while sleep 0.5; do ${list} >>/root/kubeadms; done"`);
     const kubeadms = async () => new Set((await cluster.run('cp1', 'cat /root/kubeadms')).stdout.match(/\d+/g)).size;
-    const first = (await setupHlb()).start(['play', ...upgrade(), ...remedies, '-i', dirname(cluster.lab.inventory)]);
+    const first = (await setupHlb()).start([
+      'play',
+      '--yes',
+      ...upgrade(),
+      ...remedies,
+      '-i',
+      dirname(cluster.lab.inventory),
+    ]);
     await vi.waitFor(async () => expect(await kubeadms()).toBe(1), { timeout: 300_000, interval: 2000 });
     first.child.kill('SIGKILL');
     expect((await first.ended).code).toBeNull();
-    await hlbOn(cluster, 0, ['play', ...upgrade(), ...remedies]);
+    await hlbOn(cluster, 0, ['play', '--yes', ...upgrade(), ...remedies]);
     expect(await kubeadms()).toBe(1);
     expect(await kubeletsOf(cluster)).toEqual(['v1.34.3', 'v1.34.3']);
-    await hlbOn(cluster, 0, ['play', ...upgrade()]);
+    await hlbOn(cluster, 0, ['play', '--yes', ...upgrade()]);
   });
 });
 
@@ -146,8 +157,8 @@ describe('doubles with two control planes that are two minor versions behind', s
   afterAll(() => labGone(name));
 
   it('renew their certificates only after the downtime is accepted', async () => {
-    const renew = ['play', 'renew-certificates.yml', '-e', 'renew_within=400'];
-    const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 2, renew));
+    const renew = ['play', '--yes', 'renew-certificates.yml', '-e', 'renew_within=400'];
+    const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 3, renew));
     expect(refused).toContain('one member of two has no quorum');
     const renewed = await hlbOn(cluster, 0, [...renew, ...remediesIn(refused)]);
     expect(renewed).toContain('Restart the components of the control plane cp2 changed');
@@ -163,8 +174,8 @@ describe('doubles with two control planes that are two minor versions behind', s
 `,
     });
     const settings = `kubernetes_version=v1.36.1 allow=api/downtime before_node=${dir}/install.yml snapshots=${dir}/snapshots`;
-    const upgrade = ['play', 'upgrade.yml', '-e', settings];
-    const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 2, upgrade));
+    const upgrade = ['play', '--yes', 'upgrade.yml', '-e', settings];
+    const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 3, upgrade));
     expect(refused).toContain('cp1, cp2: containerd cannot get registry.k8s.io/kube-apiserver:v1.36.1');
     expect(refused).toContain('in 2 steps through all nodes: v1.35.1, then v1.36.1');
     for (const host of ['cp1', 'cp2'])

@@ -55,10 +55,10 @@ describe('The topology', () => {
     const { cluster, node } = await withSettings('allow: ["host/unreachable=w2, w1"]', balancers);
     expect(cluster.balancer_hosts).toEqual(['CP1', 'cp2']);
     expect(cluster.patterns).toEqual({
-      nodes: 'control_plane:workers',
+      nodes: 'control_plane:workers:!w1:!w2',
       nodes_not_skipped: 'control_plane:workers:!w2:!w1',
       workers_not_skipped: 'workers:!w2:!w1',
-      nodes_and_balancers: 'control_plane:workers:balancers',
+      nodes_and_balancers: 'control_plane:workers:balancers:!w1:!w2',
     });
     expect(node('w1')).toMatchObject({ skipped: true, runs_balancer: true });
   });

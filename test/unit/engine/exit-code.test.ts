@@ -21,14 +21,14 @@ describe('the exit code', () => {
     ['10 for changes that cannot be known', [hostResult('t', 'h', { outcome: 'unknown' })], { pending: true }, 10],
     ['0 when nothing is due', [hostResult('t', 'h')], { pending: true }, 0],
   ])('is %s', (_name, events, { pending = false, problem, lost = false }, expected) => {
-    const exitCode = createExitCode({ signal: new AbortController().signal, pending });
+    const exitCode = createExitCode({ isOperation: false, signal: new AbortController().signal, pending });
     for (const event of events) exitCode.note(event);
     const states = new Map(lost ? [['gone', unreachable]] : []);
     expect(exitCode.of({ halted: undefined, states }, problem)).toBe(expected);
   });
 
   it('is 130 when the operator stopped the run', () => {
-    const exitCode = createExitCode({ signal: AbortSignal.abort(), pending: false });
+    const exitCode = createExitCode({ isOperation: false, signal: AbortSignal.abort(), pending: false });
     expect(exitCode.of({ halted: 'failed', states: new Map() }, undefined)).toBe(130);
   });
 });

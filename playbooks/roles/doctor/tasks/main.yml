@@ -41,3 +41,9 @@
   due:
     findings: "{{ preflight_found.findings }}"
   run_once: true
+
+# The checks above report the faults of machines themselves.
+- name: Report what is broken in the cluster
+  due:
+    findings: "{{ hlb_survey.findings | selectattr('kind', 'eq', 'broken') | rejectattr('code', 'match', 'host/') | list }}"
+  run_once: true

@@ -1,11 +1,13 @@
 # Reports what is broken and what is due. The rules, and the order of the playbooks, are in src/cluster/rules.
 
-- name: Find out whether the cluster works
-  import_tasks: health.yml
+- name: Report what the survey has found
+  due:
+    findings: "{{ hlb_survey.findings }}"
+  run_once: true
 
 - name: Skip hosts that are broken or have not joined
   meta: end_host
-  when: inventory_hostname not in due_found.working
+  when: inventory_hostname not in hlb_survey.working
 
 - name: Check the machines
   import_role:
@@ -23,23 +25,23 @@
     nodes: "{{ (groups['control_plane'] + hlb_cluster.workers) | map('extract', hostvars, 'hlb_node') | list }}"
     hosts: "{{ ansible_play_hosts }}"
     approve: false
-  delegate_to: "{{ due_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: due_requests
-  when: due_contact != ''
+  when: hlb_survey.contact != ''
 
 - name: Report the pending requests
   due:
     findings: "{{ due_requests.findings }}"
   run_once: true
-  when: due_contact != ''
+  when: hlb_survey.contact != ''
 
 - name: Ask kubelet for its configuration
   kubelet_info:
     node_name: "{{ hlb_node.node_name }}"
-  delegate_to: "{{ due_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   register: due_kubelet
-  when: due_contact != '' and hlb_node.is_node
+  when: hlb_survey.contact != '' and hlb_node.is_node
 
 - name: Compare the host with the inventory
   import_tasks: compare.yml
@@ -47,36 +49,27 @@
 - name: Compare the settings that the cluster stores with the inventory
   cluster_config:
     state: compared
-    node: "{{ hostvars[due_contact].hlb_node }}"
-  delegate_to: "{{ due_contact }}"
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: due_stored
-  when: due_contact != ''
+  when: hlb_survey.contact != ''
 
 - name: Report the differences of the cluster
   due:
     findings: "{{ due_stored.findings }}"
   run_once: true
-  when: due_contact != ''
+  when: hlb_survey.contact != ''
 
 - name: Compare the network plugin with the inventory
   import_role:
     name: network
     tasks_from: report
   vars:
-    network_contact: "{{ due_contact }}"
-  when: due_contact != ''
+    network_contact: "{{ hlb_survey.contact }}"
+  when: hlb_survey.contact != ''
 
 # This check must be the last one: it simulates a change, after which the state of the host is uncertain.
 - name: Compare kube-vip with the inventory
-  when: due_found.working[inventory_hostname].compare_kube_vip
-  block:
-    - name: Compare its manifest
-      import_role:
-        name: kube_vip
-
-    - name: Report a kube-vip that differs from the inventory
-      due:
-        playbook: configure.yml
-        reason: its kube-vip has other settings than the inventory, or was written by another version of hlb
-      when: not kube_vip_pod.same_content
+  when: hlb_survey.working[inventory_hostname].compare_kube_vip
+  import_tasks: kube-vip.yml

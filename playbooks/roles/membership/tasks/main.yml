@@ -14,6 +14,7 @@
 - name: Wait for a kubeadm that an interrupted run has left at work
   kubeadm_attempt:
     state: ended
+  when: not ansible_check_mode
   any_errors_fatal: true
 
 - name: Read the state of the host

@@ -7,7 +7,7 @@
 - name: Wait for a kubeadm that an interrupted run has left at work
   kubeadm_attempt:
     state: ended
-  when: hlb_node.is_control_plane
+  when: hlb_node.is_control_plane and not ansible_check_mode
   ignore_unreachable: true
   any_errors_fatal: true
 

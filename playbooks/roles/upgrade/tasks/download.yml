@@ -13,9 +13,9 @@
   when: hlb_node.is_control_plane and hlb_cluster.offline_folder | length == 0
   block:
     - name: List the images of the new version
-      command: >-
-        kubeadm config images list --kubernetes-version {{ hlb_cluster.kubernetes_version }}
-        --image-repository {{ hlb_cluster.kubeadm_config.imageRepository | default('registry.k8s.io') | quote }}
+      shell:
+        cmd: config=$(mktemp) && trap 'rm -f "$config"' EXIT && cat >"$config" && kubeadm config images list --config "$config"
+        stdin: "{{ upgrade_route.image_config }}"
       register: upgrade_images
       changed_when: false
       disrupts: nothing

@@ -1,20 +1,22 @@
+import { posix } from 'node:path';
 import { z } from 'zod';
 import { hasAddOn } from '../../../cluster/kubeadm-config/documents.ts';
 import { documentIn, podIn } from '../../../cluster/kubeadm-config/fields.ts';
 import { type Component, components } from '../../../cluster/kubeadm-config/files.ts';
 import { ClusterModel } from '../../../cluster/model.ts';
+import { rivalManifests } from '../../../cluster/rules/missing-manifest.ts';
 import type { NodeHealth } from '../../../cluster/state.ts';
 import { configName, podLayout, serviceLayout } from '../../../ha/layout.ts';
 import { addressQuery } from '../../../ha/vip-status.ts';
-import { attempt, command, containers, file, http, port, unit, wait } from '../../../host/ask.ts';
+import { attempt, command, containers, file, glob, http, port, unit, wait } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
 import type { Seen } from '../../../module/define.ts';
-import { kubeletConfig } from '../../../module/kubernetes.ts';
+import { manifestsDirectory } from '../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../lib/control-plane.ts';
 import { kubeletCertificateOf } from '../../lib/node-name.ts';
-import { clockQuery } from '../../lib/node-state.ts';
-import { outputOf, probe } from '../../lib/probe.ts';
+import { clockQuery, kubeletFile } from '../../lib/node-state.ts';
+import { outputOf, probe, textOf, textQuery } from '../../lib/probe.ts';
 import { dnsQuery } from './dns.ts';
 
 /** The questions behind `health`. Those that explain a fault are asked only after an answer has shown the fault. */
@@ -56,17 +58,14 @@ function fullDiskOf(seen: Seen): NodeHealth['full_disk'] {
 
 const containerd = attempt(unit('containerd'));
 const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
-const kubeletFile = attempt(file(kubeletConfig, { follow: true, contentLimit: 256 * 1024 }));
 const KubeletDns = z.object({ clusterDNS: z.array(z.string()).default([]), clusterDomain: z.string().default('') });
 
 const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJoined && hasAddOn(cluster, 'coredns');
 
 /** Asks the server that kubelet gives the pods, which may be a cache on the node. */
 function dnsOf(subject: HealthSubject, seen: Seen) {
-  const found = asksDns(subject) ? seen.maybe(kubeletFile) : undefined;
-  if (found?.answered !== true || !found.fact.exists) return undefined;
   const { clusterDNS: [server] = [], clusterDomain: domain = '' } =
-    documentIn(new TextDecoder().decode(found.fact.content), KubeletDns) ?? {};
+    documentIn(asksDns(subject) ? textOf(seen, kubeletFile) : '', KubeletDns) ?? {};
   return server === undefined || domain === ''
     ? undefined
     : { server, query: dnsQuery(server, domain, subject.seconds) };
@@ -91,6 +90,15 @@ function manifestsOf({ readsComponents }: HealthSubject, seen: Seen): ReadonlyMa
       const fact = seen.maybe(manifestQueryOf(name));
       return fact?.exists === true ? [[name, new TextDecoder().decode(fact.content)] as const] : [];
     }),
+  );
+}
+
+const allManifests = attempt(glob(`${manifestsDirectory}/*`));
+
+function manifestFiles(seen: Seen) {
+  const found = seen.maybe(allManifests);
+  return (found?.answered === true ? found.fact.matches : []).map(
+    (path) => [posix.basename(path), textQuery(path)] as const,
   );
 }
 
@@ -141,7 +149,8 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
   return [
     ...balancerConfigs,
     port(subject.cluster.lb_port),
-    ...(subject.mayHaveJoined ? [disks, containerd] : []),
+    ...(subject.mayHaveJoined ? [disks, containerd, allManifests] : []),
+    ...manifestFiles(seen).map(([, query]) => query),
     ...(asksDns(subject) ? [kubeletFile] : []),
     ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
     ...(subject.missedEndpoint ? [endpointQuery(subject)] : []),
@@ -156,7 +165,11 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
   const expires = new Date(kubeletCertificateOf(seen)?.validTo ?? Number.NaN);
   const dns = dnsOf(subject, seen);
   const crashes = crashed(subject, seen).map((name) => [name, crashText(outputOf(seen, crashQuery(name)))] as const);
+  const rivals = rivalManifests(
+    Object.fromEntries(manifestFiles(seen).map(([name, query]) => [name, textOf(seen, query)])),
+  );
   return {
+    ...(rivals.length > 0 && { rival_manifests: rivals }),
     full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
     containerd_stopped:
       service?.answered === true && service.fact.loadState !== 'not-found' && service.fact.activeState !== 'active',

@@ -5,6 +5,7 @@ params:
   node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_control_plane: true }
   gather: [certificates, health]
 host:
+  - { ask: { kind: glob, pattern: /etc/kubernetes/manifests/* }, fact: { matches: [] } }
   - { ask: { kind: file, path: /etc/kubernetes/kubelet.env }, fact: { exists: false } }
   - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1700000000\n" } }
   - ask: { kind: command, argv: [df, -Pk, /var/lib/etcd, /var/lib/containerd, /var/lib/kubelet, /etc/kubernetes] }

@@ -115,7 +115,7 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
 });
 
 it('takes a stored variable for no hand edit once the inventory has it', async () => {
-  const edit = ['kubeadm-config', 'scheduler: {}', 'scheduler: {extraEnvs: [{name: GOGC, value: "50"}]}'] as const;
+  const edit = ['kubeadm-config', 'scheduler:\n', 'scheduler:\n  extraEnvs: [{name: GOGC, value: "50"}]\n'] as const;
   const { reasons } = await onCluster({ version: 'v1.34.3', made: 'tuned', edit }, { state: 'compared' });
   expect(reasons).toEqual([expect.stringMatching(/^due: /)]);
 });

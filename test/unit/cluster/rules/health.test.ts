@@ -1,27 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  answered,
-  type NodeHealth,
-  type NodeState,
-  unanswered,
-  unaskedCluster,
-} from '../../../../src/cluster/state.ts';
-import { type Case, down, everywhere, found, judged, starting } from './judged.ts';
+import { answered, type NodeHealth, unanswered, unaskedCluster } from '../../../../src/cluster/state.ts';
+import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
 import { certificates, components, etcd, fresh, nodes } from './states.ts';
-
-const sound: NodeHealth = {
-  full_disk: null,
-  containerd_stopped: false,
-  kubelet_expired: '',
-  balancer_stopped: false,
-  endpoint_silent: false,
-  holds_vip: false,
-  damaged_manifests: [],
-  crashes: {},
-  etcd_problem: '',
-  dns: { server: '10.96.0.10', answers: true },
-};
-const having = (health: Partial<NodeHealth>): Partial<NodeState> => ({ health: { ...sound, ...health } });
 
 const mebibyte = 2 ** 20;
 const storage = (size: number, used: number, hasAlarm = false) =>
@@ -115,7 +95,7 @@ describe('without a ready API server', () => {
     ]);
     expect((await judged(without({ cp1: 'unreachable', cp2: 'unreachable' }))).findings.at(-1)).toMatchObject({
       playbook: 'recover-quorum.yml',
-      vars: { lost: 'cp1,cp2' },
+      allow: 'host/lost=cp1,cp2',
     });
   });
 
@@ -190,14 +170,14 @@ describe('etcd', () => {
     ]);
   });
 
-  it.each<readonly [NonNullable<Case['states']>, object]>([
-    [{}, {}],
-    [{ cp1: 'unreachable' }, { accept_downtime: true }],
-    [{ cp1: down }, { accept_downtime: true }],
-    [{ w1: having({ endpoint_silent: true }) }, { accept_downtime: true }],
-  ])('with the alarm NOSPACE is defragmented without guards if they would refuse: %#', async (states, vars) => {
+  it.each<readonly [NonNullable<Case['states']>, string | undefined]>([
+    [{}, undefined],
+    [{ cp1: 'unreachable' }, 'api/downtime'],
+    [{ cp1: down }, 'api/downtime'],
+    [{ w1: having({ endpoint_silent: true }) }, 'api/downtime'],
+  ])('with the alarm NOSPACE is defragmented without guards if they would refuse: %#', async (states, allow) => {
     const [first] = (await judged({ states, api: { storage: storage(2050, 300, true) } })).findings;
-    expect([first?.playbook, first?.vars]).toEqual(['defragment-etcd.yml', vars]);
+    expect([first?.playbook, first?.allow]).toEqual(['defragment-etcd.yml', allow]);
   });
 
   const leaderless = { ...down, ...having({ etcd_problem: 'RAFT NO LEADER' }) };

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { type Judged, judgeCluster } from '../../../../src/cluster/rules/plan.ts';
-import type { ClusterState, NodeState } from '../../../../src/cluster/state.ts';
+import type { NodeView } from '../../../../src/cluster/rules/rule.ts';
+import type { ClusterState, NodeHealth, NodeState } from '../../../../src/cluster/state.ts';
 import { api, healthy, hosts, inventory } from './states.ts';
 
 /** How a case differs from the healthy cluster. */
@@ -8,6 +9,7 @@ export interface Case {
   readonly vars?: object;
   readonly groups?: string;
   readonly states?: Readonly<Record<string, Partial<NodeState> | 'unreachable'>>;
+  readonly blocked?: Readonly<Record<string, NodeView['blocked']>>;
   readonly api?: Partial<ClusterState>;
 }
 
@@ -17,7 +19,7 @@ export async function judged(one: Case): Promise<Judged> {
     const state = one.states?.[name];
     return state === 'unreachable'
       ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
-      : { node: node(name), state: { ...healthy(name), ...state } };
+      : { node: node(name), state: { ...healthy(name), ...state }, blocked: one.blocked?.[name] ?? [] };
   });
   return judgeCluster(cluster, asked, { ...api, ...one.api });
 }
@@ -32,3 +34,17 @@ export const starting = (text: string): unknown => expect.stringMatching(`^${tex
 export const everywhere = (state: (name: string) => Partial<NodeState>) =>
   Object.fromEntries(hosts.map((name) => [name, state(name)]));
 export const down = { api_ready: false, problem: 'connection refused' };
+
+const sound: NodeHealth = {
+  full_disk: null,
+  containerd_stopped: false,
+  kubelet_expired: '',
+  balancer_stopped: false,
+  endpoint_silent: false,
+  holds_vip: false,
+  damaged_manifests: [],
+  crashes: {},
+  etcd_problem: '',
+  dns: { server: '10.96.0.10', answers: true },
+};
+export const having = (health: Partial<NodeHealth>): Partial<NodeState> => ({ health: { ...sound, ...health } });

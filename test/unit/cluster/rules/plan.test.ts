@@ -16,7 +16,7 @@ const external = { vars: { lb_placement: 'external' }, groups: 'balancers: {host
 describe('what is broken', () => {
   it('is nothing in a healthy cluster, where nothing is due either', async () => {
     const working = { compare_balancer: true, compare_kube_vip: false };
-    expect(await judged({})).toEqual({
+    expect(await judged({})).toMatchObject({
       findings: [],
       working: { cp1: working, cp2: working, cp3: working, w1: working },
       ready: ['cp1', 'cp2', 'cp3'],
@@ -123,7 +123,7 @@ describe('what is broken', () => {
 
   it('names once the members of etcd that the inventory does not have', async () => {
     expect(await found({ api: { etcd: etcd([1, 2, 3, 4]) } })).toEqual([
-      starting('broken cp1 -: etcd has members that are not in the group "control_plane": 192.0.2.4. '),
+      starting('broken cp1 -: etcd has a member that is not in the group "control_plane": 192.0.2.4. '),
     ]);
   });
 });

@@ -26,6 +26,7 @@ function host(name: string, state: Host['state'] = serving, labels: Record<strin
     node_address: '',
     node_ips: '',
     stated: [],
+    allow: [],
     node_labels: labels,
     node_taints: [],
   };

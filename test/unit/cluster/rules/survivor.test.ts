@@ -64,7 +64,7 @@ describe('the recovery of a quorum', () => {
   });
 
   it('refuses names that are no control planes with data', () => {
-    expect(decide([dead, dead, at(100)], { lost: ['cp1', 'cp9'] })).toEqual(refusal('"lost" names cp9'));
+    expect(decide([dead, dead, at(100)], { lost: ['cp1', 'cp9'] })).toEqual(refusal('host/lost names cp9'));
     expect(decide([dead, at(0), at(100)], { survivor: 'cp2' })).toEqual(refusal('"survivor" is cp2', 'cp3'));
   });
 

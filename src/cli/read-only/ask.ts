@@ -16,7 +16,10 @@ export interface Questions<T> {
 
 export type NoAnswer = Pick<Failure, 'message' | 'help'> & { readonly reason?: Failure['reason'] };
 
-/** "hlb adopt" sends a host nothing but observations, so it cannot change one. */
+export const isUnreachable = ({ reason = 'aborted' }: NoAnswer): boolean =>
+  ['unreachable', 'auth-failed', 'host-key-mismatch', 'connection-lost'].includes(reason);
+
+/** Sends a host nothing but observations, so it cannot change one. */
 export async function ask<T>(shell: Shell, { observe, read }: Questions<T>): Promise<Result<T, NoAnswer>> {
   const observed = await observeStage({ observe, plan: () => plan([]) }, new Map(), shell, withoutProxy);
   if (!observed.ok) return observed;
@@ -25,7 +28,7 @@ export async function ask<T>(shell: Shell, { observe, read }: Questions<T>): Pro
 }
 
 function noInputs(): never {
-  throw new Error('A module asked for a file of the controller before there is a project');
+  throw new Error('A module that only reads a host has asked for a file of the controller');
 }
 
 /** The questions of a module that only reads, with its result. */

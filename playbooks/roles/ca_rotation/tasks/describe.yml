@@ -14,17 +14,3 @@
       These workloads replace their pods once: {{ ca_rotation_readers.workloads | join(', ') or 'none' }}.
       These pods keep running, and lose the API until you restart them: {{ ca_rotation_readers.left | join(', ') or 'none' }}.
   run_once: true
-
-- name: Ask for the name of the cluster
-  pause:
-    prompt: Type the cluster's name to replace its CA
-  run_once: true
-  register: ca_rotation_answer
-  when: confirm is not defined and not ansible_check_mode
-
-- name: Compare it with the inventory
-  import_role:
-    name: confirm
-  vars:
-    confirm: "{{ ca_rotation_answer.user_input | default('') }}"
-  when: not ansible_check_mode

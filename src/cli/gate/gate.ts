@@ -1,0 +1,162 @@
+import { allowableCodes } from '../../cluster/finding-codes.ts';
+import { blockingFaults, type Request, unfinished } from '../../cluster/gate.ts';
+import type { ClusterModel } from '../../cluster/model.ts';
+import type { Finding } from '../../cluster/rules/finding.ts';
+import { addTo } from '../../core/lists-by-key.ts';
+import type { Paint } from '../../core/paint.ts';
+import { someOf } from '../../core/some-of.ts';
+import { advised } from '../../cluster/advised.ts';
+import { findingTexts } from '../../cluster/rules/machine/judge.ts';
+import { fromData } from '../../core/value.ts';
+import type { RunContext } from '../../engine/context.ts';
+import { isOut } from '../../engine/host-state.ts';
+import type { Gate } from '../../engine/flow/run.ts';
+import type { Play } from '../../playbook/tree.ts';
+import type { Ask } from '../../system/prompt.ts';
+import { constantOf } from '../../vars/constant.ts';
+import { workOf } from '../due/collect.ts';
+import { itemLines } from '../due/text.ts';
+import type { DescribedHost } from '../read-only/described-hosts.ts';
+import { survey, surveyedHosts } from './survey.ts';
+
+export interface GateOptions {
+  /** Absent if the operator has confirmed already. */
+  readonly ask?: Ask | undefined;
+  /** The operator's options, for the commands of remedies. */
+  readonly given: string;
+  readonly paint: Paint;
+  /** Receives the findings that have stopped the run, with their remedies. */
+  readonly explain: (lines: readonly string[]) => void;
+}
+
+/** An operation that has passed the gate. */
+interface Admitted extends Request {
+  readonly cluster: ClusterModel;
+  readonly surveyed: readonly DescribedHost[];
+  readonly findings: readonly Finding[];
+  /** The number of changes of the run before this operation. */
+  readonly changes: number;
+  isConfirmed: boolean;
+}
+
+interface Stop {
+  readonly halted: NonNullable<RunContext['halted']>;
+  readonly message: string;
+  readonly findings?: readonly Finding[];
+}
+
+/** Every operation begins with the survey and the confirmation, and ends with the survey. */
+export function createGate(options: GateOptions): Gate {
+  let current: Admitted | undefined;
+  const pass = async (run: RunContext, play: Play | undefined): Promise<Stop | undefined> => {
+    if (play?.operation !== current?.operation) {
+      const next = (current && (await verify(run, current))) ?? (play && (await admit(run, play)));
+      if (next !== undefined && 'halted' in next) return next;
+      current = next;
+    }
+    // The plays that only check come first, so that the operator reads their report before the question.
+    const onlyChecks = run.options.check || (play?.keywords.checkMode && constantOf(play.keywords.checkMode)) === true;
+    if (current === undefined || current.isConfirmed || onlyChecks || options.ask === undefined) return undefined;
+    current.isConfirmed = true;
+    return confirm(current, options.ask);
+  };
+  return async (run, play) => {
+    const { emit, clock, signal } = run.options;
+    const stop = await pass(run, play);
+    if (stop === undefined || signal.aborted) return;
+    run.halted = stop.halted;
+    emit({ type: 'warning', severity: 'error', at: clock.now(), message: stop.message });
+    options.explain(remedyLines(stop, options));
+  };
+}
+
+const refusal = (name: string, reason: string, findings: readonly Finding[] = []): Stop => ({
+  halted: 'refused',
+  message: `${name} has changed nothing. ${reason}`,
+  findings,
+});
+
+const changesOf = ({ states }: RunContext): number =>
+  [...states.values()].reduce((sum, { counts }) => sum + counts.changed, 0);
+
+async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | undefined> {
+  const { operation } = play;
+  if (operation === undefined) return undefined;
+  const { name } = operation;
+  const hosts = await surveyedHosts(run, play);
+  const cluster = hosts.ok ? hosts.value[0]?.cluster : undefined;
+  if (!hosts.ok || cluster === undefined) return refusal(name, hosts.ok ? 'The cluster has no host' : hosts.error);
+  if (operation.needsStackedEtcd && cluster.external_etcd !== null)
+    return refusal(name, 'This cluster has an external etcd. Use kubeadm and the tools that manage that etcd');
+  const judged = await survey(hosts.value, run.options.forks);
+  const { findings } = judged;
+  const request = { operation, hosts: run.options.limit };
+  const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);
+  if (blocking.length > 0) return refusal(name, `It is blocked by ${summaryOf(blocking)}`, blocking);
+  run.survey = fromData(judged);
+  if (operation.danger !== 'read-only')
+    for (const message of findingTexts(findings.filter(({ kind }) => kind === 'warning')))
+      run.options.emit({ type: 'warning', at: run.options.clock.now(), message });
+  return { ...request, cluster, surveyed: hosts.value, findings, changes: changesOf(run), isConfirmed: false };
+}
+
+async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promise<Stop | undefined> {
+  const { name, danger, warning } = operation;
+  if (danger === 'read-only' || danger === 'safe') return undefined;
+  const isFinal = danger === 'irreversible';
+  const scope = hosts === undefined ? 'all hosts' : someOf([...hosts]);
+  const question = isFinal ? "This cannot be undone. Type the cluster's name" : 'Continue? [y/N]';
+  const typed = await ask(
+    `${name} runs on ${scope} of the cluster "${cluster.cluster_name}". ${warning}\n${question}`,
+    true,
+  );
+  if (typed === undefined) return refusal(name, 'It requires a confirmation. Without a terminal, add --yes');
+  const isConfirmed = isFinal ? typed.trim() === cluster.cluster_name : /^y(es)?$/i.test(typed.trim());
+  return isConfirmed
+    ? undefined
+    : refusal(name, `It was not confirmed with "${isFinal ? cluster.cluster_name : 'yes'}"`);
+}
+
+/** Evicted pods, such as CoreDNS, take a while to become ready. */
+const settleMs = 90_000;
+
+async function verify(run: RunContext, admitted: Admitted): Promise<Stop | undefined> {
+  const { operation, surveyed, findings: before } = admitted;
+  const { check, clock, forks, signal, emit } = run.options;
+  const hadWork = changesOf(run) > admitted.changes || unfinished(admitted, before, before).length > 0;
+  if (check || !hadWork || operation.danger === 'read-only' || operation.surveys !== 'all') return undefined;
+  if ([...run.states.values()].some(isOut)) return undefined;
+  const deadline = clock.monotonic() + Math.min(settleMs, admitted.cluster.return_seconds * 1000);
+  for (let round = 1; !signal.aborted; round += 1) {
+    const findings = unfinished(admitted, before, (await survey(surveyed, forks)).findings);
+    if (findings.length === 0) break;
+    const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
+    if (clock.monotonic() >= deadline) return { halted: 'failed', message, findings };
+    if (round === 2)
+      emit({ type: 'warning', at: clock.now(), message: `${message}. Waiting for the cluster to settle` });
+    await clock.sleep(3000, signal).catch(() => undefined);
+  }
+  return undefined;
+}
+
+function hostsByCode(findings: readonly Finding[]): readonly (readonly [string, readonly string[]])[] {
+  const hosts = new Map<string, string[]>();
+  for (const { code = 'pending changes', host } of findings) addTo(hosts, code, host);
+  return [...hosts].map(([code, names]) => [code, [...new Set(names)]]);
+}
+
+const summaryOf = (findings: readonly Finding[]): string =>
+  hostsByCode(findings)
+    .map(([code, names]) => `${code} (${someOf(names)})`)
+    .join(', ');
+
+function remedyLines({ halted, findings = [] }: Stop, { given, paint }: GateOptions): readonly string[] {
+  const codes = hostsByCode(findings);
+  const isAllowable =
+    halted === 'refused' && codes.length > 0 && codes.every(([code]) => allowableCodes.includes(code));
+  const overrides = codes.map(([code, names]) => advised`--allow ${`${code}=${names.join(',')}`}`);
+  return [
+    ...workOf(findings).flatMap((one, index) => itemLines(one, given, `${index + 1}. `, paint)),
+    ...(isAllowable ? [`To run it anyway, add: ${overrides.join(' ')}`] : []),
+  ];
+}

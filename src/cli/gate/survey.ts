@@ -1,0 +1,91 @@
+import pLimit from 'p-limit';
+import { portsToTry } from '../../cluster/rules/partition.ts';
+import { type AskedHost, contactOf, type Judged, judgeCluster, reachedIn } from '../../cluster/rules/plan.ts';
+import { ClusterState, NodeState, unanswered, unaskedCluster } from '../../cluster/state.ts';
+import { clusterGroups } from '../../cluster/topology.ts';
+import type { Result } from '../../core/result.ts';
+import type { RunContext } from '../../engine/context.ts';
+import { createRunContext } from '../../engine/flow/run-context.ts';
+import { wait } from '../../host/ask.ts';
+import clusterInfo from '../../modules/kubernetes/cluster_info.ts';
+import nodeInfo from '../../modules/kubernetes/node_info.ts';
+import type { Play } from '../../playbook/tree.ts';
+import { ask, isUnreachable, questionsOf } from '../read-only/ask.ts';
+import { type DescribedHost, describedHosts } from '../read-only/described-hosts.ts';
+
+/** Lists the hosts of the cluster regardless of `--limit`. They use the connections of the run, and log in as in the play. */
+export function surveyedHosts(run: RunContext, play: Play): Promise<Result<readonly DescribedHost[], string>> {
+  const { pool, inventory, modelVariables } = run;
+  const { limit: _, ...options } = run.options;
+  const own = {
+    ...createRunContext({ ...options, check: true, emit: () => undefined }),
+    pool,
+    inventory,
+    modelVariables,
+  };
+  const { controlPlane, workers, balancers } = clusterGroups;
+  const groups = play.operation?.surveys === 'control_plane' ? [controlPlane] : [controlPlane, workers, balancers];
+  const hosts = { kind: 'constant', value: groups.filter((name) => inventory.groups.has(name)), at: play.at } as const;
+  return describedHosts(own, { ...play, hosts, order: undefined, varsPrompt: [] });
+}
+
+/**
+ * Reads all hosts at once, then the API and etcd through one contact, and applies the rules. `patience` is the number of
+ * seconds that an API server may take to become ready.
+ */
+export async function survey(hosts: readonly DescribedHost[], forks: number, patience = 10): Promise<Judged> {
+  const [first] = hosts;
+  if (first === undefined) throw new Error('A survey needs a host');
+  const limit = pLimit(forks);
+  const asked = await limit.map(hosts, async (host) => ({ ...host, state: await stateOf(host, patience) }));
+  const ready = reachedIn(asked).flatMap(({ node, state }) =>
+    node.is_control_plane && state.api_ready && state.unfinished === '' ? node.name : [],
+  );
+  const contact = contactOf(asked);
+  const [api, probed] = await Promise.all([
+    apiOf(hosts.find(({ node }) => node.name === contact)),
+    limit.map(asked, async (host) => ({ ...host, blocked: await blockedPorts(host, ready) })),
+  ]);
+  return judgeCluster(first.cluster, probed, api);
+}
+
+async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number): Promise<AskedHost['state']> {
+  if (node.skipped && !node.is_control_plane) return { unreachable: true, msg: 'it is skipped' };
+  // First, so that the time of the login does not count as an offset of the clock.
+  const login = await shell.session();
+  if (!login.ok) return { unreachable: true, msg: login.error.message, logged_in: !isUnreachable(login.error) };
+  const given = { cluster, node, timeout, gather: ['certificates', 'versions', 'health'] };
+  const answer = await ask(shell, questionsOf(nodeInfo, given, node.name, shell.clock.now() / 1000));
+  const state = answer.ok ? NodeState.safeParse(answer.value).data : undefined;
+  return (
+    state ?? { unreachable: true, msg: answer.ok ? 'its answers are not valid' : answer.error.message, logged_in: true }
+  );
+}
+
+async function apiOf(contact: DescribedHost | undefined): Promise<ClusterState> {
+  if (contact === undefined) return unaskedCluster;
+  const { cluster, node, shell } = contact;
+  const gather = [
+    'version',
+    'nodes',
+    'etcd',
+    'leaders',
+    'webhooks',
+    ...(cluster.external_etcd === null ? ['storage'] : []),
+  ];
+  const answer = await ask(shell, questionsOf(clusterInfo, { gather }, node.name, shell.clock.now() / 1000));
+  if (answer.ok) return ClusterState.parse(answer.value);
+  const silent = unanswered(answer.error.message);
+  return { version: silent, nodes: silent, etcd: silent };
+}
+
+async function blockedPorts({ state, ...host }: DescribedHost & Pick<AskedHost, 'state'>, ready: readonly string[]) {
+  const ports = 'unreachable' in state ? [] : portsToTry({ ...host, state, ready });
+  const query = ({ address, port }: (typeof ports)[number]) =>
+    wait({ kind: 'tcp', host: address, port, open: true, timeoutMs: 3000 }, { timeoutMs: 1000, intervalMs: 500 });
+  const answer = await ask(host.shell, {
+    observe: () => ports.map(query),
+    read: (seen) => ports.filter((one) => !seen(query(one)).met),
+  });
+  return answer.ok ? answer.value : [];
+}

@@ -1,0 +1,117 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { shippedFolder, shippedPlaybooks } from '../../src/cli/shipped-playbooks.ts';
+import { faults } from '../../src/cluster/finding-codes.ts';
+import { blockingFaults, type Request, unfinished } from '../../src/cluster/gate.ts';
+import { answered, unanswered } from '../../src/cluster/state.ts';
+import { createModules } from '../../src/cli/input/modules.ts';
+import { createLoading } from '../../src/playbook/loading.ts';
+import { readPlaybook } from '../../src/playbook/read/playbook.ts';
+import { localFiles } from '../../src/system/files.ts';
+import { type Case, down, having, judged } from '../unit/cluster/rules/judged.ts';
+import { certificates, etcd, fresh, nodes } from '../unit/cluster/rules/states.ts';
+
+const loading = createLoading({ ...localFiles, registry: createModules([]), extraVarNames: [], rolesPaths: [] });
+const shipped = new Map(
+  shippedPlaybooks().map(({ name }) => [name, readPlaybook(loading, `${shippedFolder}/${name}`).plays]),
+);
+
+function request(name: string, limit?: string): Request {
+  const operation = shipped.get(name)?.[0]?.operation;
+  if (operation?.name !== name) throw new Error(`${name} declares no operation`);
+  return { operation, hosts: limit === undefined ? undefined : new Set([limit]) };
+}
+
+type State = NonNullable<Case['states']>[string];
+const ofAny: readonly State[] = [
+  {},
+  {},
+  {},
+  'unreachable',
+  fresh('new'),
+  { kubelet_healthy: false },
+  { clock_offset: 900 },
+  having({ containerd_stopped: true }),
+  having({ balancer_stopped: true }),
+  having({ kubelet_expired: '2026-01-01' }),
+  having({ full_disk: { path: '/', free_mb: 0 } }),
+];
+const controlPlane = fc.constantFrom<State>(
+  ...ofAny,
+  down,
+  { ...down, certificates: certificates(-1) },
+  { ...down, ...having({ crashes: { etcd: 'crc mismatch' } }) },
+  { ...down, ...having({ etcd_problem: 'RAFT NO LEADER' }) },
+  having({ damaged_manifests: ['kube-apiserver'] }),
+);
+const full = answered({ quota: 1, revision: 1, no_space: true, clusters: 1, members: [] });
+const cases = fc.record({
+  states: fc.record({ cp1: controlPlane, cp2: controlPlane, cp3: controlPlane, w1: fc.constantFrom(...ofAny) }),
+  api: fc.constantFrom<NonNullable<Case['api']>>(
+    {},
+    { etcd: etcd([2, 3]) },
+    { etcd: etcd([1, 2, 3, 4], [4]) },
+    { nodes: nodes({ w1: null }) },
+    { nodes: unanswered('refused') },
+    { storage: full },
+  ),
+});
+
+const findingsIn = async (one: Case) => (await judged(one)).findings;
+
+describe('the gate', () => {
+  it('admits the remedy of the first fault as it is printed, and every fault has a code', async () => {
+    const remedies = new Set<string>();
+    await fc.assert(
+      fc.asyncProperty(cases, async (one) => {
+        const broken = (await findingsIn(one)).filter(({ kind }) => kind === 'broken');
+        for (const { code } of broken) expect(Object.keys(faults)).toContain(code);
+        const { playbook, limit, allow = [], vars = {} } = broken[0] ?? {};
+        if (playbook === undefined) return;
+        remedies.add(playbook);
+        const typed = request(playbook, limit);
+        expect(typed.operation.hosts === 'named').toBe(limit !== undefined);
+        for (const name of Object.keys(vars))
+          expect(shipped.get(playbook)?.[0]?.operation?.inputs.has(name)).toBe(true);
+        expect(blockingFaults(typed, await findingsIn({ ...one, vars: { allow } }))).toEqual([]);
+      }),
+      { numRuns: 400 },
+    );
+    expect(remedies.size).toBeGreaterThan(3);
+  });
+
+  it('blocks every operation on a cluster of Kubespray', async () => {
+    const findings = await findingsIn({ states: { cp1: { kubespray: true } } });
+    for (const name of shipped.keys()) expect(blockingFaults(request(name), findings), name).toHaveLength(1);
+  });
+
+  it('admits a backup and the removal of a broken worker, and blocks a reboot and the removal of another host', async () => {
+    const findings = await findingsIn({ states: { w1: having({ full_disk: { path: '/', free_mb: 0 } }) } });
+    const requests = [
+      request('etcd-snapshot.yml'),
+      request('remove-worker.yml', 'w1'),
+      request('reboot-nodes.yml'),
+      request('remove-control-plane.yml', 'cp1'),
+    ];
+    expect(requests.map((one) => blockingFaults(one, findings).length)).toEqual([0, 0, 1, 1]);
+  });
+});
+
+describe('an operation', () => {
+  it('fails if it has caused a fault, or has not repaired its own', async () => {
+    const stopped = await findingsIn({ states: { w1: { kubelet_healthy: false } } });
+    expect(unfinished(request('reboot-nodes.yml', 'cp1'), [], stopped)).toEqual(stopped);
+    expect(unfinished(request('repair-nodes.yml'), stopped, stopped)).toEqual(stopped);
+    expect(unfinished(request('repair-nodes.yml', 'cp1'), stopped, stopped)).toEqual([]);
+  });
+
+  it.each(['reboot-nodes.yml', 'patch-nodes.yml', 'configure.yml', 'upgrade.yml'])(
+    'such as %s gets its guards from what it stops',
+    (name) => {
+      const guards = shipped
+        .get(name)
+        ?.flatMap(({ rolling }) => rolling?.guards.map((one) => one.name).join(' ') ?? []);
+      expect(guards).toEqual(['api_backends etcd_quorum', 'api_backends etcd_quorum nodes_ready']);
+    },
+  );
+});

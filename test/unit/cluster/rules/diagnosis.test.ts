@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { rivalManifests } from '../../../../src/cluster/rules/missing-manifest.ts';
+import { answered, unanswered } from '../../../../src/cluster/state.ts';
+import { type Case, down, everywhere, found, having, starting } from './judged.ts';
+import { certificates, nodes } from './states.ts';
+
+const ports = (port: number, ...names: readonly string[]) => names.map((name) => ({ name, port }));
+const usual = nodes();
+const withStranger = answered(
+  Object.fromEntries(
+    Object.entries(usual.answered ? usual.value : {}).flatMap(([name, node]) => [
+      [name, node] as const,
+      ['w2', node] as const,
+    ]),
+  ),
+);
+
+describe('the survey names', () => {
+  it.each<readonly [string, Case, string]>([
+    [
+      'a Node that the inventory lacks',
+      { api: { nodes: withStranger } },
+      'broken w2 .*group "workers".*kubectl delete node w2',
+    ],
+    [
+      'an allowed fault as a warning',
+      { api: { nodes: withStranger }, vars: { allow: ['node/unknown=w2'] } },
+      'warning w2',
+    ],
+    [
+      'a webhook without a backend',
+      {
+        api: {
+          webhooks: answered([
+            { name: 'policy.example.org', configuration: 'policy', namespace: 'ops', service: 'policy' },
+          ]),
+        },
+      },
+      'broken cp1 .*policy.example.org',
+    ],
+    [
+      'a copy of a manifest',
+      { states: { cp1: having({ rival_manifests: ['etcd.yaml', 'etcd.yaml.bak'] }) } },
+      'broken cp1 .*etcd.yaml.bak',
+    ],
+    [
+      'a partition, and advises no restart',
+      { states: { cp1: down }, blocked: { cp1: ports(2380, 'cp2', 'cp3') } },
+      'broken cp1 -: a network partition .*cp2:2380, cp3:2380',
+    ],
+    ['a node without a margin', { blocked: { w1: ports(6443, 'cp1', 'cp2') } }, 'broken w1 -: it reaches only 1 of 3'],
+    ['a node with less margin as a warning', { blocked: { w1: ports(6443, 'cp1') } }, 'warning w1'],
+    [
+      'a CA a year before it expires',
+      { states: { cp1: { certificates: certificates(300, { ca: 364 }) } } },
+      'optional cp1 rotate-ca.yml',
+    ],
+    [
+      'an expired CA, and advises no restart',
+      { states: { cp1: { ...down, certificates: certificates(300, { ca: -1 }) } } },
+      'broken cp1 -: the CA "ca" has expired',
+    ],
+    [
+      'the CA of etcd',
+      { states: { cp1: { certificates: answered({ leaves: [], authorities: [{ name: 'etcd-ca', days: 19 }] }) } } },
+      'optional cp1 -: the CA "etcd-ca" expires in 19 days',
+    ],
+    [
+      'expired kubeconfigs beside a ready API server',
+      {
+        api: { nodes: unanswered('Unauthorized') },
+        states: {
+          cp1: {
+            certificates: answered({ leaves: [{ name: 'admin.conf', days: -1, renewable: true }], authorities: [] }),
+          },
+        },
+      },
+      'broken cp1 renew-certificates.yml',
+    ],
+  ])('%s', async (_, one, line) => {
+    expect(await found(one)).toEqual([starting(line)]);
+  });
+
+  it("the controller's clock only if all hosts agree", async () => {
+    const advice = 'the clock of this machine';
+    expect((await found({ states: everywhere(() => ({ clock_offset: 7200 })) })).join()).toContain(advice);
+    expect((await found({ states: { cp1: { clock_offset: 7200 } } })).join()).not.toContain(advice);
+  });
+});
+
+it('manifests are duplicates only with the same name and namespace', () => {
+  const pod = (namespace: string): string => `metadata: {name: etcd, namespace: ${namespace}}`;
+  expect(rivalManifests({ 'etcd.yaml': pod('a'), 'etcd.yaml~': pod('a'), other: pod('b'), notes: ': [' })).toEqual([
+    'etcd.yaml',
+    'etcd.yaml~',
+  ]);
+});
