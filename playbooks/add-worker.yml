@@ -23,6 +23,11 @@
       meta: end_play
       when: "'joining' not in groups"
 
+    - name: Check the workers that join
+      import_role:
+        name: join
+        tasks_from: check
+
     - name: Check the machines
       import_role:
         name: preflight

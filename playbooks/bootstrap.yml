@@ -27,6 +27,11 @@
       any_errors_fatal: true
       when: hlb_cluster.external_etcd is not none and hlb_node.is_control_plane and not membership_node.joined
 
+    - name: Check the workers that join
+      import_role:
+        name: join
+        tasks_from: check
+
     - name: Check the offline folder before the manifest of the network plugin is read from it
       import_role:
         name: preflight

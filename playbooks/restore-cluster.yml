@@ -18,7 +18,6 @@
     warning: The lost control planes must stay off, and all changes since the backup are lost.
     hosts: all
     despite: [all]
-    surveys: control_plane
     needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }

@@ -38,6 +38,8 @@ export type Fault = keyof typeof faults;
 /** What the steps of an operation refuse unless the operator allows it. */
 export const risks = {
   'host/lost': 'A machine that does not answer stays off for good, so a removal or a recovery may go on without it.',
+  'node/reinstalled':
+    'A worker whose Node exists joins again. It gets a bootstrap token, and a Node without your taints.',
   'api/downtime': 'The API is unavailable during maintenance, as with fewer than three control planes.',
   'drain/unmanaged-pods': 'A drain deletes pods without a controller.',
   'drain/emptydir-data': 'A drain deletes the data of emptyDir volumes.',
@@ -74,6 +76,11 @@ const neverAllowed: readonly string[] = [
 export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code) => !neverAllowed.includes(code));
 
 /** These say something about particular machines, so they never apply to all. */
-export const codesWithHosts: readonly string[] = ['host/unreachable', 'host/lost', 'node/unknown'] satisfies Code[];
+export const codesWithHosts: readonly string[] = [
+  'host/unreachable',
+  'host/lost',
+  'node/unknown',
+  'node/reinstalled',
+] satisfies Code[];
 
 export const allows = (node: { readonly allow: readonly string[] }, code: Code): boolean => node.allow.includes(code);

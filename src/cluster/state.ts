@@ -153,6 +153,8 @@ const KubeNode = z.object({
   ready: z.boolean(),
   /** Of a Node that is not ready: the reason, and whether the cause is that kubelet reports nothing. */
   problem: z.object({ message: z.string(), silent: z.boolean() }).exactOptional(),
+  /** Milliseconds since the epoch. */
+  created_at: z.number().exactOptional(),
   /** Of the kubelet that runs. */
   version: z.string(),
   /** Those of the type InternalIP. */

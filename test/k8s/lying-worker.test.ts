@@ -209,6 +209,16 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
     await admin('uncordon w1');
   });
 
+  it('gets no bootstrap token by claiming that it has not joined', async () => {
+    await onWorker('mv /etc/kubernetes/kubelet.conf /root');
+    afterwards('mv /root/kubelet.conf /etc/kubernetes');
+    for (const playbook of ['add-worker.yml', 'bootstrap.yml'])
+      expect(await hlb('play', playbook)).toMatchObject({
+        code: exitCodes.refused,
+        text: expect.stringContaining('--allow node/reinstalled=w1'),
+      });
+  });
+
   const expireAs = (name: string) =>
     onWorker(`cd /root; openssl req -new -newkey rsa:2048 -nodes -keyout forged.pem -out forged.csr -subj /O=system:nodes/CN=system:node:${name}
 openssl x509 -req -in forged.csr -signkey forged.pem -days -1 >> forged.pem; ln -sf /root/forged.pem ${certificate}`);

@@ -30,7 +30,7 @@ import { brokenManifest, duplicateManifests } from './missing-manifest.ts';
 import { balancerMoves, endpointMoves, movedBalancer, movedEndpoint } from './moved-balancer.ts';
 import { otherNodeAddress } from './node-address.ts';
 import { otherNodeName } from './node-names.ts';
-import { notJoined } from './not-joined.ts';
+import { mayJoin, notJoined, reinstalledWorker } from './not-joined.ts';
 import { outOfService } from './out-of-service.ts';
 import { outdatedComponents } from './outdated-components.ts';
 import { partitioned, unreachableServers } from './partition.ts';
@@ -56,6 +56,7 @@ const fault =
 
 /** A finding of one step would make the later ones report its effects, so they skip the host. */
 const hostSteps: readonly Rule[] = [
+  reinstalledWorker,
   unfinishedKubeadm,
   notJoined,
   fault('node/wrong-name', otherNodeName),
@@ -122,6 +123,8 @@ export const Judged = z.object({
   ),
   /** The control planes that answer and have joined. */
   joined: z.array(z.string()),
+  /** The hosts that may get a bootstrap token. */
+  may_join: z.array(z.string()),
   /** The control planes whose API server is ready. */
   ready: z.array(z.string()),
   /** The control plane for requests to the cluster; empty if none is ready. */
@@ -181,6 +184,7 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
     joined: controlPlanes.filter(({ state }) => state.joined).map(({ node }) => node.name),
     ready,
+    may_join: views.filter(mayJoin).map(({ node }) => node.name),
     contact: contactOf(hosts),
     repairs: Object.fromEntries(repairs),
   };

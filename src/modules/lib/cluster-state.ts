@@ -44,9 +44,10 @@ export function kubeNodesOf(fact: CommandFact, name: string | undefined): Answer
 }
 
 function stateOf(node: NodeObject): KubeNode {
-  const { labels, annotations } = node.metadata;
+  const { labels, annotations, creationTimestamp } = node.metadata;
   const { status = 'Unknown', message = '' } = node.status.conditions.find(({ type }) => type === 'Ready') ?? {};
   return {
+    ...(creationTimestamp ? { created_at: Date.parse(creationTimestamp) } : {}),
     ready: isReady(node),
     ...(!isReady(node) && { problem: { message, silent: status === 'Unknown' } }),
     version: node.status.nodeInfo.kubeletVersion,

@@ -7,6 +7,7 @@ export const cordonMark = `${recordPrefix}cordoned`;
 export const NodeObject = z.looseObject({
   metadata: z.looseObject({
     name: z.string(),
+    creationTimestamp: z.string().nullish(),
     labels: z.record(z.string(), z.string()).default({}),
     annotations: z.record(z.string(), z.string()).default({}),
   }),

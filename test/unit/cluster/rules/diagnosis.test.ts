@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { rivalManifests } from '../../../../src/cluster/rules/missing-manifest.ts';
 import { answered, unanswered } from '../../../../src/cluster/state.ts';
 import { type Case, down, everywhere, found, having, starting } from './judged.ts';
-import { certificates, nodes } from './states.ts';
+import { certificates, fresh, nodes } from './states.ts';
 
 const ports = (port: number, ...names: readonly string[]) => names.map((name) => ({ name, port }));
 const usual = nodes();
@@ -47,6 +47,11 @@ describe('the survey names', () => {
       'a partition, and advises no restart',
       { states: { cp1: down }, blocked: { cp1: ports(2380, 'cp2', 'cp3') } },
       'broken cp1 -: a network partition .*cp2:2380, cp3:2380',
+    ],
+    [
+      'a worker that claims to be new, and leaves its join to the operator',
+      { states: { w1: fresh('w1') } },
+      'optional w1 add-worker.yml',
     ],
     ['a node without a margin', { blocked: { w1: ports(6443, 'cp1', 'cp2') } }, 'broken w1 -: it reaches only 1 of 3'],
     ['a node with less margin as a warning', { blocked: { w1: ports(6443, 'cp1') } }, 'warning w1'],

@@ -137,10 +137,9 @@ describe('what is due', () => {
   });
 
   it('adds new hosts to a cluster', async () => {
-    expect(await found({ states: { cp1: fresh('cp1'), w1: fresh('w1') } })).toEqual([
-      starting('due cp1 add-control-plane.yml'),
-      starting('due w1 add-worker.yml'),
-    ]);
+    expect(
+      await found({ api: { nodes: nodes({ w1: null }) }, states: { cp1: fresh('cp1'), w1: fresh('w1') } }),
+    ).toEqual([starting('due cp1 add-control-plane.yml'), starting('due w1 add-worker.yml')]);
   });
 
   it('compares the balancer of a host that is no node', async () => {
@@ -320,9 +319,12 @@ describe('a node that is not what the inventory says', () => {
     ['w1', 'add-worker.yml'],
     ['cp2', 'add-control-plane.yml'],
   ])('has one finding if its join has not finished: %s', async (host, playbook) => {
-    expect(await found({ states: { [host]: { joined: false, unfinished: 'join' } } })).toEqual([
-      starting(`due ${host} ${playbook}: "kubeadm join" has begun`),
-    ]);
+    expect(
+      await found({
+        api: { nodes: nodes({ [host]: null }) },
+        states: { [host]: { joined: false, unfinished: 'join' } },
+      }),
+    ).toEqual([starting(`due ${host} ${playbook}: "kubeadm join" has begun`)]);
   });
 
   it('is broken if the inventory states another name', async () => {
