@@ -8,7 +8,7 @@
     danger: disruptive
     warning: The pods of these nodes are evicted, unless "uncordon" is set.
     hosts: named
-    despite: [node/not-ready, pods/no-network]
+    despite: [host/unreachable, node/not-ready, pods/no-network, pods/no-dns]
     inputs:
       uncordon: { type: bool, description: Whether the nodes are uncordoned instead of drained }
 

@@ -16,6 +16,7 @@
     danger: irreversible
     warning: These control planes leave etcd and are reset.
     removes: control_plane
+    repairs: [host/unreachable]
     despite: [node/not-ready, pods/no-network]
     needs_stacked_etcd: true
 

@@ -75,6 +75,17 @@ const neverAllowed: readonly string[] = [
 
 export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code) => !neverAllowed.includes(code));
 
+/** The survey reports these on its contact, whichever control plane that is. */
+export const clusterFaults: readonly string[] = [
+  'api/no-leader',
+  'etcd/no-quorum',
+  'etcd/read-only',
+  'etcd/split',
+  'etcd/unknown-member',
+  'pods/no-dns',
+  'pods/webhook',
+] satisfies Fault[];
+
 /** These say something about particular machines, so they never apply to all. */
 export const codesWithHosts: readonly string[] = [
   'host/unreachable',

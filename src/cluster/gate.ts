@@ -1,6 +1,7 @@
-import type { Fault } from './finding-codes.ts';
+import { clusterFaults, type Fault } from './finding-codes.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from './rules/finding.ts';
+import type { Judged } from './rules/plan.ts';
 
 /** An operation with the hosts of `--limit`, which are undefined for all hosts. */
 export interface Request {
@@ -22,8 +23,11 @@ const isBroken = ({ kind }: Finding): boolean => kind === 'broken';
 const repairs = ({ operation, hosts }: Request, { host, playbook, code }: Finding): boolean =>
   hosts?.has(host) !== false && (playbook === operation.name || covers(operation.repairs, code));
 
-const removes = ({ operation, hosts }: Request, { host }: Finding): boolean =>
-  operation.removes !== undefined && hosts?.has(host) === true;
+/** The faults of a host leave with it, unless it belongs to a different cluster, whose data the reset would delete. */
+const removes = ({ operation, hosts }: Request, { host, code = '' }: Finding): boolean =>
+  operation.removes !== undefined &&
+  hosts?.has(host) === true &&
+  ![...clusterFaults, 'host/other-cluster'].includes(code);
 
 /**
  * Returns the faults that block an operation. The survey lists causes before their effects, so a repair waits only for the
@@ -42,17 +46,18 @@ export function blockingFaults(request: Request, findings: readonly Finding[]): 
 /** Returns the findings that show that an operation has not succeeded: its own work, and the faults that it has caused. */
 export function unfinished(
   request: Request,
-  before: readonly Finding[],
+  before: Pick<Judged, 'findings' | 'working'>,
   after: readonly Finding[],
 ): readonly Finding[] {
   const keyOf = ({ host, code }: Finding): string => `${host} ${code}`;
-  const known = new Set(before.filter(isBroken).map(keyOf));
+  const known = new Set(before.findings.filter(isBroken).map(keyOf));
   return after.filter((one) => {
     if (removes(request, one)) return false;
     // With a "renew_within" beyond their lifetime, even new certificates are due.
     if (!isBroken(one)) return one.kind === 'due' && one.code !== 'certificates/expiring' && repairs(request, one);
-    // A fault hides its effects and other faults of its host, so one that appears now may be old.
-    if (known.size > 0) return known.has(keyOf(one)) && repairs(request, one);
+    if (known.has(keyOf(one))) return repairs(request, one);
+    // A fault hides the other faults of its host, and those of DNS and leaders, so these may be old.
+    if (known.size > 0 && (!(one.host in before.working) || covers(['pods', 'api/no-leader'], one.code))) return false;
     // With "network_plugin: none", the operator installs the network afterwards.
     return one.code !== 'pods/no-network' || one.playbook !== undefined;
   });

@@ -42,14 +42,17 @@ describe('the gate', () => {
     });
   });
 
-  it('requires a confirmation, also behind an import, but not in check mode', async () => {
-    const play = await project('danger: irreversible', {
-      'outer.yml': '- operation: {danger: safe}\n- import_playbook: own.yml\n',
-    });
-    expect(await play('outer.yml')).toEqual(refused('add --yes'));
-    expect(await play('own.yml --check')).toMatchObject({ code: 0, hasRun: false });
-    expect(await play('own.yml --yes')).toMatchObject({ code: 0, hasRun: true });
-  });
+  it.each(['disruptive', 'irreversible'])(
+    'asks before what is %s, also behind an import, but not in check mode',
+    async (danger) => {
+      const play = await project(`danger: ${danger}`, {
+        'outer.yml': '- operation: {danger: safe}\n- import_playbook: own.yml\n',
+      });
+      expect(await play('outer.yml')).toEqual(refused('add --yes'));
+      expect(await play('own.yml --check')).toMatchObject({ code: 0, hasRun: false });
+      expect(await play('own.yml --yes')).toMatchObject({ code: 0, hasRun: true });
+    },
+  );
 
   it('gives a failed check the exit code 3 before the first change, and 2 after it', async () => {
     const play = await project('danger: safe');

@@ -61,7 +61,7 @@ describe('a playbook that is killed at every change', skipFor(reason), () => {
 
   it('removes a server from every balancer and adds it again, and no client notices', async () => {
     await losesNone(cluster.lab, ['cp1', 'cp2', 'w1'], async () => {
-      await survives(small, 'update-backends.yml');
+      await survives(small, 'update-backends.yml', '--allow', 'etcd/unknown-member');
       await survives(large, 'update-backends.yml');
     });
   });

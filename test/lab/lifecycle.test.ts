@@ -176,6 +176,7 @@ describe('a running cluster', skipFor(reason), () => {
     });
 
     await cluster.ok('w1', 'kubeadm reset -f');
+    await cluster.kubectl('delete node w1');
     const site = [
       {
         hosts: 'cp3',
@@ -229,7 +230,10 @@ describe('a running cluster', skipFor(reason), () => {
     expect(broken, broken.stdout).toMatchObject({ code: 3 });
     expect(broken.stdout).toContain('restart-control-plane.yml: cp1: its API server is not ready');
     expect(broken.stdout).toContain('w1: its kubelet does not run');
-    await cluster.ok('w1', 'systemctl start kubelet');
+    await cluster.ok(
+      'w1',
+      'systemctl start kubelet && curl -sf --retry 20 --retry-delay 1 --retry-connrefused 127.0.0.1:10248/healthz',
+    );
     await losesNothing('restart-control-plane.yml', [], ['cp2', 'cp3', 'w1']);
     await cluster.kubectl('delete node w1');
     expect((await plan()).stdout).toContain('repair-nodes.yml: w1: The cluster has no node "w1"');

@@ -85,8 +85,16 @@ describe('the playbooks that change membership', skipFor(reason), () => {
       'remove-control-plane.yml',
       '--limit',
       'cp2',
+      '--allow',
+      'manifest/invalid',
     );
-    await refuses(['2 healthy of 3 voting members', 'cp1: '], hosts, 'add-control-plane.yml');
+    await refuses(
+      ['2 healthy of 3 voting members', 'cp1: '],
+      hosts,
+      'add-control-plane.yml',
+      '--allow',
+      'manifest/invalid',
+    );
     await cluster.ok('cp1', 'mv /root/etcd.yaml /etc/kubernetes/manifests/');
     await until(
       'the member',

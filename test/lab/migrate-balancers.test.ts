@@ -45,7 +45,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   it('replaces pods that mount their configuration as a single file, and no client notices', onlyInAll, async () => {
     await runSingleFilePods(lab);
     const refused = await play('update-backends.yml');
-    expect(refused.code, refused.stdout).toBe(2);
+    expect(refused.code, refused.stdout).toBe(3);
     expect(refused.stdout).toContain('it reads "/etc/kubernetes/haproxy-apiserver-lb.cfg"');
 
     await losesNone(lab, hosts, () => works());

@@ -84,7 +84,7 @@ describe('bootstrap.yml on a running cluster', skipFor(reason), () => {
       expect(all.code, all.stdout).toBe(3);
       for (const variable of Object.keys(refused)) expect(all.stdout + all.stderr).toContain(variable);
       const image = await play('bootstrap.yml', ...given(refusedAlone));
-      expect(image.code, image.stdout).toBe(2);
+      expect(image.code, image.stdout).toBe(3);
       expect(image.stdout + image.stderr).toContain('migrate-balancers.yml');
       for (const playbook of ['bootstrap.yml', 'configure.yml']) {
         const { code, stdout, stderr } = await play(playbook, ...given(fixed));

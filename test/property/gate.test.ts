@@ -80,6 +80,20 @@ describe('the gate', () => {
     expect(remedies.size).toBeGreaterThan(3);
   });
 
+  it.each<readonly [string, string, string | undefined, Case]>([
+    ['host/other-cluster', 'remove-control-plane.yml', 'cp1', { states: { cp1: { ca: ['bb'] } } }],
+    ['host/other-cluster', 'remove-worker.yml', 'w1', { states: { cp1: { ca: ['bb'] }, w1: 'unreachable' } }],
+    ['etcd/split', 'remove-control-plane.yml', 'cp1', { api: { etcd: etcd([1]) } }],
+    [
+      'etcd/unknown-member',
+      'update-backends.yml',
+      undefined,
+      { states: { cp1: { kubelet_healthy: false } }, api: { etcd: etcd([1, 2, 3, 4]) } },
+    ],
+  ])('lets %s block %s', async (code, playbook, limit, one) => {
+    expect(blockingFaults(request(playbook, limit), await findingsIn(one))).toMatchObject([{ code }]);
+  });
+
   it('blocks every operation on a cluster of Kubespray', async () => {
     const findings = await findingsIn({ states: { cp1: { kubespray: true } } });
     for (const name of shipped.keys()) expect(blockingFaults(request(name), findings), name).toHaveLength(1);
@@ -99,10 +113,13 @@ describe('the gate', () => {
 
 describe('an operation', () => {
   it('fails if it has caused a fault, or has not repaired its own', async () => {
-    const stopped = await findingsIn({ states: { w1: { kubelet_healthy: false } } });
-    expect(unfinished(request('reboot-nodes.yml', 'cp1'), [], stopped)).toEqual(stopped);
-    expect(unfinished(request('repair-nodes.yml'), stopped, stopped)).toEqual(stopped);
-    expect(unfinished(request('repair-nodes.yml', 'cp1'), stopped, stopped)).toEqual([]);
+    const before = await judged({ states: { w1: { kubelet_healthy: false } } });
+    const stopped = before.findings;
+    expect(unfinished(request('reboot-nodes.yml', 'cp1'), await judged({}), stopped)).toEqual(stopped);
+    expect(unfinished(request('repair-nodes.yml'), before, stopped)).toEqual(stopped);
+    expect(unfinished(request('repair-nodes.yml', 'cp1'), before, stopped)).toEqual([]);
+    const worse = await findingsIn({ states: { cp1: down, w1: { kubelet_healthy: false } } });
+    expect(unfinished(request('reboot-nodes.yml', 'cp1'), before, worse)).toMatchObject([{ code: 'api/unavailable' }]);
   });
 
   it.each(['reboot-nodes.yml', 'patch-nodes.yml', 'configure.yml', 'upgrade.yml'])(

@@ -1,4 +1,4 @@
-import { allowableCodes } from '../../cluster/finding-codes.ts';
+import { allowableCodes, clusterFaults } from '../../cluster/finding-codes.ts';
 import { blockingFaults, type Request, unfinished } from '../../cluster/gate.ts';
 import type { ClusterModel } from '../../cluster/model.ts';
 import type { Finding } from '../../cluster/rules/finding.ts';
@@ -7,6 +7,7 @@ import type { Paint } from '../../core/paint.ts';
 import { someOf } from '../../core/some-of.ts';
 import { advised } from '../../cluster/advised.ts';
 import { findingTexts } from '../../cluster/rules/machine/judge.ts';
+import type { Judged } from '../../cluster/rules/plan.ts';
 import { fromData } from '../../core/value.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { isOut } from '../../engine/host-state.ts';
@@ -33,7 +34,7 @@ export interface GateOptions {
 interface Admitted extends Request {
   readonly cluster: ClusterModel;
   readonly surveyed: readonly DescribedHost[];
-  readonly findings: readonly Finding[];
+  readonly before: Judged;
   /** The number of changes of the run before this operation. */
   readonly changes: number;
   isConfirmed: boolean;
@@ -97,7 +98,7 @@ async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | und
   if (operation.danger !== 'read-only')
     for (const message of findingTexts(findings.filter(({ kind }) => kind === 'warning')))
       run.options.emit({ type: 'warning', at: run.options.clock.now(), message });
-  return { ...request, cluster, surveyed: hosts.value, findings, changes: changesOf(run), isConfirmed: false };
+  return { ...request, cluster, surveyed: hosts.value, before: judged, changes: changesOf(run), isConfirmed: false };
 }
 
 async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promise<Stop | undefined> {
@@ -121,9 +122,9 @@ async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promi
 const settleMs = 90_000;
 
 async function verify(run: RunContext, admitted: Admitted): Promise<Stop | undefined> {
-  const { operation, surveyed, findings: before } = admitted;
+  const { operation, surveyed, before } = admitted;
   const { check, clock, forks, signal, emit } = run.options;
-  const hadWork = changesOf(run) > admitted.changes || unfinished(admitted, before, before).length > 0;
+  const hadWork = changesOf(run) > admitted.changes || unfinished(admitted, before, before.findings).length > 0;
   if (check || !hadWork || operation.danger === 'read-only' || operation.surveys !== 'all') return undefined;
   if ([...run.states.values()].some(isOut)) return undefined;
   const deadline = clock.monotonic() + Math.min(settleMs, admitted.cluster.return_seconds * 1000);
@@ -154,7 +155,9 @@ function remedyLines({ halted, findings = [] }: Stop, { given, paint }: GateOpti
   const codes = hostsByCode(findings);
   const isAllowable =
     halted === 'refused' && codes.length > 0 && codes.every(([code]) => allowableCodes.includes(code));
-  const overrides = codes.map(([code, names]) => advised`--allow ${`${code}=${names.join(',')}`}`);
+  const overrides = codes.map(
+    ([code, names]) => advised`--allow ${clusterFaults.includes(code) ? code : `${code}=${names.join(',')}`}`,
+  );
   return [
     ...workOf(findings).flatMap((one, index) => itemLines(one, given, `${index + 1}. `, paint)),
     ...(isAllowable ? [`To run it anyway, add: ${overrides.join(' ')}`] : []),

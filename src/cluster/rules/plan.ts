@@ -87,7 +87,6 @@ const apiSteps: readonly Rule[] = [
 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
-  fault('etcd/unknown-member', unknownEtcdMembers),
   fault('balancer/no-margin', unreachableServers),
   fault('node/not-ready', nodeNotReady),
   fault('host/unreadable', etcdUpkeep),
@@ -199,11 +198,15 @@ function judgeHosts(views: readonly NodeView[], lost: readonly LostHost[]): Pass
     findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', splitEtcd(views))], views) : [],
   ].find((found) => found.length > 0);
   if (alone !== undefined) return { findings: alone, passed: [] };
-  const start = { findings: findingsOf([fault('host/unreachable', unreachableHost)], lost), passed: views };
-  const ofHosts = passing([foreign, fault('host/clock', wrongClock(views)), ...hostSteps], start);
+  const own = passing([foreign], { findings: [], passed: views });
+  const start = {
+    ...own,
+    findings: [...own.findings, ...findingsOf([fault('host/unreachable', unreachableHost)], lost)],
+  };
+  const ofHosts = passing([fault('host/clock', wrongClock(views)), ...hostSteps], start);
   if (views[0]?.contact === undefined) return withoutApi(ofHosts, views);
   const { findings, passed } = withApi(ofHosts, views);
-  const ofCluster = [fault('pods/webhook', deadWebhooks)];
+  const ofCluster = [fault('etcd/unknown-member', unknownEtcdMembers), fault('pods/webhook', deadWebhooks)];
   return {
     findings: [...findings, ...withCode('node/unknown', unknownNodes(views, lost)), ...findingsOf(ofCluster, views)],
     passed,

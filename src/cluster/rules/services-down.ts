@@ -38,12 +38,18 @@ export function noLeader(views: readonly NodeView[]): readonly Finding[] {
   });
 }
 
+/** The pods may have no other node than one that an interrupted run has left cordoned. */
+const uncordoning = ({ nodes }: NodeView['api']) =>
+  nodes.answered &&
+  Object.values(nodes.value).some((one) => one.cordoned_by_hlb) && { playbook: 'return-to-service.yml' };
+
 /** A network policy may keep single hosts from the DNS server while their pods reach it, so those are only warnings. */
 export function noDns(views: readonly NodeView[]): readonly Finding[] {
   const asked = views.flatMap(({ node, state }) =>
     state.health?.dns ? [{ host: node.name, ...state.health.dns }] : [],
   );
   const works = asked.some(({ answers }) => answers);
+  const remedy = !works && views[0] && uncordoning(views[0].api);
   return asked
     .filter(({ answers }) => !answers)
     .map(({ host, server }) => ({
@@ -52,14 +58,16 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
       reason: works
         ? `the DNS server ${server} answers other nodes, but not this one. Check kube-proxy and the pod network there`
         : `the DNS server ${server} does not resolve the Service "kubernetes". Check the pods of CoreDNS and kube-proxy`,
+      ...remedy,
       command: 'kubectl --namespace=kube-system get pods --output=wide',
     }));
 }
 
 /** https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy */
-export const deadWebhooks: Rule = ({ node, contact, api: { webhooks } }) =>
-  (node.name === contact && webhooks?.answered === true ? webhooks.value : []).map((one) => ({
+export const deadWebhooks: Rule = ({ node, contact, api }) =>
+  (node.name === contact && api.webhooks?.answered === true ? api.webhooks.value : []).map((one) => ({
     kind: 'broken',
     reason: `the admission webhook ${one.name} rejects new pods, so evicted pods would not return: its Service ${one.namespace}/${one.service} has no ready endpoint. Start its pods, or delete ${one.configuration}`,
+    ...uncordoning(api),
     command: advised`kubectl get pods --namespace ${one.namespace}`,
   }));

@@ -28,7 +28,9 @@ export function withOperation(
     operation === undefined || (operation.hosts === 'any' && operation.danger !== 'irreversible');
   const inputs = new Map([...plays.flatMap((play) => [...(play.operation?.inputs ?? [])]), ...own.inputs]);
   const needsStackedEtcd = own.needsStackedEtcd || plays.some((play) => play.operation?.needsStackedEtcd === true);
-  const operation = { ...own, inputs, needsStackedEtcd };
+  const ofSteps = [own.danger, ...plays.filter(isStep).map((play) => play.operation?.danger)];
+  const danger = dangers.findLast((one) => ofSteps.includes(one)) ?? own.danger;
+  const operation = { ...own, danger, inputs, needsStackedEtcd };
   return plays.map((play) => {
     const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
     return isStep(play) ? { ...withGuards(loading, play, own), operation, varsSchema } : play;

@@ -69,7 +69,18 @@ export function createRuns(labInventory: string, dir: string, flags: readonly st
     const [inventory, log, outcome] = [join(dir, 'inventory.yml'), join(dir, 'output'), join(dir, 'outcome')] as const;
     writeFileSync(inventory, JSON.stringify({ ...groups, workers: { hosts: Object.fromEntries(workers) } }, null, 1));
     const [playbook, ...options] = command;
-    const args = ['play', '--yes', join('playbooks', playbook), '-i', inventory, '--forks', '100', ...options];
+    const omitted = ofLab.slice(workers.length).flatMap(([name]) => ['--allow', `node/unknown=${name}`]);
+    const args = [
+      'play',
+      '--yes',
+      join('playbooks', playbook),
+      '-i',
+      inventory,
+      '--forks',
+      '100',
+      ...omitted,
+      ...options,
+    ];
     const output = openSync(log, 'w');
     const child = spawn(process.execPath, [...flags, program, JSON.stringify({ ...job, outcome }), ...args], {
       env: { ...process.env, XDG_STATE_HOME: join(dir, job.simulated === undefined ? 'lab' : 'simulated') },

@@ -1,14 +1,6 @@
 # Starts or continues the rotation of the key. Gives every control plane of the play:
 #   encryption_plan   due: whether there is something to do; needs_flags: whether the API servers must be restarted for it
 #   encryption_key    name and secret of the key that all control planes will use
-- name: Check that --limit excludes no control plane
-  assert:
-    that: encryption_excluded == []
-    fail_msg: "Every API server must know the key, and --limit excludes {{ encryption_excluded | join(', ') }}. Run this without --limit"
-    quiet: true
-  vars:
-    encryption_excluded: "{{ groups['control_plane'] | difference(ansible_play_hosts_all) }}"
-
 - name: Check that the API server is ready
   uri:
     url: "https://{{ hlb_node.node_address | ansible.utils.ipwrap }}:{{ hlb_cluster.api_port }}/readyz"
