@@ -313,3 +313,28 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
 export const builtinModules: readonly Module[] = Object.values(moduleGroups)
   .flat()
   .toSorted((one, other) => (one.name < other.name ? -1 : 1));
+
+/** The modules for Kubernetes that are meant for the playbooks of operators. */
+const publicOfKubernetes: readonly string[] = [
+  'apiserver_restart',
+  'container_image',
+  'crictl_wait',
+  'due',
+  'etcd_member',
+  'etcd_snapshot',
+  'haproxy_config',
+  'haproxy_server',
+  'helm',
+  'helm_repository',
+  'k8s',
+  'k8s_info',
+  'kube_node',
+  'kube_wait',
+  'kubeadm_join',
+  'kubeadm_token',
+  'static_pod',
+];
+
+/** False for the internal steps of the shipped playbooks, which the reference does not list. */
+export const isPublic = (module: Module): boolean =>
+  moduleGroups['kubernetes']?.includes(module) !== true || publicOfKubernetes.includes(module.name);

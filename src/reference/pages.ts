@@ -6,7 +6,7 @@ import { lookups } from '../expr/lookups/registry.ts';
 import { signatureText } from '../expr/runtime/signature.ts';
 import { tests } from '../expr/tests/registry.ts';
 import { builtinGuards } from '../guards/registry.ts';
-import { builtinModules, moduleGroups } from '../modules/registry.ts';
+import { builtinModules, isPublic, moduleGroups } from '../modules/registry.ts';
 import { holderName, type Keyword, keywords } from '../playbook/keywords.ts';
 import type { CodeEntry } from '../core/diagnostic.ts';
 import { guardPage, modulePage } from './module-page.ts';
@@ -18,7 +18,7 @@ export function referencePages(explanations: ReadonlyMap<string, CodeEntry>): Re
   return new Map<string, Page>([
     ['settings', settingsPage()],
     ['modules', modulesPage()],
-    ...builtinModules.map((module) => [`modules/${module.name}`, modulePage(module)] as const),
+    ...builtinModules.filter(isPublic).map((module) => [`modules/${module.name}`, modulePage(module)] as const),
     ['guards', guardsPage()],
     ...builtinGuards.map((guard) => [`guards/${guard.name}`, guardPage(guard)] as const),
     ['filters', definitionsPage('Filters', 'A filter stands behind a bar: `value | name(arguments)`.', filters.all)],
@@ -45,7 +45,7 @@ function modulesPage(): Page {
         {
           kind: 'table',
           head: ['module', 'what it does'],
-          rows: modules.map(({ name, summary }) => [`[${name}](modules/${name}.md)`, summary]),
+          rows: modules.filter(isPublic).map(({ name, summary }) => [`[${name}](modules/${name}.md)`, summary]),
         },
       ]),
     ],

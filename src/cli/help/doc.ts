@@ -6,7 +6,7 @@ import { functions } from '../../expr/globals.ts';
 import { lookups } from '../../expr/lookups/registry.ts';
 import { tests } from '../../expr/tests/registry.ts';
 import { builtinGuards } from '../../guards/registry.ts';
-import { builtinModules } from '../../modules/registry.ts';
+import { builtinModules, isPublic } from '../../modules/registry.ts';
 import { findKeyword, keywords } from '../../playbook/keywords.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { createModules } from '../input/modules.ts';
@@ -57,7 +57,7 @@ function pagesOf(name: string): readonly Page[] {
 export function allNames(): ReadonlyMap<string, readonly string[]> {
   return new Map<string, readonly string[]>([
     ['settings', ['settings', ...settings.keys()]],
-    ['modules', builtinModules.map((module) => module.name)],
+    ['modules', builtinModules.filter(isPublic).map((module) => module.name)],
     ['guards', builtinGuards.map((guard) => guard.name)],
     ['keywords', keywords.map((keyword) => keyword.name)],
     ['filters', filters.names],
