@@ -80,7 +80,7 @@ async function measureIdle(): Promise<void> {
   const limits = labSizes.map(mostRoundTrips).join(', ');
   printTable(
     ['playbook', `lab of ${labSizes.join(', ')}`, 'the same, simulated', ...sizes.map(text)],
-    [...rows, ['8n + 40', limits, limits, ...sizes.map(mostRoundTrips).map(text)]],
+    [...rows, ['11n + 40', limits, limits, ...sizes.map(mostRoundTrips).map(text)]],
   );
 }
 

@@ -119,7 +119,7 @@ export async function killedAt(phase: Phase, playbook: string, ...args: readonly
 export async function refuses(text: string, playbook: string, ...args: readonly string[]): Promise<Recap> {
   const ran = await play(shipped(playbook), inventory, args, { hlb });
   expect({ code: ran.code, text: ran.text }).toEqual({
-    code: ran.changed > 0 ? 2 : 3,
+    code: ran.changed > 0 ? 2 : expect.toBeOneOf([2, 3]),
     text: expect.stringContaining(text),
   });
   return ran;

@@ -120,7 +120,8 @@ function lookAtServers(watched: string): void {
   const request = get(watched, { timeout: patienceMs, agent: false }, (response) => {
     let text = '';
     response.on('data', (chunk: Buffer) => (text += chunk.toString()));
-    response.on('end', () => changed(text));
+    // 408 means that this process was too slow to send its request, which says nothing about the servers.
+    response.on('end', () => response.statusCode === 408 || changed(text));
     response.on('error', () => changed(''));
   });
   request.on('timeout', () => request.destroy());

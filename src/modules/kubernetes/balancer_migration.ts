@@ -10,11 +10,12 @@ import {
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { standIn } from '../../ha/stand-in.ts';
 import { file, unit } from '../../host/ask.ts';
+import { contentOf } from '../../host/content.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { manifestsDirectory } from '../../module/kubernetes.ts';
 import { filledText, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { manifestTemplate } from '../lib/manifest-template.ts';
+import { manifestTemplate, withoutPin } from '../lib/manifest-template.ts';
 
 const params = z.strictObject({
   placement: required(filledText(), 'How the balancer is to run: static_pod, service or external'),
@@ -27,7 +28,7 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-const manifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`, { hashes: ['sha256'] });
+const manifest = file(`${manifestsDirectory}/${defaultPlace.pod}.yaml`, { contentLimit: 64 * 1024 });
 
 const placementOf = (p: Params): NodePlacement | undefined =>
   p.placement === 'external' && p.state.balancer === '' ? 'service' : nodePlacements.find((one) => one === p.placement);
@@ -88,7 +89,7 @@ export default defineModule({
     const running: Balancer = {
       placement: p.state.balancer || placement,
       endpoint: p.state.joined ? p.state.endpoint : p.endpoint,
-      manifest: current.exists ? current.hashes.sha256 : undefined,
+      manifest: current.exists ? contentOf(withoutPin(new TextDecoder().decode(current.content))).sha256 : undefined,
       isRoot: processQueries(p, seen)
         .map((query) => seen(query))
         .some((one) => one.exists && one.uid === 0),

@@ -11,7 +11,7 @@ import { bool, choice, filledText, float, optional, path, required, text, withDe
 import { plan, refuse } from '../../module/plan.ts';
 import { podDisrupts } from '../../module/pod-manifests.ts';
 import { stopped } from '../lib/control-plane.ts';
-import { manifestTemplate } from '../lib/manifest-template.ts';
+import { manifestTemplate, pinComment, withoutPin } from '../lib/manifest-template.ts';
 
 const params = z
   .strictObject({
@@ -104,9 +104,6 @@ function manifestText(p: Params, seen: Seen): string {
   const fact = seen(manifestQuery(p));
   return fact.exists ? new TextDecoder().decode(fact.content) : '';
 }
-
-const pinComment = '# hlb: with this UID, a kubelet of another version keeps the pod';
-const withoutPin = (manifest: string): string => manifest.replace(new RegExp(`^ +uid: \\S+ ${pinComment}\n`, 'm'), '');
 
 function hasContent(p: Params, seen: Seen, inputs: Inputs): boolean {
   const current = seen(manifestQuery(p));

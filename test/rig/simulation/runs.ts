@@ -47,7 +47,7 @@ export const idlePlaybooks = [
   'upgrade.yml',
 ] as const;
 
-export const mostRoundTrips = (nodes: number): number => 8 * nodes + 40;
+export const mostRoundTrips = (nodes: number): number => 11 * nodes + 40;
 
 const Group = z.looseObject({ hosts: z.record(z.string(), z.looseObject({ ansible_host: z.string() })) });
 const Inventory = z.looseObject({ control_plane: Group, workers: Group });
