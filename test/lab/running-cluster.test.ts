@@ -68,7 +68,7 @@ describe('bootstrap.yml on a running cluster', skipFor(reason), () => {
     return () => lab.down();
   });
 
-  it('leaves the other playbooks nothing to do, in at most 8n + 40 round trips, also on 60 simulated nodes', async () => {
+  it('leaves the other playbooks nothing to do, in at most 11n + 40 round trips, also on 60 simulated nodes', async () => {
     const dir = mkdtempSync(join(tmpdir(), 'hlb-simulation-'));
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const runs = createRuns(lab.inventory, dir);
