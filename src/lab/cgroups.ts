@@ -52,7 +52,7 @@ export function makeHostCgroups(cgroups: Cgroups, lab: string, host: string): re
     const top = dirname(dirname(path));
     for (const dir of [top, dirname(path), path]) {
       mkdirSync(dir, { recursive: true });
-      if (dir === top) preferLabs(top);
+      if (dir === top) prefer(top);
       if (cgroups.version === 1) fillCpuset(dir);
       else delegate(dirname(dir));
     }
@@ -62,15 +62,32 @@ export function makeHostCgroups(cgroups: Cgroups, lab: string, host: string): re
 }
 
 /**
- * Gives all labs together twenty times the default CPU weight. With the default they would share the weight of a single
+ * Gives a cgroup twenty times the default CPU weight. With the default, all labs would share the weight of a single
  * process. On a busy machine a balancer then stalled for 35 s, which would distort test results.
  */
-function preferLabs(top: string): void {
+function prefer(dir: string): void {
   for (const [file, weight] of [
     ['cpu.shares', '20480'],
     ['cpu.weight', '2000'],
   ] as const)
-    if (existsSync(join(top, file))) writeFileSync(join(top, file), weight);
+    if (existsSync(join(dir, file))) writeFileSync(join(dir, file), weight);
+}
+
+/** No lab can have this name. */
+const instruments = '_instruments';
+
+/**
+ * Gives a process that measures a running lab priority over its hosts. `nice` cannot, since it ranks a process only within
+ * its cgroup or session: https://man7.org/linux/man-pages/man7/sched.7.html, "The nice value and group scheduling".
+ */
+export function prioritize(pid: number | undefined): void {
+  if (pid === undefined) return;
+  for (const dir of cgroupPaths(machineCgroups(), instruments)) {
+    if (!['cpu.shares', 'cpu.weight'].some((file) => existsSync(join(dirname(dir), file)))) continue;
+    mkdirSync(dir, { recursive: true });
+    prefer(dir);
+    writeFileSync(join(dir, 'cgroup.procs'), String(pid));
+  }
 }
 
 /**
@@ -126,7 +143,7 @@ export async function removeCgroups(cgroups: Cgroups, lab: string, host?: string
       }
     }
     if (pids.length === 0 && removeDirs(cgroupPaths(cgroups, lab, host).flatMap(subtree))) {
-      removeDirs(cgroups.mounts.map((mount) => join(mount, 'hlb-lab')));
+      removeDirs([...cgroupPaths(cgroups, instruments), ...cgroupPaths(cgroups, '')]);
       return true;
     }
     await sleep(50);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { z } from 'zod';
 import { bridgeName } from '../../src/lab/bridge.ts';
+import { prioritize } from '../../src/lab/cgroups.ts';
 import { certify, newKeyPair } from '../kubernetes-doubles/x509.ts';
 import { must } from '../../src/lab/run.ts';
 import { Done, type Mood, type Setting } from './api-server-words.ts';
@@ -47,6 +48,7 @@ export async function apiServersIn(lab: TestLab, names: readonly string[]): Prom
   const child = spawn('nice', ['-n', '-20', process.execPath, outfile, setting], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
+  prioritize(child.pid);
   const closed = new Promise<void>((resolve) => child.on('close', () => resolve()));
   const waiting = new Map<number, (served: Readonly<Record<string, number>>) => void>();
   child.on('message', (message) => {

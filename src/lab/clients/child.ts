@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { prioritize } from '../cgroups.ts';
 import { leaderOf } from '../host.ts';
 import { inNetworkOf } from '../nsenter.ts';
 import type { LabIo, LabName } from '../options.ts';
@@ -30,8 +31,9 @@ export function startProgram(
   args: readonly string[],
   onLine: (line: unknown) => void,
 ): Child {
-  const [command, ...words] = inNetworkOf(pid, ['nice', '-n', '-10', process.execPath, pathOf(program), ...args]);
+  const [command, ...words] = inNetworkOf(pid, [process.execPath, pathOf(program), ...args]);
   const child = spawn(command, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  prioritize(child.pid);
   // A program that has ended cannot be written to. The caller notices that its last line is missing.
   child.stdin.on('error', () => undefined);
   createInterface({ input: child.stdout }).on('line', (line) => onLine(JSON.parse(line)));
