@@ -219,6 +219,27 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
       });
   });
 
+  it('cannot make a rotation of the CA pending', async () => {
+    await onWorker('mkdir /etc/kubernetes/pki/hlb-rotation; touch /etc/kubernetes/pki/hlb-rotation/new.crt');
+    afterwards('rm -r /etc/kubernetes/pki/hlb-rotation');
+    const { text } = await succeeds('plan');
+    expect(text).toContain('no control plane rotates the CA');
+    expect(text).not.toContain('rotate-ca.yml');
+  });
+
+  it.each([
+    ['head -c 1G /dev/zero', 'at most 16 MiB'],
+    ['sleep 1000', ''],
+  ])('is reported as unreadable if its programs run "%s"', async (script, reason) => {
+    await onWorker(
+      `cd /usr/local/sbin; for one in kubelet kubeadm; do printf '#!/bin/sh\\n${script}\\n' > $one; chmod +x $one; done`,
+    );
+    afterwards('cd /usr/local/sbin; rm kubelet kubeadm');
+    const began = Date.now();
+    expect((await hlb('plan')).text).toMatch(new RegExp(`w1: its state cannot be read.*${reason}`));
+    expect(Date.now() - began).toBeLessThan(150_000);
+  });
+
   const expireAs = (name: string) =>
     onWorker(`cd /root; openssl req -new -newkey rsa:2048 -nodes -keyout forged.pem -out forged.csr -subj /O=system:nodes/CN=system:node:${name}
 openssl x509 -req -in forged.csr -signkey forged.pem -days -1 >> forged.pem; ln -sf /root/forged.pem ${certificate}`);
@@ -274,6 +295,10 @@ done`);
     await succeeds(...drain);
     const { spec, metadata } = await nodeOf('w1');
     expect([spec.unschedulable, metadata.labels[cordonMark]]).toEqual([true, undefined]);
+    await onWorker(`${asKubelet} patch node w1 --type=merge --patch='{"metadata":{"finalizers":["a.example/stay"]}}'`);
+    const held = await hlb(...removal);
+    expect(held).toMatchObject({ code: exitCodes.failed, text: expect.stringContaining('a.example/stay') });
+    await admin(/kubectl (patch node .*')/.exec(held.text)?.[1] ?? 'advice-is-missing');
     await succeeds(...removal);
     expect(await admin('get nodes -o name')).not.toContain('w1');
   });

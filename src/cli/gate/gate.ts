@@ -106,9 +106,9 @@ async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promi
   if (danger === 'read-only' || danger === 'safe') return undefined;
   const isFinal = danger === 'irreversible';
   const scope = hosts === undefined ? 'all hosts' : someOf([...hosts]);
-  const question = isFinal ? "This cannot be undone. Type the cluster's name" : 'Continue? [y/N]';
+  const question = isFinal ? "This cannot be undone. Type the cluster's name:" : 'Continue? [y/N]';
   const typed = await ask(
-    `${name} runs on ${scope} of the cluster "${cluster.cluster_name}". ${warning}\n${question}`,
+    `${name} runs on ${scope} of the cluster "${cluster.cluster_name}".\n${warning}\n${question}`,
     true,
   );
   if (typed === undefined) return refusal(name, 'It requires a confirmation. Without a terminal, add --yes');

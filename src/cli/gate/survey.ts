@@ -49,13 +49,21 @@ export async function survey(hosts: readonly DescribedHost[], forks: number, pat
   return judgeCluster(first.cluster, probed, api);
 }
 
+/** A host that hangs, or never stops answering, must not hold up the survey of the others. */
+const deadlineSeconds = 120;
+
 async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number): Promise<AskedHost['state']> {
   if (node.skipped && !node.is_control_plane) return { unreachable: true, msg: 'it is skipped' };
   // First, so that the time of the login does not count as an offset of the clock.
   const login = await shell.session();
   if (!login.ok) return { unreachable: true, msg: login.error.message, logged_in: !isUnreachable(login.error) };
   const given = { cluster, node, timeout, gather: ['certificates', 'versions', 'health'] };
-  const answer = await ask(shell, questionsOf(nodeInfo, given, node.name, shell.clock.now() / 1000));
+  const late = new AbortController();
+  const cancel = shell.clock.startTimer(deadlineSeconds * 1000, () => late.abort(new Error('Deadline')));
+  const limited = { ...shell, answerLimit: 16, signal: AbortSignal.any([shell.signal, late.signal]) };
+  const answer = await ask(limited, questionsOf(nodeInfo, given, node.name, shell.clock.now() / 1000));
+  cancel();
+  if (late.signal.aborted) return { unreachable: true, msg: `no answer within ${deadlineSeconds} s`, logged_in: true };
   const state = answer.ok ? NodeState.safeParse(answer.value).data : undefined;
   return (
     state ?? { unreachable: true, msg: answer.ok ? 'its answers are not valid' : answer.error.message, logged_in: true }

@@ -56,6 +56,7 @@ const fault =
 
 /** A finding of one step would make the later ones report its effects, so they skip the host. */
 const hostSteps: readonly Rule[] = [
+  fault('host/kubespray', ofKubespray),
   reinstalledWorker,
   unfinishedKubeadm,
   notJoined,
@@ -82,7 +83,6 @@ const apiSteps: readonly Rule[] = [
   fault('api/endpoint', silentEndpoint),
   fault('node/deleted', deletedNode),
   fault('host/unreadable', missingAnswer),
-  rotatingCa,
 ];
 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
@@ -191,10 +191,11 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
 
 function judgeHosts(views: readonly NodeView[], lost: readonly LostHost[]): Passing {
   const foreign = fault('host/other-cluster', otherCluster(views));
+  const controlPlanes = views.filter(({ node }) => node.is_control_plane);
   // With any of these, the other rules would give harmful advice.
   const alone = [
-    findingsOf([fault('host/kubespray', ofKubespray)], views),
-    withCode('etcd/no-quorum', [unfinishedRestore(views.filter(({ node }) => node.is_control_plane)) ?? []].flat()),
+    findingsOf([fault('host/kubespray', ofKubespray)], controlPlanes),
+    withCode('etcd/no-quorum', [unfinishedRestore(controlPlanes) ?? []].flat()),
     findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', splitEtcd(views))], views) : [],
   ].find((found) => found.length > 0);
   if (alone !== undefined) return { findings: alone, passed: [] };
@@ -238,7 +239,10 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
     [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
   );
   if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
-  const { findings, passed } = passing([fault('api/endpoint', contestedAddress(views)), ...apiSteps], served);
+  const { findings, passed } = passing(
+    [fault('api/endpoint', contestedAddress(views)), ...apiSteps, rotatingCa(views)],
+    served,
+  );
   const all = [...findings, ...findingsOf(dueRules, passed)];
   if (isBroken(all)) return { findings: all, passed };
   const leaderless = withCode('api/no-leader', noLeader(passed));

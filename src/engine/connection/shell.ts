@@ -40,6 +40,8 @@ export interface Shell {
   readonly signal: AbortSignal;
   /** When aborted, the shell also stops running changes. */
   readonly halt: AbortSignal;
+  /** The limit for the output of one observation, in MiB. Default: 256. */
+  readonly answerLimit?: number;
   readonly runId: string;
   /** Returns an id that is unique in the run; names a detached command. */
   readonly nextId: () => string;

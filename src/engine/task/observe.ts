@@ -1,6 +1,6 @@
 import type { Failure } from '../../core/failure.ts';
 import { createMemo, perObject } from '../../core/memo.ts';
-import { ok, type Result } from '../../core/result.ts';
+import { err, ok, type Result } from '../../core/result.ts';
 import { type Facts, type Problem, problemOf } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
 import type { Observation } from '../../host/observation.ts';
@@ -188,10 +188,18 @@ async function ask(
   const marks = shell.marks?.ask(session.value) ?? [];
   const lock = changing === undefined ? undefined : await shell.lock(session.value, entryName(changing.task));
   const locking = lock?.ahead() ?? [];
-  const results = await session.value.run([...locking, ...batch.steps, ...marks], { signal: shell.signal });
+  // Otherwise a host could fill the memory of the controller.
+  const { answerLimit = 256 } = shell;
+  const mostBytes = answerLimit * 2 ** 20;
+  const steps = batch.steps.map((step) => ({ mostBytes, ...step }));
+  const results = await session.value.run([...locking, ...steps, ...marks], { signal: shell.signal });
   if (!results.ok) return results;
   if (locking.length > 0) lock?.answeredAhead(results.value[0]);
   if (marks.length > 0) shell.marks?.answered(session.value, shell.session, results.value.at(-1));
+  if (results.value.some((one) => 'stdout' in one && one.stdout.length > mostBytes)) {
+    const message = `Expected an answer of at most ${answerLimit} MiB, and the host has sent more`;
+    return err({ reason: 'command-failed', retry: 'permanent', message });
+  }
   const { facts, forward } = batch.decode(results.value.slice(locking.length, locking.length + batch.steps.length));
   if (forward.size === 0) return ok(facts);
   const connection = await shell.connection();

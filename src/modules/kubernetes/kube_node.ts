@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { advised } from '../../cluster/advised.ts';
 import { hasAddress } from '../../cluster/rules/node-address.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
@@ -15,7 +16,7 @@ import {
   text,
   withDefault,
 } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, refuse, staged } from '../../module/plan.ts';
 import { cordonMark as mark, internalAddresses, isReady, NodeObject as Node } from '../lib/node-object.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 import { type DrainView, drainView, PodList } from '../lib/pods-on-node.ts';
@@ -189,6 +190,24 @@ function planFor(p: Params, node: Node, seen: Seen): Plan {
   return planned([...own, ...cordon(p, node), ...leaving], `node ${p.name} is drained already`);
 }
 
+/** A finalizer may belong to a controller, so hlb leaves it. A kubelet can also set one, which nothing ever removes. */
+function deletion(p: Params, { metadata: { finalizers = [] } }: Node): Plan {
+  const summary = `delete node ${p.name}`;
+  if (finalizers.length === 0) return plan([kubectlRun(p.kubeconfig, ['delete', 'node', p.name], { summary })]);
+  const waiting = kubectlRun(p.kubeconfig, ['delete', 'node', p.name, '--timeout=45s'], { summary, allowed: 'any' });
+  const patch = advised`kubectl patch node ${p.name} --type=merge --patch='{"metadata":{"finalizers":null}}'`;
+  return staged([waiting], {
+    observe: () => [nodeQuery(p)],
+    plan: (seen) => {
+      const left = kubectlObject(seen(nodeQuery(p)), Node);
+      if (left.ok && left.value === undefined) return plan([]);
+      return refuse(`The Node "${p.name}" is not deleted, and has the finalizers ${finalizers.join(', ')}`, {
+        help: `If no controller of yours owns them, remove them: ${patch}`,
+      });
+    },
+  });
+}
+
 /** Reports whether this run cordoned the node, and not somebody else shortly before. */
 function hasCordoned(done: readonly ChangeOutcome[]): boolean {
   return done.some((one) => one.status === 'done' && /^node\/\S+ cordoned$/m.test(one.stdout));
@@ -246,8 +265,7 @@ export default defineModule({
       });
     }
     if (node.value !== undefined && p.state !== 'absent') return planFor(p, node.value, seen);
-    if (node.value !== undefined)
-      return plan([kubectlRun(p.kubeconfig, ['delete', 'node', p.name], { summary: `delete node ${p.name}` })]);
+    if (node.value !== undefined) return deletion(p, node.value);
     if (p.state === 'absent') return plan([], { why: `the cluster has no node ${p.name}` });
     return refuse(`The cluster has no node "${p.name}"`, { help: 'See "kubectl get nodes" for their names' });
   },

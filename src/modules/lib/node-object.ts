@@ -8,6 +8,7 @@ export const NodeObject = z.looseObject({
   metadata: z.looseObject({
     name: z.string(),
     creationTimestamp: z.string().nullish(),
+    finalizers: z.array(z.string()).optional(),
     labels: z.record(z.string(), z.string()).default({}),
     annotations: z.record(z.string(), z.string()).default({}),
   }),

@@ -53,6 +53,11 @@ describe('the survey names', () => {
       { states: { w1: fresh('w1') } },
       'optional w1 add-worker.yml',
     ],
+    [
+      'a rotation that only a worker claims, and does not begin one',
+      { states: { w1: { rotates_ca: true } } },
+      'warning w1 -',
+    ],
     ['a node without a margin', { blocked: { w1: ports(6443, 'cp1', 'cp2') } }, 'broken w1 -: it reaches only 1 of 3'],
     ['a node with less margin as a warning', { blocked: { w1: ports(6443, 'cp1') } }, 'warning w1'],
     [
@@ -84,6 +89,10 @@ describe('the survey names', () => {
     ],
   ])('%s', async (_, one, line) => {
     expect(await found(one)).toEqual([starting(line)]);
+  });
+
+  it('the fault of a control plane, although a worker claims to belong to Kubespray', async () => {
+    expect(await found({ states: { w1: { kubespray: true }, cp1: down } })).toContainEqual(starting('broken cp1'));
   });
 
   it("the controller's clock only if all hosts agree", async () => {
