@@ -13,6 +13,8 @@
 
 - operation:
     danger: safe
+    joins: control_plane
+    needs_one_ca: true
     despite: [pods, node/not-ready, api/unavailable]
     needs_stacked_etcd: true
 
@@ -20,37 +22,19 @@
   hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - membership
-    - living_control_plane
-    - role: find_new_nodes
-      find_new_nodes_group: control_plane
   tasks:
-    - name: Skip the checks if all have joined
-      meta: end_play
-      when: "'joining' not in groups"
-
-    - name: Check the machines
+    - name: Check the hosts that join
       import_role:
-        name: preflight
-      vars:
-        preflight_only: "{{ groups['joining'] | default([]) }}"
-
-    - name: Check the pod network
-      import_role:
-        name: network
+        name: join
         tasks_from: check
-
-    - name: Check the settings
-      import_role:
-        name: settings
-        tasks_from: check-join
+      vars:
+        join_group: control_plane
 
     # kubeadm adds a member only if all others are healthy.
     - name: Check that all members of etcd are healthy
       cluster_check:
         before: join
-        api: "{{ living_control_plane_info }}"
+        api: "{{ hlb_survey.api }}"
         joining: "{{ groups['joining'] | default([]) }}"
       run_once: true
 
@@ -63,7 +47,7 @@
     guard:
       - url:
           url: "https://{{ hlb_cluster.endpoint }}/readyz"
-          from: "{{ living_control_plane }}"
+          from: "{{ hlb_survey.contact }}"
           ca_path: /etc/kubernetes/pki/ca.crt
           use_proxy: false
           patience: 120
@@ -72,7 +56,7 @@
       include_role:
         name: join
         tasks_from: clean
-      when: membership_node.unfinished != ''
+      when: join_node.unfinished != ''
   roles:
     - node
     - role: balancer
@@ -95,8 +79,6 @@
     - name: Give the Node its labels, taints and serving certificate
       import_role:
         name: node_settings
-      vars:
-        node_settings_contact: "{{ membership.contact }}"
 
 - name: Add the new API servers to every balancer
   import_playbook: update-backends.yml

@@ -8,41 +8,21 @@
 
 - operation:
     danger: safe
+    joins: workers
+    needs_one_ca: true
     despite: [pods, node/not-ready, node/unknown, api/unavailable]
 
 - name: Find the workers that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - membership
-    - role: find_new_nodes
-      find_new_nodes_group: workers
   tasks:
-    - name: Skip the checks if all have joined
-      meta: end_play
-      when: "'joining' not in groups"
-
-    - name: Check the workers that join
+    - name: Check the hosts that join
       import_role:
         name: join
         tasks_from: check
-
-    - name: Check the machines
-      import_role:
-        name: preflight
       vars:
-        preflight_only: "{{ groups['joining'] | default([]) }}"
-
-    - name: Check the pod network
-      import_role:
-        name: network
-        tasks_from: check
-
-    - name: Check the settings
-      import_role:
-        name: settings
-        tasks_from: check-join
+        join_group: workers
 
 - name: Join the new workers and verify them
   hosts: joining
@@ -52,7 +32,7 @@
       include_role:
         name: join
         tasks_from: clean
-      when: membership_node.unfinished != ''
+      when: join_node.unfinished != ''
   roles:
     - node
     - role: balancer
@@ -77,5 +57,3 @@
     - name: Give the Node its labels, taints and serving certificate
       import_role:
         name: node_settings
-      vars:
-        node_settings_contact: "{{ membership.contact }}"

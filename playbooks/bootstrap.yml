@@ -12,25 +12,18 @@
 
 - operation:
     danger: safe
+    joins: all
+    needs_one_ca: true
     # It also restores the prerequisites of broken nodes.
     despite: [all, "!host"]
 
-- name: Find out which hosts belong to a cluster
+- name: Check the pod network and the settings
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
-  roles:
-    - membership
   tasks:
-    - name: Check that a new control plane gets its etcd from kubeadm
-      fail:
-        msg: hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm
-      any_errors_fatal: true
-      when: hlb_cluster.external_etcd is not none and hlb_node.is_control_plane and not membership_node.joined
-
-    - name: Check the workers that join
-      import_role:
-        name: join
-        tasks_from: check
+    - name: Record the state of the host
+      set_fact:
+        join_node: "{{ hlb_survey.hosts[inventory_hostname].state }}"
 
     - name: Check the offline folder before the manifest of the network plugin is read from it
       import_role:
@@ -64,7 +57,7 @@
       include_role:
         name: join
         tasks_from: clean
-      when: membership_node.unfinished != ''
+      when: join_node.unfinished != ''
   roles:
     - node
   tasks:
@@ -73,7 +66,7 @@
         state: compared
         before: join
       any_errors_fatal: true
-      when: not membership_node.joined and membership_node.unfinished == '' and not ansible_check_mode
+      when: not join_node.joined and join_node.unfinished == '' and not ansible_check_mode
 
 - name: Install the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
@@ -98,13 +91,13 @@
   any_errors_fatal: true
   roles:
     - role: create_cluster
-      when: not membership.exists and inventory_hostname == membership.contact
+      when: not hlb_survey.has_api and inventory_hostname == hlb_survey.contact
   tasks:
     # The next play would otherwise take the creator for a new host.
     - name: Read again which control planes have joined
       import_role:
-        name: membership
-        tasks_from: node
+        name: join
+        tasks_from: read
 
 - name: Join the control planes, one at a time
   hosts: control_plane
@@ -128,7 +121,7 @@
     - name: Read the cluster's CA for hosts that run only a balancer
       slurp:
         src: /etc/kubernetes/pki/ca.crt
-      delegate_to: "{{ hostvars[groups['control_plane'] | first].membership.contact }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       run_once: true
       register: cluster_ca
       when: hlb_cluster.lb_placement == 'external'
@@ -155,8 +148,7 @@
   gather_facts: false
   roles:
     - role: node_settings
-      node_settings_contact: "{{ membership.contact }}"
-      when: membership.exists or not ansible_check_mode
+      when: hlb_survey.has_api or not ansible_check_mode
 
 - name: Install and test the pod network
   hosts: "{{ hlb_cluster.patterns.nodes }}"

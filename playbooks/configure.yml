@@ -15,6 +15,7 @@
 - operation:
     danger: disruptive
     warning: Components whose settings have changed restart, and some settings require a drain.
+    needs_one_ca: true
     stops: node
     # Wrong settings may be the cause.
     despite: [containerd, kubelet/down, manifest/invalid, api, pods/no-network, pods/no-dns]
@@ -106,7 +107,7 @@
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ survey_zone }}"
+    zone: "{{ survey_host.zone }}"
   pre_tasks:
     - name: Configure containerd
       import_role:

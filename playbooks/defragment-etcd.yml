@@ -42,9 +42,6 @@
       meta: end_host
       when: etcd_before.sizes is not defined
 
-    - name: Check the Node of the host
-      node_identity: {}
-
     - name: Read the members of etcd
       etcd_member: {}
       run_once: true

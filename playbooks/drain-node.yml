@@ -6,7 +6,7 @@
 
 - operation:
     danger: disruptive
-    warning: The pods of these nodes are evicted, unless "uncordon" is set.
+    warning: A drain evicts the pods of these nodes, and an uncordon lets them take pods again.
     hosts: named
     despite: [host/unreachable, node/not-ready, pods/no-network, pods/no-dns]
     inputs:
@@ -19,18 +19,11 @@
   vars:
     uncordon: false
   tasks:
-    - name: Find a control plane that reaches the cluster
-      import_role:
-        name: maintenance
-        tasks_from: contact
-      vars:
-        maintenance_guarded: false
-
     - name: Uncordon the node
       kube_node:
         name: "{{ hlb_node.node_name }}"
         state: uncordoned
-      delegate_to: "{{ maintenance_contact }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       when: uncordon | bool
 
     - name: Drain the node
@@ -44,5 +37,5 @@
       kube_node:
         name: "{{ hlb_node.node_name }}"
         labels: {hlb.node-restriction.kubernetes.io/cordoned: null}
-      delegate_to: "{{ maintenance_contact }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       when: not uncordon | bool and maintenance_evicted.own

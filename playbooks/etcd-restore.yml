@@ -27,10 +27,16 @@
 - name: Check that every host answers
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   tasks:
     - name: Ping every host
       ping:
+
+    - name: Choose the backup
+      import_role:
+        name: backup
+        tasks_from: newest
 
 - name: Restore etcd
   hosts: control_plane

@@ -23,16 +23,15 @@
   check_mode: true
   tasks:
     - name: Read the state of the node
-      import_role:
-        name: membership
-        tasks_from: node
+      node_info: {}
+      register: node_state
 
     - name: Compare the balancer with the inventory
       balancer_migration:
         placement: "{{ hlb_cluster.lb_placement }}"
         endpoint: "{{ hlb_cluster.endpoint }}"
         template: roles/balancer/templates/haproxy-apiserver-lb.yaml.j2
-        state: "{{ membership_node }}"
+        state: "{{ node_state }}"
       register: migration
 
 - name: Check the new image
@@ -65,7 +64,7 @@
     # kubelet stops a pod whose manifest changes.
     migration_stops: "{{ migration.moves or (migration.replaces and migration.from == 'service') }}"
     balancer_migrates: true
-    balancer_min_up: "{{ 1 if membership_node.joined else 0 }}"
+    balancer_min_up: "{{ 1 if node_state.joined else 0 }}"
   tasks:
     - name: Load the configuration that the next balancer starts with
       import_role:

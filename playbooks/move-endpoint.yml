@@ -16,6 +16,7 @@
 - operation:
     danger: disruptive
     warning: Every kubelet and kube-proxy restarts with the new endpoint.
+    needs_one_ca: true
     # The old endpoint may be the cause.
     despite: [api, balancer, node/not-ready, pods, host/unreadable]
     inputs:
@@ -30,32 +31,27 @@
       meta: end_host
       when: hlb_node.skipped
 
-    - name: Check the clock and the CA of the host
-      cluster_check:
-        before: kubeadm
-
     - name: Read the state of the host
-      import_role:
-        name: membership
-        tasks_from: node
+      node_info: {}
+      register: node_state
 
     - name: Mark the hosts that take part
       group_by:
         key: moving
       changed_when: false
-      when: membership_node.joined or (hlb_node.runs_balancer and not hlb_node.is_node)
+      when: node_state.joined or (hlb_node.runs_balancer and not hlb_node.is_node)
 
     - name: Check that the cluster exists
       assert:
-        that: groups['moving'] | default([]) | intersect(groups['control_plane']) | length > 0
+        that: hlb_survey.contact in groups['moving'] | default([])
         fail_msg: No control plane of this run belongs to a cluster. Run without --limit, or create the cluster with bootstrap.yml
         quiet: true
       run_once: true
 
     - name: Compare the host with the inventory
       node_endpoint:
-        state: "{{ membership_node }}"
-        announced: "{{ ansible_play_hosts | map('extract', hostvars, ['membership_node', 'kube_vip']) is any }}"
+        state: "{{ node_state }}"
+        announced: "{{ ansible_play_hosts | map('extract', hostvars, ['node_state', 'kube_vip']) is any }}"
       register: move
       when: "'moving' in group_names"
 
@@ -68,10 +64,9 @@
         quiet: true
       when: keep_old_endpoint | default(false) | bool and 'moving' in group_names
 
-    - name: Record the old endpoints, and a control plane for requests to the cluster
+    - name: Record the old endpoints
       set_fact:
         move_former: "{{ groups['moving'] | map('extract', hostvars, ['move', 'former']) | flatten | unique }}"
-        move_contact: "{{ groups['control_plane'] | select('in', groups['moving']) | first }}"
       run_once: true
 
     - name: Check that the move reaches every Node
@@ -79,8 +74,8 @@
         state: compared
         nodes: "{{ groups['moving'] | map('extract', hostvars, ['hlb_node', 'node_name']) | list }}"
         former: "{{ move_former }}"
-        node: "{{ hostvars[move_contact].hlb_node }}"
-      delegate_to: "{{ move_contact }}"
+        node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       run_once: true
       register: move_cluster
 
@@ -88,13 +83,13 @@
       apiserver_names: {}
       check_mode: true
       changed_when: false
-      when: hlb_node.is_control_plane and membership_node.joined
+      when: hlb_node.is_control_plane and node_state.joined
 
     - name: Check that the network plugin can get the new endpoint
       pod_network:
         cluster_exists: true
         overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
-      when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0 and inventory_hostname == move_contact
+      when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0 and inventory_hostname == hlb_survey.contact
 
 - name: Fetch the images of the new endpoint
   hosts: moving
@@ -115,7 +110,7 @@
     - name: Pull the image of kube-vip
       container_image:
         names: "{{ hlb_cluster.kube_vip_image }}"
-      when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not membership_node.kube_vip
+      when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not node_state.kube_vip
 
 - name: Give the API servers the name of the new endpoint
   hosts: moving:&control_plane
@@ -148,7 +143,7 @@
     - name: Read the cluster's CA for hosts that run only a balancer
       slurp:
         src: /etc/kubernetes/pki/ca.crt
-      delegate_to: "{{ move_contact }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       run_once: true
       register: move_ca
       when: hlb_cluster.lb_placement == 'external'
@@ -255,14 +250,12 @@
     - name: Set the new endpoint in kubeadm's ConfigMaps, and restart kube-proxy
       cluster_endpoint:
         state: applied
-      when: inventory_hostname == move_contact
+      when: inventory_hostname == hlb_survey.contact
 
     - name: Set the new endpoint in the network plugin
       import_role:
         name: network
         tasks_from: endpoint
-      vars:
-        network_contact: "{{ move_contact }}"
       when: hlb_cluster.network_plugin in ['cilium', 'calico'] and move_former | length > 0
 
 - name: Wait until nothing uses the old endpoint
@@ -288,7 +281,7 @@
       until: move_copies is success
       retries: 6
       delay: 5
-      when: move_ends and inventory_hostname == move_contact
+      when: move_ends and inventory_hostname == hlb_survey.contact
 
     - name: Look for connections to the old endpoint
       endpoint_users:
@@ -368,4 +361,4 @@
         msg: >-
           configure.yml will take {{ move.unlisted_names | join(', ') }} out of the certificates.
           If a client still needs it, add it to "kubeadm_config.apiServer.certSANs" first
-      when: inventory_hostname == move_contact and move.unlisted_names | length > 0
+      when: inventory_hostname == hlb_survey.contact and move.unlisted_names | length > 0

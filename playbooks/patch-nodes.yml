@@ -9,6 +9,7 @@
 - operation:
     danger: disruptive
     warning: Nodes with package updates are drained, and reboot if the updates require it.
+    needs_one_ca: true
     stops: node
     despite: [pods/no-network]
 
@@ -57,6 +58,6 @@
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ survey_zone }}"
+    zone: "{{ survey_host.zone }}"
   roles:
     - patch

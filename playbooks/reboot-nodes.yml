@@ -7,6 +7,7 @@
 - operation:
     danger: disruptive
     warning: Nodes are drained and rebooted.
+    needs_one_ca: true
     stops: node
     despite: [containerd, kubelet/down, pods/no-network]
     inputs:
@@ -16,17 +17,11 @@
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   check_mode: true
+  any_errors_fatal: true
   roles:
     - role: survey
       survey_operation: reboot
       survey_all: "{{ reboot_all | default(false) }}"
-
-- name: Check that nothing would stop the rollout
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
-  check_mode: true
-  any_errors_fatal: true
-  roles:
     - role: rollout_check
       rollout_check_machines: maintenance
       rollout_check_drains: "{{ survey_plan.due | default(false) }}"
@@ -47,6 +42,6 @@
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ survey_zone }}"
+    zone: "{{ survey_host.zone }}"
   roles:
     - reboot

@@ -21,21 +21,21 @@
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
   gather_facts: false
+  check_mode: true
   roles:
     - mark_for_removal
 
 - name: Check that etcd keeps its quorum
   hosts: control_plane:!retiring
   gather_facts: false
-  roles:
-    - living_control_plane
+  check_mode: true
   tasks:
     - name: Simulate the removal of the member from etcd
       etcd_member:
         member: "{{ hostvars[item].hlb_node.node_address }}"
         state: absent
       loop: "{{ groups['leaving'] }}"
-      delegate_to: "{{ living_control_plane }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       run_once: true
       check_mode: true
       changed_when: false
@@ -43,6 +43,7 @@
 - name: Check that nothing would stop the drain
   hosts: leaving
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   tasks:
     - name: Look for pods that block the drain
@@ -105,7 +106,7 @@
     guard:
       - url:
           url: "https://{{ hlb_cluster.endpoint }}/readyz"
-          from: "{{ remove_node_contact }}"
+          from: "{{ hlb_survey.contact }}"
           ca_path: /etc/kubernetes/pki/ca.crt
           use_proxy: false
           patience: 120

@@ -15,18 +15,14 @@
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
   gather_facts: false
+  check_mode: true
   roles:
     - mark_for_removal
-
-- name: Find a control plane that answers
-  hosts: control_plane
-  gather_facts: false
-  roles:
-    - living_control_plane
 
 - name: Check that nothing would stop the drain
   hosts: leaving
   gather_facts: false
+  check_mode: true
   any_errors_fatal: true
   tasks:
     - name: Look for pods that block the drain

@@ -7,6 +7,7 @@
 - operation:
     danger: disruptive
     warning: Control planes restart one at a time.
+    needs_one_ca: true
     stops: control-plane
     despite: [pods]
     inputs:
@@ -27,16 +28,11 @@
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   check_mode: true
+  any_errors_fatal: true
   roles:
     - role: survey
       survey_operation: renew_certificates
       survey_all: "{{ restart_all | default(false) }}"
-
-- name: Check that nothing would stop the rollout
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
-  any_errors_fatal: true
-  roles:
     - role: rollout_check
       rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
 

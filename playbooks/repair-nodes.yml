@@ -21,6 +21,4 @@
         name: repair
       vars:
         repair_parts: "{{ hlb_survey.repairs[inventory_hostname] }}"
-        repair_signer: "{{ hlb_survey.joined | first | default(inventory_hostname) }}"
-        repair_contact: "{{ hlb_survey.contact }}"
       when: inventory_hostname in hlb_survey.repairs

@@ -15,6 +15,8 @@
 - operation:
     danger: irreversible
     warning: These control planes leave etcd and are reset.
+    joins: control_plane
+    needs_one_ca: true
     removes: control_plane
     repairs: [host/unreachable]
     despite: [node/not-ready, pods/no-network]
@@ -30,27 +32,23 @@
   hosts: control_plane:!leaving
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - membership
-    - living_control_plane
-    - role: find_new_nodes
-      find_new_nodes_group: control_plane
   tasks:
-    - name: Check the machines
+    - name: Check the hosts that join
       import_role:
-        name: preflight
-      vars:
-        preflight_only: "{{ groups['joining'] | default([]) }}"
-
-    - name: Check the pod network
-      import_role:
-        name: network
+        name: join
         tasks_from: check
+      vars:
+        join_group: control_plane
 
+- name: Check the members of etcd
+  hosts: control_plane:!leaving
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
     - name: Check that a new control plane joins
       cluster_check:
         before: replacement
-        api: "{{ living_control_plane_info }}"
+        api: "{{ hlb_survey.api }}"
         joining: "{{ groups['joining'] | default([]) }}"
         leaving: "{{ groups['leaving'] }}"
       run_once: true
@@ -60,7 +58,7 @@
         member: "{{ hostvars[item].hlb_node.node_address }}"
         state: absent
       loop: "{{ groups['leaving'] }}"
-      delegate_to: "{{ living_control_plane }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       run_once: true
       when: "'host/lost' in hostvars[item].hlb_node.allow"
 

@@ -19,19 +19,12 @@
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   check_mode: true
+  any_errors_fatal: true
   roles:
     - role: survey
       survey_operation: restart
       survey_all: "{{ restart_all | default(false) }}"
-
-- name: Check that nothing would stop the rollout
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
-  check_mode: true
-  any_errors_fatal: true
-  roles:
     - role: rollout_check
-      rollout_check_needs_one_ca: false
       rollout_check_stops_api: "{{ 'kube-apiserver' in survey_plan.components | default([]) }}"
       rollout_check_stops_etcd: "{{ 'etcd' in survey_plan.components | default([]) }}"
 

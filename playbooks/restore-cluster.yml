@@ -17,7 +17,7 @@
     danger: irreversible
     warning: The lost control planes must stay off, and all changes since the backup are lost.
     hosts: all
-    despite: [all]
+    despite: [all, "!host/clock"]
     needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
@@ -30,24 +30,20 @@
   vars:
     is_first: "{{ inventory_hostname == restore.first }}"
     creates: "{{ is_first and not restore.is_created }}"
-    backup_ca: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['membership_node', 'ca']))) }}"
+    backup_ca: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['join_node', 'ca']))) }}"
   tasks:
-    - name: Check the clock of the host
-      cluster_check:
-        before: changes
-
     - name: Wait for a kubeadm that an interrupted run has left at work
       kubeadm_attempt:
         state: ended
 
     - name: Read the state of the host
       import_role:
-        name: membership
-        tasks_from: node
+        name: join
+        tasks_from: read
 
     - name: Record the answer of the host
       set_fact:
-        restore_host: {node: "{{ hlb_node }}", state: "{{ membership_node }}"}
+        restore_host: {node: "{{ hlb_node }}", state: "{{ join_node }}"}
 
     - name: Check that all control planes are lost
       cluster_restore:
@@ -105,7 +101,7 @@
             identity: "{{ backup_identity_file }}"
             ca: "{{ backup_ca }}"
           diff: false
-          when: hlb_node.is_control_plane and not membership_node.joined
+          when: hlb_node.is_control_plane and not join_node.joined
 
         - name: Prepare the first control plane
           when: creates
@@ -114,7 +110,7 @@
               include_role:
                 name: join
                 tasks_from: clean
-              when: membership_node.unfinished != ''
+              when: join_node.unfinished != ''
 
             - name: Install the packages
               import_role:
@@ -159,7 +155,7 @@
         tasks_from: config
       vars:
         balancer_min_up: 0
-      when: not restore.is_created and hlb_node.runs_balancer and (membership_node.joined or not hlb_node.is_node)
+      when: not restore.is_created and hlb_node.runs_balancer and (join_node.joined or not hlb_node.is_node)
 
     - name: Create a control plane on the restored data
       when: creates
@@ -209,7 +205,7 @@
       systemd:
         name: kubelet
         state: restarted
-      when: membership_node.joined and not hlb_node.is_control_plane
+      when: join_node.joined and not hlb_node.is_control_plane
 
 - name: Join the other control planes
   import_playbook: bootstrap.yml

@@ -10,20 +10,18 @@
     danger: safe
     despite: [all]
 
-- name: Find the nodes that are out of service
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
-  check_mode: true
-  roles:
-    - survey
-
 - name: Put the nodes back into service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   # A node that does not recover must not delay the others.
   strategy: free
+  pre_tasks:
+    - name: Wait for a kubeadm that an interrupted run has left at work
+      kubeadm_attempt:
+        state: ended
+      when: hlb_node.is_control_plane and hlb_survey.hosts[inventory_hostname].out_of_service and not ansible_check_mode
   roles:
     - role: maintenance
-      when: survey_visit
+      when: hlb_survey.hosts[inventory_hostname].out_of_service
       maintenance_due: false
       maintenance_guarded: false

@@ -25,19 +25,12 @@
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
   gather_facts: false
   check_mode: true
+  any_errors_fatal: true
   roles:
     - role: survey
       survey_due: true
-
-- name: Check that nothing would stop the rollout
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
-  check_mode: true
-  any_errors_fatal: true
-  roles:
     - role: rollout_check
       rollout_check_stops_api: true
-      rollout_check_needs_one_ca: false
 
 - name: Decide whether the rotation begins or continues
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"

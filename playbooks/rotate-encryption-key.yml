@@ -15,6 +15,7 @@
 - operation:
     danger: disruptive
     warning: All Secrets are rewritten, and earlier plain snapshots become unreadable.
+    needs_one_ca: true
     hosts: all
     despite: [pods, node/not-ready, api/unavailable]
     needs_stacked_etcd: true
@@ -24,9 +25,6 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check the Node of the host
-      node_identity: {}
-
     - name: Read the current keys and choose the new one
       import_role:
         name: encryption

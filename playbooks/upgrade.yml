@@ -18,22 +18,19 @@
 - operation:
     danger: disruptive
     warning: Nodes are drained and upgraded. Kubernetes does not support a downgrade.
+    needs_one_ca: true
     stops: node
     # An interrupted upgrade leaves these behind.
     despite: [kubelet/down, host/unreadable, pods/no-network]
 
-- name: Find the nodes that need the upgrade
+- name: Check the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
   gather_facts: false
   check_mode: true
+  any_errors_fatal: true
   roles:
     - role: survey
       survey_operation: upgrade
-
-- name: Check that the upgrade can begin
-  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
-  any_errors_fatal: true
   tasks:
     - name: Check all nodes and all steps
       import_role:
@@ -68,7 +65,7 @@
 
 - name: Save a snapshot of etcd
   import_playbook: etcd-snapshot.yml
-  when: not ansible_check_mode and survey_cluster.version.value != hlb_cluster.kubernetes_version
+  when: not ansible_check_mode and hlb_survey.api.version.value != hlb_cluster.kubernetes_version
 
 - name: Install kubeadm and pull images on every node
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
@@ -96,6 +93,6 @@
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ survey_zone }}"
+    zone: "{{ survey_host.zone }}"
   roles:
     - upgrade

@@ -21,6 +21,7 @@ export const faults = {
   'balancer/no-margin': 'A node reaches at most one of several ready API servers.',
   'api/unavailable': 'An API server is not ready.',
   'api/endpoint': 'The shared endpoint does not work.',
+  'api/missing-objects': 'A ConfigMap or a role binding of kubeadm was deleted.',
   'api/no-leader': 'The scheduler or the controller manager has no leader.',
   'etcd/partition': 'A member of etcd cannot connect to its peers.',
   'etcd/removed-member': 'The member of a control plane has left etcd.',
@@ -77,6 +78,7 @@ export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code)
 
 /** The survey reports these on its contact, whichever control plane that is. */
 export const clusterFaults: readonly string[] = [
+  'api/missing-objects',
   'api/no-leader',
   'etcd/no-quorum',
   'etcd/read-only',

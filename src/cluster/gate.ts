@@ -1,7 +1,10 @@
 import { clusterFaults, type Fault } from './finding-codes.ts';
+import type { NodeModel } from './model.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from './rules/finding.ts';
+import { judgeMembership } from './rules/membership.ts';
 import type { Judged } from './rules/plan.ts';
+import type { RuleCluster } from './rules/rule.ts';
 
 /** An operation with the hosts of `--limit`, which are undefined for all hosts. */
 export interface Request {
@@ -61,4 +64,34 @@ export function unfinished(
     // With "network_plugin: none", the operator installs the network afterwards.
     return one.code !== 'pods/no-network' || one.playbook !== undefined;
   });
+}
+
+/** Returns why the cluster does not meet what a playbook declares that it needs, in whole sentences. */
+export function unmetNeed(
+  { operation, hosts: limit }: Request,
+  cluster: RuleCluster,
+  nodes: readonly NodeModel[],
+  { hosts, findings }: Pick<Judged, 'hosts' | 'findings'>,
+): string | undefined {
+  const { name, joins, needsOneCa } = operation;
+  const asked = nodes.flatMap((node) => {
+    const { state } = hosts[node.name] ?? {};
+    return state && node.is_node && (node.is_control_plane || limit?.has(node.name) !== false) ? { node, state } : [];
+  });
+  const controlPlanes = asked.filter(({ node }) => node.is_control_plane);
+  const isRemedy = findings.some((one) => isBroken(one) && one.playbook === name);
+  // kubeadm writes only one CA into a kubeconfig, and gives the controller manager a file with both, which that rejects.
+  if (needsOneCa && !isRemedy && controlPlanes.some(({ state }) => state.rotates_ca))
+    return 'The rotation of the CA has not ended, and kubeadm cannot work with two CAs. Run rotate-ca.yml first';
+  if (joins === undefined) return undefined;
+  const membership = judgeMembership(cluster, asked);
+  if (membership.kind === 'refused') return `${membership.message}\n${membership.help}`;
+  if (membership.kind === 'new' && joins !== 'all')
+    return 'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml';
+  const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
+  if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
+    return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
+  const claim = findings.find(({ host, allow }) => allow?.startsWith('node/reinstalled') && limit?.has(host) !== false);
+  if (claim === undefined || joins === 'control_plane') return undefined;
+  return `${claim.host}: ${claim.reason}. To join it, add "--allow ${claim.allow}"`;
 }

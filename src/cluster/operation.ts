@@ -11,7 +11,10 @@ export interface Operation {
   readonly stops: (typeof stoppedParts)[number] | undefined;
   /** The hosts that the survey reads. With `control_plane`, the steps must verify their result themselves. */
   readonly surveys: (typeof surveyScopes)[number];
+  /** The hosts that join if they have not yet. With `all`, it may also create the cluster. */
+  readonly joins: (typeof joiningHosts)[number] | undefined;
   readonly needsStackedEtcd: boolean;
+  readonly needsOneCa: boolean;
   /** The codes of faults that it repairs, besides those whose remedy names it. */
   readonly repairs: readonly string[];
   /** The faults that do not block it: `all`, codes, or their first parts such as `etcd`. `!` marks an exception. */
@@ -21,5 +24,6 @@ export interface Operation {
 export const dangers = ['read-only', 'safe', 'disruptive', 'irreversible'] as const;
 export const hostChoices = ['any', 'named', 'all'] as const;
 export const nodeGroups = ['control_plane', 'workers'] as const;
+export const joiningHosts = [...nodeGroups, 'all'] as const;
 export const surveyScopes = ['all', 'control_plane'] as const;
 export const stoppedParts = ['control-plane', 'node'] as const;

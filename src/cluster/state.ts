@@ -65,6 +65,8 @@ const NodeHealth = z.object({
   kubelet_expired: z.string(),
   /** Whether the host has hlb's configuration of a balancer, and nothing listens on its port. */
   balancer_stopped: z.boolean(),
+  /** The API servers that are out of use in the host's balancer. Absent if no balancer of hlb answers. */
+  drained: z.array(z.string()).exactOptional(),
   /** Whether the node uses the endpoint of the inventory, and no API server answers there. */
   endpoint_silent: z.boolean(),
   /** Whether an interface of this control plane has the address of kube-vip. */
@@ -225,6 +227,7 @@ export const ClusterState = z.object({
     z.array(DeadWebhook),
     'If it was gathered: the admission webhooks that reject new pods for lack of a backend',
   ),
+  missing: optionalAnswer(z.array(z.string()), 'If it was gathered: the objects of kubeadm that the cluster lacks'),
   leaders: optionalAnswer(Leaders, 'If it was gathered: the `leases` of scheduler and controller manager'),
 });
 export type ClusterState = z.output<typeof ClusterState>;

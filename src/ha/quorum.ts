@@ -93,13 +93,16 @@ export function spareMembers(members: readonly Member[]): number {
   return Math.max(0, healthyOf(voters) - quorum);
 }
 
+/** Returns how many of the voting members of etcd must agree: https://etcd.io/docs/v3.6/faq/#what-is-failure-tolerance */
+export const majorityOf = (voting: number): number => Math.floor(voting / 2) + 1;
+
 function countsOf(members: readonly Member[]): {
   readonly voters: readonly Member[];
   readonly voting: number;
   readonly quorum: number;
 } {
   const voters = members.filter((member) => !member.learner);
-  return { voters, voting: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
+  return { voters, voting: voters.length, quorum: majorityOf(voters.length) };
 }
 
 function healthyOf(voters: readonly Member[]): number {

@@ -42,11 +42,9 @@ import cluster_ca from './kubernetes/cluster_ca.ts';
 import cluster_check from './kubernetes/cluster_check.ts';
 import cluster_endpoint from './kubernetes/cluster_endpoint.ts';
 import cluster_info from './kubernetes/cluster_info.ts';
-import cluster_membership from './kubernetes/cluster_membership.ts';
 import ca_rotation from './kubernetes/ca_rotation.ts';
 import cluster_trust from './kubernetes/cluster_trust.ts';
 import cluster_restore from './kubernetes/cluster_restore.ts';
-import cluster_survey from './kubernetes/cluster_survey.ts';
 import container_image from './kubernetes/container_image.ts';
 import containerd from './kubernetes/containerd.ts';
 import cluster_config from './kubernetes/cluster_config.ts';
@@ -100,7 +98,6 @@ import node_info from './kubernetes/node_info.ts';
 import node_network from './kubernetes/node_network.ts';
 import node_operation from './kubernetes/node_operation.ts';
 import node_prerequisites from './kubernetes/node_prerequisites.ts';
-import node_service from './kubernetes/node_service.ts';
 import node_system from './kubernetes/node_system.ts';
 import node_wait from './kubernetes/node_wait.ts';
 import package_restarts from './kubernetes/package_restarts.ts';
@@ -160,8 +157,6 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     cluster_restore,
     cluster_check,
     cluster_info,
-    cluster_membership,
-    cluster_survey,
     container_image,
     containerd,
     cluster_config,
@@ -222,7 +217,6 @@ export const moduleGroups: Readonly<Record<string, readonly Module[]>> = {
     node_network,
     node_operation,
     node_prerequisites,
-    node_service,
     node_system,
     node_wait,
     package_restarts,

@@ -27,6 +27,8 @@ export interface DeclaredOperation extends Operation {
 export interface Play {
   /** The same object in all plays of the operation. */
   readonly operation?: DeclaredOperation;
+  /** What the file of the play declares. It differs from `operation` if that imports the file as a step. */
+  readonly declared?: DeclaredOperation;
   /** The same in every run of the same text, such as `site.yml#0`. */
   readonly id: string;
   readonly name?: Term;

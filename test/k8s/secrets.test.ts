@@ -20,10 +20,9 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
   const left = () => joinSecretsOf(cluster, 'cp1');
 
   /** Each call stands for another controller, which has no journal of the earlier runs. */
-  async function controller(hosts: Hosts) {
+  async function controller(hosts: Hosts, vars: object = settings) {
     const rig = await setupHlb({ 'hosts.yml': inventoryOf(cluster.lab, hosts) });
-    const start = (...args: readonly string[]) =>
-      rig.start([...args, '-i', 'hosts.yml', '-e', JSON.stringify(settings)]);
+    const start = (...args: readonly string[]) => rig.start([...args, '-i', 'hosts.yml', '-e', JSON.stringify(vars)]);
     const ends = async (expected: number, ...args: readonly string[]): Promise<string> => {
       const { code, stdout, stderr } = await start(...args).ended;
       expect(code, stdout + stderr).toBe(expected);
@@ -105,5 +104,17 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
     await ends(0, 'play', 'add-control-plane.yml', '--resume');
     expect(await left()).toEqual(before);
     expect(await cluster.ok('cp2', 'cat /etc/kubernetes/manifests/kube-controller-manager.yaml')).toContain(secret);
+  });
+
+  it('two control planes get a new flag of the API server, and etcd keeps running', async () => {
+    const hosts = { control: ['cp1', 'cp2'], workers: ['w1', 'w2', 'w3'] };
+    const apiServer = { extraArgs: { 'max-requests-inflight': '401' } };
+    const { ends } = await controller(hosts, { kubeadm_config: { ...settings.kubeadm_config, apiServer } });
+    const processes = (program: string) =>
+      Promise.all(hosts.control.map((host) => cluster.ok(host, `pgrep -ax ${program}`)));
+    const before = await processes('etcd');
+    expect(await ends(0, 'apply', '--yes')).not.toMatch(/downtime|would be down/i);
+    expect(await processes('etcd')).toEqual(before);
+    for (const line of await processes('kube-apiserver')) expect(line).toContain('--max-requests-inflight=401');
   });
 });

@@ -136,12 +136,8 @@
   law: reads
 - node_operation: {operation: reboot}
   law: reads
-- cluster_check: {before: changes}
-  law: reads
-- cluster_survey: {hosts: []}
-  law: reads
-- node_service: {}
-  law: reads
+- cluster_check: {before: maintenance}
+  story: renew-certificates
 - machine_findings: {hosts: []}
   law: reads
 - rollout_check: {hosts: []}
@@ -150,8 +146,6 @@
   law: reads
 - upgrade_step: {}
   elsewhere: test/cli/upgrade-step.test.ts
-- cluster_membership: {}
-  story: bootstrap
 - node_network: {node_name: w1, node_address: 192.0.2.21}
   law: reads
 - pod_network: {cluster_exists: false}

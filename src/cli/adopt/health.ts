@@ -4,16 +4,15 @@ import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
 import { MachineState } from '../../cluster/machine/state.ts';
 import { findingTexts, judgeMachines } from '../../cluster/rules/machine/judge.ts';
 import { judgeRollout } from '../../cluster/rules/rollout.ts';
-import { type Answer, type Certificates, ClusterState, NodeState, unanswered } from '../../cluster/state.ts';
+import { type Answer, type Certificates, type ClusterState, unanswered } from '../../cluster/state.ts';
 import { releases, versionIn } from '../../cluster/versions.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { serversThrough } from '../../ha/used-endpoint.ts';
-import clusterInfo from '../../modules/kubernetes/cluster_info.ts';
 import machineInfo from '../../modules/kubernetes/machine_info.ts';
-import nodeInfo from '../../modules/kubernetes/node_info.ts';
 import { requestedOf, requestedQuery } from '../../modules/kubernetes/rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from '../../modules/kubernetes/rollout_check/endpoint.ts';
 import { workloadOf, workloadQueries } from '../../modules/kubernetes/rollout_check/workload.ts';
+import { survey } from '../gate/survey.ts';
 import { ask, questionsOf } from '../read-only/ask.ts';
 import type { Hosts } from './import.ts';
 import { etcdSize } from './installation.ts';
@@ -59,20 +58,15 @@ export async function healthOf(
   const [contact] = hosts;
   if (contact === undefined) throw new Error('hlb adopt has no control plane to ask');
 
-  const certificates = new Map<string, Answer<Certificates>>();
-  const down = new Map<string, string>();
+  const controlPlanes = hosts.filter(({ node }) => node.is_control_plane);
+  const described = controlPlanes.map((host) => ({ ...host, cluster, reachedAt: host.node.node_address }));
+  const { api, hosts: surveyed } = await survey(described, described.length, 1);
+  const states = Object.entries(surveyed);
   const unchecked: string[] = [];
   const machines = await Promise.all(
     hosts.map(({ node, shell }) =>
       limit(async () => {
         const { name } = node;
-        if (node.is_control_plane) {
-          const given = { cluster, node, gather: ['certificates'], timeout: 1 };
-          const answer = await ask(shell, questionsOf(nodeInfo, given, name, now()));
-          const state = answer.ok ? NodeState.parse(answer.value) : undefined;
-          certificates.set(name, state?.certificates ?? unanswered(answer.ok ? '' : answer.error.message));
-          if (state?.api_ready === false) down.set(name, state.problem);
-        }
         const answer = await ask(shell, questionsOf(machineInfo, { cluster, node, before: 'upgrade' }, name, now()));
         if (answer.ok) return [{ node, state: MachineState.parse(answer.value) }];
         unchecked.push(`${name}: hlb could not check the machine: ${answer.error.message}`);
@@ -81,9 +75,6 @@ export async function healthOf(
     ),
   );
 
-  const ofApi = await ask(contact.shell, questionsOf(clusterInfo, {}, contact.node.name, now()));
-  const silent = unanswered(ofApi.ok ? '' : ofApi.error.message);
-  const api = ofApi.ok ? ClusterState.parse(ofApi.value) : { version: silent, nodes: silent, etcd: silent };
   const asked = await ask(contact.shell, {
     observe: (seen) => endpointQueries(cluster, seen),
     read: (seen) => waysOfHost(cluster, seen),
@@ -116,10 +107,8 @@ export async function healthOf(
   return {
     etcd: api.etcd,
     etcdBytes: size.ok ? size.value : undefined,
-    certificates: new Map(
-      hosts.flatMap(({ node: { name } }) => [certificates.get(name) ?? []].flat().map((one) => [name, one] as const)),
-    ),
-    down,
+    certificates: new Map(states.map(([name, { state, msg = '' }]) => [name, state?.certificates ?? unanswered(msg)])),
+    down: new Map(states.flatMap(([name, { state }]) => (state?.api_ready === false ? [[name, state.problem]] : []))),
     answering: new Map(ways.map((way) => [way.endpoint, [...serversThrough(way)]])),
     next,
     obstacles: [

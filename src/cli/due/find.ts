@@ -12,7 +12,7 @@ import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { Passwords } from '../play/passwords.ts';
 import type { ReachOptions } from '../reach-options.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
-import { readOnlyRun } from '../read-only/run.ts';
+import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { blockingIn, createDueCollector, type DueWork } from './collect.ts';
@@ -45,7 +45,7 @@ export async function findDue(
   const input = await loadInput([localOrShipped(playbook)], options, system, redactor);
   let found: FoundDue | undefined;
   const setting = { input, diagnostics: [], options, passwords: known, system, redactor };
-  const code = await readOnlyRun(setting, async ({ runOptions: usual, gate, passwords, refuse }) => {
+  const code = await readOnlyRun(setting, async ({ runOptions: usual, gate, addSurvey, passwords, refuse }) => {
     const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
     const collector = createDueCollector();
     const emit: RunOptions['emit'] = (event) => {
@@ -67,7 +67,7 @@ export async function findDue(
       const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
       if (hasErrors(diagnostics)) return refuse(diagnostics);
       const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
-      work.push(isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }) });
+      work.push(isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }, addSurvey) });
     }
     found = { work, warnings, passwords, redactor };
     return exitCodes.ok;
@@ -76,9 +76,10 @@ export async function findDue(
 }
 
 /** Without warnings: nothing was done yet, so groups that the playbook makes are still missing. */
-async function preview(options: RunOptions): Promise<Margin> {
+async function preview(options: RunOptions, addSurvey: ReadOnlyRun['addSurvey']): Promise<Margin> {
   const context = createRunContext({ ...options, emit: () => undefined });
   try {
+    await addSurvey(context);
     const rollouts = await previewRollouts(context, [], runPlay);
     return rollouts.ok ? marginIn(rollouts.value) : { refused: rollouts.error.message };
   } finally {

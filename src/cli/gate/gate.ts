@@ -1,5 +1,5 @@
 import { allowableCodes, clusterFaults } from '../../cluster/finding-codes.ts';
-import { blockingFaults, type Request, unfinished } from '../../cluster/gate.ts';
+import { blockingFaults, type Request, unfinished, unmetNeed } from '../../cluster/gate.ts';
 import type { ClusterModel } from '../../cluster/model.ts';
 import type { Finding } from '../../cluster/rules/finding.ts';
 import { addTo } from '../../core/lists-by-key.ts';
@@ -18,7 +18,7 @@ import { constantOf } from '../../vars/constant.ts';
 import { workOf } from '../due/collect.ts';
 import { itemLines } from '../due/text.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
-import { survey, surveyedHosts } from './survey.ts';
+import { survey, surveyedHosts, waitForKubeadm } from './survey.ts';
 
 export interface GateOptions {
   /** Absent if the operator has confirmed already. */
@@ -26,6 +26,8 @@ export interface GateOptions {
   /** The operator's options, for the commands of remedies. */
   readonly given: string;
   readonly paint: Paint;
+  /** Receives each survey before an operation. */
+  readonly onSurvey?: (judged: Judged) => void;
   /** Receives the findings that have stopped the run, with their remedies. */
   readonly explain: (lines: readonly string[]) => void;
 }
@@ -37,6 +39,10 @@ interface Admitted extends Request {
   readonly before: Judged;
   /** The number of changes of the run before this operation. */
   readonly changes: number;
+  /** The newest survey, with the number of changes before it. */
+  latest: { readonly judged: Judged; readonly changes: number };
+  /** The declarations whose needs were checked: its own, and those of the playbooks that it imports. */
+  readonly checked: Set<Play['declared']>;
   isConfirmed: boolean;
 }
 
@@ -54,9 +60,12 @@ export function createGate(options: GateOptions): Gate {
       const next = (current && (await verify(run, current))) ?? (play && (await admit(run, play)));
       if (next !== undefined && 'halted' in next) return next;
       current = next;
+      if (next !== undefined) options.onSurvey?.(next.before);
     }
+    const unmet = current && play && (await prepare(run, current, play));
+    if (unmet !== undefined) return unmet;
     // The plays that only check come first, so that the operator reads their report before the question.
-    const onlyChecks = run.options.check || (play?.keywords.checkMode && constantOf(play.keywords.checkMode)) === true;
+    const onlyChecks = run.options.check || isCheck(play);
     if (current === undefined || current.isConfirmed || onlyChecks || options.ask === undefined) return undefined;
     current.isConfirmed = true;
     return confirm(current, options.ask);
@@ -77,6 +86,9 @@ const refusal = (name: string, reason: string, findings: readonly Finding[] = []
   findings,
 });
 
+const isCheck = (play: Play | undefined): boolean =>
+  (play?.keywords.checkMode && constantOf(play.keywords.checkMode)) === true;
+
 const changesOf = ({ states }: RunContext): number =>
   [...states.values()].reduce((sum, { counts }) => sum + counts.changed, 0);
 
@@ -89,7 +101,22 @@ async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | und
   if (!hosts.ok || cluster === undefined) return refusal(name, hosts.ok ? 'The cluster has no host' : hosts.error);
   if (operation.needsStackedEtcd && cluster.external_etcd !== null)
     return refusal(name, 'This cluster has an external etcd. Use kubeadm and the tools that manage that etcd');
-  const judged = await survey(hosts.value, run.options.forks);
+  const { check, forks, limit } = run.options;
+  const { joins, stops, removes } = operation;
+  // A host that leaves must not become the contact.
+  const surveyed = hosts.value.map((one) =>
+    removes !== undefined && limit?.has(one.node.name) ? { ...one, node: { ...one.node, retiring: true } } : one,
+  );
+  const awaited = surveyed.filter(({ node }) => {
+    if (check || node.skipped || node.retiring) return false;
+    return node.is_control_plane
+      ? (joins ?? stops) !== undefined
+      : joins !== undefined && limit?.has(node.name) !== false;
+  });
+  const busy = await waitForKubeadm(awaited, forks);
+  if (busy.length > 0)
+    return refusal(name, `kubeadm is still at work on ${someOf(busy)}. Find it with "pgrep -a kubeadm", and end it`);
+  const judged = await survey(surveyed, forks);
   const { findings } = judged;
   const request = { operation, hosts: run.options.limit };
   const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);
@@ -98,7 +125,35 @@ async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | und
   if (operation.danger !== 'read-only')
     for (const message of findingTexts(findings.filter(({ kind }) => kind === 'warning')))
       run.options.emit({ type: 'warning', at: run.options.clock.now(), message });
-  return { ...request, cluster, surveyed: hosts.value, before: judged, changes: changesOf(run), isConfirmed: false };
+  const changes = changesOf(run);
+  const latest = { judged, changes };
+  return { ...request, cluster, surveyed, before: judged, changes, latest, checked: new Set(), isConfirmed: false };
+}
+
+/**
+ * Checks the needs of each playbook before its first play. Joins and the checks before a rollout decide by the survey, so it
+ * runs again for them if the operation has changed something since.
+ */
+async function prepare(run: RunContext, admitted: Admitted, play: Play): Promise<Stop | undefined> {
+  const { operation, cluster, surveyed, before, checked } = admitted;
+  const { declared = operation } = play;
+  // In check mode, the steps that an import depends on have not happened.
+  const isFirst = !checked.has(play.declared) && (!run.options.check || declared.name === operation.name);
+  checked.add(play.declared);
+  const decides = (isFirst && declared.joins !== undefined) || (isCheck(play) && declared.stops !== undefined);
+  if (decides && !run.options.check && changesOf(run) > admitted.latest.changes) {
+    admitted.latest = { judged: await survey(surveyed, run.options.forks), changes: changesOf(run) };
+    run.survey = fromData(admitted.latest.judged);
+  }
+  if (!isFirst) return undefined;
+  const unmet = unmetNeed(
+    { operation: declared, hosts: operation.removes === undefined ? admitted.hosts : undefined },
+    cluster,
+    surveyed.map(({ node }) => node),
+    { hosts: admitted.latest.judged.hosts, findings: before.findings },
+  );
+  if (unmet === undefined) return undefined;
+  return changesOf(run) > admitted.changes ? { halted: 'failed', message: unmet } : refusal(operation.name, unmet);
 }
 
 async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promise<Stop | undefined> {

@@ -1,6 +1,7 @@
 import pLimit from 'p-limit';
 import { portsToTry } from '../../cluster/rules/partition.ts';
-import { type AskedHost, contactOf, type Judged, judgeCluster, reachedIn } from '../../cluster/rules/plan.ts';
+import { contactOf, type Judged, judgeCluster, reachedIn } from '../../cluster/rules/plan.ts';
+import type { AskedHost } from '../../cluster/rules/rule.ts';
 import { ClusterState, NodeState, unanswered, unaskedCluster } from '../../cluster/state.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
 import type { Result } from '../../core/result.ts';
@@ -8,6 +9,7 @@ import type { RunContext } from '../../engine/context.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import { wait } from '../../host/ask.ts';
 import clusterInfo from '../../modules/kubernetes/cluster_info.ts';
+import { endQuery } from '../../modules/kubernetes/kubeadm_attempt.ts';
 import nodeInfo from '../../modules/kubernetes/node_info.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { ask, isUnreachable, questionsOf } from '../read-only/ask.ts';
@@ -43,7 +45,7 @@ export async function survey(hosts: readonly DescribedHost[], forks: number, pat
   );
   const contact = contactOf(asked);
   const [api, probed] = await Promise.all([
-    apiOf(hosts.find(({ node }) => node.name === contact)),
+    apiOf(hosts.find(({ node }) => node.name === contact && ready.includes(contact))),
     limit.map(asked, async (host) => ({ ...host, blocked: await blockedPorts(host, ready) })),
   ]);
   return judgeCluster(first.cluster, probed, api);
@@ -70,6 +72,16 @@ async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number)
   );
 }
 
+/** An interrupted run may have left kubeadm at work, which would change what the survey reads. Returns where it still runs. */
+export async function waitForKubeadm(hosts: readonly DescribedHost[], forks: number): Promise<readonly string[]> {
+  const query = endQuery({ timeout: 600 });
+  const busy = await pLimit(forks).map(hosts, async ({ node, shell }) => {
+    const answer = await ask(shell, { observe: () => [query], read: (seen) => seen(query).code !== 0 });
+    return answer.ok && answer.value ? [node.name] : [];
+  });
+  return busy.flat();
+}
+
 async function apiOf(contact: DescribedHost | undefined): Promise<ClusterState> {
   if (contact === undefined) return unaskedCluster;
   const { cluster, node, shell } = contact;
@@ -79,6 +91,7 @@ async function apiOf(contact: DescribedHost | undefined): Promise<ClusterState> 
     'etcd',
     'leaders',
     'webhooks',
+    'missing',
     ...(cluster.external_etcd === null ? ['storage'] : []),
   ];
   const answer = await ask(shell, questionsOf(clusterInfo, { gather }, node.name, shell.clock.now() / 1000));

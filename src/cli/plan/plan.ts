@@ -34,10 +34,11 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
     system,
     redactor,
   };
-  return readOnlyRun(setting, async ({ run, runOptions, gate, signal, refuse }) => {
+  return readOnlyRun(setting, async ({ run, runOptions, gate, addSurvey, signal, refuse }) => {
     // With --what-if, the preview is about other hosts than those that would answer.
     const report = supposed.length === 0 ? await preflightReport(runOptions, gate) : [];
     if (report === undefined) return exitCodes.refused;
+    await addSurvey(run);
     const rollouts = await previewRollouts(run, supposed, runPlay);
     if (signal.aborted) return exitCodes.interrupted;
     if (!rollouts.ok) {

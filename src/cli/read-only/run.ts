@@ -1,7 +1,9 @@
+import type { Judged } from '../../cluster/rules/plan.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import type { Redactor } from '../../core/redact.ts';
+import { fromData } from '../../core/value.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { Gate } from '../../engine/flow/run.ts';
@@ -16,6 +18,7 @@ import { createAsk } from '../../system/prompt.ts';
 import type { ReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';
 import { createGate } from '../gate/gate.ts';
+import { survey, surveyedHosts } from '../gate/survey.ts';
 import { unexpected } from '../unexpected.ts';
 import { readOnlyRunOptions } from './run-options.ts';
 
@@ -25,6 +28,8 @@ export interface ReadOnlyRun {
   readonly runOptions: RunOptions;
   /** For runs of operations. */
   readonly gate: Gate;
+  /** Gives a preview `hlb_survey`: that of the gate if it has run, and otherwise a new one. */
+  readonly addSurvey: (preview: RunContext) => Promise<void>;
   readonly passwords: Passwords;
   /** Aborted by SIGINT (Ctrl-C), SIGTERM or SIGHUP. */
   readonly signal: AbortSignal;
@@ -76,14 +81,24 @@ export async function readOnlyRun(
     ...readOnlyRunOptions({ input, options, passwords: passwords.value, system, redactor, ask, signal }),
     ...(limit === undefined ? {} : { limit, limitText: [...limit].join(',') }),
   };
+  let latest: Judged | undefined;
+  const addSurvey = async (preview: RunContext): Promise<void> => {
+    const play = preview.options.playbooks.flatMap(({ plays }) => plays).find(({ operation }) => operation);
+    const hosts = latest === undefined && play !== undefined ? await surveyedHosts(preview, play) : undefined;
+    if (hosts?.ok === true) latest = await survey(hosts.value, runOptions.forks);
+    if (latest !== undefined) preview.survey = fromData(latest);
+  };
   const gate = createGate({
+    onSurvey: (judged) => {
+      latest = judged;
+    },
     given: (options.inventory ?? []).map((path) => `-i ${shellQuote(path)}`).join(' '),
     paint: painter(false, { ...system.err, redact: redactor.text }),
     explain: (lines) => system.err.write(redactor.text(lines.map((line) => `${line}\n`).join(''))),
   });
   const run = createRunContext(runOptions);
   try {
-    const code = await work({ run, runOptions, gate, passwords: passwords.value, signal, refuse });
+    const code = await work({ run, runOptions, gate, addSurvey, passwords: passwords.value, signal, refuse });
     return signal.aborted ? exitCodes.interrupted : code;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);

@@ -7,6 +7,7 @@ export const Repair = z.enum([
   'kubelet',
   'kubelet_certificate',
   'balancer',
+  'kubeadm_objects',
   'kube-apiserver',
   'kube-controller-manager',
   'kube-scheduler',

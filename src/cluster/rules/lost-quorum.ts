@@ -1,3 +1,4 @@
+import { majorityOf } from '../../ha/quorum.ts';
 import { hasDamagedEtcd } from './etcd-health.ts';
 import type { Finding, Work } from './finding.ts';
 import type { NodeView } from './rule.ts';
@@ -11,7 +12,7 @@ export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[
   const [joined] = views.filter(({ state }) => state.joined);
   if (joined === undefined || joined.cluster.external_etcd !== null) return undefined;
   const all = joined.cluster.control_planes.map(({ name }) => name);
-  const quorum = Math.floor(all.length / 2) + 1;
+  const quorum = majorityOf(all.length);
   const members = views.filter(({ node, state }) => node.is_control_plane && state.joined && !hasDamagedEtcd(state));
   if (members.length === 0) return nothingLeft(views, all);
   const survivors = members.filter((member) => sound.includes(member));

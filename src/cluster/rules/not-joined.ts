@@ -11,7 +11,7 @@ export const notJoined: Rule = ({ node, state, clusterExists }) => {
 const joinMs = 3_600_000;
 
 /** A compromised worker could claim to be new, to get a bootstrap token and to lose the taints of its Node. */
-export function mayJoin({ node, state, kubeNode, api: { leaders } }: NodeView): boolean {
+function mayJoin({ node, state, kubeNode, api: { leaders } }: NodeView): boolean {
   if (node.is_control_plane || kubeNode === undefined || allows(node, 'node/reinstalled')) return true;
   return (
     state.unfinished === 'join' && leaders?.answered === true && leaders.value.now - (kubeNode.created_at ?? 0) < joinMs

@@ -4,19 +4,10 @@ import { joinObstacle, otherMembersObstacle, replacementObstacle } from './etcd-
 import { authoritiesObstacle } from './expired-authorities.ts';
 import { needsKubeadm } from './pending-upgrade.ts';
 import type { RuleCluster, RuleNode } from './rule.ts';
-import { rotationObstacle } from './unfinished-rotation.ts';
 import { kubeadmProblems } from './upgrade-obstacles.ts';
 import { clockObstacle } from './wrong-clock.ts';
 
-export const steps = [
-  'changes',
-  'kubeadm',
-  'maintenance',
-  'upgrade',
-  'kubeadm_upgrade',
-  'join',
-  'replacement',
-] as const;
+export const steps = ['maintenance', 'upgrade', 'kubeadm_upgrade', 'join', 'replacement'] as const;
 export type Step = (typeof steps)[number];
 
 /** What is known before a step. A fact that the step does not need is not asked. */
@@ -27,7 +18,6 @@ export interface StepView {
   readonly clockOffset: Answer<number>;
   readonly certificates: Answer<Certificates>;
   readonly versions: Answer<Versions>;
-  readonly rotatesCa: boolean;
   /** Names of control planes. */
   readonly joining: readonly string[];
   readonly leaving: readonly string[];
@@ -79,8 +69,6 @@ const beforeKubeadm =
     );
 
 const checks: Readonly<Record<Step, readonly Check[]>> = {
-  changes: [clock],
-  kubeadm: [clock, ({ node, rotatesCa }) => (rotatesCa ? [rotationObstacle(node.name)] : [])],
   maintenance: [clock, otherMembers, authorities],
   // kubeadm renews the certificates during an upgrade.
   upgrade: [plainVersion, beforeKubeadm({ isInstalled: false }, nodeIsReady, authorities)],

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Fault } from '../finding-codes.ts';
-import { type ClusterState, NodeState, type Unreachable } from '../state.ts';
+import { ClusterState, type NodeState } from '../state.ts';
 import { apiServerDown, expiredCertificates } from './api-server-down.ts';
 import { changedLabels } from './changed-labels.ts';
 import { deletedNode, unknownNodes } from './deleted-node.ts';
@@ -19,6 +19,7 @@ import {
   kubeletDown,
   silentEndpoint,
 } from './host-down.ts';
+import { missingObjects } from './kubeadm-objects.ts';
 import { ofKubespray } from './kubespray.ts';
 import { lostQuorum } from './lost-quorum.ts';
 import { nodeNotReady } from './node-not-ready.ts';
@@ -30,14 +31,14 @@ import { brokenManifest, duplicateManifests } from './missing-manifest.ts';
 import { balancerMoves, endpointMoves, movedBalancer, movedEndpoint } from './moved-balancer.ts';
 import { otherNodeAddress } from './node-address.ts';
 import { otherNodeName } from './node-names.ts';
-import { mayJoin, notJoined, reinstalledWorker } from './not-joined.ts';
-import { outOfService } from './out-of-service.ts';
+import { notJoined, reinstalledWorker } from './not-joined.ts';
+import { outOfService, SurveyedHost, surveyedHostsOf } from './out-of-service.ts';
 import { outdatedComponents } from './outdated-components.ts';
 import { partitioned, unreachableServers } from './partition.ts';
 import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
 import { unfinishedRestore } from './restore.ts';
-import type { NodeView, Rule, RuleCluster, RuleNode } from './rule.ts';
+import type { AskedHost, NodeView, Rule, RuleCluster } from './rule.ts';
 import { splitEtcd } from './split-etcd.ts';
 import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
 import { rotatingCa } from './unfinished-rotation.ts';
@@ -105,28 +106,20 @@ const dueRules: readonly Rule[] = [
   pendingReboot,
 ];
 
-export interface AskedHost {
-  readonly node: RuleNode;
-  readonly state: NodeState | Unreachable;
-  readonly blocked?: NodeView['blocked'];
-}
-
 /** The verdict of the survey, which the playbook of an operation reads as `hlb_survey`. */
 export const Judged = z.object({
   /** Causes come before their effects. A fault that is allowed is a warning. */
   findings: z.array(Finding).readonly(),
   /** The hosts that have passed all steps, with the comparisons that can be made on each. */
-  working: z.record(
-    z.string(),
-    z.object({ compare_balancer: z.boolean(), compare_kube_vip: z.boolean(), state: NodeState }),
-  ),
+  working: z.record(z.string(), z.object({ compare_balancer: z.boolean(), compare_kube_vip: z.boolean() })),
   /** The control planes that answer and have joined. */
   joined: z.array(z.string()),
-  /** The hosts that may get a bootstrap token. */
-  may_join: z.array(z.string()),
+  hosts: z.record(z.string(), SurveyedHost),
+  api: ClusterState,
   /** The control planes whose API server is ready. */
   ready: z.array(z.string()),
-  /** The control plane for requests to the cluster; empty if none is ready. */
+  has_api: z.boolean(),
+  /** The control plane for requests to the cluster, or the one that creates it. */
   contact: z.string(),
   /** What repair-nodes.yml does, by host. */
   repairs: z.record(z.string(), z.array(Repair)),
@@ -138,10 +131,20 @@ export const reachedIn = <Host extends AskedHost>(hosts: readonly Host[]) =>
 
 const isReached = (state: AskedHost['state']): state is NodeState => !('unreachable' in state);
 
-/** kubectl needs the balancer of its host, and etcdctl needs containerd. */
+/** What makes a control plane the contact, the most important first. */
+const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boolean)[] = [
+  ({ state }) => state.api_ready && state.unfinished === '',
+  ({ node }) => !node.retiring,
+  ({ state }) => state.joined,
+  ({ state }) => state.unfinished === 'init',
+  // kubectl needs the balancer of its host, and etcdctl needs containerd.
+  ({ state }) => state.endpoint_answers && state.components.answered,
+];
+
 export function contactOf(hosts: readonly AskedHost[]): string {
-  const ready = reachedIn(hosts).filter(({ node, state }) => node.is_control_plane && state.api_ready);
-  return (ready.find(({ state }) => state.endpoint_answers && state.components.answered) ?? ready[0])?.node.name ?? '';
+  const all = hosts.filter(({ node }) => node.is_control_plane);
+  const [best] = merits.reduce((left, has) => (left.some(has) ? left.filter(has) : left), reachedIn(all));
+  return (best ?? all[0])?.node.name ?? '';
 }
 
 /** Finds what is broken and what is due, for `hlb plan`. `hosts` have the order of the inventory. */
@@ -183,7 +186,9 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
     joined: controlPlanes.filter(({ state }) => state.joined).map(({ node }) => node.name),
     ready,
-    may_join: views.filter(mayJoin).map(({ node }) => node.name),
+    hosts: surveyedHostsOf(cluster, hosts, api),
+    api,
+    has_api: ready.length > 0,
     contact: contactOf(hosts),
     repairs: Object.fromEntries(repairs),
   };
@@ -234,6 +239,8 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
   // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
   const ofEtcd = withCode('etcd/read-only', findingsOf([(view) => etcdRefusesWrites(view, { isDegraded })], views));
   if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
+  const lacking = findingsOf([fault('api/missing-objects', missingObjects)], views);
+  if (lacking.length > 0) return { findings: [...served.findings, ...lacking], passed: [] };
   // A question to the cluster may have gone to a broken host, or through it.
   const lacksAnswer = views.some(({ api }) =>
     [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
@@ -268,7 +275,6 @@ function passing(steps: readonly Rule[], start: Passing): Passing {
 function comparisonsOn(view: NodeView): Judged['working'][string] {
   const { cluster, node, state } = view;
   return {
-    state,
     // A balancer that has to move is not where the inventory says.
     compare_balancer: node.runs_balancer && !balancerMoves(view) && !hasForeignBalancer(view) && !endpointMoves(view),
     compare_kube_vip:

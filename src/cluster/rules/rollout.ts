@@ -43,9 +43,9 @@ export const RolloutHost = z.object({
         msg: z.string().optional(),
         help: z.string().optional(),
         unreachable: z.boolean().optional(),
-        /** Of `node_service`: null if the balancer does not answer. */
+        /** Of the survey: null if the balancer does not answer. */
         drained: z.array(z.string()).nullish(),
-        /** Of `node_service`: the components that hlb has stopped. */
+        /** Of the survey: the components that hlb has stopped. */
         stopped: z.array(z.string()).optional(),
       }),
     )

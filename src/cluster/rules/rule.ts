@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ClusterModel, NodeModel } from '../model.ts';
-import type { ClusterState, KubeNode, NodeState } from '../state.ts';
+import type { ClusterState, KubeNode, NodeState, Unreachable } from '../state.ts';
 import type { Work } from './finding.ts';
 
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
@@ -67,3 +67,9 @@ export interface NodeView {
 }
 
 export type Rule = (view: NodeView) => Work | readonly Work[] | undefined;
+
+export interface AskedHost {
+  readonly node: NodeModel;
+  readonly state: NodeState | Unreachable;
+  readonly blocked?: NodeView['blocked'];
+}

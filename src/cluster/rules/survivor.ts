@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { sameAddress } from '../../core/address.ts';
 import { someOf } from '../../core/some-of.ts';
 import { clustersByCa } from '../../ha/certificate.ts';
+import { majorityOf } from '../../ha/quorum.ts';
 import { answer, flag, text, type Unreachable } from '../state.ts';
 import type { Refusal } from './create-or-join.ts';
 
@@ -164,7 +165,7 @@ function whyAsk(
   if (candidates[0]?.quorum === true) return undefined;
   if (working.length > 0) return `etcd has a quorum on ${namesOf(working)}, but another host has newer data`;
   if (reached.some(({ revision }) => !revision.answered)) return 'Data that cannot be read may be the newest';
-  if (candidates.length > 1 && candidates.length > controlPlanes.length / 2)
+  if (candidates.length > 1 && candidates.length >= majorityOf(controlPlanes.length))
     return `${namesOf(candidates)} have their data, and would have a quorum if their etcd ran`;
   return undefined;
 }

@@ -15,7 +15,3 @@ export function rotatingCa(views: readonly NodeView[]): Rule {
       : { kind: 'warning', reason: stray };
   };
 }
-
-/** kubeadm writes only one CA into a kubeconfig, and gives the controller manager a file with both, which that rejects. */
-export const rotationObstacle = (host: string): string =>
-  `The rotation of the CA has not ended on ${host}, and kubeadm cannot work with two CAs. Run rotate-ca.yml first`;

@@ -52,7 +52,7 @@ export default defineModule({
   name: 'balancer_migration',
   summary: "Compares a node's balancer with the inventory, and reports the steps that replace it",
   examples: [
-    'balancer_migration:\n  placement: service\n  endpoint: 127.0.0.1:17443\n  template: haproxy-apiserver-lb.yaml.j2\n  state: "{{ membership_node }}"\nregister: migration',
+    'balancer_migration:\n  placement: service\n  endpoint: 127.0.0.1:17443\n  template: haproxy-apiserver-lb.yaml.j2\n  state: "{{ node_state }}"\nregister: migration',
   ],
   params,
   returns: BalancerMigration,

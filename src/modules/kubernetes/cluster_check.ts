@@ -1,9 +1,7 @@
 import { z } from 'zod';
-import { newCaFile } from '../../cluster/ca/rotation.ts';
 import { obstaclesTo, steps } from '../../cluster/rules/obstacles.ts';
 import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
 import { answered, notAsked } from '../../cluster/state.ts';
-import { file } from '../../host/ask.ts';
 import { defineModule } from '../../module/define.ts';
 import { choice, filledText, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -14,9 +12,9 @@ import { certificatesOf, clockOffsetOf, clockQuery, versionQueries, versionsOf }
 const params = z.strictObject({
   before: required(
     choice(steps),
-    '`changes`: the clock is right. `kubeadm`: also, no rotation of the CA is under way. `maintenance`: the clock is right, the other members of etcd vote and no CA has expired. `upgrade`: version skew, etcd, the Node and the CAs allow an upgrade. `kubeadm_upgrade`: version skew, etcd and the installed kubeadm do. `join`: etcd can take a new member. `replacement`: a control plane takes the place of the leaving one',
+    '`maintenance`: the clock is right, the other members of etcd vote and no CA has expired. `upgrade`: version skew, etcd, the Node and the CAs allow an upgrade. `kubeadm_upgrade`: version skew, etcd and the installed kubeadm do. `join`: etcd can take a new member. `replacement`: a control plane takes the place of the leaving one',
   ),
-  api: apiParam('The result of `cluster_info`; `changes` and `kubeadm` do not need it'),
+  api: apiParam('The result of `cluster_info`'),
   joining: withDefault(list(filledText()), [], 'For `join` and `replacement`: the control planes that will join'),
   leaving: withDefault(list(filledText()), [], 'For `replacement`: the control planes that will leave'),
   cluster: clusterParam(RuleCluster),
@@ -24,7 +22,7 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-const readsClock = ({ before }: Params): boolean => ['changes', 'kubeadm', 'maintenance'].includes(before);
+const readsClock = ({ before }: Params): boolean => before === 'maintenance';
 const readsVersions = ({ before }: Params): boolean => before === 'upgrade' || before === 'kubeadm_upgrade';
 const readsCertificates = ({ before, node }: Params): boolean =>
   node.is_control_plane && (before === 'maintenance' || before === 'upgrade');
@@ -33,13 +31,12 @@ export default defineModule({
   name: 'cluster_check',
   summary:
     'Checks that the next step of a playbook is safe on this node, and fails with all obstacles; changes nothing',
-  examples: ['cluster_check:\n  before: changes', 'cluster_check:\n  before: maintenance\n  api: "{{ cluster }}"'],
+  examples: ['cluster_check:\n  before: maintenance\n  api: "{{ cluster }}"'],
   params,
   returns: z.object({}),
   convergence: () => 'reads',
   observe: (p) => [
     ...(readsClock(p) ? [clockQuery] : []),
-    ...(p.before === 'kubeadm' ? [file(newCaFile)] : []),
     ...(readsCertificates(p) ? [expirationQuery] : []),
     ...(readsVersions(p) ? versionQueries : []),
   ],
@@ -47,7 +44,6 @@ export default defineModule({
     const obstacles = obstaclesTo(p.before, {
       ...p,
       clockOffset: readsClock(p) ? answered(clockOffsetOf(seen, now)) : notAsked,
-      rotatesCa: p.before === 'kubeadm' && seen(file(newCaFile)).exists,
       certificates: readsCertificates(p) ? certificatesOf(seen, now) : notAsked,
       versions: readsVersions(p) ? versionsOf(seen) : notAsked,
     });

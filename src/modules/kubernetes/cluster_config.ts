@@ -18,8 +18,9 @@ import {
   Workload,
 } from '../../cluster/kubeadm-config/stored.ts';
 import { findingsOf } from '../../cluster/rules/finding.ts';
+import { adminBinding, kubeadmObjects } from '../../cluster/rules/kubeadm-objects.ts';
 import { type Compared, settingsObstacles, unstoredKeys } from '../../cluster/rules/settings.ts';
-import { versionIn } from '../../cluster/versions.ts';
+import { versionIn, versionText } from '../../cluster/versions.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
@@ -30,7 +31,8 @@ import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
+import { missingObjectsOf, objectsQuery } from '../lib/cluster-state.ts';
+import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import {
   erasesEdits,
   comparedPlan,
@@ -54,8 +56,8 @@ import { coreDnsReconfigured, kubeProxyReconfigured } from './cluster_config/add
 
 const params = z.strictObject({
   state: required(
-    choice(['compared', 'applied', 'recorded']),
-    '`compared` only reports. `applied` changes what differs. `recorded` notes what kubeadm has just written, so that it is no hand edit',
+    choice(['compared', 'applied', 'recorded', 'completed']),
+    '`compared` only reports. `applied` changes what differs. `recorded` notes what kubeadm has just written, so that it is no hand edit. `completed` creates the objects of kubeadm that were deleted',
   ),
   ...settingsParams,
 });
@@ -113,7 +115,7 @@ function patchesHash({ patches }: Sources): string {
 
 const minorOf = (text: string): number | undefined => versionIn(text)?.minor;
 
-function inputOf(p: Params, sources: Sources, seen: Seen, { running }: Live): string {
+function inputOf(p: Params, sources: Sources, seen: Seen, { running }: Pick<Live, 'running'>): string {
   const kubeadm = seen(kubeadmVersion).stdout.trim();
   const situation = {
     version: minorOf(kubeadm) === minorOf(running.kubernetesVersion) ? running.kubernetesVersion : kubeadm,
@@ -135,6 +137,7 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
 }
 
 export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  if (p.state === 'completed') return [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer, objectsQuery];
   const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [kubeProxyPods] : [];
   const first = [
     kubeadmVersion,
@@ -283,6 +286,30 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   return plan(all, all.length === 0 ? { why: 'no setting of the cluster is due' } : {});
 }
 
+function completing(p: Params, sources: Sources, seen: Seen): Plan {
+  const missing = missingObjectsOf(seen(objectsQuery));
+  if (!missing.answered) return refuse(missing.reason);
+  if (missing.value.length === 0) return plan([], { why: 'the cluster has the objects of kubeadm' });
+  const version = versionIn(imageIn(manifestText('kube-apiserver', seen) ?? '') ?? '');
+  if (version === undefined) return refuse('Expected a version in the image of the API server');
+  const running = { kubernetesVersion: versionText(version), controlPlaneEndpoint: p.cluster.endpoint };
+  // Only the first control plane has super-admin.conf. This one ends with the temporary directory.
+  const login = missing.value.includes(adminBinding)
+    ? 'kubeadm kubeconfig user --config config.yaml --client-name hlb --org system:masters --validity-period 10m'
+    : `cat ${adminKubeconfig}`;
+  const kubectl = 'kubectl --kubeconfig=login --namespace=kube-system';
+  const creations = Object.entries(kubeadmObjects).map(([name, how]) => {
+    const create = name.startsWith('configmap')
+      ? `phase upload-config ${how}`
+      : `${kubectl} create ${name.replace('/', ' ')} ${how}`;
+    return `found=$(${kubectl} get ${name} --ignore-not-found --output=name); [ -n "$found" ] || ${create}`;
+  });
+  const body = ['set -e', `${login} >login`, ...creations].join('\n');
+  const { script, env } = withKubeadmInput(inputOf(p, sources, seen, { running }), sources.patches, body);
+  const summary = `create ${missing.value.join(', ')}`;
+  return plan([runShell(script, { env, summary, touches: ['kubernetes'], timeoutMs: 300_000 })]);
+}
+
 /** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
 export default defineModule({
   name: 'cluster_config',
@@ -305,6 +332,7 @@ export default defineModule({
   observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
+    if (p.state === 'completed') return completing(p, sources, seen);
     const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
     if (unmoved !== undefined)
       return refuse(`The certificates would lose a name that nodes may use: ${unmoved}`, {

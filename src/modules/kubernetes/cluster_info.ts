@@ -15,11 +15,13 @@ import {
   kubeNodesQuery,
   leadersOf,
   leasesQuery,
+  missingObjectsOf,
+  objectsQuery,
 } from '../lib/cluster-state.ts';
 import { storageOf, storageQuery } from '../lib/etcd-storage.ts';
 import { backendsQueries, deadWebhooksOf, webhooksQuery } from './cluster_info/webhooks.ts';
 
-const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks'] as const;
+const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'missing'] as const;
 type Part = (typeof parts)[number];
 
 const params = z.strictObject({
@@ -41,6 +43,7 @@ const queryOf = (p: Params, part: Part) =>
       storage: storageQuery,
       leaders: leasesQuery,
       webhooks: webhooksQuery,
+      missing: objectsQuery,
     }[part],
   );
 
@@ -69,6 +72,7 @@ export default defineModule({
       etcd: read('etcd', etcdOf),
       ...(p.gather.includes('storage') && { storage: read('storage', storageOf) }),
       ...(p.gather.includes('webhooks') && { webhooks: read('webhooks', (fact) => deadWebhooksOf(fact, seen)) }),
+      ...(p.gather.includes('missing') && { missing: read('missing', missingObjectsOf) }),
       ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
     };
   },

@@ -3,7 +3,7 @@ import { sameAddress } from '../../core/address.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { type EtcdMember, etcdLookOf, etcdQuery } from '../../ha/etcd-status.ts';
 import { etcdctlComplaint, etcdctlFunction } from '../../ha/etcdctl.ts';
-import { removalOf, spareMembers } from '../../ha/quorum.ts';
+import { removalOf, spareMembers, majorityOf } from '../../ha/quorum.ts';
 import { command } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { parseGoJson } from '../../host/go-json.ts';
@@ -183,7 +183,7 @@ function resultOf(p: Params, etcd: Etcd, isDone: boolean): JsonObject {
     leader: leader?.name ?? '',
     voting: voters.length,
     healthy: voters.filter((one) => one.healthy).length,
-    quorum: Math.floor(voters.length / 2) + 1,
+    quorum: majorityOf(voters.length),
     spare: spareMembers(members),
   };
 }

@@ -42,7 +42,7 @@ const endScript = `end=$(($(date +%s) + $2))
 [ ! -e "$1" ] || flock --wait "$2" 0 <"$1" || exit
 while grep -qsx kubeadm /proc/[0-9]*/comm; do [ "$(date +%s)" -lt "$end" ] || exit 1; sleep 1; done`;
 
-const endQuery = ({ timeout }: Params) =>
+export const endQuery = ({ timeout }: Pick<Params, 'timeout'>) =>
   command(['/bin/sh', '-c', endScript, 'sh', unfinishedMark, String(timeout)], {
     timeoutMs: (timeout + 10) * 1000,
     answers: [0, 1].map((code) => ({ code, says: silence })),

@@ -99,7 +99,7 @@ function hostOf(p: Params, seen: Seen): MovingHost {
 export default defineModule({
   name: 'node_endpoint',
   summary: 'Compares the endpoint that a host uses with the inventory, and reports the steps that move it',
-  examples: ['node_endpoint:\n  state: "{{ membership_node }}"\nregister: move'],
+  examples: ['node_endpoint:\n  state: "{{ node_state }}"\nregister: move'],
   params,
   returns: NodeMove,
   convergence: () => 'reads',

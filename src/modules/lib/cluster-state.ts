@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { adminBinding, kubeadmObjects } from '../../cluster/rules/kubeadm-objects.ts';
 import { type Answer, answered, type Etcd, type KubeNode, type Leaders, unanswered } from '../../cluster/state.ts';
 import { versionIn, versionText } from '../../cluster/versions.ts';
 import { etcdLookOf } from '../../ha/etcd-status.ts';
@@ -57,6 +58,22 @@ function stateOf(node: NodeObject): KubeNode {
     annotations,
     taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),
   };
+}
+
+export const objectsQuery = kubectlQuery(adminKubeconfig, [
+  '--namespace=kube-system',
+  'get',
+  ...Object.keys(kubeadmObjects),
+  '--ignore-not-found',
+  '--output=name',
+]);
+
+export function missingObjectsOf({ code, stdout, stderr }: CommandFact): Answer<string[]> {
+  if (stderr.includes('User "kubernetes-admin" cannot get')) return answered([adminBinding]);
+  if (code !== 0) return unanswered(`kubectl did not list the objects of kubeadm: ${stderr}`);
+  const found = stdout.replaceAll('.rbac.authorization.k8s.io', '').split('\n');
+  // An admin.conf that works needs no binding, as before Kubernetes 1.29.
+  return answered(Object.keys(kubeadmObjects).filter((name) => name !== adminBinding && !found.includes(name)));
 }
 
 export const leasesQuery = kubectlQuery(adminKubeconfig, ['--namespace=kube-system', 'get', 'leases', '-o', 'json']);

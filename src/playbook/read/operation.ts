@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { faults } from '../../cluster/finding-codes.ts';
 import { covers } from '../../cluster/gate.ts';
-import { dangers, hostChoices, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
+import { dangers, hostChoices, joiningHosts, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { YamlMapping, YamlNode } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';
@@ -33,7 +33,7 @@ export function withOperation(
   const operation = { ...own, danger, inputs, needsStackedEtcd };
   return plays.map((play) => {
     const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
-    return isStep(play) ? { ...withGuards(loading, play, own), operation, varsSchema } : play;
+    return isStep(play) ? { declared: own, ...withGuards(loading, play, own), operation, varsSchema } : play;
   });
 }
 
@@ -56,6 +56,8 @@ function readOperation(loading: Loading, node: YamlNode, path: string): Declared
     stops: word('stops', stoppedParts),
     surveys: word('surveys', surveyScopes) ?? 'all',
     needsStackedEtcd: read('needs_stacked_etcd', literalBoolean) ?? false,
+    joins: word('joins', joiningHosts),
+    needsOneCa: read('needs_one_ca', literalBoolean) ?? false,
     repairs: read('repairs', readCodes) ?? [],
     despite: read('despite', readCodes) ?? [],
     inputs: read('inputs', readVarsSchema)?.options ?? new Map(),

@@ -1,4 +1,4 @@
-import { dangers, hostChoices, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
+import { dangers, hostChoices, joiningHosts, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
 import type { KeywordType } from '../keywords.ts';
 
 /** A key of the mapping that a keyword takes. */
@@ -58,6 +58,8 @@ export const operationKeys: readonly Key[] = [
   key('repairs', 'list', 'The codes of the faults that must be gone afterwards.'),
   key('despite', 'list', 'The faults that do not block it: all, codes, or parts such as etcd. ! marks an exception.'),
   key('surveys', 'literal-text', 'With control_plane, the gate reads no worker, and no survey follows.', surveyScopes),
+  key('joins', 'literal-text', 'The hosts that join. The gate refuses if a second cluster could result.', joiningHosts),
+  key('needs_one_ca', 'literal-boolean', 'Whether it is refused during a rotation of the CA.'),
   key('needs_stacked_etcd', 'literal-boolean', 'Whether a cluster with an external etcd is refused.'),
 ];
 

@@ -108,6 +108,19 @@ export const faults: readonly Fault[] = [
     byHand: on(`${admin} delete ValidatingWebhookConfiguration/policy`),
   },
   {
+    name: 'a deleted kubeadm-config',
+    breaks: on(`${admin} --namespace=kube-system delete configmap/kubeadm-config rolebinding/kubeadm:kubelet-config`),
+    causes: [/^cp1: the cluster lacks .*kubeadm:kubelet-config, configmap\/kubeadm-config/],
+    refuses: { 'configure.yml': /blocked by api\/missing-objects/ },
+  },
+  {
+    name: 'a deleted binding of the administrators',
+    breaks: on(
+      `${admin} --namespace=kube-system delete --wait=false configmap/kubelet-config clusterrolebinding/kubeadm:cluster-admins`,
+    ),
+    causes: [/^cp1: the cluster lacks .*kubeadm:cluster-admins/],
+  },
+  {
     name: 'a copy of a manifest',
     breaks: on(`cp ${manifests}/kube-scheduler.yaml ${manifests}/kube-scheduler.yaml.bak`),
     causes: [/^cp1: .*kube-scheduler.yaml.bak .* define the same pod/],

@@ -20,7 +20,9 @@
     - name: Check that there is a backup
       assert:
         that: backup_times | length > 0
-        fail_msg: "Expected a complete backup in {{ hlb_cluster.snapshots }}, found none. Name one with \"-e snapshot=FILE\""
+        fail_msg: >-
+          Expected a complete backup in {{ hlb_cluster.snapshots }}, found none.
+          Name the file of a backup or of a plain snapshot: "hlb restore FILE", or "hlb backup verify FILE"
         quiet: true
 
     - name: Take the newest backup

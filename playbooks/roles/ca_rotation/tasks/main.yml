@@ -4,9 +4,8 @@
   when: hlb_node.skipped
 
 - name: Read the state of the host
-  import_role:
-    name: membership
-    tasks_from: node
+  node_info: {}
+  register: ca_rotation_node
 
 - name: Read how far a rotation has come on the host
   cluster_ca: {}
@@ -14,12 +13,12 @@
 
 - name: Record the answer of the host
   set_fact:
-    ca_rotation_host: {node: "{{ hlb_node }}", state: "{{ membership_node }}", found: "{{ ca_rotation_found }}"}
+    ca_rotation_host: {node: "{{ hlb_node }}", state: "{{ ca_rotation_node }}", found: "{{ ca_rotation_found }}"}
 
 - name: Decide on which hosts the rotation begins or continues
   ca_rotation:
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'ca_rotation_host') | list }}"
-    api: "{{ groups['control_plane'] | map('extract', hostvars, 'survey_cluster') | select('defined') | first | default(omit) }}"
+    api: "{{ hlb_survey.api }}"
   run_once: true
   register: ca_rotation_plan
 

@@ -26,8 +26,6 @@
   import_role:
     name: repair
     tasks_from: kubelet-certificate
-  vars:
-    repair_signer: "{{ ca_rotation_plan.holder }}"
   when: ca_rotation_round == 2 and hlb_node.is_node and 'node-2' not in ca_rotation_found.done
 
 - name: Read the trusted CAs

@@ -1,9 +1,3 @@
-- name: Check the clock of the host
-  cluster_check:
-    before: changes
-  any_errors_fatal: true
-  check_mode: false
-
 - name: Renew expired certificates
   kubeadm_certs:
     renew_within: 0

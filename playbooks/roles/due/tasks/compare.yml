@@ -15,7 +15,7 @@
   kubeadm_token:
     state: compared
   register: due_tokens
-  when: inventory_hostname == hlb_survey.contact
+  when: hlb_survey.has_api and inventory_hostname == hlb_survey.contact
 
 - name: Read the version and the configuration of containerd
   containerd:
@@ -28,7 +28,7 @@
     state: compared
     effective_kubelet: "{{ due_kubelet.config }}"
   register: due_settings
-  when: hlb_survey.contact != '' and hlb_node.is_node
+  when: hlb_survey.has_api and hlb_node.is_node
 
 - name: Compare the configuration of the balancer
   import_role:
@@ -36,7 +36,7 @@
     tasks_from: config
   vars:
     balancer_state: compared
-    balancer_min_up: "{{ 1 if hlb_survey.working[inventory_hostname].state.joined else 0 }}"
+    balancer_min_up: "{{ 1 if hlb_survey.hosts[inventory_hostname].state.joined else 0 }}"
   when: hlb_survey.working[inventory_hostname].compare_balancer
 
 - name: Compare the pod or the service of the balancer
@@ -44,13 +44,8 @@
     placement: "{{ hlb_cluster.lb_placement }}"
     endpoint: "{{ hlb_cluster.endpoint }}"
     template: "{{ role_path }}/../balancer/templates/haproxy-apiserver-lb.yaml.j2"
-    state: "{{ hlb_survey.working[inventory_hostname].state }}"
+    state: "{{ hlb_survey.hosts[inventory_hostname].state }}"
   register: due_migration
-  when: hlb_survey.working[inventory_hostname].compare_balancer
-
-- name: Find API servers that are drained in the balancer
-  node_service: {}
-  register: due_service
   when: hlb_survey.working[inventory_hostname].compare_balancer
 
 - name: Report the differences of encryption, backups, containerd and the settings
@@ -79,4 +74,6 @@
   due:
     playbook: return-to-service.yml
     reason: its balancer sends nothing to an API server that is ready, see "hlb status"
-  when: balancer_config is not skipped and not balancer_config.due and due_service.drained | default([], true) | intersect(hlb_survey.ready) | length > 0
+  when:
+    - balancer_config is not skipped and not balancer_config.due
+    - hlb_survey.hosts[inventory_hostname].drained | default([], true) | intersect(hlb_survey.ready) | length > 0

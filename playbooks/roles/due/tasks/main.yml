@@ -28,20 +28,20 @@
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: due_requests
-  when: hlb_survey.contact != ''
+  when: hlb_survey.has_api
 
 - name: Report the pending requests
   due:
     findings: "{{ due_requests.findings }}"
   run_once: true
-  when: hlb_survey.contact != ''
+  when: hlb_survey.has_api
 
 - name: Ask kubelet for its configuration
   kubelet_info:
     node_name: "{{ hlb_node.node_name }}"
   delegate_to: "{{ hlb_survey.contact }}"
   register: due_kubelet
-  when: hlb_survey.contact != '' and hlb_node.is_node
+  when: hlb_survey.has_api and hlb_node.is_node
 
 - name: Compare the host with the inventory
   import_tasks: compare.yml
@@ -53,21 +53,19 @@
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: due_stored
-  when: hlb_survey.contact != ''
+  when: hlb_survey.has_api
 
 - name: Report the differences of the cluster
   due:
     findings: "{{ due_stored.findings }}"
   run_once: true
-  when: hlb_survey.contact != ''
+  when: hlb_survey.has_api
 
 - name: Compare the network plugin with the inventory
   import_role:
     name: network
     tasks_from: report
-  vars:
-    network_contact: "{{ hlb_survey.contact }}"
-  when: hlb_survey.contact != ''
+  when: hlb_survey.has_api
 
 # This check must be the last one: it simulates a change, after which the state of the host is uncertain.
 - name: Compare kube-vip with the inventory

@@ -4,6 +4,4 @@
     state: cleaned
 
 - name: Read again what the host has of a cluster
-  import_role:
-    name: membership
-    tasks_from: node
+  import_tasks: read.yml

@@ -5,13 +5,13 @@
   etcd_member:
     member: "{{ hlb_node.node_address }}"
     state: absent
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   when: join_as_control_plane
 
 - name: Wait until the former Node of the host is not ready
   kube_node:
     name: "{{ hlb_node.node_name }}"
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   register: join_former_node
   until: not join_former_node.ready | default(false)
   failed_when: join_former_node.ready | default(false)
@@ -22,4 +22,4 @@
   kube_node:
     name: "{{ hlb_node.node_name }}"
     state: absent
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"

@@ -7,37 +7,37 @@
   import_role:
     name: settings
     tasks_from: stage
-  when: not membership_node.joined
+  when: not join_node.joined
 
 # kubeadm writes the manifests from what the cluster stores, which lacks imported hand edits such as the flag for encryption.
 - name: Store the settings of an adopted cluster
   cluster_config:
     state: applied
-    node: "{{ hostvars[membership.contact].hlb_node }}"
-  delegate_to: "{{ membership.contact }}"
-  when: join_as_control_plane and not membership_node.joined and settings_stored.offered is defined
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
+  when: join_as_control_plane and not join_node.joined and settings_stored.offered is defined
 
 - name: Remove an earlier installation of the host from the cluster
   include_tasks: forget.yml
-  when: not membership_node.belongs
+  when: not join_node.belongs
 
 - name: Create a token and a certificate key for the join
   kubeadm_token:
     ttl: 30m
     certificate_key: "{{ join_as_control_plane }}"
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   no_log: true
   register: join_secrets
-  when: false in ansible_play_batch | map('extract', hostvars, ['membership_node', 'joined']) | list
+  when: false in ansible_play_batch | map('extract', hostvars, ['join_node', 'joined']) | list
 
 - name: Give a control plane the keys that encrypt the Secrets
   import_role:
     name: encryption
     tasks_from: copy
   vars:
-    encryption_source: "{{ membership.contact }}"
-  when: join_as_control_plane and not membership_node.joined
+    encryption_source: "{{ hlb_survey.contact }}"
+  when: join_as_control_plane and not join_node.joined
 
 - name: Join the cluster
   kubeadm_join:
@@ -51,21 +51,21 @@
     node_registration: "{{ settings_staged.node_registration }}"
     patches: "{{ settings_staged.patches }}"
     ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
-  when: not membership_node.joined
+  when: not join_node.joined
 
 # Whoever knows the token can register a Node of any new name. If no host gets here, the end of the run deletes it.
 - name: Delete the token and the uploaded certificates
   kubeadm_token:
     state: absent
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
-  when: membership.exists or not ansible_check_mode
+  when: hlb_survey.has_api or not ansible_check_mode
 
 - name: Record the settings of the node
   kubeadm_config:
     state: recorded
   diff: false
-  when: not membership_node.joined and not ansible_check_mode
+  when: not join_node.joined and not ansible_check_mode
 
 # Also on the control plane that created the cluster: an interrupted run may have left super-admin.conf in its pod.
 - name: Announce the shared address from every control plane

@@ -10,4 +10,4 @@
 # grep exits with 1 only if the file exists and has no such line.
 - name: Write the manifest of kube-vip
   import_tasks: main.yml
-  when: kube_vip_search.rc != 1 or not membership_node.joined
+  when: kube_vip_search.rc != 1 or not join_node.joined

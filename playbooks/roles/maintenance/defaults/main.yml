@@ -6,7 +6,7 @@ maintenance_preparation: ""
 maintenance_due: true
 # Whether to evict the pods of the node first. Static pods stay, so a control plane keeps serving.
 maintenance_evicts: false
-# Whether guards have checked that the other control planes are ready. If not, the role looks for one that is.
+# Whether guards have checked that the other control planes are ready.
 maintenance_guarded: true
 # Whether the operation stops the node or its etcd. If so, another member of etcd leads meanwhile.
 maintenance_stops_etcd: true

@@ -6,8 +6,8 @@
   set_fact:
     maintenance_is_due: "{{ maintenance_due | bool }}"
 
-- name: Choose a control plane for requests to the cluster
-  import_tasks: contact.yml
+- name: Check the Node of the host
+  node_identity: {}
 
 - name: Check that the cluster can do without the node
   include_tasks: check.yml

@@ -1,5 +1,9 @@
 maintenance_other_control_planes: >-
   {{ hlb_cluster.control_planes | rejectattr('retiring') | map(attribute='name') | difference([hlb_node.name] + hlb_cluster.skipped_hosts) }}
+# The contact of the survey, unless that is the node that goes out of service.
+maintenance_contact: "{{ (maintenance_ready | select('in', maintenance_other_control_planes) | list + maintenance_fallback) | first }}"
+maintenance_ready: "{{ [hlb_survey.contact] + hlb_survey.ready if hlb_survey is defined else [] }}"
+maintenance_fallback: "{{ (maintenance_other_control_planes if maintenance_guarded or not hlb_node.is_control_plane else []) + [hlb_node.name] }}"
 # A control plane in the group "retiring" has an API server that no balancer lists.
 maintenance_serves_api: "{{ hlb_node.api_server is not none }}"
 # A task skips its items one by one, so a list of all nodes would cost every worker time in proportion to the cluster.

@@ -4,9 +4,9 @@
     apply: true
     server_side_apply: {field_manager: hlb}
     kubeconfig: /etc/kubernetes/admin.conf
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
-  when: membership.exists or not ansible_check_mode
+  when: hlb_survey.has_api or not ansible_check_mode
 
 - name: Install the script that maintains the routes to the pods of other nodes
   copy:

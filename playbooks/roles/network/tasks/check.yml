@@ -1,4 +1,4 @@
-# Stops the play before the first change if the pod network cannot work. Needs the role "membership".
+# Stops the play before the first change if the pod network cannot work.
 # Gives every host of the play:
 #   network_host     node_ips: the addresses with which it joins
 #   network_choice   install: bridge, plugin or none, and the steps of plugin.yml
@@ -13,9 +13,9 @@
   pod_network:
     before: "{{ network_before }}"
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'network_host') | list }}"
-    cluster_exists: "{{ membership.exists }}"
+    cluster_exists: "{{ hlb_survey.has_api }}"
     overwrite_edits: "{{ 'drift/network' in hlb_node.allow }}"
   environment: "{{ hlb_cluster.proxy_environment }}"
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: network_choice

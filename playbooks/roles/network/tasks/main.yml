@@ -4,9 +4,7 @@
 
 - name: Install the chart or the manifest of the network plugin
   import_tasks: plugin.yml
-  vars:
-    network_contact: "{{ membership.contact }}"
-  when: network_choice.install == 'plugin' and (membership.exists or not ansible_check_mode)
+  when: network_choice.install == 'plugin' and (hlb_survey.has_api or not ansible_check_mode)
 
 - name: Wait until the plugin has made the node ready
   import_tasks: ready.yml
@@ -16,17 +14,17 @@
   network_proof:
     image: "{{ hlb_cluster.network_proof_image }}"
     timeout: "{{ hlb_cluster.network_proof_seconds }}"
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   when: network_choice.install != 'none' and hlb_cluster.network_proof_image | length > 0
 
 - name: Check whether the node is ready
   kube_node:
     name: "{{ hlb_node.node_name }}"
-  delegate_to: "{{ membership.contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: network_node
-  when: network_choice.install == 'none' and (membership.exists or not ansible_check_mode)
+  when: network_choice.install == 'none' and (hlb_survey.has_api or not ansible_check_mode)
 
 - name: Show the next step
   debug:

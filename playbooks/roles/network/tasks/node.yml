@@ -27,8 +27,8 @@
     name: "{{ hlb_node.node_name }}"
     definition: {metadata: {annotations: "{{ network_choice.annotations[hlb_node.node_name] }}"}}
     kubeconfig: /etc/kubernetes/admin.conf
-  delegate_to: "{{ membership.contact }}"
-  when: hlb_node.node_name in network_choice.annotations and (membership.exists or not ansible_check_mode)
+  delegate_to: "{{ hlb_survey.contact }}"
+  when: hlb_node.node_name in network_choice.annotations and (hlb_survey.has_api or not ansible_check_mode)
 
 - name: Install the pod network "bridge"
   import_tasks: bridge.yml

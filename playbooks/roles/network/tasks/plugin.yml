@@ -1,6 +1,6 @@
-# Installs or updates the plugin as "network_choice" says. "network_contact" is a control plane whose API server is ready.
+# Installs or updates the plugin as "network_choice" says.
 - name: Install the network plugin
-  delegate_to: "{{ network_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   environment: "{{ hlb_cluster.proxy_environment | combine({'K8S_AUTH_KUBECONFIG': '/etc/kubernetes/admin.conf'}) }}"
   block:

@@ -4,5 +4,5 @@
     kind: node
     name: "{{ hlb_node.node_name }}"
     timeout: "{{ hlb_cluster.network_seconds }}"
-  delegate_to: "{{ membership.contact }}"
-  when: membership.exists or not ansible_check_mode
+  delegate_to: "{{ hlb_survey.contact }}"
+  when: hlb_survey.has_api or not ansible_check_mode

@@ -1,9 +1,9 @@
-# Reports a changed plugin to "hlb plan". "network_contact" is a control plane whose API server is ready.
+# Reports a changed plugin to "hlb plan".
 - name: Compare the network plugin with the inventory
   pod_network:
     before: plan
     cluster_exists: true
-  delegate_to: "{{ network_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: network_compared
 

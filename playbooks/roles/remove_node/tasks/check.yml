@@ -1,23 +1,17 @@
 # Stops the playbook before its first change, with everything that would stop the removal of a host.
-- name: Read the Nodes of the cluster
-  cluster_info:
-    gather: [nodes]
-  delegate_to: "{{ remove_node_contact }}"
-  register: remove_node_cluster
-
 - name: Check the Node of a host that is gone or was reset
   node_identity:
     source: api
-    api: "{{ remove_node_cluster }}"
-  delegate_to: "{{ remove_node_contact }}"
+    api: "{{ hlb_survey.api }}"
+  delegate_to: "{{ hlb_survey.contact }}"
 
 - name: Check that the node can be drained
   rollout_check:
     hosts:
       - node: "{{ hlb_node | combine({'allow': hlb_node.allow + ['drain/emptydir-data']}) }}"
         drains: true
-    api: "{{ remove_node_cluster }}"
-  delegate_to: "{{ remove_node_contact }}"
+    api: "{{ hlb_survey.api }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   when: not remove_node_is_gone
 
 - name: Check that the cluster keeps the encryption keys of a control plane
@@ -25,6 +19,6 @@
     name: encryption
     tasks_from: check
   vars:
-    encryption_source: "{{ remove_node_contact }}"
+    encryption_source: "{{ hlb_survey.contact }}"
     encryption_holders: ["{{ inventory_hostname }}"]
   when: hlb_node.is_control_plane and not remove_node_is_gone

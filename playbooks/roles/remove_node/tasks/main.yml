@@ -1,9 +1,9 @@
-# Takes a host out of the cluster. The steps on the cluster run on the control plane that "living_control_plane" has found.
+# Takes a host out of the cluster.
 - name: Look up the Node of the host
   kube_node:
     name: "{{ hlb_node.node_name }}"
     state: absent
-  delegate_to: "{{ remove_node_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   check_mode: true
   changed_when: false
   register: remove_node_object
@@ -19,7 +19,7 @@
     skip_wait_after: 10
     force: "{{ 'drain/unmanaged-pods' in hlb_node.allow }}"
     disable_eviction: "{{ 'drain/disruption-budget' in hlb_node.allow }}"
-  delegate_to: "{{ remove_node_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   when: remove_node_object.exists and not remove_node_is_gone
 
 # The address must move before the API server of the host stops.
@@ -42,7 +42,7 @@
   etcd_member:
     member: "{{ hlb_node.node_address }}"
     state: absent
-  delegate_to: "{{ remove_node_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   when: hlb_node.is_control_plane
 
 - name: Reset the host
@@ -53,7 +53,7 @@
   kube_node:
     name: "{{ hlb_node.node_name }}"
     state: absent
-  delegate_to: "{{ remove_node_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
 
 - name: Show the next step
   debug:

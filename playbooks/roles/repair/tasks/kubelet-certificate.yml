@@ -1,4 +1,4 @@
-# The control plane "repair_signer" signs. kubelet must restart afterwards.
+# kubelet must restart afterwards.
 - name: Make a key and a request
   kubelet_client_certificate:
     state: requested
@@ -10,7 +10,7 @@
     state: signed
     node_name: "{{ hlb_node.node_name }}"
     pem: "{{ repair_request.pem }}"
-  delegate_to: "{{ repair_signer }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   register: repair_certificate
 
 - name: Install the certificate

@@ -1,5 +1,4 @@
-# "repair_parts" lists what is broken on this host. "repair_signer" is a control plane that answers, and "repair_contact" one whose
-# API server is ready, or empty.
+# "repair_parts" lists what is broken on this host.
 - name: Start containerd
   systemd:
     name: containerd
@@ -29,6 +28,11 @@
     name: balancer
   when: "'balancer' in repair_parts"
 
+- name: Create the objects of kubeadm that were deleted
+  cluster_config:
+    state: completed
+  when: "'kubeadm_objects' in repair_parts"
+
 - name: Wait until kubelet is healthy
   node_wait:
     node: {is_control_plane: false, api_server: null}
@@ -41,6 +45,6 @@
     kind: node
     name: "{{ hlb_node.node_name }}"
     timeout: 60
-  delegate_to: "{{ repair_contact }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   ignore_errors: true
-  when: hlb_node.is_node and repair_contact != ''
+  when: hlb_node.is_node and hlb_survey.has_api

@@ -4,8 +4,6 @@ rollout_check_stops_api: false
 rollout_check_stops_etcd: false
 # "upgrade" or "maintenance" also applies the rules for machines.
 rollout_check_machines: ""
-# Whether an unfinished rotation of the CA forbids the rollout.
-rollout_check_needs_one_ca: true
 # What your own checks of this node have registered. They need "failed_when: false".
 rollout_check_results: []
 # What they have found for the whole cluster.

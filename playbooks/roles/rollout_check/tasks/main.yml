@@ -9,13 +9,6 @@
   ignore_unreachable: true
   when: rollout_check_machines | length > 0
 
-- name: Check the clock and the CA
-  cluster_check:
-    before: "{{ 'kubeadm' if rollout_check_needs_one_ca else 'changes' }}"
-  failed_when: false
-  register: rollout_check_clock
-  when: survey_visit and survey_service is reachable
-
 - name: Record what the rollout does to the node
   set_fact:
     rollout_check_host:
@@ -24,7 +17,7 @@
       stops_api: "{{ rollout_check_stops_api | bool }}"
       stops_etcd: "{{ rollout_check_stops_etcd | bool }}"
       results: >-
-        {{ [survey_identity, survey_service, survey_plan, rollout_check_clock] + rollout_check_results
+        {{ [survey_host, survey_plan] + rollout_check_results
         + ([preflight_machine] if preflight_machine is unreachable else []) }}
 
 - name: Check that nothing would stop the rollout
@@ -32,9 +25,9 @@
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'rollout_check_host') | list }}"
     obstacles: "{{ rollout_check_obstacles + preflight_found.obstacles | default([]) }}"
     steps: "{{ rollout_check_steps }}"
-    begun: "{{ rollout_check_continues or survey_found.out_of_service | length > 0 }}"
-    api: "{{ survey_cluster if survey_cluster is reachable else omit }}"
-  delegate_to: "{{ maintenance_contact }}"
+    begun: "{{ rollout_check_continues or ansible_play_hosts | map('extract', hlb_survey.hosts, 'out_of_service') is any }}"
+    api: "{{ hlb_survey.api }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   any_errors_fatal: true
   register: rollout_check_found

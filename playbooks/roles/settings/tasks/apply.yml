@@ -8,6 +8,16 @@
         state: applied
         part: etcd
       diff: false
+      when: "'etcd' in settings_node.due"
+
+    # A prediction cannot compare after other changes, and would assume that etcd restarts.
+    - name: Record the unchanged settings of etcd
+      kubeadm_config:
+        state: applied
+        part: etcd
+      diff: false
+      disrupts: nothing
+      when: "'etcd' not in settings_node.due"
 
     - name: Configure the API server
       kubeadm_config:

@@ -2,24 +2,12 @@
 - name: Check the Node of the host
   node_identity: {}
 
-- name: Choose a control plane for requests to the cluster
-  import_role:
-    name: maintenance
-    tasks_from: choose-contact
-  vars:
-    maintenance_guarded: false
-  run_once: true
-
-- name: Record the chosen control plane
-  set_fact:
-    settings_contact: "{{ maintenance_contact }}"
-
 - name: Check the settings that the cluster stores
   cluster_config:
     state: compared
     before: configure
-    node: "{{ hostvars[settings_contact].hlb_node }}"
-  delegate_to: "{{ settings_contact }}"
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
 
 - name: Check the settings of the node

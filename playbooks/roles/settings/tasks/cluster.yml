@@ -3,16 +3,14 @@
 - name: Configure kube-proxy and CoreDNS, and store the settings in the cluster
   cluster_config:
     state: applied
-    node: "{{ hostvars[settings_contact].hlb_node }}"
-  delegate_to: "{{ settings_contact }}"
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   when: groups['control_plane'] | difference(ansible_play_hosts_all) | length == 0
 
 - name: Give the Node its labels, taints and serving certificate
   import_role:
     name: node_settings
-  vars:
-    node_settings_contact: "{{ settings_contact }}"
   when: settings_node.joined
 
 - name: Read back the settings of a kubelet that has restarted
@@ -21,7 +19,7 @@
     - name: Ask kubelet for its configuration
       kubelet_info:
         node_name: "{{ hlb_node.node_name }}"
-      delegate_to: "{{ settings_contact }}"
+      delegate_to: "{{ hlb_survey.contact }}"
       register: settings_kubelet
       until: settings_kubelet.config is not none
       retries: 20

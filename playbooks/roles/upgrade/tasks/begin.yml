@@ -19,8 +19,8 @@
 - name: Store the settings of an adopted cluster
   cluster_config:
     state: applied
-    node: "{{ hostvars[maintenance_contact].hlb_node }}"
-  delegate_to: "{{ maintenance_contact }}"
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   when: upgrade_stored.offered is defined
 

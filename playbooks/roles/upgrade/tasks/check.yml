@@ -3,8 +3,8 @@
 - name: Choose the versions of the steps
   upgrade_steps:
     nodes: "{{ ansible_play_hosts | map('extract', hostvars, 'hlb_node') | list }}"
-    api: "{{ survey_cluster if survey_cluster is reachable else omit }}"
-  delegate_to: "{{ maintenance_contact }}"
+    api: "{{ hlb_survey.api }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: upgrade_route
 
@@ -12,24 +12,19 @@
   cluster_config:
     state: compared
     before: upgrade
-    node: "{{ hostvars[maintenance_contact].hlb_node }}"
-  delegate_to: "{{ maintenance_contact }}"
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   failed_when: false
   register: upgrade_stored
 
 - name: Check the nodes that the upgrade visits
-  when: survey_visit and survey_service is reachable
+  when: survey_visit and survey_host is reachable
   block:
-    - name: Read the version, the nodes and etcd of the cluster
-      cluster_info: {}
-      register: upgrade_cluster_before
-      when: hlb_node.is_control_plane
-
     - name: Check versions, etcd, nodes and certificate authorities
       cluster_check:
         before: upgrade
-        api: "{{ upgrade_cluster_before }}"
+        api: "{{ hlb_survey.api }}"
         cluster: "{{ hlb_cluster | combine({'kubernetes_version': upgrade_route.steps[0]}) }}"
       failed_when: false
       register: upgrade_skew

@@ -1,9 +1,4 @@
 # Upgrades one node to the version in the inventory. upgrade.yml runs check.yml, begin.yml and download.yml on all nodes first.
-- name: Choose a control plane for requests to the cluster
-  import_role:
-    name: maintenance
-    tasks_from: contact
-
 # After an interrupted run, the running version of kubelet may differ from the installed one.
 - name: Read the versions of the cluster and of the running kubelet
   cluster_info:

@@ -6,9 +6,13 @@ import { type Component, components } from '../../../cluster/kubeadm-config/file
 import { ClusterModel } from '../../../cluster/model.ts';
 import { rivalManifests } from '../../../cluster/rules/missing-manifest.ts';
 import type { NodeHealth } from '../../../cluster/state.ts';
+import { isHaproxy } from '../../../cluster/topology.ts';
+import { defaultPlace, socketOf } from '../../../ha/balancer-place.ts';
+import { backendName } from '../../../ha/config.ts';
 import { configName, podLayout, serviceLayout } from '../../../ha/layout.ts';
+import { parseServersState } from '../../../ha/servers-state.ts';
 import { addressQuery } from '../../../ha/vip-status.ts';
-import { attempt, command, containers, file, glob, http, port, unit, wait } from '../../../host/ask.ts';
+import { attempt, command, containers, file, glob, haproxy, http, port, unit, wait } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
 import type { Seen } from '../../../module/define.ts';
@@ -58,6 +62,20 @@ function fullDiskOf(seen: Seen): NodeHealth['full_disk'] {
 
 const containerd = attempt(unit('containerd'));
 const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
+function serversQueries({ cluster: { lb_placement: placement } }: HealthSubject, seen: Seen) {
+  const isInstalled = isHaproxy(placement) && balancerConfigs.some((config) => seen.maybe(config)?.exists === true);
+  return isInstalled ? [attempt(haproxy(socketOf({ ...defaultPlace, placement }), ['show servers state']))] : [];
+}
+
+function drainedOf(subject: HealthSubject, seen: Seen): Pick<NodeHealth, 'drained'> {
+  const servers = serversQueries(subject, seen)
+    .map((query) => seen(query))
+    .flatMap((found) => (found.answered ? parseServersState(found.fact.answers[0] ?? '') : []))
+    .filter(({ backend }) => backend === backendName);
+  const drained = servers.filter(({ admin }) => admin !== 'ready').map(({ server }) => server);
+  return servers.length === 0 ? {} : { drained };
+}
+
 const KubeletDns = z.object({ clusterDNS: z.array(z.string()).default([]), clusterDomain: z.string().default('') });
 
 const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJoined && hasAddOn(cluster, 'coredns');
@@ -148,6 +166,7 @@ const vipQueries = ({ cluster, readsComponents }: HealthSubject) =>
 export function healthQueries(subject: HealthSubject, seen: Seen): readonly Observation[] {
   return [
     ...balancerConfigs,
+    ...serversQueries(subject, seen),
     port(subject.cluster.lb_port),
     ...(subject.mayHaveJoined ? [disks, containerd, allManifests] : []),
     ...manifestFiles(seen).map(([, query]) => query),
@@ -170,6 +189,7 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
   );
   return {
     ...(rivals.length > 0 && { rival_manifests: rivals }),
+    ...drainedOf(subject, seen),
     full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
     containerd_stopped:
       service?.answered === true && service.fact.loadState !== 'not-found' && service.fact.activeState !== 'active',

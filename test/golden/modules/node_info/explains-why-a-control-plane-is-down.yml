@@ -5,6 +5,8 @@ params:
   node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_control_plane: true }
   gather: [certificates, health]
 host:
+  - ask: { kind: haproxy }
+    fact: { answers: ["1\n# be_name srv_name srv_addr srv_op_state srv_admin_state srv_uweight srv_port\napiservers cp1 192.0.2.11 2 0 1 6443\napiservers cp2 192.0.2.12 2 8 1 6443\n"] }
   - { ask: { kind: glob, pattern: /etc/kubernetes/manifests/* }, fact: { matches: [] } }
   - { ask: { kind: file, path: /etc/kubernetes/kubelet.env }, fact: { exists: false } }
   - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1700000000\n" } }
@@ -28,6 +30,7 @@ host:
 result:
   api_ready: false
   health:
+    drained: [cp2]
     full_disk: { path: /var/lib/etcd, free_mb: 2 }
     containerd_stopped: true
     kubelet_expired: ""

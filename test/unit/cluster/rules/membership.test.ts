@@ -7,7 +7,7 @@ import { fresh, healthy, hosts, inventory } from './states.ts';
 async function decided(state: (name: string) => NodeState, vars: object = {}, groups = ''): Promise<string> {
   const { cluster, node } = await inventory(vars, groups);
   const asked = hosts.map((name) => ({ node: node(name), state: state(name) }));
-  const found = judgeMembership(cluster, asked, []);
+  const found = judgeMembership(cluster, asked);
   return found.kind === 'refused' ? found.message : found.kind;
 }
 

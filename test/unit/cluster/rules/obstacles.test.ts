@@ -19,7 +19,6 @@ async function before(
     cluster,
     node: node(host),
     clockOffset: answered(0),
-    rotatesCa: false,
     joining: [],
     leaving: [],
   };
@@ -32,11 +31,6 @@ const expired = certificates(300, { ca: -1 });
 describe('what forbids', () => {
   it.each(steps)('%s is nothing in a healthy cluster', async (step) => {
     expect(await before(step)).toEqual([]);
-  });
-
-  it('kubeadm, and no restart, is a rotation of the CA that has not ended', async () => {
-    expect(await before('kubeadm', { rotatesCa: true })).toEqual(saying('Run rotate-ca.yml first'));
-    expect(await before('changes', { rotatesCa: true })).toEqual([]);
   });
 
   it('maintenance is listed together: the clock, another member that does not vote, an expired CA', async () => {

@@ -1,3 +1,0 @@
-- name: Check whether the host belongs to a cluster
-  node_info: {}
-  register: membership_node

@@ -1,6 +1,0 @@
-params:
-  cluster: { control_planes: [{ name: cp1, address: "192.0.2.11", node_name: cp1, retiring: false }], endpoint: "127.0.0.1:16443", pod_subnet: "10.244.0.0/16", service_subnet: "10.96.0.0/12", kubernetes_version: v1.34.9, api_port: 7443 }
-  hosts:
-    - { node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_node: true, is_control_plane: true, runs_balancer: true, skipped: false }, state: { belongs: true, joined: true, control_plane: true, api_ready: false, problem: "", ca: [aa], endpoint_answers: true, node_name: cp1, version: v1.34.9, endpoint: "127.0.0.1:16443", api_port: 6443, cgroup_driver: systemd, balancer: static_pod, kube_vip: false, kubelet_healthy: true, reboot_required: false, clock_offset: 0, certificates: { answered: false, reason: "it was not asked" }, components: { answered: false, reason: "it was not asked" }, versions: { answered: false, reason: "it was not asked" } } }
-  others: []
-refuse: "the port of the API server is 6443 on cp1, and the inventory says 7443 (api_port)"
