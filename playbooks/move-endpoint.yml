@@ -32,14 +32,15 @@
       when: hlb_node.skipped
 
     - name: Read the state of the host
-      node_info: {}
-      register: node_state
+      import_role:
+        name: join
+        tasks_from: read
 
     - name: Mark the hosts that take part
       group_by:
         key: moving
       changed_when: false
-      when: node_state.joined or (hlb_node.runs_balancer and not hlb_node.is_node)
+      when: join_node.joined or (hlb_node.runs_balancer and not hlb_node.is_node)
 
     - name: Check that the cluster exists
       assert:
@@ -50,8 +51,8 @@
 
     - name: Compare the host with the inventory
       node_endpoint:
-        state: "{{ node_state }}"
-        announced: "{{ ansible_play_hosts | map('extract', hostvars, ['node_state', 'kube_vip']) is any }}"
+        state: "{{ join_node }}"
+        announced: "{{ ansible_play_hosts | map('extract', hostvars, ['join_node', 'kube_vip']) is any }}"
       register: move
       when: "'moving' in group_names"
 
@@ -83,7 +84,7 @@
       apiserver_names: {}
       check_mode: true
       changed_when: false
-      when: hlb_node.is_control_plane and node_state.joined
+      when: hlb_node.is_control_plane and join_node.joined
 
     - name: Check that the network plugin can get the new endpoint
       pod_network:
@@ -110,7 +111,7 @@
     - name: Pull the image of kube-vip
       container_image:
         names: "{{ hlb_cluster.kube_vip_image }}"
-      when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not node_state.kube_vip
+      when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane and not join_node.kube_vip
 
 - name: Give the API servers the name of the new endpoint
   hosts: moving:&control_plane

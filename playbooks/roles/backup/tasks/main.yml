@@ -1,12 +1,5 @@
 # Copies the file "snapshot" of this machine to the host, as etcd.db in "backup_folder". A complete backup must be authentic,
 # and gives the host "backup_opened". remove.yml must follow, also after a failure.
-- name: Check that a snapshot is given
-  assert:
-    that: snapshot | length > 0
-    fail_msg: "Name the snapshot with \"-e snapshot=FILE\". The snapshots of {{ hlb_cluster.cluster_name }} are in {{ hlb_cluster.snapshots }}"
-    quiet: true
-  run_once: true
-
 - name: Check that an encrypted backup has its key
   assert:
     that: identity | length > 0 or not backup_is_complete
