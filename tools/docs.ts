@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createProgram } from '../src/cli/program.ts';
 import { explanations } from '../src/cli/explanations.ts';
+import { playbooksPage } from '../src/cli/help/playbooks.ts';
 import { generatedFiles } from '../src/reference/generated.ts';
 import { createSystem } from '../src/system/system.ts';
 import { writeRecord } from '../test/runner/page.ts';
@@ -14,7 +15,7 @@ const program = createProgram(
   () => {},
 );
 for (const folder of ['docs/reference', 'schemas', 'man']) rmSync(join(root, folder), { recursive: true, force: true });
-for (const [path, text] of generatedFiles(program, explanations())) {
+for (const [path, text] of generatedFiles(program, explanations(), playbooksPage())) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), text);
 }

@@ -3,7 +3,11 @@ import type { CliCode } from './codes.ts';
 
 /** Returns the error of a command that does nothing without hosts. */
 export const noInventory = (): Diagnostic =>
-  problem('cli/no-inventory', 'No inventory was given', 'Name one with -i, or set HLB_INVENTORY');
+  problem(
+    'cli/no-inventory',
+    'No inventory was given',
+    'Change to the folder of your project, or name an inventory with -i. "hlb init" creates a project for new hosts, and "hlb adopt USER@HOST" for a running cluster',
+  );
 
 /** Creates a diagnostic about the command line, which has no place in a file. */
 export function problem(code: CliCode, message: string, help?: string): Diagnostic {

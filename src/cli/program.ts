@@ -25,6 +25,7 @@ import { addVars } from './commands/vars.ts';
 import { addVault } from './commands/vault.ts';
 import type { End } from './commands/end.ts';
 import type { System } from '../system/system.ts';
+import { addVerbs } from './commands/verbs.ts';
 
 /**
  * Creates the command-line parser. Commands are imported only when they run, so that help and version are fast.
@@ -37,7 +38,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
     )
     .version(version(), '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
-    .helpCommand(false)
+    .helpCommand('help [command]', 'print the help of a command')
     // Arguments after the host of `lab exec` belong to the command that it runs.
     .enablePositionalOptions()
     .configureOutput({
@@ -62,6 +63,10 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
       if (!applySettings(command, system))
         throw new CommanderError(exitCodes.badInput, 'hlb.settings', 'Wrong settings');
     });
+  program
+    .command('version')
+    .description('print the version')
+    .action(() => system.out.write(`${version()}\n`));
   const commands = [
     addPlay,
     addPlan,
@@ -82,6 +87,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
     addLock,
     addLab,
     addSchema,
+    addVerbs,
     addDoc,
     addExplain,
     // The last one, because it describes all others.
@@ -91,21 +97,46 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
     add(program, system, end);
     if (program.commands.some((command) => command.name() === wanted)) break;
   }
-  return program.addHelpText(
-    'after',
-    [
-      '',
-      'Exit codes:',
-      '  0 ok   2 failed hosts   3 refused by a guard   4 unreachable hosts   5 bad input',
-      '  10 changes are due (play --check --exit-code)   130 interrupted   1 a bug of hlb',
-      '',
-      'First steps:',
-      '  hlb init                                      a new project for your own hosts',
-      '  hlb adopt admin@cp1                           a report and a project for your cluster',
-      '  hlb lab up                                    five Linux hosts on this machine',
-      '  hlb play bootstrap.yml -i inventory/lab   make them a cluster',
-    ].join('\n'),
-  );
+  program.helpInformation = () => overview(program);
+  return program;
+}
+
+/** These get a line each. All others are only named, so that the help fits a screen. */
+const described = {
+  'Cluster:': ['init', 'adopt', 'plan', 'apply', 'status', 'kubeconfig'],
+  'Maintenance:': [
+    'upgrade',
+    'drain',
+    'uncordon',
+    'remove',
+    'reboot',
+    'patch',
+    'restart',
+    'backup',
+    'restore',
+    'rotate',
+    'reset',
+  ],
+};
+const forPlaybooks = ['play', 'check', 'playbooks', 'run', 'ping', 'facts', 'inventory', 'vars', 'vault', 'runs'];
+
+function overview({ commands }: Command): string {
+  const summaries = new Map(commands.map((one) => [one.name(), one.summary() || one.description()]));
+  const listed = [...Object.values(described).flat(), ...forPlaybooks];
+  return [
+    'Usage: hlb <command> [options]     "hlb help <command>" has options and examples',
+    ...Object.entries(described).flatMap(([title, names]) => [
+      title,
+      ...names.map((name) => `  ${name.padEnd(11)}${summaries.get(name)}`),
+    ]),
+    `Playbooks: ${forPlaybooks.join(' ')}`,
+    `More:      ${[...summaries.keys()]
+      .filter((name) => !listed.includes(name))
+      .sort()
+      .join(' ')}`,
+    'Exit codes: 0 ok, 2 failed, 3 refused, 4 unreachable, 5 bad input, 10 pending',
+    '',
+  ].join('\n');
 }
 
 /** The commit that the bundle was made from; see bundle.mjs. */

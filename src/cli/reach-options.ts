@@ -30,7 +30,7 @@ export function addReachOptions(command: Command): Command {
     )
     .addOption(
       new Option(
-        '--connection <kind>',
+        '-c, --connection <kind>',
         "auto: hlb's own ssh client, or the system's ssh if the configuration requires it",
       )
         .choices(['auto', 'ssh', 'openssh', 'local'])

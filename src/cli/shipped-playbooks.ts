@@ -1,22 +1,35 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Output } from '../system/system.ts';
 
 export const shippedFolder = fileURLToPath(new URL('../../playbooks', import.meta.url));
 
 /** A playbook that is part of hlb. */
-interface ShippedPlaybook {
+export interface ShippedPlaybook {
   readonly name: string;
   /** The first sentence of the comment in the playbook. */
   readonly summary: string;
+  readonly comment: string;
+  readonly inputs: readonly { readonly name: string; readonly type: string; readonly description: string }[];
 }
 
 export function shippedPlaybooks(): readonly ShippedPlaybook[] {
   return readdirSync(shippedFolder)
     .filter((name) => name.endsWith('.yml'))
     .sort()
-    .map((name) => ({ name, summary: summaryOf(readFileSync(join(shippedFolder, name), 'utf8')) }));
+    .map(shippedPlaybook);
+}
+
+/** Reads the head of the file without the parser of YAML, which `hlb --help` does not load. A test compares the two. */
+export function shippedPlaybook(name: string): ShippedPlaybook {
+  const [head = ''] = readFileSync(join(shippedFolder, name), 'utf8').split(/^- name/m);
+  const inputs = [...head.matchAll(/^ {6}(\w+): \{ (?:type: (\w+), )?description: "?(.*?)"? \}$/gm)];
+  return {
+    name,
+    summary: summaryOf(head),
+    comment: (head.match(/^#(?! yaml-language-server).*/gm) ?? []).map((line) => line.slice(2)).join('\n'),
+    inputs: inputs.map(([, input = '', type = 'str', description = '']) => ({ name: input, type, description })),
+  };
 }
 
 function summaryOf(text: string): string {
@@ -38,23 +51,6 @@ function shippedPath(path: string): string | undefined {
 
 /** Returns the local playbook of this name, or the shipped one if there is no local file. */
 export const localOrShipped = (path: string): string => shippedPath(path) ?? path;
-
-/**
- * Replaces names of shipped playbooks by their paths. Prints a note for each replacement, since the operator may have
- * meant a file in another folder.
- */
-export function withShippedPlaybooks(
-  paths: readonly string[],
-  err: Output,
-  texts: ReadonlyMap<string, string>,
-): readonly string[] {
-  return paths.map((path) => {
-    const shipped = texts.has(path) ? undefined : shippedPath(path);
-    if (shipped === undefined) return path;
-    err.write(`There is no ${path} here, so hlb uses its own: ${shipped}\n`);
-    return shipped;
-  });
-}
 
 /** Returns a playbook with the playbooks that it imports and their roles, as paths relative to `shippedFolder`. */
 export function partsOfShipped(name: string): readonly string[] {

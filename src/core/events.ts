@@ -42,6 +42,12 @@ export interface PlayStart {
   readonly hosts: readonly string[];
   /** With `free`, hosts do not wait for each other, and each host has its own task ids. */
   readonly strategy: 'linear' | 'free';
+  /** In an operation: the number of the play from 1, and that of all plays of the run. */
+  readonly phase?: number;
+  readonly phases?: number;
+  /** In an operation: the name of the cluster, and the version of Kubernetes that the inventory states. */
+  readonly cluster?: string;
+  readonly version?: string;
   readonly place: Location;
 }
 

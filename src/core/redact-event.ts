@@ -100,7 +100,22 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
       case 'run-start':
         return apply({ type: safe, runId: generated, at: safe, playbooks: texts, check: safe }, event);
       case 'play-start':
-        return apply({ type: safe, at: safe, playId: generated, name: text, hosts, strategy: safe, place }, event);
+        return apply(
+          {
+            type: safe,
+            at: safe,
+            playId: generated,
+            name: text,
+            hosts,
+            strategy: safe,
+            phase: safe,
+            phases: safe,
+            cluster: text,
+            version: text,
+            place,
+          },
+          event,
+        );
       case 'play-skipped':
         return apply({ type: safe, at: safe, name: text, reason: safe, place }, event);
       case 'batch-start':

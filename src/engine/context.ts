@@ -31,6 +31,8 @@ export interface RunContext {
   modelInventory?: Inventory | undefined;
   /** The step of a longer upgrade that has begun, with the path of its playbook and the settings that it replaces. */
   step: { readonly version: string; readonly playbook: string; readonly settings: Variables } | undefined;
+  /** The cluster that the gate has surveyed. */
+  subject?: { readonly cluster: string; readonly version: string };
   /** The value of `hlb_survey`, which the gate sets before each operation. */
   survey?: Value;
   /** The versions of the steps that have ended. */

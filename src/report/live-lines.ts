@@ -58,7 +58,7 @@ export function createLiveLines({ paint, clock }: { readonly paint: Paint; reado
       if (state === undefined) return [];
       const now = clock.monotonic();
       const time = (since: number): string => elapsedText(Math.floor((now - since) / 1000));
-      const spin = paint('cyan', spinner[Math.floor(frame / 2) % spinner.length] ?? '');
+      const spin = spinnerAt(frame, paint);
       const more = running.length - shownTasks;
       const seen = backends.seen();
       const { play, batch, wait, since } = state;
@@ -81,6 +81,9 @@ export function createLiveLines({ paint, clock }: { readonly paint: Paint; reado
 }
 
 const spinner = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
+
+export const spinnerAt = (frame: number, paint: Paint): string =>
+  paint('cyan', spinner[Math.floor(frame / 2) % spinner.length] ?? '');
 
 function lowestText(live: number | undefined): string {
   return live === undefined ? '' : ` · lowest in this run: ${live}`;

@@ -192,12 +192,12 @@ function changesText({ check, changedTasks }: Recap): readonly string[] {
   return [`${head}${fittingNames(changedTasks.map(printable), columns - head.length)}`];
 }
 
-function marginText({ backends }: Recap): readonly string[] {
+export function marginText({ backends }: Recap): readonly string[] {
   const lowest = backends?.lowest;
   return lowest === undefined ? [] : [lowestMarginText(lowest)];
 }
 
-function probeText({ requests }: Recap, paint: Paint): readonly string[] {
+export function probeText({ requests }: Recap, paint: Paint): readonly string[] {
   if (requests === undefined) return [];
   const figure = requestsText(requests);
   return [...requestDetails(requests), requests.failed === 0 ? figure : paint('red', figure)];

@@ -1,8 +1,9 @@
 import type { Clock } from '../core/clock.ts';
 import { type Page, painter } from '../core/paint.ts';
 import { createLiveArea } from './live-area.ts';
-import { createLiveLines } from './live-lines.ts';
+import { createLiveLines, spinnerAt } from './live-lines.ts';
 import { createLog } from './log.ts';
+import { createPhaseLog } from './phases.ts';
 import type { CommandText } from './recap-text.ts';
 import type { View } from './view.ts';
 
@@ -14,6 +15,8 @@ export interface TerminalOptions {
   /** See `LogOptions`. */
   readonly verbosity: number;
   readonly clock: Clock;
+  /** True for the phases of shipped playbooks instead of their tasks. */
+  readonly phases?: boolean;
   readonly command?: CommandText | undefined;
 }
 
@@ -24,13 +27,16 @@ const frameMs = 100;
  * Creates the interactive terminal view: the scrolling log of the plain report, and below it a few lines about the
  * running tasks.
  */
-export function createTerminalView({ write, color, columns, verbosity, clock, command }: TerminalOptions): View {
+export function createTerminalView(options: TerminalOptions): View {
+  const { write, color, columns, verbosity, clock, command } = options;
   const paint = painter(color, { columns });
-  const log = createLog({ paint, verbosity, command });
+  const phases = options.phases === true ? createPhaseLog({ paint, command }) : undefined;
+  const log = phases ?? createLog({ paint, verbosity, command });
   const live = createLiveLines({ paint, clock });
   const area = createLiveArea();
   let above: string[] = [];
   let frame = 0;
+  let isRunning = false;
   let isSuspended = false;
   let drawing = Promise.resolve();
 
@@ -38,7 +44,10 @@ export function createTerminalView({ write, color, columns, verbosity, clock, co
     if (isSuspended) return;
     frame += 1;
     if (above.length > 0) await flush();
-    const lines = live.lines(log.running(), frame);
+    const lines =
+      phases && isRunning
+        ? [`${spinnerAt(frame, paint)} ${phases.progress(clock.now())}`]
+        : live.lines(log.running(), frame);
     if (lines.length > 0) area.draw(lines);
   }
 
@@ -54,6 +63,7 @@ export function createTerminalView({ write, color, columns, verbosity, clock, co
 
   return {
     emit: (event) => {
+      if (event.type === 'run-start' || event.type === 'run-end') isRunning = event.type === 'run-start';
       live.emit(event);
       above.push(...log.lines(event));
     },

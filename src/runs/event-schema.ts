@@ -94,6 +94,10 @@ export const eventSchema: z.ZodType<Event> = z.discriminatedUnion('type', [
     name: text,
     hosts: texts,
     strategy: z.enum(['linear', 'free']),
+    phase: number.exactOptional(),
+    phases: number.exactOptional(),
+    cluster: text.exactOptional(),
+    version: text.exactOptional(),
     place,
   }),
   z.object({

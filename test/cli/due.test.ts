@@ -143,7 +143,7 @@ describe('hlb apply', () => {
   it('changes nothing without a terminal for the confirmation', async () => {
     const { hlb, dir } = await cluster();
     const { code, stderr } = await hlb(['apply', '-i', 'hosts']);
-    expect(code).toBe(5);
+    expect(code).toBe(3);
     expect(stderr).toContain('Give --yes');
     expect(existsSync(join(dir, 'a'))).toBe(false);
   });
@@ -155,8 +155,35 @@ describe('hlb apply', () => {
     running.child.stdin?.write('\r');
     const { code, stdout } = await running.ended;
     expect(stdout).toContain('Nothing was changed');
-    expect(code).toBe(0);
+    expect(code).toBe(3);
     expect(existsSync(join(dir, 'a'))).toBe(false);
+  });
+});
+
+describe('hlb apply in a pipeline', () => {
+  it('runs a saved plan only while the work and the variables are the same', async () => {
+    const { hlb, write, dir } = await cluster();
+    const save = () => hlb(['plan', '-i', 'hosts', '--out', 'plan.json']);
+    const apply = async (...more: string[]) =>
+      (await hlb(['apply', '-yi', 'hosts', '--plan', 'plan.json', ...more])).code;
+    expect(await apply()).toBe(5);
+    await save();
+    expect(await apply('-e', 'lb_port=1234')).toBe(3);
+    await write('a', 'x');
+    expect([await apply(), existsSync(join(dir, 'b'))]).toEqual([3, false]);
+    await save();
+    expect([await apply(), existsSync(join(dir, 'b'))]).toEqual([0, true]);
+  });
+
+  it('changes only the hosts of --limit, and prints only JSON with --json', async () => {
+    const { hlb, dir } = await cluster();
+    const { code, stdout } = await hlb(['apply', '-yi', 'hosts', '--limit', 'b', '--diff', '--json']);
+    const events = stdout
+      .trim()
+      .split('\n')
+      .map((line): unknown => JSON.parse(line));
+    expect([code, events[0], events.at(-1)]).toMatchObject([0, { type: 'plan' }, { type: 'plan' }]);
+    expect(['a', 'b', 'note'].filter((name) => existsSync(join(dir, name)))).toEqual(['b']);
   });
 });
 
@@ -189,7 +216,7 @@ describe('hlb doctor', () => {
       `cp1: port ${port} is in use, and bootstrap.yml needs it\n  ss -ltnp 'sport = :${port}'\n`,
     );
     expect(stdout).toMatch(/cp1: it has \d+ processors and \d+ MB, and kubeadm asks for 2 and 9999999\n/);
-    expect(code).toBe(2);
+    expect(code).toBe(3);
   });
 
   it(

@@ -25,7 +25,8 @@ takeTurns();
 describe('hlb status', () => {
   it('shows what each balancer has loaded, and the numbers of the cluster', async () => {
     const { hlb } = await setupHlb({ hosts: inventory((await balancer('cp1=1 old=0')).port) });
-    const { code, stdout, stderr } = await hlb(['status', '-i', 'hosts']);
+    const { code, stdout, stderr } = await hlb(['status', '-i', 'hosts', '--backends']);
+    expect((await hlb(['status', '-i', 'hosts'])).stdout).toMatch(/^w1 +worker +- +NotJoined +1 of 2 up, old DOWN$/m);
     expect(stderr).toBe('');
     expect(stdout.split('\n').slice(0, 5)).toEqual([
       'node  backend  state  weight  sessions  check  config                    haproxy  container',
@@ -95,7 +96,7 @@ describe('hlb status', () => {
       ),
     });
     const { code, stdout } = await hlb(['status', '-i', 'hosts']);
-    expect(stdout).toMatch(/^w2 {4}cannot be asked: .*127\.0\.0\.1/m);
+    expect(stdout).toMatch(/^w2 +worker +- +Unknown +cannot be asked: .*127\.0\.0\.1/m);
     expect(stdout).toContain('node cp1 cannot be asked and counts as having no live backend; 1 needed');
     expect(code).toBe(4);
   });

@@ -106,7 +106,9 @@ describe('a stranger', skipFor(reason), () => {
   it('reads the report in a browser, with the keyboard and on a phone', skipFor(noBrowserReason), async () => {
     const [, file = ''] = /^Wrote (\S+)$/m.exec(await types('hlb runs report')) ?? [];
     await inBrowser(`file://${join(folder, file)}`, async ({ evaluate, send, errors }) => {
-      expect(await evaluate('document.querySelector("h1").textContent')).toBe('bootstrap.yml: passed');
+      expect(await evaluate('document.querySelector("h1").textContent')).toMatch(
+        /, Kubernetes v.*bootstrap.yml: passed$/,
+      );
       const shown = '[...document.querySelectorAll("details")].filter((one) => one.checkVisibility()).length';
       const all = Number(await evaluate(shown));
       for (const text of ['/', 'k', 'u', 'b', 'e', 'a', 'd', 'm']) {

@@ -31,6 +31,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   it('runs after bootstrap.yml in the same run, and changes nothing', async () => {
     const ran = await ranHlb([
       'play',
+      '--view=lines',
       '--yes',
       shipped('bootstrap.yml'),
       shipped('migrate-balancers.yml'),
@@ -78,7 +79,15 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
   it('moves every client to another port before the old one is closed', async () => {
     const port = ['-e', 'lb_port=17443'];
     const rig = await setupHlb();
-    const moving = rig.start(['play', '--yes', shipped('move-endpoint.yml'), '-i', lab.inventory, ...port]);
+    const moving = rig.start([
+      'play',
+      '--view=lines',
+      '--yes',
+      shipped('move-endpoint.yml'),
+      '-i',
+      lab.inventory,
+      ...port,
+    ]);
     // The old port is closed only when its clients have gone.
     await losesNone(lab, hosts, () => moving.said('Switch kube-proxy, the ConfigMaps'));
     const moved = await moving.ended;
@@ -102,6 +111,7 @@ describe('playbooks/migrate-balancers.yml', skipFor(reason), () => {
     const rig = await setupHlb();
     const moving = rig.start([
       'play',
+      '--view=lines',
       '--yes',
       shipped('migrate-balancers.yml'),
       shipped('move-endpoint.yml'),

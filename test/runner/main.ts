@@ -15,7 +15,7 @@ import { type Outcome, outcomesOf, summary } from './summary.ts';
 /** What the tests start, beside the programs that the lab installs for itself. */
 const packages =
   `age busybox-static bzip2 chromium createrepo-c cron dash dnf docker-registry dpkg-dev fish git gpg groff-base haproxy
-  opendoas openssh-client openssh-server openssl procps python3 python3-cryptography python3-jinja2 python3-jmespath
+  shellcheck opendoas openssh-client openssh-server openssl procps python3 python3-cryptography python3-jinja2 python3-jmespath
   python3-jsonschema python3-passlib python3-yaml rpm rsync skopeo socat strace sudo unzip wget xz-utils zip zsh`.split(
     /\s+/,
   );

@@ -104,7 +104,7 @@ async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise
   print(reportLines(sections, paint));
   const clusterName = found.stored.clusterName === 'kubernetes' ? basename(resolve(folder)) : found.stored.clusterName;
   const day = new Date(system.clock.now()).toISOString().slice(0, 10);
-  const page = redactor.text(reportPage(`The cluster ${clusterName}`, day, sections));
+  const page = redactor.text(reportPage(`${clusterName}, Kubernetes ${found.stored.kubernetesVersion}`, day, sections));
   if (imported === undefined) {
     const failed = writeFiles(folder, [{ path: pageFile, content: page }]);
     if (failed !== undefined) return refuse([failed], around);

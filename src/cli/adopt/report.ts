@@ -13,6 +13,7 @@ import { rivalManifests, rivalsText } from '../../cluster/rules/missing-manifest
 import { releaseOf, sameVersion, versionIn } from '../../cluster/versions.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import { isMemberAt } from '../../ha/etcd-status.ts';
+import { majorityOf } from '../../ha/quorum.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
 import type { Health } from './health.ts';
 import type { Imported } from './import.ts';
@@ -29,6 +30,8 @@ export interface Item {
 export interface Section {
   readonly title: string;
   readonly items: readonly Item[];
+  /** For the picture on the page: the API servers that each kubelet reaches. */
+  readonly routes?: readonly { readonly node: string; readonly servers: readonly string[] }[];
 }
 
 const item = (tone: Item['tone'], text: string, details: readonly string[] = []): Item => ({ tone, text, details });
@@ -118,7 +121,7 @@ function failures(found: FoundCluster, { etcd, down, answering }: Health): Secti
       ...(lostProxies.length === 0
         ? []
         : [`kube-proxy on ${counted(lostProxies.length, 'node')} loses the API, and no longer updates Services`]),
-      ...(voters.length > 0 && left * 2 <= voters.length
+      ...(voters.length > 0 && left < majorityOf(voters.length)
         ? [`etcd keeps ${left} of ${counted(voters.length, 'member')} and has no quorum, so the whole API is down`]
         : []),
     ];
@@ -135,6 +138,7 @@ function failures(found: FoundCluster, { etcd, down, answering }: Health): Secti
   const unseen = found.nodes.filter(({ host }) => host === undefined).map(({ name }) => name);
   return {
     title: 'If a control plane fails',
+    routes: kubelets.map(({ name, route }) => ({ node: name, servers: 'servers' in route ? route.servers : [] })),
     items: [...items, ...(unseen.length === 0 ? [] : [item('notice', `The endpoint of ${listed(unseen)} is unknown`)])],
   };
 }

@@ -8,6 +8,7 @@ import type { End } from './end.ts';
 export function addAdopt(program: Command, system: System, end: End): void {
   const command = program
     .command('adopt')
+    .summary('report on a running kubeadm cluster, and create a project for it')
     .argument('<host>', 'one control plane of the cluster, as [user@]host[:port]')
     .argument('[folder]', 'the folder to write to', '.')
     .description('report on a running kubeadm cluster and write a project for it; changes nothing on any host')

@@ -9,11 +9,17 @@ import type { System } from '../../system/system.ts';
 export function addApply(program: Command, system: System, end: End): void {
   const command = addAllowOption(
     addInputOptions(
-      program.command('apply').description('list the playbooks that are due on the cluster, ask, and run them'),
+      program
+        .command('apply')
+        .summary('create the cluster, add nodes, change settings, renew certificates')
+        .description('list the playbooks that are due on the cluster, ask, and run them'),
     ),
   )
     .optionsGroup('Run:')
     .option('-y, --yes', 'do not ask')
+    .option('-l, --limit <pattern>', 'only the pending changes of these hosts')
+    .option('-D, --diff', 'show what changes in files')
+    .option('--plan <file>', 'run only if the plan still equals the one that "hlb plan --out" has saved')
     .option('-f, --forks <count>', 'how many hosts to work on at once', positiveInteger, 20);
   addReportOptions(addReachOptions(command))
     .addHelpText(
@@ -24,8 +30,9 @@ export function addApply(program: Command, system: System, end: End): void {
         '  0 nothing is due any more   3 something is broken, or a guard refused   10 other playbooks are due now',
         '',
         'Examples:',
-        '  hlb plan -i inventory      what is due, without changing anything',
-        '  hlb apply -i inventory',
+        '  hlb apply',
+        '  hlb apply --limit w3',
+        '  hlb plan --out plan.json && hlb apply --plan plan.json --yes',
       ].join('\n'),
     )
     .action(async (options: ApplyOptions, own: Command) => {

@@ -14,7 +14,7 @@ export function addDoctor(program: Command, system: System, end: End): void {
   addReadOnlyOptions(addAllowOption(addInputOptions(command)), 'the findings as JSON')
     .addHelpText(
       'after',
-      ['', 'Exit codes:', '  0 nothing is missing   2 something is missing   5 bad input'].join('\n'),
+      ['', 'Exit codes:', '  0 nothing is missing   3 something is missing   5 bad input'].join('\n'),
     )
     .action(async (options: ShowDueOptions, own: Command) => {
       const { doctor } = await import('../due/show.ts');

@@ -6,6 +6,7 @@ import type { System } from '../../system/system.ts';
 export function addInit(program: Command, system: System, end: End): void {
   program
     .command('init')
+    .summary('create a project for new hosts')
     .argument('[folder]', 'the folder to write to', '.')
     .description('write the files of a new project: inventory, settings and a first playbook')
     .option('--control-plane <hosts>', 'its control planes, such as cp1=192.0.2.11,cp2=192.0.2.12')

@@ -8,6 +8,7 @@ import type { System } from '../../system/system.ts';
 export function addKubeconfig(program: Command, system: System, end: End): void {
   const command = program
     .command('kubeconfig')
+    .summary('get a short-lived kubeconfig for this machine')
     .description('print or save a kubeconfig that works from this machine, with a short-lived certificate for you');
   addInputOptions(command)
     .optionsGroup('Certificate:')

@@ -8,6 +8,7 @@ import { addReadOnlyOptions } from './read-only-options.ts';
 export function addPlan(program: Command, system: System, end: End): void {
   const command = program
     .command('plan')
+    .summary('show what differs between the inventory and the cluster')
     .argument('[playbooks...]', 'playbooks whose rollouts to preview')
     .description(
       'list the playbooks that are due on the cluster; with playbooks, preview their rollouts: the batches, the verdicts of the guards, and each single failure that would stop them; changes nothing',
@@ -16,6 +17,7 @@ export function addPlan(program: Command, system: System, end: End): void {
     .option('-l, --limit <pattern>', 'change only the hosts of this pattern; guards still ask all hosts')
     .optionsGroup('Look:')
     .option('--exit-code', 'without playbooks: exit code 10 if something is due')
+    .option('--out <file>', 'without playbooks: save the plan for "hlb apply --plan"')
     .option('--what-if <host=state>', 'suppose that a host is down, or up, such as cp2=down; repeatable', collect);
   addReadOnlyOptions(command, 'the plan as JSON')
     .addHelpText(

@@ -8,14 +8,16 @@ import { addReadOnlyOptions } from './read-only-options.ts';
 export function addStatus(program: Command, system: System, end: End): void {
   const command = program
     .command('status')
+    .summary('show the nodes, the API, etcd, certificates and backups')
     .description(
-      'show the balancers of a cluster with the API servers behind them, and what is broken; changes nothing',
+      'show the nodes, the API, etcd, the next expiry of a certificate, the last backup, and what is broken; changes nothing',
     );
   addAllowOption(addInputOptions(command))
     .optionsGroup('Look:')
     .option('-w, --watch', 'update the table until Ctrl-C')
     .option('--interval <seconds>', 'with --watch: seconds between two updates', positiveInteger, 2)
     .option('--min <count>', 'live API servers that every node needs', positiveInteger, 1)
+    .option('--backends', "show haproxy's columns for each backend of each node")
     .option('--balancers-only', 'ask only what the guards ask, and do not look for what else is broken');
   addReadOnlyOptions(command, 'one line of JSON for each update')
     .addHelpText(

@@ -15,9 +15,9 @@ const Reported = z.object({ findings: z.array(Finding) });
 
 /**
  * Collects the reports of the module `due`, grouped by playbook. Shipped playbooks come in the order of their work, all
- * others in that of their first reports.
+ * others in that of their first reports. `only` limits the pending work to these hosts; faults count on all.
  */
-export function createDueCollector(): {
+export function createDueCollector(only?: ReadonlySet<string>): {
   readonly emit: (event: Event) => void;
   readonly work: () => readonly DueWork[];
 } {
@@ -32,7 +32,7 @@ export function createDueCollector(): {
       if (event.outcome !== 'ok' || data === undefined) return;
       for (const one of data.findings) findings.push(one);
     },
-    work: () => workOf(findings),
+    work: () => workOf(findings.filter(({ kind, host }) => kind !== 'due' || only?.has(host) !== false)),
   };
 }
 
@@ -40,7 +40,16 @@ export function createDueCollector(): {
 export function workOf(findings: readonly Finding[]): readonly DueWork[] {
   const groups = new Map<string, DueWork & { readonly hosts: DueWork['hosts'][number][] }>();
   for (const { host, reason, change, code, repair: _, vars = {}, command, ...rest } of findings) {
-    const key = JSON.stringify([rest.kind, rest.playbook, command || '', rest.limit, rest.allow, vars, rest.keep]);
+    const key = JSON.stringify([
+      rest.kind,
+      rest.playbook,
+      command || '',
+      rest.advice,
+      rest.limit,
+      rest.allow,
+      vars,
+      rest.keep,
+    ]);
     const work = getOrAdd(groups, key, () => ({ ...rest, ...(command ? { command } : {}), vars, hosts: [] }));
     work.hosts.push({
       host,

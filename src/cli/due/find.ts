@@ -1,13 +1,16 @@
 import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import type { Failure } from '../../core/failure.ts';
 import { createRedactor, type Redactor } from '../../core/redact.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { run } from '../../engine/flow/run.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { Controller, RunOptions } from '../../engine/options.ts';
 import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
-import { loadInput } from '../input/load.ts';
+import { hashOf } from '../../host/content.ts';
+import { limitHosts } from '../../inventory/patterns.ts';
+import { type Input, loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { Passwords } from '../play/passwords.ts';
 import type { ReachOptions } from '../reach-options.ts';
@@ -20,12 +23,14 @@ import { type Margin, marginIn } from './margins.ts';
 import { duePath, duePlayText } from './play-text.ts';
 import type { PreviewedWork } from './text.ts';
 
-export type DueOptions = InputOptions & OutputOptions & ReachOptions;
+export type DueOptions = InputOptions & OutputOptions & ReachOptions & { readonly limit?: string };
 
 export interface FoundDue {
   readonly work: readonly PreviewedWork[];
   /** Findings that need no action now. They change no exit code. */
   readonly warnings: readonly DueWork[];
+  /** Changes with the work, the files of the inventory's variables, `-e` and `--allow`. */
+  readonly id: string;
   readonly passwords: Passwords;
   readonly redactor: Redactor;
 }
@@ -44,10 +49,12 @@ export async function findDue(
   const redactor = createRedactor();
   const input = await loadInput([localOrShipped(playbook)], options, system, redactor);
   let found: FoundDue | undefined;
-  const setting = { input, diagnostics: [], options, passwords: known, system, redactor };
+  const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
+  const only = limit && new Set(limit.hosts);
+  const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system, redactor };
   const code = await readOnlyRun(setting, async ({ runOptions: usual, gate, addSurvey, passwords, refuse }) => {
     const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
-    const collector = createDueCollector();
+    const collector = createDueCollector(only);
     const emit: RunOptions['emit'] = (event) => {
       collector.emit(event);
       runOptions.emit(event);
@@ -67,20 +74,40 @@ export async function findDue(
       const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
       if (hasErrors(diagnostics)) return refuse(diagnostics);
       const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
-      work.push(isEarly ? one : { ...one, margin: await preview({ ...runOptions, playbooks }, addSurvey) });
+      // The checks of a later playbook may fail only because an earlier one has not run yet.
+      const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
+      const own = { ...runOptions, playbooks, ...(only && { limit: only }) };
+      work.push(isEarly ? one : { ...one, margin: await preview(own, addSurvey, isNext) });
     }
-    found = { work, warnings, passwords, redactor };
+    found = { work, warnings, id: idOf(work, input, options), passwords, redactor };
     return exitCodes.ok;
   });
   return found ?? code;
 }
 
+function idOf(work: readonly PreviewedWork[], { inventory, extraVars }: Input, { limit }: DueOptions): string {
+  const owners = [...inventory.groups.values(), ...inventory.hosts.values()];
+  const variables = [extraVars, ...owners.flatMap(({ vars }) => vars)].flatMap((layer) => [...layer.values()]);
+  const texts = new Set(variables.map(({ term }) => term.at.source.text));
+  // Hosts report in any order.
+  const due = work.flatMap(({ kind, playbook, hosts }) =>
+    kind === 'due' ? [playbook, ...hosts.map(({ host, reason }) => `${host} ${reason}`).sort()] : [],
+  );
+  return hashOf('sha256', JSON.stringify([due, [...texts], limit])).slice(0, 16);
+}
+
 /** Without warnings: nothing was done yet, so groups that the playbook makes are still missing. */
-async function preview(options: RunOptions, addSurvey: ReadOnlyRun['addSurvey']): Promise<Margin> {
+async function preview(options: RunOptions, addSurvey: ReadOnlyRun['addSurvey'], isNext: boolean): Promise<Margin> {
   const context = createRunContext({ ...options, emit: () => undefined });
   try {
     await addSurvey(context);
-    const rollouts = await previewRollouts(context, [], runPlay);
+    const failures: Failure[] = [];
+    const rollouts = await previewRollouts(context, [], async (checking, play) => {
+      await runPlay(checking, play);
+      for (const { stopped } of checking.states.values())
+        if (stopped?.kind === 'failed' && stopped.failure.reason === 'module-refused') failures.push(stopped.failure);
+    });
+    if (isNext && failures[0] !== undefined) return { refused: failures[0].message };
     return rollouts.ok ? marginIn(rollouts.value) : { refused: rollouts.error.message };
   } finally {
     await context.pool.close();

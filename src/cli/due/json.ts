@@ -12,5 +12,6 @@ export function dueJson(one: PreviewedWork, given: string): object {
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,
     command: commandOf(one, given) ?? null,
+    ...(one.advice !== undefined && { advice: one.advice }),
   };
 }

@@ -2,7 +2,7 @@ import { dataLines } from '../../cluster/inventory-data.ts';
 import type { DueWork } from './collect.ts';
 
 /** The path of the generated playbook in diagnostics. */
-export const duePath = '(what is due)';
+export const duePath = 'hlb apply';
 
 /** Returns the text of a playbook that imports the playbooks of all due work, in its order. */
 export function duePlayText(work: readonly DueWork[], pathOf: (playbook: string) => string): string {

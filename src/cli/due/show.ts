@@ -1,5 +1,9 @@
+import { writeFileSync } from 'node:fs';
+import { z } from 'zod';
+import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
+import { localFiles } from '../../system/files.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
@@ -16,6 +20,8 @@ import { doctorText, dueText, type PreviewedWork, warningText } from './text.ts'
 export interface ShowDueOptions extends DueOptions {
   readonly json?: true;
   readonly exitCode?: true;
+  /** The file that gets the plan as JSON. */
+  readonly out?: string;
 }
 
 /**
@@ -28,7 +34,8 @@ export async function showDue(options: ShowDueOptions, given: string, system: Sy
   if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
   warn(found, given, options, system);
-  if (isBlocked(found)) return exitCodes.refused;
+  if (options.out !== undefined) writeFileSync(options.out, `${found.redactor.text(jsonOf('due', found, given))}\n`);
+  if (isBlocked(found) || dueIn(found)[0]?.margin?.refused !== undefined) return exitCodes.refused;
   return options.exitCode === true && found.work.some(({ kind }) => kind === 'due' || kind === 'drift')
     ? exitCodes.pending
     : exitCodes.ok;
@@ -49,34 +56,46 @@ export async function doctor(options: ShowDueOptions, given: string, system: Sys
         ).join('\n');
   system.out.write(`${redactor.text(text)}\n`);
   warn(found, given, options, system);
-  return work.length === 0 ? exitCodes.ok : exitCodes.failed;
+  return work.length === 0 ? exitCodes.ok : exitCodes.refused;
 }
 
 /** The options of `hlb apply`. */
-export type ApplyOptions = Omit<PlayOptions, 'fuse'>;
+export type ApplyOptions = Omit<PlayOptions, 'fuse'> & { readonly plan?: string };
+
+const SavedPlan = z.object({ id: z.string() });
 
 /** Runs `hlb apply`: lists the playbooks that are due, asks, runs them, and lists again. */
 export async function applyDue(options: ApplyOptions, given: string, system: System): Promise<number> {
+  const report = (...words: Parameters<typeof problem>): void =>
+    writeDiagnostics([problem(...words)], { output: system.err, format: options.format, color: system.err.color });
+  const reviewed =
+    options.plan === undefined ? undefined : documentIn(localFiles.readFile(options.plan) ?? '', SavedPlan);
+  if (options.plan !== undefined && reviewed === undefined) {
+    report('cli/no-plan', `Expected a saved plan in "${options.plan}", found none`, '"hlb plan --out FILE" saves one');
+    return exitCodes.badInput;
+  }
   const found = await findDue('due.yml', options, system);
   if (typeof found === 'number') return found;
-  print(found, given, options, system);
   warn(found, given, options, system);
+  print(found, given, options, system);
   if (isBlocked(found)) return exitCodes.refused;
+  if (reviewed !== undefined && reviewed.id !== found.id) {
+    const help = 'The cluster, the inventory or the options have changed. Save and review a new plan';
+    report('cli/no-plan', `The plan is no longer the one in "${options.plan}". Nothing was changed`, help);
+    return exitCodes.refused;
+  }
   const due = dueIn(found);
   if (due.length === 0) return exitCodes.ok;
   if (options.yes !== true) {
     const answer = await createAsk(system)('\nRun all of this now? [y/N]', true);
     if (answer === undefined) {
       const help = 'Give --yes to run without the question';
-      const diagnostics = [
-        problem('cli/no-terminal', 'hlb apply asks before it changes anything, and there is no terminal', help),
-      ];
-      writeDiagnostics(diagnostics, { output: system.err, format: options.format, color: system.err.color });
-      return exitCodes.badInput;
+      report('cli/no-terminal', 'hlb apply asks before it changes anything, and there is no terminal', help);
+      return exitCodes.refused;
     }
     if (!/^y(es)?$/i.test(answer.trim())) {
-      system.out.write('Nothing was changed.\n');
-      return exitCodes.ok;
+      system.err.write('Nothing was changed.\n');
+      return exitCodes.refused;
     }
   }
   const texts = new Map([[duePath, duePlayText(due, localOrShipped)]]);
@@ -88,7 +107,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   if (code !== exitCodes.ok) return code;
   const after = await findDue('due.yml', options, system, found.passwords);
   if (typeof after === 'number') return after;
-  system.out.write('\n');
+  if (options.json !== true) system.out.write('\n');
   print(after, given, options, system);
   if (isBlocked(after)) return exitCodes.refused;
   return dueIn(after).length > 0 ? exitCodes.pending : exitCodes.ok;
@@ -98,11 +117,16 @@ const isBlocked = ({ work }: FoundDue): boolean => blockingIn(work).length > 0;
 const dueIn = ({ work }: FoundDue): readonly PreviewedWork[] => work.filter((one) => one.kind === 'due');
 
 function print(
-  { work, redactor }: FoundDue,
+  { work, id, redactor }: FoundDue,
   given: string,
-  { color }: { readonly color: boolean },
+  { color, json }: Pick<ShowDueOptions, 'color' | 'json'>,
   { out }: System,
 ): void {
+  // One line among the events of the run.
+  if (json)
+    return void out.write(
+      `${redactor.text(JSON.stringify({ type: 'plan', id, due: work.map((one) => dueJson(one, given)) }))}\n`,
+    );
   out.write(
     `${redactor.text(dueText(work, given, painter(color && out.color, { ...out, redact: redactor.text })).join('\n'))}\n`,
   );
@@ -119,7 +143,7 @@ function warn(
   for (const line of lines) err.write(`${redactor.text(line)}\n`);
 }
 
-function jsonOf(key: string, { work, warnings }: FoundDue, given: string): string {
+function jsonOf(key: string, { work, warnings, id }: FoundDue, given: string): string {
   const listed = (all: readonly PreviewedWork[]): readonly object[] => all.map((one) => dueJson(one, given));
-  return JSON.stringify({ [key]: listed(work), warnings: listed(warnings) }, null, 2);
+  return JSON.stringify({ ...(key === 'due' && { id }), [key]: listed(work), warnings: listed(warnings) }, null, 2);
 }

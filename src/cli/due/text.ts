@@ -55,7 +55,7 @@ export function doctorText(work: readonly DueWork[], options: string, paint: Pai
   if (work.length === 0) return [paint('green', 'Nothing is missing.')];
   const urgent = work.filter((one) => one.kind === 'broken');
   return [...urgent, ...work.filter((one) => one.kind !== 'broken')].flatMap((one) => {
-    const command = commandOf(one, options);
+    const command = commandOf(one, options) ?? one.advice;
     const color = one.kind === 'broken' ? 'red' : 'yellow';
     return [
       ...reasonsOf(one, paint).flatMap((reason) => wrapped(paint(color, reason), '  ', paint)),
@@ -66,11 +66,9 @@ export function doctorText(work: readonly DueWork[], options: string, paint: Pai
 
 export function warningText(warnings: readonly DueWork[], options: string, paint: Paint): readonly string[] {
   return warnings.flatMap((one) => {
-    const command = commandOf(one, options);
-    return [
-      ...reasonsOf(one, paint).flatMap((reason) => wrapped(`${paint('yellow', 'warning')}: ${reason}`, '  ', paint)),
-      ...(command === undefined ? [] : [`  ${command}`]),
-    ];
+    const command = commandOf(one, options) ?? one.advice;
+    const remedy = command === undefined ? '' : ` (${command})`;
+    return reasonsOf(one, paint).map((reason) => `${paint('yellow', 'warning')}: ${reason}${remedy}`);
   });
 }
 
@@ -91,7 +89,7 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
 
 export function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
-  const command = commandOf(one, options);
+  const command = commandOf(one, options) ?? one.advice;
   const { lowest, refused } = one.margin ?? {};
   const reasons = reasonsOf(one, paint);
   // Changed settings are a list below the name of their playbook.
@@ -102,7 +100,11 @@ export function itemLines(one: PreviewedWork, options: string, lead: string, pai
     ...(lowest === undefined || refused !== undefined
       ? []
       : [`${indent}lowest margin: ${counted(lowest.live, 'live API server')} behind the balancer of ${lowest.node}`]),
-    ...(refused === undefined ? [] : [`${indent}would be refused now: ${printable(refused)}`]),
+    ...(refused === undefined
+      ? []
+      : printable(`would be refused now: ${refused}`)
+          .split('\n')
+          .map((line) => indent + line)),
   ];
   return [
     ...text.flatMap((line) => wrapped(line, `${indent}  `, paint)),

@@ -13,6 +13,7 @@ import type { RunContext } from '../../engine/context.ts';
 import { isOut } from '../../engine/host-state.ts';
 import type { Gate } from '../../engine/flow/run.ts';
 import type { Play } from '../../playbook/tree.ts';
+import { counted } from '../../report/counted.ts';
 import type { Ask } from '../../system/prompt.ts';
 import { constantOf } from '../../vars/constant.ts';
 import { workOf } from '../due/collect.ts';
@@ -28,6 +29,8 @@ export interface GateOptions {
   readonly paint: Paint;
   /** Receives each survey before an operation. */
   readonly onSurvey?: (judged: Judged) => void;
+  /** Receives the state of the cluster and the next command, if the last survey of an operation has confirmed it. */
+  readonly conclude?: (lines: readonly string[]) => void;
   /** Receives the findings that have stopped the run, with their remedies. */
   readonly explain: (lines: readonly string[]) => void;
 }
@@ -57,7 +60,7 @@ export function createGate(options: GateOptions): Gate {
   let current: Admitted | undefined;
   const pass = async (run: RunContext, play: Play | undefined): Promise<Stop | undefined> => {
     if (play?.operation !== current?.operation) {
-      const next = (current && (await verify(run, current))) ?? (play && (await admit(run, play)));
+      const next = (current && (await verify(run, current, options))) ?? (play && (await admit(run, play)));
       if (next !== undefined && 'halted' in next) return next;
       current = next;
       if (next !== undefined) options.onSurvey?.(next.before);
@@ -122,6 +125,7 @@ async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | und
   const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);
   if (blocking.length > 0) return refusal(name, `It is blocked by ${summaryOf(blocking)}`, blocking);
   run.survey = fromData(judged);
+  run.subject = { cluster: cluster.cluster_name, version: cluster.kubernetes_version };
   if (operation.danger !== 'read-only')
     for (const message of findingTexts(findings.filter(({ kind }) => kind === 'warning')))
       run.options.emit({ type: 'warning', at: run.options.clock.now(), message });
@@ -176,7 +180,7 @@ async function confirm({ operation, hosts, cluster }: Admitted, ask: Ask): Promi
 /** Evicted pods, such as CoreDNS, take a while to become ready. */
 const settleMs = 90_000;
 
-async function verify(run: RunContext, admitted: Admitted): Promise<Stop | undefined> {
+async function verify(run: RunContext, admitted: Admitted, options: GateOptions): Promise<Stop | undefined> {
   const { operation, surveyed, before } = admitted;
   const { check, clock, forks, signal, emit } = run.options;
   const hadWork = changesOf(run) > admitted.changes || unfinished(admitted, before, before.findings).length > 0;
@@ -184,8 +188,9 @@ async function verify(run: RunContext, admitted: Admitted): Promise<Stop | undef
   if ([...run.states.values()].some(isOut)) return undefined;
   const deadline = clock.monotonic() + Math.min(settleMs, admitted.cluster.return_seconds * 1000);
   for (let round = 1; !signal.aborted; round += 1) {
-    const findings = unfinished(admitted, before, (await survey(surveyed, forks)).findings);
-    if (findings.length === 0) break;
+    const after = await survey(surveyed, forks);
+    const findings = unfinished(admitted, before, after.findings);
+    if (findings.length === 0) return void options.conclude?.(conclusionOf(admitted, after, options.given));
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
     if (clock.monotonic() >= deadline) return { halted: 'failed', message, findings };
     if (round === 2)
@@ -193,6 +198,25 @@ async function verify(run: RunContext, admitted: Admitted): Promise<Stop | undef
     await clock.sleep(3000, signal).catch(() => undefined);
   }
   return undefined;
+}
+
+function conclusionOf(
+  { cluster, before, operation, hosts }: Admitted,
+  after: Judged,
+  given: string,
+): readonly string[] {
+  const { nodes, version } = after.api;
+  if (!nodes.answered || !version.answered) return [];
+  const all = Object.values(nodes.value);
+  const counts = `${all.filter(({ ready }) => ready).length} of ${counted(all.length, 'node')} and ${counted(after.ready.length, 'API server')}`;
+  const isPending = after.findings.some(
+    ({ kind, host }) => ['broken', 'due'].includes(kind) && !(operation.removes && hosts?.has(host)),
+  );
+  const next = isPending ? 'plan' : before.joined.length === 0 ? 'kubeconfig --merge' : 'status';
+  return [
+    `The cluster "${cluster.cluster_name}" runs Kubernetes ${version.value}. ${counts} are ready.`,
+    `Next: hlb ${next} ${given}`.trimEnd(),
+  ];
 }
 
 function hostsByCode(findings: readonly Finding[]): readonly (readonly [string, readonly string[]])[] {

@@ -1,3 +1,4 @@
+import { removedInputs, removedSettings } from '../../cluster/setting-names.ts';
 import { settings } from '../../cluster/settings.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { didYouMean } from '../../core/suggest.ts';
@@ -16,6 +17,8 @@ import { type Page, plainText } from '../../reference/page.ts';
 import { definitionPage, keywordPage } from '../../reference/pages.ts';
 import { settingPage, settingsPage } from '../../reference/settings-page.ts';
 import type { System } from '../../system/system.ts';
+import { shippedPlaybooks } from '../shipped-playbooks.ts';
+import { playbookPage } from './playbooks.ts';
 
 /** Runs `hlb doc [NAME]`: prints all pages for a name, or lists all names. */
 export function doc(name: string | undefined, { out, err }: System): number {
@@ -29,7 +32,11 @@ export function doc(name: string | undefined, { out, err }: System): number {
     out.write(pages.map(plainText).join('\n'));
     return exitCodes.ok;
   }
-  const help = didYouMean(name, [...allNames().values()].flat()) ?? '"hlb doc" lists all names';
+  const help =
+    removedInputs.get(name) ??
+    removedSettings.get(name) ??
+    didYouMean(name, [...allNames().values()].flat()) ??
+    '"hlb doc" lists all names';
   const unknown = problem('cli/unknown-name', `hlb has nothing with the name "${name}"`, help);
   writeDiagnostics([unknown], { output: err, format: 'text', color: err.color });
   return exitCodes.badInput;
@@ -43,6 +50,7 @@ function pagesOf(name: string): readonly Page[] {
   const called = functions.find((one) => one.name === name);
   const setting = settings.get(name);
   return [
+    ...shippedPlaybooks().flatMap((one) => (one.name === name ? playbookPage(one) : [])),
     ...(name === 'settings' ? [settingsPage()] : []),
     ...(setting === undefined ? [] : [settingPage(setting)]),
     ...(module === undefined ? [] : [modulePage(module)]),
@@ -57,6 +65,7 @@ function pagesOf(name: string): readonly Page[] {
 export function allNames(): ReadonlyMap<string, readonly string[]> {
   return new Map<string, readonly string[]>([
     ['settings', ['settings', ...settings.keys()]],
+    ['playbooks', shippedPlaybooks().map(({ name }) => name)],
     ['modules', builtinModules.filter(isPublic).map((module) => module.name)],
     ['guards', builtinGuards.map((guard) => guard.name)],
     ['keywords', keywords.map((keyword) => keyword.name)],

@@ -1,20 +1,63 @@
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { playbookOrder } from '../../cluster/rules/order.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { closestFile } from '../../core/suggest.ts';
+import type { Page, Part } from '../../reference/page.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
-import { partsOfShipped, shippedFolder, shippedPlaybooks } from '../shipped-playbooks.ts';
+import { partsOfShipped, type ShippedPlaybook, shippedFolder, shippedPlaybooks } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
+import { verbs } from '../verbs/table.ts';
+
+const verbsOf = (name: string): string =>
+  verbs.flatMap((verb) => (verb.playbooks.includes(name) ? `\`hlb ${verb.name}\`` : [])).join(', ');
+
+/** Leaves out the playbooks behind `hlb plan` and `hlb doctor`, which print nothing useful by themselves. */
+function groupedPlaybooks() {
+  const all = shippedPlaybooks().filter(({ name }) => !['due.yml', 'doctor.yml'].includes(name));
+  const others = all.filter(({ name }) => verbsOf(name) === '');
+  return new Map([
+    ['Run by "hlb apply" when they are pending', others.filter(({ name }) => playbookOrder.includes(name))],
+    ['Run by a command of their own', all.filter((one) => !others.includes(one))],
+    ['Run only by "hlb play"', others.filter(({ name }) => !playbookOrder.includes(name))],
+  ]);
+}
+
+export const playbooksPage = (): Page => ({
+  title: 'Playbooks',
+  parts: [...groupedPlaybooks()].flatMap(([text, playbooks]) => [
+    { kind: 'heading', text },
+    {
+      kind: 'table',
+      head: ['playbook', 'what it does', 'inputs'],
+      rows: playbooks.map(({ name, summary, inputs }) => [
+        `\`${name}\``,
+        `${summary} ${verbsOf(name)}`.trim(),
+        inputs.map((one) => `\`${one.name}\``).join(', '),
+      ]),
+    },
+  ]),
+});
+
+export const playbookPage = ({ name, comment, inputs }: ShippedPlaybook): Page => ({
+  title: name,
+  parts: [
+    { kind: 'code', language: 'text', text: comment },
+    ...inputs.map((one): Part => ({ kind: 'text', text: `Input \`${one.name}\` (${one.type}): ${one.description}.` })),
+    ...(verbsOf(name) === '' ? [] : [{ kind: 'text', text: `Its command: ${verbsOf(name)}.` } as const]),
+  ],
+});
 
 /**
  * Runs `hlb playbooks`, which lists the shipped playbooks with their summaries. `hlb play` accepts their names in any
  * folder.
  */
 export function listPlaybooks({ out }: System): number {
-  const all = shippedPlaybooks();
-  const width = Math.max(...all.map((one) => one.name.length));
-  for (const { name, summary } of all) out.write(`${name.padEnd(width)}  ${summary}\n`);
+  for (const [title, playbooks] of groupedPlaybooks()) {
+    out.write(`${title}:\n`);
+    for (const { name, summary } of playbooks) out.write(`  ${name.padEnd(27)}${summary}\n`);
+  }
   return exitCodes.ok;
 }
 

@@ -67,8 +67,8 @@ export async function init(folder: string, options: InitOptions, system: System)
       ...into,
       '  hlb ping                              do the hosts answer?',
       '  hlb doctor                            what is missing on them for a cluster?',
-      '  hlb play first.yml --check --diff     what would your first playbook change?',
-      '  hlb play bootstrap.yml                make the hosts a cluster',
+      '  hlb apply                             make the hosts a cluster',
+      '  hlb play first.yml --check --diff     what would a playbook of your own change?',
       '',
     ].join('\n'),
   );

@@ -22,7 +22,7 @@ import type { InputOptions } from '../option-values.ts';
 import { loadOwnModules } from '../../own-modules/load.ts';
 import { collectionsPaths, rolesPaths } from './roles-paths.ts';
 import { runProgram } from '../../system/run-program.ts';
-import { shippedPlaybooks, withShippedPlaybooks } from '../shipped-playbooks.ts';
+import { shippedPlaybooks, localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { createDecrypt } from '../vault/decrypt.ts';
 import { openedFiles } from '../../vault/opened-files.ts';
@@ -55,7 +55,7 @@ export async function loadInput(
   redactor: Redactor,
   texts: ReadonlyMap<string, string> = new Map(),
 ): Promise<Input> {
-  const paths = withShippedPlaybooks(names, system.err, texts);
+  const paths = names.map((name) => (texts.has(name) ? name : localOrShipped(name)));
   const sources = inventorySources(options, system);
   const isTrusted = options.untrusted !== true;
   const vault = !isTrusted ? ok(undefined) : await createDecrypt(options, system, redactor);

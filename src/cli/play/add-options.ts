@@ -25,7 +25,10 @@ export function addReportOptions(command: Command): Command {
     command
       .optionsGroup('Output:')
       .addOption(
-        new Option('--view <view>', 'auto: "terminal" on a terminal, otherwise "lines"')
+        new Option(
+          '--view <view>',
+          "auto: the phases of hlb's playbooks, and the tasks of yours; the others always list tasks",
+        )
           .choices(['auto', 'lines', 'terminal'])
           .default('auto'),
       )

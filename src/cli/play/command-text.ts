@@ -25,7 +25,8 @@ export function commandTextOf(command: Command, hides: Hides): CommandText {
       ...givenWords(command, (name) => !changed.has(name), hides),
       ...(limit === undefined ? [] : ['--limit', shellQuote(limit.join(','))]),
     ];
-    return `hlb ${command.name()} ${words.join(' ')}`;
+    const names = [command.parent?.parent, command.parent, command].flatMap((one) => one?.name() ?? []);
+    return [...names, ...words].join(' ');
   };
 }
 

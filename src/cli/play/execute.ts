@@ -21,7 +21,7 @@ import { commonRunOptions } from './common-run-options.ts';
 import type { PlayOptions } from './options.ts';
 import { type Passwords, readPasswords } from './passwords.ts';
 import { reportFiles, writeReports } from './report-files.ts';
-import { chooseView } from './view.ts';
+import { chooseView, showsPhases } from './view.ts';
 
 interface Execution {
   readonly system: System;
@@ -44,7 +44,8 @@ export async function execute(
 ): Promise<number> {
   const report = (problems: readonly Diagnostic[]): void =>
     writeDiagnostics(problems, { output: system.err, format: options.format, color: system.err.color });
-  const view = ownView ?? (await chooseView(options, system, command));
+  const phases = showsPhases(input, options);
+  const view = ownView ?? (await chooseView(options, system, command, phases));
   const ask = createAsk(system, view);
   const passwords = await readPasswords(options, ask, redactor, known);
   if (!passwords.ok) {
@@ -70,7 +71,11 @@ export async function execute(
   if (events !== undefined) listeners.push(events.emit);
   for (const notice of notices) warn(notice);
   const remedies: string[] = [];
+  let conclusion: readonly string[] = [];
   const gate = createGate({
+    conclude: (lines) => {
+      conclusion = lines;
+    },
     ask: options.yes === true ? undefined : ask,
     given,
     paint: painter(false, { ...system.err, redact: redactor.text }),
@@ -104,6 +109,7 @@ export async function execute(
       },
       gate,
     );
+    if (exitCode !== exitCodes.ok || !phases) conclusion = [];
     return exitCode;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);
@@ -112,6 +118,7 @@ export async function execute(
   } finally {
     events?.close();
     await view.end();
+    for (const line of conclusion) system.out.write(`${redactor.text(line)}\n`);
     for (const line of remedies) system.err.write(`${redactor.text(line)}\n`);
     const unwritten = writeReports(files);
     if (unwritten.length > 0) report(unwritten);

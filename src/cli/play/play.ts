@@ -10,7 +10,7 @@ import type { CommandText } from '../../report/recap-text.ts';
 import type { View } from '../../report/view.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { type Input, loadInput } from '../input/load.ts';
-import { problem } from '../problem.ts';
+import { noInventory, problem } from '../problem.ts';
 import { withFailedHosts } from '../runs/failed-hosts.ts';
 import type { System } from '../../system/system.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
@@ -86,6 +86,8 @@ export async function loadPlay(
   texts?: ReadonlyMap<string, string>,
 ): Promise<LoadedPlay> {
   const input = await loadInput(paths, options, system, redactor, texts);
+  if (!input.hasInventory && input.playbooks.some(({ plays }) => plays.some(({ operation }) => operation)))
+    return { input, hosts: undefined, limit: undefined, diagnostics: [noInventory()] };
   const named =
     options.limit === undefined ? undefined : withFailedHosts(options.limit, input.playbooks, options, system);
   const limit = named?.ok === true ? limitHosts(named.value, input.inventory) : undefined;

@@ -66,8 +66,7 @@ export async function readOnlyRun(
     write(some);
     return exitCodes.badInput;
   };
-  const missing = input.hasInventory ? [] : [noInventory()];
-  const all = [...input.diagnostics, ...missing, ...diagnostics];
+  const all = input.hasInventory ? [...input.diagnostics, ...diagnostics] : [noInventory()];
   if (hasErrors(all)) return refuse(all);
   write(all);
   const ask = createAsk(system);

@@ -9,6 +9,7 @@ import type { Play } from '../../playbook/tree.ts';
 import { type DueWork, workOf } from '../due/collect.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { StatusOptions } from './options.ts';
+import { type Overview, overviewOf } from './overview.ts';
 
 export const backupsPlay = `- hosts: control_plane
   gather_facts: false
@@ -24,6 +25,7 @@ const Schedule = z.object({ last_good: LastBackup.optional() });
 type Backups = ReadonlyMap<string, LastBackup | undefined>;
 
 interface Diagnosis {
+  readonly overview?: Overview;
   readonly backups: Backups;
   readonly broken: readonly DueWork[];
   /** The hosts on which a task has failed. */
@@ -33,6 +35,8 @@ interface Diagnosis {
 }
 
 export interface DiagnosedStatus extends ClusterStatus {
+  /** Absent without a survey. */
+  readonly overview: Overview | undefined;
   readonly backups: Backups;
   readonly broken: readonly DueWork[];
 }
@@ -61,7 +65,8 @@ async function diagnose(run: RunContext, play: Play, patience: number | undefine
   const backups = new Map<string, LastBackup | undefined>();
   const hosts = await surveyedHosts(run, play);
   if (!hosts.ok) return { backups, broken: [], failed: [{ host: 'all', reason: hosts.error }], lost: [] };
-  const { findings, joined } = await survey(hosts.value, options.forks, patience);
+  const judged = await survey(hosts.value, options.forks, patience);
+  const { findings, joined } = judged;
   const failed: { host: string; reason: string }[] = [];
   const emit = (event: Event): void => {
     if (event.type !== 'host-result') return;
@@ -71,7 +76,13 @@ async function diagnose(run: RunContext, play: Play, patience: number | undefine
   // A new state for each host, since one that has failed would take no part in the next play.
   await runPlay({ ...createRunContext({ ...options, emit, limit: new Set(joined) }), pool }, play);
   const lost = hosts.value.flatMap(({ node }) => (node.skipped && !node.is_control_plane ? node.name : []));
-  return { backups, broken: workOf(findings.filter(({ kind }) => kind === 'broken')), failed, lost };
+  return {
+    backups,
+    broken: workOf(findings.filter(({ kind }) => kind === 'broken')),
+    failed,
+    lost,
+    overview: overviewOf(hosts.value, judged),
+  };
 }
 
 function verdictOf(
@@ -94,6 +105,7 @@ export function withDiagnosis(diagnosis: Diagnosis, status: ClusterStatus): Diag
     ...status,
     verdict: verdictOf(diagnosis, status),
     unreachable: [...status.unreachable, ...failed.filter(({ host }) => !silent.has(host))],
+    overview: diagnosis.overview,
     broken,
     backups,
   };

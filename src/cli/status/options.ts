@@ -8,6 +8,7 @@ export interface StatusOptions extends InputOptions, OutputOptions, ReachOptions
   readonly interval: number;
   /** The minimum number of live API servers behind the balancer of every node. */
   readonly min: number;
+  readonly backends?: true;
   readonly balancersOnly?: true;
   readonly json?: true;
 }

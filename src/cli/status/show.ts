@@ -4,12 +4,12 @@ import { forTerminal } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { System } from '../../system/system.ts';
 import { dueJson } from '../due/json.ts';
-import { dueText } from '../due/text.ts';
+import { dueText, warningText } from '../due/text.ts';
 import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
 import { createScreen } from './screen.ts';
-import { backupLine, statusText } from './text.ts';
+import { backupLine, statusText, upkeepLines } from './text.ts';
 
 interface Showing {
   readonly options: StatusOptions;
@@ -64,7 +64,7 @@ async function rest({ system, signal }: Showing, ms: number): Promise<void> {
 }
 
 function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
-  const { broken, backups } = status;
+  const { broken, backups, overview } = status;
   const [newest] = [...backups]
     .flatMap(([host, last]) => (last === undefined ? [] : [{ host, ...last }]))
     .toSorted((one, other) => one.age_seconds - other.age_seconds);
@@ -76,13 +76,17 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
           JSON.stringify({
             ...statusJson(status, system.clock.now()),
             ...(backups.size > 0 && { backup: newest ?? null }),
+            ...(overview && { cluster: { ...overview, notices: overview.notices.map((one) => dueJson(one, given)) } }),
             broken: broken.map((one) => dueJson(one, given)),
           }),
         ]
       : [
-          ...statusText(status, color),
+          ...statusText(status, color, options.backends ? undefined : overview),
+          ...(overview === undefined ? [] : upkeepLines(overview, backups.size > 0)),
           ...(backups.size === 0 ? [] : [backupLine(newest, paint)]),
-          ...(broken.length === 0 ? [] : ['', ...dueText(broken, given, paint)]),
+          ...(broken.length === 0
+            ? warningText(overview?.notices ?? [], given, paint)
+            : ['', ...dueText(broken, given, paint)]),
         ];
   return lines.map((line) => forTerminal(redactor.text(line), color));
 }

@@ -1,5 +1,6 @@
 import { ageText, type LastBackup } from '../../cluster/rules/scheduled-backups.ts';
 import { type Paint, painter } from '../../core/paint.ts';
+import { printableLine } from '../../core/printable.ts';
 import { someOf } from '../../core/some-of.ts';
 import { textWidth } from '../../core/width.ts';
 import type {
@@ -10,11 +11,13 @@ import type {
   NodeStatus,
 } from '../../ha/cluster-status.ts';
 import { marginText } from '../../ha/margin.ts';
+import { counted } from '../../report/counted.ts';
+import type { Overview } from './overview.ts';
 
 const header = ['node', 'backend', 'state', 'weight', 'sessions', 'check', 'config', 'haproxy', 'container'] as const;
 
-/** Formats the status as a table with a row per node and backend, followed by the numbers of the cluster. */
-export function statusText(status: ClusterStatus, color: boolean): readonly string[] {
+/** Formats a table, followed by the numbers of the cluster. Without `overview`, it has a row per node and backend. */
+export function statusText(status: ClusterStatus, color: boolean, overview?: Overview): readonly string[] {
   const paint = painter(color);
   const rows = status.nodes.flatMap((node) => nodeRows(node, paint));
   const table = status.nodes.length === 0 ? [] : [...tableLines([header.map(plain), ...rows]), ''];
@@ -22,7 +25,7 @@ export function statusText(status: ClusterStatus, color: boolean): readonly stri
     .filter(({ host, reason }) => !status.nodes.some(({ node, problem }) => node === host && problem?.includes(reason)))
     .map(({ host, reason }) => line('not asked', paint('red', `${host}: ${reason}`)));
   return [
-    ...table,
+    ...(overview === undefined ? table : overviewTable(overview, status, paint)),
     line('API', status.apiServers.map((server) => apiText(server, paint)).join('   ')),
     ...(status.vip === undefined ? [] : [line('address', addressText(status.vip, paint))]),
     ...status.endpoints.map((one) => line('endpoint', endpointText(one, status.apiServers.length, paint))),
@@ -32,6 +35,42 @@ export function statusText(status: ClusterStatus, color: boolean): readonly stri
       line('kubeadm', paint('red', `${host}: "kubeadm ${command}" has not finished; ${playbook} completes it`)),
     ),
     line('margin', paint(status.margin.safe ? 'green' : 'red', marginText(status.margin))),
+  ];
+}
+
+function overviewTable({ name, version, nodes }: Overview, status: ClusterStatus, paint: Paint): readonly string[] {
+  const balancers = new Map(status.nodes.map((one) => [one.node, one]));
+  const rows = nodes.map((node) => {
+    const { backends = [], problem } = balancers.get(node.name) ?? {};
+    const down = backends.flatMap(({ server, up, status: state = 'DOWN' }) =>
+      up ? [] : `${server} ${up === undefined ? 'not asked' : state}`,
+    );
+    const live = backends.length === 0 ? [] : `${backends.length - down.length} of ${backends.length} up`;
+    return [
+      ...[node.name, node.role, printableLine(node.version ?? '-').slice(0, 30)].map(plain),
+      { text: node.status, shown: paint(node.status === 'Ready' ? 'green' : 'yellow', node.status) },
+      plain([live, down, problem ?? []].flat().join(', ')),
+    ];
+  });
+  const title = `Cluster "${name}"${version === null ? '' : `, Kubernetes ${version}`}`;
+  return [
+    paint('bold', title),
+    '',
+    ...tableLines([['node', 'role', 'version', 'status', 'API backends'].map(plain), ...rows]),
+    '',
+  ];
+}
+
+/** `hasSchedule` is true if the backups of the control planes get a line of their own. */
+export function upkeepLines(
+  { next_expiry: next, local_backup: local }: Overview,
+  hasSchedule: boolean,
+): readonly string[] {
+  const expiry =
+    next && `${next.name} on ${next.host} ${next.days < 0 ? 'has expired' : `expires in ${counted(next.days, 'day')}`}`;
+  return [
+    ...(expiry === null ? [] : [line('expiry', `the certificate ${expiry}`)]),
+    ...(local === null && hasSchedule ? [] : [line('backup', local ?? 'none on this machine; "hlb backup" saves one')]),
   ];
 }
 
@@ -120,7 +159,7 @@ function etcdText(etcd: EtcdStatus, paint: Paint): string {
     const state = healthy ? paint('green', 'healthy') : paint('red', problem ?? 'not healthy');
     return `${name === '' ? id : name}${role} ${state}`;
   });
-  return `${etcd.healthy} of ${etcd.voting} voting members healthy, quorum ${etcd.quorum}, ${etcd.spare} may be away: ${members.join('   ')}`;
+  return `${etcd.healthy} of ${etcd.voting} voting members healthy, quorum ${etcd.quorum}, tolerates ${counted(etcd.spare, 'failure')}: ${members.join('   ')}`;
 }
 
 function line(label: string, text: string): string {

@@ -219,7 +219,7 @@ function kubeVipObstacles({ cluster, node, state, kubeVip, isAnnounced, resolved
           `Another program already answers at ${endpointText(address, cluster.api_port)}. Set "vip_address" to a free address`,
         ]
       : []),
-    ...refusedIntrusions(node, isRepointed ? [line] : []).map(({ reason, command }) => `${reason}: ${command}`),
+    ...refusedIntrusions(node, isRepointed ? [line] : []).map(({ reason, advice }) => `${reason}: ${advice}`),
   ];
 }
 

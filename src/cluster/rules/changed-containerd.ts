@@ -9,7 +9,7 @@ type Node = Pick<NodeModel, 'allow' | 'is_control_plane'>;
 /** Returns what forbids a change of containerd, in whole sentences. */
 export function containerdObstacles(node: Node, decision: Result<Decision, string>): readonly string[] {
   if (!decision.ok) return [decision.error];
-  return refusedIntrusions(node, decision.value.intrusions).map(({ reason, command }) => `${reason}; ${command}`);
+  return refusedIntrusions(node, decision.value.intrusions).map(({ reason, advice }) => `${reason}; ${advice}`);
 }
 
 /** Returns what `hlb plan` lists for the containerd of a joined node. */

@@ -105,7 +105,7 @@ function atTarget(
     return {
       ...common,
       reason: `${found}. Neither host has a firewall, so one between them closes it, such as a security group, or a route is missing`,
-      command: `open ${portsText(closed)} to ${target.address} in the network between the hosts`,
+      advice: `open ${portsText(closed)} to ${target.address} in the network between the hosts`,
     };
   }
   const { text, command } = advice(firewalls, inputOpenings(cluster, hosts, closed));

@@ -23,7 +23,9 @@ export const Finding = z.object({
   code: z.string().exactOptional(),
   reason: z.string(),
   playbook: z.string().exactOptional(),
+  /** Only what a shell can run. Other remedies are `advice`. */
   command: z.string().exactOptional(),
+  advice: z.string().exactOptional(),
   /** The host that `--limit` names for the playbook. */
   limit: z.string().exactOptional(),
   /** The value of `--allow` that the playbook needs. */

@@ -1,5 +1,5 @@
 /** The shipped playbooks that can be due, in the order in which `hlb apply` runs them. */
-const playbookOrder: readonly string[] = [
+export const playbookOrder: readonly string[] = [
   // Most other playbooks refuse to run until a rotation has ended.
   'rotate-ca.yml',
   'migrate-balancers.yml',

@@ -29,7 +29,7 @@ export const pendingUpgrade: Rule = ({ cluster, state: { versions }, api: { vers
     return {
       kind: 'optional',
       reason: `the cluster is ${version.value} already, and the inventory says ${wanted}, which new nodes would get`,
-      command: `set kubernetes_version: ${version.value} in the inventory`,
+      advice: `set kubernetes_version: ${version.value} in the inventory`,
     };
   }
   if (!needsUpgrade(wanted, version.value, versions.value, kubeNode.version)) return undefined;

@@ -245,6 +245,14 @@ function upgradeSummary(view: RolloutView): readonly string[] {
   ];
 }
 
+function maintenanceSummary(view: RolloutView): readonly string[] {
+  const [stopped, drained] = [stoppedHosts(view), drainedHosts(view)];
+  return [
+    ...(stopped.length === 0 ? [] : [`Control planes that restart, one at a time: ${namesOf(stopped)}`]),
+    ...(drained.length === 0 ? [] : [`Nodes that are drained: ${namesOf(drained)}`]),
+  ];
+}
+
 export function judgeRollout(view: RolloutView): Verdict & { readonly summary: readonly string[] } {
   const [drains, clients] = [forDrains(view), forClients(view)];
   const others = [
@@ -259,7 +267,7 @@ export function judgeRollout(view: RolloutView): Verdict & { readonly summary: r
   // A rollout that can begin starts stopped components itself, but its guards need the other control planes for that.
   const isStuck = others.length > 0 || view.cluster.control_planes.length < 3;
   return {
-    summary: upgradeSummary(view),
+    summary: view.steps.length > 0 ? upgradeSummary(view) : maintenanceSummary(view),
     obstacles: [...(isStuck ? leftStopped(view) : []), ...others],
     notices: [...drains.notices, ...clients.notices],
   };

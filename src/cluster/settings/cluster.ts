@@ -19,7 +19,9 @@ export const cluster = {
       change: none('New snapshots and kubeconfigs get the new name.'),
     }),
     kubernetes_version: setting(
-      textLike(/^v\d+\.\d+\.\d+([-+].+)?$/, 'a version such as v1.35.1').default(defaultVersion),
+      textLike(/^v?\d+\.\d+\.\d+([-+].+)?$/, 'a version such as v1.35.1')
+        .overwrite((text) => text.replace(/^v?/, 'v'))
+        .default(defaultVersion),
       {
         topic: 'Cluster',
         description: 'The version of Kubernetes. "hlb init" writes a maintained one. The default never changes.',

@@ -70,6 +70,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
     });
     return ok(undefined);
   }
+  const plays = run.options.playbooks.flatMap((playbook) => playbook.plays);
   const playId = run.nextId('play');
   emit({
     type: 'play-start',
@@ -78,6 +79,7 @@ export async function openPlay(run: RunContext, play: Play): Promise<Result<Open
     name: title,
     hosts: hosts.map((host) => host.name),
     strategy: settings.value.strategy === 'linear' ? 'linear' : 'free',
+    ...(run.subject && { ...run.subject, phase: plays.indexOf(play) + 1, phases: plays.length }),
     place: play.at,
   });
   const fileVars = new Map<string, readonly Variables[]>(hosts.map((host) => [host.name, prompts.value]));

@@ -170,7 +170,7 @@ async function runStages(
     if (next.kind === 'refuse') {
       // Nothing was applied that could have failed, such as after an update of the package index.
       if (changes.every(({ quiet }) => quiet === true)) return ok({ changes, outcomes, facts, refusal: next });
-      fail(next.reason);
+      fail([next.reason, next.help ?? []].flat().join('. '));
       break;
     }
     warnings.push(...next.warnings);

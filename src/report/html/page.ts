@@ -16,6 +16,7 @@ import { createTaskRows, type TaskRow } from '../task-rows.ts';
 import { warningText } from '../warning-text.ts';
 import { createBackendsChart } from './backends-chart.ts';
 import { html, type Markup, markStyles, painted } from './markup.ts';
+import { phasesChart } from './phases-chart.ts';
 import { script } from './script.ts';
 import { style } from './style.ts';
 import { createTimeline } from './timeline.ts';
@@ -52,6 +53,9 @@ export function createPage(): Page {
   let end: RunEnd | undefined;
   let requests: ApiFigures | undefined;
   let lastAt = 0;
+  /** Of an operation: the cluster and its version. */
+  let subject = '';
+  const starts: Parameters<typeof phasesChart>[0][number][] = [];
 
   const add = (part: Markup): void => {
     if (sections.length === 0) sections.push({ heading: html`<h3>Before the first play</h3>`, parts: [] });
@@ -63,6 +67,8 @@ export function createPage(): Page {
       lastAt = event.at;
       for (const view of [recap, failures, timeline, chart]) view.emit(event);
       for (const row of rows.emit(event)) add(taskMarkup(row));
+      if (event.type === 'play-start' || event.type === 'batch-start') starts.push(event);
+      if (event.type === 'play-start' && event.cluster) subject = `${event.cluster}, Kubernetes ${event.version}, `;
       if (event.type === 'run-start') start = event;
       else if (event.type === 'run-end') end = event;
       else if (event.type === 'api-requests') requests = event;
@@ -84,10 +90,11 @@ export function createPage(): Page {
       const unfinished = end === undefined ? rows.running() : [];
       const groups = failures.groups();
       const backends = chart.markup(startedAt, endedAt);
-      const title = `${start?.playbooks.map((path) => path.replace(/^.*\//, '')).join(', ') ?? 'hlb'}: ${verdictOf(end, open)}`;
+      const title = `${subject}${start?.playbooks.map((path) => path.replace(/^.*\//, '')).join(', ') ?? 'hlb'}: ${verdictOf(end, open)}`;
       const body = [
         headerMarkup(title, start, end, recap),
         requests === undefined ? html`` : requestsMarkup(requests),
+        subject === '' ? html`` : phasesChart(starts, startedAt, endedAt),
         backends === undefined
           ? html``
           : html`<section><h2>Live API backends of each node</h2>${backends}</section>
@@ -131,6 +138,7 @@ ${markup}</main>
 function verdictOf(end: RunEnd | undefined, open: OpenRun | undefined): string {
   if (end === undefined) return open?.isRunning === true ? 'has not ended yet' : 'did not end';
   if (end.exitCode === exitCodes.ok) return 'passed';
+  if (end.exitCode === exitCodes.refused) return 'refused';
   return end.exitCode === exitCodes.interrupted ? 'interrupted' : 'failed';
 }
 
@@ -150,7 +158,8 @@ function headerMarkup(
   return html`<header>${heading}
 <p>${counted(Object.keys(hosts).length, 'host')}, ${counted(tasks, 'task')}, ${changes}, ${durationText(end.durationMs)}, <time>${new Date(start.at).toISOString()}</time></p>
 ${
-  changedTasks.length === 0
+  // A longer list would push the charts off the screen, and the tasks follow anyway.
+  changedTasks.length === 0 || changedTasks.length > 5
     ? html``
     : html`<p>${check ? 'Would change' : 'Changed'}: ${changedTasks.join(', ')}</p>
 `

@@ -27,6 +27,8 @@ path { fill: currentColor; } .cells { display: flex; min-width: 0; }
 .live3 { background: color-mix(in srgb, var(--green) 30%, var(--back)); } .live2 { background: color-mix(in srgb, var(--yellow) 30%, var(--back)); }
 .live1 { background: color-mix(in srgb, var(--red) 30%, var(--back)); } .live0 { background: var(--red); }
 .cells .live0 { color: var(--back); } .cells .unknown { background: var(--soft); } .cells .lowest { outline: 2px solid var(--red); outline-offset: -2px; font-weight: 700; }
+.row.phase { grid-template-columns: minmax(0, 28rem) minmax(30%, 1fr); } dd pre { white-space: pre-wrap; overflow-wrap: anywhere; }
+svg.routes { height: auto; max-width: 34rem; background: none; } .routes text { fill: var(--fore); font-size: 14px; } .routes line { stroke: currentColor; stroke-width: 1.5; }
 [hidden] { display: none !important; }
 @media (max-width: 40rem) { body { padding: .6rem; } .row { grid-template-columns: 5rem 1fr; } .row > span { text-align: left; } }
 @media print { .bar { display: none; } }

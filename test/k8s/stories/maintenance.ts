@@ -35,7 +35,7 @@ const doctor: Story = {
       expect(ran, textOf(ran)).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing is missing.') });
     });
     const small = await hlb([...args, '-e', 'doctor_processors=10000']);
-    expect(small, textOf(small)).toMatchObject({ code: 2, stdout: expect.stringContaining('kubeadm asks for 10000') });
+    expect(small, textOf(small)).toMatchObject({ code: 3, stdout: expect.stringContaining('kubeadm asks for 10000') });
     await expectKubeconfigWorks({ ...cluster.lab, inventory });
   },
 };

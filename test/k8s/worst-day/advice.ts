@@ -16,7 +16,8 @@ export async function planned(): Promise<Work> {
   const { code, stdout, stderr } = await hlb(['plan', '--json']);
   expect([0, 3], stdout + stderr).toContain(code);
   const { due } = z.object({ due: Work }).parse(JSON.parse(stdout));
-  return code === 3 ? due.filter(({ kind }) => kind === 'broken') : due;
+  const broken = due.filter(({ kind }) => kind === 'broken');
+  return broken.length > 0 ? broken : due;
 }
 
 export async function status(): Promise<{ readonly works: boolean; readonly broken: Work }> {

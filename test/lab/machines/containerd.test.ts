@@ -96,7 +96,7 @@ describe('containerd', skipFor(reason), () => {
     );
     const wanted = { ...release.settings, registry_mirrors: { 'docker.io': ['https://mirror.example.org'] } };
     for (const host of ['w1', 'w2']) setVars(host, wanted);
-    const said = await unchanged(lab, () => hlb(3, 'play', 'bootstrap.yml'));
+    const said = await unchanged(lab, () => hlb(3, 'play', '--view=lines', 'bootstrap.yml'));
     for (const host of ['cp1', 'w2']) await on(host, 'rm -rf /etc/containerd /usr/local/bin/runc');
     expect(said).toContain(`cp1: ${config} is not valid TOML at line 1`);
     expect(said).toContain('w1: hlb would replace the unit containerd.service. Docker runs on this containerd');
@@ -110,7 +110,7 @@ describe('containerd', skipFor(reason), () => {
     setVars('w1', {});
     setVars('w2', release.settings);
     const docker = await startOf('w1', 'docker');
-    await hlb(0, 'play', 'bootstrap.yml');
+    await hlb(0, 'play', '--view=lines', 'bootstrap.yml');
     expect(await runtimeOf('cp1')).toContain('containerd://1.7.');
     expect(await runtimeOf('w2')).toContain(`containerd://${release.settings.containerd_version}`);
     expect(await on('cp1', 'crictl info')).toContain('"binDir": "/opt/cni/bin"');
@@ -131,7 +131,7 @@ describe('containerd', skipFor(reason), () => {
       containerd_version: brokenRelease,
       registries: { 'a.test': { username: 'a', password: 'bbbb' } },
     });
-    const said = await hlb(2, 'play', '--yes', 'configure.yml', '--limit', 'w2');
+    const said = await hlb(2, 'play', '--view=lines', '--yes', 'configure.yml', '--limit', 'w2');
     expect(said).toContain('containerd did not work with the new settings, and runs with its old ones again');
     expect(said).toContain('this release is broken');
     expect(await on('w2', files)).toBe(before);
@@ -160,16 +160,26 @@ describe('containerd', skipFor(reason), () => {
     const roles = { ANSIBLE_ROLES_PATH: join(import.meta.dirname, '../../../playbooks/roles') };
     const role = await setupHlb({ 'role.yml': '- {hosts: all, gather_facts: false, roles: [containerd]}' });
     const asInBootstrap = await unchanged(lab, () =>
-      role.hlb(['play', 'role.yml', '-i', dirname(lab.inventory)], roles),
+      role.hlb(['play', '--view=lines', 'role.yml', '-i', dirname(lab.inventory)], roles),
     );
     expect(asInBootstrap.code, asInBootstrap.stdout + asInBootstrap.stderr).toBe(0);
 
-    const planned = await hlb(0, 'plan');
+    const planned = await hlb(0, 'plan', '--allow', 'api/downtime');
     expect(planned).toContain(
       `-> ${release.settings.containerd_version} on w1; drains the node and restarts containerd`,
     );
     expect(planned).toContain('new credentials for mirror.test:5000');
-    const applied = await hlb(0, 'play', '--yes', 'configure.yml', '--diff', '-vvv', '--allow', 'api/downtime');
+    const applied = await hlb(
+      0,
+      'play',
+      '--view=lines',
+      '--yes',
+      'configure.yml',
+      '--diff',
+      '-vvv',
+      '--allow',
+      'api/downtime',
+    );
     expect(planned + applied).not.toContain('correct horse');
     for (const host of ['cp1', 'w1', 'w2']) {
       await on(host, 'crictl pull private.test/library/busybox:1.37');

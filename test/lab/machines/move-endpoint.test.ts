@@ -64,6 +64,7 @@ describe('move-endpoint.yml', skipFor(reason), () => {
     );
     const running = (await setupHlb()).start([
       'play',
+      '--view=lines',
       '--yes',
       shipped('move-endpoint.yml'),
       '-i',

@@ -144,6 +144,7 @@ crictl ps -q --name '^(kube-|etcd)' | sort`;
     const env = { PATH: `${join(rig.dir, 'bin')}:${process.env['PATH']}` };
     const args = [
       'play',
+      '--view=lines',
       '--yes',
       shipped('etcd-snapshot.yml'),
       '-i',

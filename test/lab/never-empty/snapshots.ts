@@ -42,7 +42,7 @@ export function looks(stage: Stage, placement: 'static_pod' | 'service' | 'exter
   it('is shown by "hlb status"', async () => {
     const balancers = only ?? stage.rig.hosts;
     const inventory = stage.inventory(stage.listed);
-    const text = await stage.rig.look('status', inventory);
+    const text = await stage.rig.look('status', inventory, ['--backends']);
     expect(text, text.stderr).toMatchObject({ code: 0 });
     for (const host of balancers) expect(text.stdout).toMatch(new RegExp(`^${host} .* UP `, 'm'));
     expect(text.stdout).toMatch(/^margin .*keeps 3 of 3 backends .*, needs 1$/m);

@@ -36,7 +36,19 @@ const result = {
 
 const samples: Samples = {
   'run-start': { type: 'run-start', runId: 'r1', at: 0, playbooks: [said], check: false },
-  'play-start': { type: 'play-start', at: 0, playId: 'play-1', name: said, hosts: [said], strategy: 'linear', place },
+  'play-start': {
+    type: 'play-start',
+    at: 0,
+    playId: 'play-1',
+    name: said,
+    hosts: [said],
+    strategy: 'linear',
+    phase: 1,
+    phases: 1,
+    cluster: said,
+    version: said,
+    place,
+  },
   'play-skipped': { type: 'play-skipped', at: 0, name: said, reason: 'no-hosts-left', place },
   'batch-start': {
     type: 'batch-start',

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
+import { verbs } from '../../../src/cli/verbs/table.ts';
 import { settings } from '../../../src/cluster/settings.ts';
 import { wordsOf } from '../../../src/python/shell-words.ts';
 import { createSystem } from '../../../src/system/system.ts';
@@ -137,9 +138,9 @@ describe('Commands in the guides', () => {
     expect((await mistakesOf(line)).join()).toContain(mistake);
   });
 
-  it('leave no command out of the README', () => {
-    const [readme] = pages;
-    for (const { name } of program.commands.map((one) => ({ name: one.name() })))
-      expect(readme?.prose).toContain(`| \`hlb ${name}\` |`);
+  it('leave no verb out of the README, which has at most 150 lines', () => {
+    const readme = readFileSync(join(project, 'README.md'), 'utf8');
+    for (const { name } of verbs) expect(readme).toContain(`\`hlb ${name}`);
+    expect(readme.split('\n').length).toBeLessThanOrEqual(150);
   });
 });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
 import { explanations } from '../../../src/cli/explanations.ts';
+import { playbooksPage } from '../../../src/cli/help/playbooks.ts';
 import { generatedFiles } from '../../../src/reference/generated.ts';
 import { createSystem } from '../../../src/system/system.ts';
 import { project } from './pages.ts';
@@ -14,6 +15,7 @@ describe('what is made of definitions', () => {
       () => {},
     ),
     explanations(),
+    playbooksPage(),
   );
 
   for (const [path, text] of files) {

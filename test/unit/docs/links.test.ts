@@ -42,15 +42,14 @@ describe('Pages', () => {
     expect(reference.flatMap((page) => brokenLinksOf(page).map((link) => `${page.path}: ${link}`))).toEqual([]);
   });
 
-  it('every guide is linked from the README', () => {
-    const [readme, ...guides] = pages;
-    if (readme === undefined) throw new Error('There is no README');
-    const links = linksOf(readme);
+  it('every guide is linked from the index', () => {
+    const guides = pages.filter(({ path }) => path.startsWith('docs/guide/'));
+    const links = linksOf(readPage('docs/index.md')).map((link) => `docs/${link}`);
     expect(guides.map(({ path }) => path).filter((path) => !links.includes(path))).toEqual([]);
   });
 
   it('every exit code is documented', () => {
-    for (const path of ['README.md', 'docs/guide/errors.md']) {
+    for (const path of ['docs/reference/exit-codes.md', 'docs/guide/errors.md']) {
       const { prose } = readPage(path);
       const told = [...prose.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
       expect(told, path).toEqual(Object.values(exitCodes).toSorted((a, b) => a - b));

@@ -23,8 +23,7 @@
 - name: Report a user without root privileges
   due:
     kind: broken
-    reason: "every playbook needs root, and commands run as {{ doctor_login.stdout }}"
-    command: "set ansible_become: true in the inventory, or log in as root"
+    reason: "every playbook needs root, and commands run as {{ doctor_login.stdout }}. Set ansible_become: true in the inventory, or log in as root"
   when: doctor_login is reachable and doctor_login is success and doctor_login.stdout != 'root'
 
 - name: Skip the other checks if commands do not run as root

@@ -1,9 +1,13 @@
 import type { Command } from 'commander';
+import { releases } from '../../../cluster/versions.ts';
 import { exitCodes } from '../../../core/exit-codes.ts';
+import { createRedactor } from '../../../core/redact.ts';
 import { builtinModules } from '../../../modules/registry.ts';
 import { allNames } from '../doc.ts';
 import { explanations } from '../../explanations.ts';
 import type { System } from '../../../system/system.ts';
+import { loadInput } from '../../input/load.ts';
+import { findSettings } from '../../settings/find.ts';
 import { bashCompletion } from './bash.ts';
 import { fishCompletion } from './fish.ts';
 import { commandTree } from './model.ts';
@@ -16,10 +20,25 @@ const writers = { bash: bashCompletion, zsh: zshCompletion, fish: fishCompletion
  */
 export function completion(shell: keyof typeof writers, program: Command, { out }: System): number {
   // Exclude test names that are operators, such as "<", since shells do not treat them as words.
-  const names = [...allNames().values()].flat().filter((name) => /^\w+$/.test(name));
-  const tree = commandTree(program, { doc: [...new Set(names)].sort(), explain: [...explanations().keys()] });
+  const names = [...allNames().values()].flat().filter((name) => /^\w[\w.-]*$/.test(name));
+  const playbooks = allNames().get('playbooks') ?? [];
+  const tree = commandTree(program, {
+    ...Object.fromEntries(['play', 'plan', 'check', 'playbooks copy'].map((name) => [name, playbooks])),
+    upgrade: releases.map(({ patch }) => patch),
+    doc: [...new Set(names)].sort(),
+    explain: [...explanations().keys()],
+  });
   const modules = builtinModules.map((module) => module.name);
   out.write(writers[shell](withModules(tree, modules)));
+  return exitCodes.ok;
+}
+
+/** Prints the hosts of the project. The Tab key must not run a project's programs, and bash expands the words. */
+export async function completeHosts(system: System): Promise<number> {
+  const { inventory } = findSettings(system).settings;
+  const options = { ...(inventory && !system.env['HLB_INVENTORY'] && { inventory }), untrusted: true } as const;
+  const { hosts } = (await loadInput([], options, system, createRedactor())).inventory;
+  for (const name of hosts.keys()) if (/^\w[\w.-]*$/.test(name)) system.out.write(`${name}\n`);
   return exitCodes.ok;
 }
 

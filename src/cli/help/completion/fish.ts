@@ -1,10 +1,11 @@
-import { allNodes, type CommandNode, type OptionNode } from './model.ts';
+import { allNodes, type CommandNode, listHosts, type OptionNode } from './model.ts';
 
 /** Returns the completion script for fish, with descriptions of commands and options. */
 export function fishCompletion(root: CommandNode): string {
   const lines = allNodes(root).flatMap((node) => [
     ...node.commands.map((one) => line(node, `-f -a ${quoted(one.path.at(-1) ?? '')} -d ${quoted(one.description)}`)),
-    ...(node.words.length === 0 ? [] : [line(node, `-f -a ${quoted(node.words.join(' '))}`)]),
+    ...(node.words.length === 0 ? [] : [line(node, `-a ${quoted(node.words.join(' '))}`)]),
+    ...(node.takesHosts ? [line(node, `-f -a '(${listHosts})'`)] : []),
     ...node.options.map((one) => line(node, optionWords(one))),
   ]);
   return ['# Completion of hlb for fish: hlb completion fish | source', ...lines, ''].join('\n');
@@ -12,7 +13,8 @@ export function fishCompletion(root: CommandNode): string {
 
 function optionWords({ names, description, takesValue, choices }: OptionNode): string {
   const flags = names.map((name) => (name.startsWith('--') ? `-l ${name.slice(2)}` : `-s ${name.slice(1)}`));
-  const value = choices.length > 0 ? `-x -a ${quoted(choices.join(' '))} ` : takesValue ? '-r ' : '';
+  const offered = names.includes('--limit') ? `(${listHosts})` : choices.join(' ');
+  const value = offered !== '' ? `-x -a ${quoted(offered)} ` : takesValue ? '-r ' : '';
   return `${flags.join(' ')} ${value}-d ${quoted(description)}`;
 }
 

@@ -9,6 +9,8 @@ export interface CommandNode {
   readonly commands: readonly CommandNode[];
   /** Arguments that can be completed, in addition to files. */
   readonly words: readonly string[];
+  /** Whether its arguments are hosts. The scripts get those from `listHosts`, as they do for `--limit`. */
+  readonly takesHosts: boolean;
 }
 
 export interface OptionNode {
@@ -30,9 +32,12 @@ export function commandTree(command: Command, names: Names, path: readonly strin
     description: command.description(),
     options: [...command.options, ...helpOption].map(optionNode),
     commands: command.commands.map((one) => commandTree(one, names, [...path, one.name()])),
+    takesHosts: command.registeredArguments.some((one) => ['hosts', 'pattern'].includes(one.name())),
     words: [...choices, ...(names[path.join(' ')] ?? [])],
   };
 }
+
+export const listHosts = 'hlb completion hosts 2>/dev/null';
 
 type Described = Pick<Option, 'long' | 'short' | 'description' | 'required' | 'optional' | 'argChoices'>;
 

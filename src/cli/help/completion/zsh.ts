@@ -1,5 +1,5 @@
 import { quote } from '../../../host/quote.ts';
-import { allNodes, type CommandNode, pathText } from './model.ts';
+import { allNodes, type CommandNode, listHosts, pathText } from './model.ts';
 
 /** Returns the completion script for zsh, with descriptions of commands and options. */
 export function zshCompletion(root: CommandNode): string {
@@ -8,14 +8,15 @@ export function zshCompletion(root: CommandNode): string {
     const commands = node.commands.map((one) => described(one.path.at(-1) ?? '', one.description));
     const options = node.options.flatMap((one) => one.names.map((name) => described(name, one.description)));
     const words = [...commands, ...node.words.map((word) => quote(word.replaceAll(':', '\\:')))];
-    return `    ${quote(pathText(node))}) things=(${words.join(' ')}) options=(${options.join(' ')}) ;;`;
+    return `    ${quote(pathText(node))}) things=(${node.takesHosts ? `$(${listHosts})` : words.join(' ')}) options=(${options.join(' ')}) ;;`;
   });
   const values = nodes.flatMap((node) =>
     node.options
       .filter((one) => one.takesValue)
       .map((one) => {
         const patterns = one.names.map((name) => quote(`${pathText(node)} ${name}`)).join('|');
-        const then = one.choices.length === 0 ? '_files' : `compadd -- ${one.choices.map(quote).join(' ')}`;
+        const choices = one.names.includes('--limit') ? `$(${listHosts})` : one.choices.map(quote).join(' ');
+        const then = choices === '' ? '_files' : `compadd -- ${choices}`;
         return `    ${patterns}) ${then}; return ;;`;
       }),
   );

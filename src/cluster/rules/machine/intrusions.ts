@@ -13,7 +13,7 @@ export function refusedIntrusions(
     .map(({ kind, name, action, why }) => ({
       refuses: true,
       reason: `hlb would ${action} the ${kind} ${name}. ${why}`,
-      command: advised`to allow that, add --allow ${`change:${name}`}`,
+      advice: advised`to allow that, add --allow ${`change:${name}`}`,
     }));
 }
 

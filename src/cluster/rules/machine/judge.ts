@@ -44,8 +44,8 @@ export function judgeMachines(
 /** Returns one text for each finding, with all hosts that have it, and its command on a second line. */
 export function findingTexts(findings: readonly Finding[]): readonly string[] {
   const hosts = new Map<string, string[]>();
-  for (const { host, reason, playbook, command } of findings) {
-    const next = playbook === undefined ? command : `hlb play ${playbook}`;
+  for (const { host, reason, playbook, command, advice } of findings) {
+    const next = playbook === undefined ? (command ?? advice) : `hlb play ${playbook}`;
     addTo(hosts, next === undefined ? reason : `${reason}\n  ${next}`, host);
   }
   return [...hosts].map(([text, names]) => `${names.join(', ')}: ${text}`);

@@ -26,7 +26,7 @@ export const foreignAddress: MachineRule = ({ node, state: { network, joined }, 
     refuses: prepares(before) && !joined,
     inPlan: true,
     reason: `its Node must have the address ${address}, but the host has ${listed(own)}`,
-    command: `set ${setting} in the inventory to an address of the host that the other nodes reach`,
+    advice: `set ${setting} in the inventory to an address of the host that the other nodes reach`,
   }));
 };
 
@@ -37,7 +37,7 @@ export const missingInterface: MachineRule = ({ cluster, node, state: { network 
   return {
     refuses: prepares(before),
     reason: `vip_interface is ${node.vip_interface}, but the host has ${listed(own)}`,
-    command: 'remove vip_interface from the inventory, so that hlb detects the interface',
+    advice: 'remove vip_interface from the inventory, so that hlb detects the interface',
   };
 };
 
@@ -46,7 +46,7 @@ export const proxyOnlyForCommands: MachineRule = ({ cluster, node, state, before
   if (cluster.https_proxy !== '' || !state.network.proxy_only_for_commands) return undefined;
   return {
     reason: '/etc/environment names a proxy, which containerd does not read, so it pulls images without one',
-    command: 'if images come through that proxy, set http_proxy in the inventory',
+    advice: 'if images come through that proxy, set http_proxy in the inventory',
   };
 };
 

@@ -40,7 +40,7 @@ export const otherSharedAddress: MachineRule = (view) =>
     .map(([address = '']) => ({
       refuses: true,
       reason: `/etc/hosts resolves ${view.cluster.vip_name} to ${address}, expected ${view.cluster.vip_address}`,
-      command: `remove ${view.cluster.vip_name} from that line`,
+      advice: `remove ${view.cluster.vip_name} from that line`,
     }));
 
 /** No setting allows hlb to remove the data, which may be the only copy. */

@@ -12,11 +12,11 @@ export const packagesNotHeld: MachineRule = (view) => {
   if (!isListed(view) || names.length === 0) return undefined;
   const reason = `the next upgrade of the system may replace packages that are not on hold: ${names.join(', ')}`;
   if (view.cluster.kubernetes_packages) return { playbook: 'bootstrap.yml', reason };
-  const command =
+  const remedy =
     view.state.package_manager === 'apt'
-      ? advised`apt-mark hold ${names}`
-      : advised`add excludepkgs=${names.join(',')} to /etc/dnf/dnf.conf`;
-  return { kind: 'optional', inPlan: true, reason, command };
+      ? { command: advised`apt-mark hold ${names}` }
+      : { advice: advised`add excludepkgs=${names.join(',')} to /etc/dnf/dnf.conf` };
+  return { kind: 'optional', inPlan: true, reason, ...remedy };
 };
 
 /** Optional, since no playbook can help before the owner of the key has extended it. */

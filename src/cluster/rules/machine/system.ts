@@ -28,7 +28,7 @@ export const noPackageManager: MachineRule = ({ cluster, node, state, before }) 
   return {
     refuses: true,
     reason: `hlb installs packages with apt or dnf, and the host has ${state.package_manager}`,
-    command:
+    advice:
       'install containerd, kubelet, kubeadm and kubectl yourself, and set kubernetes_packages: false and node_packages: []',
   };
 };
@@ -55,10 +55,10 @@ export const labelledContainers: MachineRule = (view) => {
 /** https://docs.rke2.io/known_issues#networkmanager */
 export const cloudSetup: MachineRule = ({ node, state }) =>
   node.is_node && state.system.cloud_setup
-    ? warning(
-        'nm-cloud-setup is enabled, and its routing rules can divert the traffic of pods',
-        'systemctl disable nm-cloud-setup.service nm-cloud-setup.timer && reboot',
-      )
+    ? {
+        ...warning('nm-cloud-setup is enabled, and its routing rules can divert the traffic of pods'),
+        command: 'systemctl disable nm-cloud-setup.service nm-cloud-setup.timer && reboot',
+      }
     : undefined;
 
 export const firewalldReload: IntrusionRule = ({ cluster, node, state: { firewalld } }) => {

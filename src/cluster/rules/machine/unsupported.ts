@@ -2,11 +2,11 @@ import { allows, type Code } from '../../finding-codes.ts';
 import type { MachineView, MachineWork } from './rule.ts';
 
 /** Reports something that needs no action now. It changes no exit code. */
-export const warning = (reason: string, command?: string): MachineWork => ({
+export const warning = (reason: string, advice?: string): MachineWork => ({
   kind: 'warning',
   inPlan: true,
   reason,
-  ...(command === undefined ? {} : { command }),
+  ...(advice === undefined ? {} : { advice }),
 });
 
 type NameIn<One> = One extends `unsupported/${infer Name}` ? Name : never;
@@ -20,7 +20,7 @@ export const isAllowed = ({ node }: MachineView, name: Unsupported): boolean => 
  */
 export function unsupported(view: MachineView, name: Unsupported, reason: string, fix: string): readonly MachineWork[] {
   if (isAllowed(view, name)) return [];
-  const command = `${fix}; or, to try it anyway, add --allow unsupported/${name}`;
+  const advice = `${fix}; or, to try it anyway, add --allow unsupported/${name}`;
   const installs = view.before === 'upgrade' || !view.state.joined;
-  return [installs ? { refuses: true, reason, command } : warning(reason, command)];
+  return [installs ? { refuses: true, reason, advice } : warning(reason, advice)];
 }

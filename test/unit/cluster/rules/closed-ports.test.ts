@@ -68,7 +68,7 @@ describe('The test of ports', () => {
     [firewall('firewalld', 'work'), expect.stringMatching(/--zone=work .* port port=6443 protocol=tcp accept/)],
     [{}, 'open 6443/tcp (API server) to 10.0.0.1 in the network between the hosts'],
   ])('gives the command for %j', (cp1, command) => {
-    expect(judged(pair(cp1), 6443, 'dropped')).toMatchObject([{ command }]);
+    expect(judged(pair(cp1), 6443, 'dropped').map((one) => one.command ?? one.advice)).toEqual([command]);
   });
 
   it('only warns of the firewalld of a new host, which the playbook opens', () => {

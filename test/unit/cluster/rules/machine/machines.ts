@@ -72,4 +72,4 @@ export async function judged(
 
 /** Returns each finding as "host: reason | command". */
 export const found = async (...given: Parameters<typeof judged>): Promise<readonly string[]> =>
-  (await judged(...given)).map(({ host, reason, command = '' }) => `${host}: ${reason} | ${command}`);
+  (await judged(...given)).map(({ host, reason, advice = '', command = advice }) => `${host}: ${reason} | ${command}`);

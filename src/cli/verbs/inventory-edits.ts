@@ -1,0 +1,100 @@
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
+import { painter } from '../../core/paint.ts';
+import type { Inventory } from '../../inventory/model.ts';
+import { createAsk } from '../../system/prompt.ts';
+import type { System } from '../../system/system.ts';
+import { constantOf } from '../../vars/constant.ts';
+import type { Input } from '../input/load.ts';
+import type { PlayOptions } from '../play/options.ts';
+
+/** What the inventory must say after a verb, so that the next `hlb apply` undoes nothing. */
+interface Edit {
+  /** An imperative sentence without its full stop. */
+  readonly task: string;
+  readonly paths: readonly string[];
+  readonly rewrite: (text: string) => string;
+  readonly isDone: (inventory: Inventory) => boolean;
+}
+
+const versionsIn = ({ groups, hosts }: Inventory) =>
+  [...groups.values(), ...hosts.values()].flatMap(({ vars }) =>
+    vars.flatMap((one) => one.get('kubernetes_version')?.term ?? []),
+  );
+
+export const withVersion = (inventory: Inventory, version: string): Edit => ({
+  task: `Set kubernetes_version to ${version}`,
+  paths: versionsIn(inventory).map(({ at }) => at.source.path),
+  rewrite: (text) => text.replace(/^([^#\n]*\bkubernetes_version["']? *[:=] *["']?)v?\d[\w.+-]*/gm, `$1${version}`),
+  isDone: (after) => versionsIn(after).length > 0 && versionsIn(after).every((term) => constantOf(term) === version),
+});
+
+export function withoutHosts(inventory: Inventory, names: readonly string[]): Edit {
+  const staying = [...inventory.hosts.keys()].filter((name) => !names.includes(name));
+  return {
+    task: `Remove ${names.join(', ')}`,
+    paths: inventory.sources
+      .filter(existsSync)
+      .flatMap((path) => (statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : path)),
+    rewrite: (text) => withoutEntries(text, names),
+    isDone: (after) => [...after.hosts.keys()].join() === staying.join(),
+  };
+}
+
+/** Cuts ranges out of the text, because printing the document again would change its layout. */
+function withoutEntries(text: string, names: readonly string[]): string {
+  const document = parseDocument(text);
+  // An INI file begins the line of a host with its name.
+  if (document.errors.length > 0 || !isMap(document.contents))
+    return text.replace(/^ *(\S+).*\n?/gm, (line, name: string) => (names.includes(name) ? '' : line));
+  const cuts: (readonly [number, number])[] = [];
+  visit(document, {
+    Pair: (_, { key, value: hosts }) => {
+      if (!isScalar(key) || key.value !== 'hosts' || !isMap(hosts)) return;
+      for (const { key: name, value } of hosts.items) {
+        if (!isScalar(name) || !name.range || !names.includes(String(name.value))) continue;
+        const [start] = name.range;
+        const end = text.slice(0, ((isNode(value) && value.range) || name.range)[1]).trimEnd().length;
+        const rest = (hosts.flow ? /^:?\s*,? */ : /^.*\r?\n?/).exec(text.slice(end))?.[0] ?? '';
+        cuts.push([hosts.flow ? start : text.lastIndexOf('\n', start) + 1, end + rest.length]);
+      }
+    },
+  });
+  return cuts.reduceRight((left, [start, end]) => left.slice(0, start) + left.slice(end), text);
+}
+
+/** Asks, edits, and reads the inventory back. If it does not say what it should, the files get their old text again. */
+export async function offerEdit(
+  { task, paths, rewrite, isDone }: Edit,
+  { inventory, readInventory }: Pick<Input, 'inventory' | 'readInventory'>,
+  { yes, color }: Pick<PlayOptions, 'yes' | 'color'>,
+  system: System,
+): Promise<void> {
+  if (isDone(inventory)) return;
+  const files = [...new Set(paths)]
+    .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
+    .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
+    .filter(({ text }) => !text.startsWith('#!') && rewrite(text) !== text);
+  const names = files.map(({ path }) => path).join(', ');
+  const answer = files.length === 0 ? 'no' : yes ? 'yes' : await createAsk(system)(`${task} in ${names}? [Y/n]`, true);
+  if (/^(y|yes|)$/i.test(answer?.trim() ?? 'no')) {
+    const written = files.filter(({ path, text }) => tryWrite(path, rewrite(text)));
+    if (isDone(await readInventory())) return void system.err.write(`Updated ${names}.\n`);
+    for (const { path, text } of written) writeFileSync(path, text);
+  }
+  const warning = painter(color && system.err.color)('yellow', 'warning:');
+  system.err.write(
+    `${warning} The inventory no longer describes the cluster. ${task} there before the next "hlb apply".\n`,
+  );
+}
+
+/** The operation has succeeded, so a read-only checkout must not fail the command. */
+function tryWrite(path: string, text: string): boolean {
+  try {
+    writeFileSync(path, text);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,118 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import { z } from 'zod';
+import { clusterGroups } from '../../cluster/topology.ts';
+import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
+import { createRedactor } from '../../core/redact.ts';
+import { didYouMean } from '../../core/suggest.ts';
+import { hostsOf } from '../../inventory/relations.ts';
+import type { System } from '../../system/system.ts';
+import { writeDiagnostics } from '../diagnostics.ts';
+import { findDue } from '../due/find.ts';
+import { type Input, loadInput } from '../input/load.ts';
+import { commandTextOf, sharedOptions } from '../play/command-text.ts';
+import type { PlayOptions } from '../play/options.ts';
+import { play } from '../play/play.ts';
+import { noInventory, problem } from '../problem.ts';
+import { offerEdit, withoutHosts, withVersion } from './inventory-edits.ts';
+import type { Verb } from './table.ts';
+
+type VerbOptions = Omit<PlayOptions, 'fuse'> & { readonly dryRun?: true; readonly dead?: true };
+
+/** Runs a verb as `hlb play` would run its playbook. `flags` has the option of each input, by the name of the input. */
+export async function runVerb(
+  verb: Verb,
+  command: Command,
+  flags: ReadonlyMap<string, string>,
+  system: System,
+): Promise<number> {
+  const { dryRun, dead, ...given } = command.opts<VerbOptions>();
+  const [first] = command.args;
+  const hosts = verb.argument?.includes('hosts') ? command.args.flatMap((word) => word.split(',')) : [];
+  const version = verb.argument === '[version]' ? first?.replace(/^v?/, 'v') : undefined;
+  const file = verb.argument === '[file]' ? first : undefined;
+  const refuse = (diagnostics: readonly Diagnostic[]): number => {
+    writeDiagnostics(diagnostics, { output: system.err, format: given.format, color: given.color && system.err.color });
+    return exitCodes.badInput;
+  };
+  // An unset variable of a script must not stand for all hosts, or for the newest backup.
+  if ([...command.args, ...hosts].some((word) => word.trim() === ''))
+    return refuse([
+      problem('cli/unknown-name', `Expected ${verb.argument} after "hlb ${verb.name}", found an empty argument`),
+    ]);
+
+  const values = Object.fromEntries(
+    [...flags].map(([name, key]): [string, unknown] => [name, command.getOptionValue(key)]),
+  );
+  const inputs = {
+    ...values,
+    ...verb.sets,
+    ...(verb.name === 'reboot' && hosts.length > 0 && { reboot_all: true }),
+    kubernetes_version: version,
+    snapshot: fromHere(file),
+    identity: fromHere(z.string().optional().parse(values['identity'])),
+  };
+  const options: PlayOptions = {
+    ...given,
+    fuse: true,
+    extraVars: [...(given.extraVars ?? []), JSON.stringify(inputs)],
+    ...(dryRun && { check: true }),
+    ...(hosts.length > 0 && { limit: hosts.join(',') }),
+    ...(dead && { allow: [...(given.allow ?? []), `host/lost=${hosts.join(',')}`] }),
+  };
+
+  const editsInventory = verb.name === 'remove' || version !== undefined;
+  const input = editsInventory ? await loadInput([], given, system, createRedactor()) : undefined;
+  let [playbook] = verb.playbooks;
+  // "play" reports the errors of an inventory, and redacts them.
+  if (verb.name === 'remove' && input !== undefined && !hasErrors(input.diagnostics)) {
+    const chosen = removalOf(hosts, input);
+    if (typeof chosen !== 'string') return refuse([chosen]);
+    playbook = chosen;
+  }
+  const found = verb.name === 'restore' ? await findDue('due.yml', given, system) : undefined;
+  if (typeof found === 'number' && found !== exitCodes.failed && found !== exitCodes.refused) return found;
+  if (typeof found === 'object') playbook = restorationOf(found.work, file);
+
+  const code = await play([playbook], options, system, {
+    given: sharedOptions(command),
+    command: (hides) => () => commandTextOf(command, hides)({}),
+    ...(typeof found === 'object' && { passwords: found.passwords }),
+  });
+  if (code === exitCodes.ok && dryRun === undefined && input !== undefined)
+    await offerEdit(
+      version === undefined ? withoutHosts(input.inventory, hosts) : withVersion(input.inventory, version),
+      input,
+      options,
+      system,
+    );
+  return code;
+}
+
+/** Playbooks look for a relative path beside the inventory, and a shell completes it from the working directory. */
+const fromHere = (path: string | undefined): string | undefined =>
+  path !== undefined && existsSync(path) ? resolve(path) : path;
+
+function removalOf(hosts: readonly string[], { inventory, hasInventory }: Input): string | Diagnostic {
+  if (!hasInventory) return noInventory();
+  const controlPlanes = hostsOf(inventory, clusterGroups.controlPlane);
+  const nodes = [...controlPlanes, ...hostsOf(inventory, clusterGroups.workers)];
+  const unknown = hosts.find((name) => !nodes.includes(name));
+  if (unknown !== undefined)
+    return problem(
+      'cli/unknown-name',
+      `Expected the name of a control plane or a worker, found "${unknown}"`,
+      didYouMean(unknown, nodes),
+    );
+  if (hosts.every((name) => controlPlanes.includes(name))) return 'remove-control-plane.yml';
+  if (!hosts.some((name) => controlPlanes.includes(name))) return 'remove-worker.yml';
+  return problem('cli/host-list', 'Expected either workers or control planes, found both', 'Remove the workers first');
+}
+
+/** The survivor of a lost quorum has newer data than any backup, so hlb uses it unless the operator names a file. */
+export function restorationOf(work: readonly { readonly playbook?: string }[], file: string | undefined): string {
+  const candidates = ['restore-cluster.yml', ...(file === undefined ? ['recover-quorum.yml'] : [])];
+  return candidates.find((name) => work.some(({ playbook }) => playbook === name)) ?? 'etcd-restore.yml';
+}

@@ -1,0 +1,123 @@
+import type { JsonObject } from '../../core/value.ts';
+import { shippedPlaybook } from '../shipped-playbooks.ts';
+
+/** A command that runs a shipped playbook. Its flags, its checks and its confirmation follow from the operation. */
+export interface Verb {
+  /** The words after "hlb". */
+  readonly name: string;
+  readonly argument?: '<hosts...>' | '[hosts...]' | '[version]' | '[file]';
+  readonly summary: string;
+  /** The main case comes first. run.ts chooses among several. */
+  readonly playbooks: readonly [string, ...string[]];
+  /** The inputs that the verb implies. */
+  readonly sets?: JsonObject;
+  /** Arguments, each with what it does. */
+  readonly examples: Readonly<Record<string, string>>;
+}
+
+export const verbs: readonly Verb[] = [
+  {
+    name: 'upgrade',
+    argument: '[version]',
+    summary: 'upgrade Kubernetes, one node after the other',
+    playbooks: ['upgrade.yml'],
+    examples: {
+      'v1.35.1 --dry-run': 'list everything that would stop it',
+      'v1.35.1': 'upgrade, then update the inventory',
+    },
+  },
+  {
+    name: 'drain',
+    argument: '<hosts...>',
+    summary: 'evict the pods of nodes, and keep the nodes cordoned',
+    playbooks: ['drain-node.yml'],
+    sets: { uncordon: false },
+    examples: { w1: 'until "hlb uncordon w1"' },
+  },
+  {
+    name: 'uncordon',
+    argument: '<hosts...>',
+    summary: 'let drained nodes take pods again',
+    playbooks: ['drain-node.yml'],
+    sets: { uncordon: true },
+    examples: { w1: 'after "hlb drain w1"' },
+  },
+  {
+    name: 'remove',
+    argument: '<hosts...>',
+    summary: 'remove workers or control planes from the cluster and the inventory',
+    playbooks: ['remove-worker.yml', 'remove-control-plane.yml'],
+    examples: { w1: 'drain and reset a worker', 'cp1 --dead': 'its machine will never come back' },
+  },
+  {
+    name: 'reboot',
+    argument: '[hosts...]',
+    summary: 'drain and reboot nodes',
+    playbooks: ['reboot-nodes.yml'],
+    examples: { '': 'the nodes whose packages require it', 'w1 w2': 'these two', '--all': 'every node' },
+  },
+  {
+    name: 'patch',
+    argument: '[hosts...]',
+    summary: 'install updates of the operating system, and reboot if required',
+    playbooks: ['patch-nodes.yml'],
+    examples: { '': 'every node with updates', workers: 'only this group' },
+  },
+  {
+    name: 'restart',
+    argument: '[hosts...]',
+    summary: 'restart the components of the control plane, one host at a time',
+    playbooks: ['restart-control-plane.yml'],
+    sets: { restart_all: true },
+    examples: { '': 'all control planes', cp2: 'only this one' },
+  },
+  {
+    name: 'backup',
+    summary: 'save a backup of etcd on this machine, or verify one',
+    playbooks: ['etcd-snapshot.yml'],
+    examples: { '': 'with "backup_recipients" in the inventory, it is encrypted and includes the keys of the cluster' },
+  },
+  {
+    name: 'backup verify',
+    argument: '[file]',
+    summary: 'restore a backup into a scratch etcd, and count its objects',
+    playbooks: ['verify-backup.yml'],
+    examples: { '--identity key.txt': 'the newest encrypted backup' },
+  },
+  {
+    name: 'restore',
+    argument: '[file]',
+    summary: 'restore a backup, or recover etcd after the loss of its quorum',
+    playbooks: ['etcd-restore.yml', 'recover-quorum.yml', 'restore-cluster.yml'],
+    examples: {
+      '--identity key.txt': 'the newest encrypted backup',
+      'etcd.db --allow backup/unverified': 'a plain snapshot',
+    },
+  },
+  {
+    name: 'rotate ca',
+    summary: 'replace the certificate authority of the cluster',
+    playbooks: ['rotate-ca.yml'],
+    examples: { '': 'after an admin.conf has leaked' },
+  },
+  {
+    name: 'rotate encryption-key',
+    summary: 'replace the key that encrypts Secrets in etcd',
+    playbooks: ['rotate-encryption-key.yml'],
+    examples: { '': 'rewrite all Secrets with a new key' },
+  },
+  {
+    name: 'reset',
+    summary: 'delete the cluster and its data from every host',
+    playbooks: ['reset.yml'],
+    examples: { '': 'requires the name of the cluster as confirmation' },
+  },
+];
+
+/** Returns the inputs of the verb's operations that become flags: `reboot_all` is `--all`, `keep_pods_in` is `--keep-pods-in`. */
+export function flagsOf({ playbooks, sets = {}, argument }: Verb) {
+  const inputs = new Map(playbooks.flatMap((one) => shippedPlaybook(one).inputs).map((one) => [one.name, one]));
+  return [...inputs.values()]
+    .filter(({ name }) => !(name in sets) && !(name === 'snapshot' && argument === '[file]'))
+    .map((input) => ({ ...input, flag: `--${input.name.replace(/^.*_all$/, 'all').replaceAll('_', '-')}` }));
+}

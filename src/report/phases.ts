@@ -1,0 +1,141 @@
+import type { BatchStart, Event, PlayStart } from '../core/events.ts';
+import { exitCodes } from '../core/exit-codes.ts';
+import type { Paint } from '../core/paint.ts';
+import { placeText } from '../core/source.ts';
+import { counted, inOrder, someNames } from './counted.ts';
+import { printable } from '../core/printable.ts';
+import { wrapped } from '../core/wrapped.ts';
+import { durationText, elapsedText } from './duration.ts';
+import { failureText } from './failure-text.ts';
+import { createFailures, type FailureGroup } from './failures.ts';
+import { verdictText } from './folded-log.ts';
+import type { Log, LogOptions } from './log.ts';
+import { createRecap, type Recap } from './recap.ts';
+import { marginText, probeText } from './recap-text.ts';
+import { rowDetails } from './row-text.ts';
+import { createTaskRows, type TaskRow } from './task-rows.ts';
+import { warningText } from './warning-text.ts';
+
+/** The report of a shipped playbook: a line for each phase and each batch, and no tasks. */
+export interface PhaseLog extends Log {
+  /** Says what the run is doing, such as `cp2, 2 of 3: Wait for etcd, 12 s`. `now` is in milliseconds since the epoch. */
+  readonly progress: (now: number) => string;
+}
+
+const withoutRole = (name: string): string => printable(name.replace(/^\w+ : /, ''));
+const batchName = ({ hosts, index, total }: BatchStart): string => `${someNames(hosts, 4)}, ${index} of ${total}`;
+const heading = ({ phase = 1, phases = 1, name }: PlayStart): string => `[${phase}/${phases}] ${printable(name)}`;
+
+export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>): PhaseLog {
+  const [rows, recap, failures] = [createTaskRows(), createRecap(), createFailures()];
+  const warned = new Set<string>();
+  let isCheck = false;
+  let batch: (BatchStart & { changes: number }) | undefined;
+  let doing = { text: 'Survey the cluster', since: 0 };
+
+  function endBatch(at: number): readonly string[] {
+    const ended = batch;
+    batch = undefined;
+    if (ended === undefined || ended.changes === 0 || isCheck || failures.groups().length > 0) return [];
+    const figures = `${counted(ended.changes, 'change')}, ${durationText(at - ended.at)}`;
+    return [`  ${paint('green', '✔')} ${batchName(ended)}: ${figures}`];
+  }
+
+  function rowLines(row: TaskRow): readonly string[] {
+    // The playbook reports the failures that it handles in its own words.
+    const results = row.results.filter(({ outcome, failure }) => outcome !== 'skipped' && failure === undefined);
+    const changed = inOrder(results.flatMap(({ outcome, host }) => (outcome === 'changed' ? host : [])));
+    if (batch !== undefined) batch.changes += changed.length;
+    const planned = isCheck && changed.length > 0 ? [`  ${someNames(changed, 4)}: ${withoutRole(row.task.name)}`] : [];
+    const details = rowDetails({ ...row, results }, paint);
+    const isProse = results.every(({ diffs }) => diffs.length === 0);
+    return [...planned, ...(isProse ? details.flatMap((line) => wrapped(line, '    ', paint)) : details)];
+  }
+
+  function ownLines(event: Event): readonly string[] {
+    const begin = (text: string, since = event.at): readonly string[] => {
+      doing = { text, since };
+      return [];
+    };
+    if (event.type === 'run-start') {
+      isCheck = event.check;
+      return [...begin(doing.text), ...(isCheck ? ['Dry run: nothing is changed'] : [])];
+    }
+    if (event.type === 'play-start') return [...endBatch(event.at), paint('bold', heading(event))];
+    if (event.type === 'batch-start') {
+      const ended = endBatch(event.at);
+      batch = { ...event, changes: 0 };
+      return ended;
+    }
+    if (event.type === 'task-start') return begin(withoutRole(event.name));
+    if (event.type === 'host-result' && rows.running().length === 0) return begin('Check the cluster');
+    if (event.type === 'host-wait') return begin(printable(event.message), event.at - event.seconds * 1000);
+    if (event.type === 'guard-verdict' && event.verdict === 'wait')
+      return begin(`waiting: ${printable(event.message)}`);
+    if (event.type === 'warning' && !warned.has(event.message)) {
+      warned.add(event.message);
+      const { place: _, ...warning } = event;
+      return warningText(warning, paint);
+    }
+    if (event.type !== 'run-end') return [];
+    const last = event.exitCode === exitCodes.ok ? endBatch(event.at) : [];
+    return [...last, ...endingOf(recap.recap(event), failures.groups(), { paint, command })];
+  }
+
+  return {
+    lines: (event) => {
+      recap.emit(event);
+      failures.emit(event);
+      return [...rows.emit(event).flatMap(rowLines), ...ownLines(event)];
+    },
+    running: rows.running,
+    progress: (now) =>
+      `${batch === undefined ? '' : `${batchName(batch)}: `}${doing.text}, ${elapsedText(Math.floor((now - doing.since) / 1000))}`,
+  };
+}
+
+function causeLines({ task, failure: { at, ...failure }, hosts }: FailureGroup, paint: Paint): readonly string[] {
+  const [first = '', ...rest] = failureText({ ...failure, message: `error: ${failure.message}` }, paint);
+  const place = at === undefined ? '' : ` (${placeText(at).replace(/^.*\/playbooks\//, '')})`;
+  const where = `  On ${someNames(inOrder(hosts), 6)}, in the step "${withoutRole(task?.name ?? '')}"${place}`;
+  return [first.trimStart(), ...rest, ...wrapped(paint('dim', where), '  ', paint)];
+}
+
+const shownFailures = 5;
+
+function endingOf(recap: Recap, failures: readonly FailureGroup[], options: Omit<LogOptions, 'verbosity'>) {
+  const { paint } = options;
+  // The gate has given its reason.
+  if (recap.exitCode === exitCodes.refused && failures.length + recap.refusals.length + recap.changed === 0) return [];
+  const more = failures.length - shownFailures;
+  return [
+    '',
+    ...failures.slice(0, shownFailures).flatMap((group) => [...causeLines(group, paint), '']),
+    ...(more > 0 ? [`"hlb runs report" has ${counted(more, 'more failure')}.`] : []),
+    ...recap.refusals.flatMap((one) => verdictText(one, paint)),
+    ...marginText(recap),
+    ...probeText(recap, paint),
+    ...verdictOf(recap, options),
+  ];
+}
+
+function verdictOf({ exitCode, changed, check, durationMs }: Recap, { paint, command }: Omit<LogOptions, 'verbosity'>) {
+  const changes = counted(changed, 'change');
+  const again = command === undefined ? 'the same command' : `"${command({})}"`;
+  if (exitCode === exitCodes.ok || exitCode === exitCodes.pending) {
+    if (check) return [`The dry run has found ${changes}. Steps that depend on an earlier change are not listed.`];
+    return [
+      paint(
+        'green',
+        changed === 0 ? 'Up to date: nothing was changed.' : `Done: ${changes} in ${durationText(durationMs)}.`,
+      ),
+    ];
+  }
+  if (exitCode === exitCodes.interrupted) return [paint('yellow', `Interrupted. To continue, run ${again}.`)];
+  if (check || (changed === 0 && exitCode === exitCodes.refused))
+    return [paint('red', 'Refused. Nothing was changed.')];
+  return [
+    paint('red', `Stopped after ${changes}.`),
+    `Next: "hlb plan" shows what is broken or pending. After you have fixed the cause, ${again} continues.`,
+  ];
+}

@@ -1,0 +1,52 @@
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { Module } from '../src/module/define.ts';
+import { builtinModules } from '../src/modules/registry.ts';
+import { runCase } from '../src/testing/api.ts';
+import { readCases } from '../src/testing/read-cases.ts';
+import { setupHlb } from './rig/hlb.ts';
+import { requires } from './rig/selection.ts';
+
+/** Finds the scripts in observations and changes, also inside transactions and waits. */
+function scriptsIn(value: unknown): readonly string[] {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return [];
+  if (Array.isArray(value) && /\b(ba)?sh$/.test(String(value[0])) && value[1] === '-c')
+    return [`#!/bin/${String(value[0]).replace(/.*\//, '')}\n${String(value[2])}\n`];
+  return Object.entries(value).flatMap(([key, one]) =>
+    ['script', 'shell'].includes(key) && typeof one === 'string' ? `#!/bin/sh\n${one}\n` : scriptsIn(one),
+  );
+}
+
+function renderedBy(module: Module): readonly string[] {
+  const sent: unknown[] = [];
+  const plan: Module['plan'] = (...given) => {
+    sent.push(module.observe(...given), module.plan(...given));
+    return module.plan(...given);
+  };
+  for (const { data } of readCases(join(import.meta.dirname, 'golden/modules', module.name)))
+    runCase({ ...module, plan }, data);
+  return scriptsIn(sent);
+}
+
+it(
+  'the scripts that the modules for Kubernetes render in their cases pass shellcheck',
+  requires('shellcheck'),
+  async () => {
+    const names = readdirSync(join(import.meta.dirname, '../src/modules/kubernetes'));
+    const scripts = new Map(
+      builtinModules
+        .filter(({ name }) => names.includes(`${name}.ts`))
+        .flatMap((module) => renderedBy(module).map((text, at) => [text, `${module.name}-${at}.sh`] as const)),
+    );
+    expect(scripts.size).toBeGreaterThan(100);
+    const { dir } = await setupHlb(Object.fromEntries([...scripts].map(([text, file]) => [file, text])));
+    const routes = join(import.meta.dirname, '../playbooks/roles/network/files/hlb-pod-network');
+    const ran = spawnSync('shellcheck', ['--severity=warning', routes, ...scripts.values()], {
+      cwd: dir,
+      encoding: 'utf8',
+    });
+    expect(ran.status, ran.stdout + ran.stderr).toBe(0);
+  },
+);
