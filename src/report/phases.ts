@@ -44,7 +44,9 @@ export function createPhaseLog({ paint, command }: Omit<LogOptions, 'verbosity'>
   function rowLines(row: TaskRow): readonly string[] {
     // The playbook reports the failures that it handles in its own words.
     const results = row.results.filter(({ outcome, failure }) => outcome !== 'skipped' && failure === undefined);
-    const changed = inOrder(results.flatMap(({ outcome, host }) => (outcome === 'changed' ? host : [])));
+    const changed = inOrder(
+      results.flatMap(({ outcome, host }) => (['changed', 'unknown'].includes(outcome) ? host : [])),
+    );
     if (batch !== undefined) batch.changes += changed.length;
     const planned = isCheck && changed.length > 0 ? [`  ${someNames(changed, 4)}: ${withoutRole(row.task.name)}`] : [];
     const details = rowDetails({ ...row, results }, paint);
@@ -123,7 +125,8 @@ function verdictOf({ exitCode, changed, check, durationMs }: Recap, { paint, com
   const changes = counted(changed, 'change');
   const again = command === undefined ? 'the same command' : `"${command({})}"`;
   if (exitCode === exitCodes.ok || exitCode === exitCodes.pending) {
-    if (check) return [`The dry run has found ${changes}. Steps that depend on an earlier change are not listed.`];
+    if (check)
+      return ['The checks have passed, and nothing was changed. A real run may skip listed steps, or need more.'];
     return [
       paint(
         'green',

@@ -47,7 +47,7 @@ function missing(p: Params, seen: Seen): readonly string[] | undefined {
 /** Fetches only the manifest and stores nothing. It uses the proxy, the mirrors and the CAs of containerd. */
 const lookupScript = String.raw`set -f
 pid=$(systemctl show --property=MainPID --value containerd)
-for one in $(tr '\0' '\n' <"/proc/$pid/environ" | grep -i '^[a-z]*_proxy='); do export "$one"; done
+for one in $(tr '\0' '\n' <"/proc/$pid/environ" | grep -i '^[a-z]*_proxy='); do export "${'$'}{one?}"; done
 exec ctr content fetch-object --hosts-dir ${defaultHostsDirectory} "$1" >/dev/null`;
 
 const lookup = (name: string) =>

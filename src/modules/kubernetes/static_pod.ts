@@ -82,7 +82,7 @@ function contentFor(p: Params, inputs: Inputs): ReturnType<typeof contentOf> {
  */
 function namesakes(p: Params): CommandQuery {
   const script = `d=$1 n=$2; shift 2; for f in "$d"/*; do [ ! -f "$f" ] || set -- "$@" "$f"; done
-[ $# = 0 ] || exec grep -lE "^  name: *[\\"']?$n[\\"']?[[:space:]]*$" "$@"`;
+[ $# = 0 ] || exec grep -lE "^  name: *[\\"']?\${n}[\\"']?[[:space:]]*$" "$@"`;
   // grep exits with 1 if it found nothing, and with 2 if it could not read a file.
   return command(['sh', '-c', script, 'sh', p.directory, p.name], {
     answers: [

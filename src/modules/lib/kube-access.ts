@@ -67,8 +67,8 @@ export const programPath = 'PATH=$PATH:/usr/local/bin';
 
 const commonPrelude = `${programPath}
 k=\${K8S_AUTH_KUBECONFIG:-$KUBECONFIG} ca=$K8S_AUTH_SSL_CA_CERT insecure=
-case $k in '~/'*) k=$HOME/\${k#??};; esac
-case $ca in '~/'*) ca=$HOME/\${ca#??};; esac
+case $k in [~]/*) k=$HOME/\${k#??};; esac
+case $ca in [~]/*) ca=$HOME/\${ca#??};; esac
 case $K8S_AUTH_VERIFY_SSL in [fFnN0]*|[oO][fF]*) insecure=true;; esac
 if [ -n "$HLB_KUBECONFIG$K8S_AUTH_API_KEY" ]; then d=$(mktemp -d) || exit; trap 'rm -rf -- "$d"' EXIT; trap 'exit 1' HUP INT TERM; fi
 if [ -n "$HLB_KUBECONFIG" ]; then k=$d/config; printf %s "$HLB_KUBECONFIG" >"$k"; chmod 600 "$k"; fi
@@ -104,7 +104,7 @@ kubectl() { command kubectl --request-timeout=60s \${K8S_AUTH_CONTEXT:+"--contex
 const helmFunction = (p: HelmAccess): string => `helm() { command ${quotePath(p.binary_path ?? 'helm')} "$@"; }`;
 
 /** helm has one proxy for charts and for the API, and no proxy reaches the API of the cluster that the host belongs to. */
-const directToOwnCluster = `[ "$k" != ${adminKubeconfig} ] || export NO_PROXY="\${NO_PROXY:-$no_proxy},$(sed -n 's|^ *server: *https://||p' "$k")"`;
+const directToOwnCluster = `[ "$k" != ${adminKubeconfig} ] || { NO_PROXY="\${NO_PROXY:-$no_proxy},$(sed -n 's|^ *server: *https://||p' "$k")"; export NO_PROXY; }`;
 
 export function helmAccess(p: HelmAccess): Access {
   return {

@@ -8,6 +8,7 @@ import type { WaitQuery } from '../../../host/observation.ts';
  */
 const script = String.raw`exec 3<>"/dev/udp/$1/53" || exit
 printf "$2" | dd bs=512 iflag=fullblock status=none >&3
+# shellcheck disable=SC2046
 set -- $(timeout 1 dd bs=512 count=1 status=none <&3 | od -An -tu1 -N8)
 [ $# = 8 ] && [ $(($4 % 16)) = 0 ] && [ $8 != 0 ]`;
 

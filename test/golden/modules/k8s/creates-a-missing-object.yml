@@ -29,8 +29,8 @@ changes:
     shell: |-
       PATH=$PATH:/usr/local/bin
       k=${K8S_AUTH_KUBECONFIG:-$KUBECONFIG} ca=$K8S_AUTH_SSL_CA_CERT insecure=
-      case $k in '~/'*) k=$HOME/${k#??};; esac
-      case $ca in '~/'*) ca=$HOME/${ca#??};; esac
+      case $k in [~]/*) k=$HOME/${k#??};; esac
+      case $ca in [~]/*) ca=$HOME/${ca#??};; esac
       case $K8S_AUTH_VERIFY_SSL in [fFnN0]*|[oO][fF]*) insecure=true;; esac
       if [ -n "$HLB_KUBECONFIG$K8S_AUTH_API_KEY" ]; then d=$(mktemp -d) || exit; trap 'rm -rf -- "$d"' EXIT; trap 'exit 1' HUP INT TERM; fi
       if [ -n "$HLB_KUBECONFIG" ]; then k=$d/config; printf %s "$HLB_KUBECONFIG" >"$k"; chmod 600 "$k"; fi

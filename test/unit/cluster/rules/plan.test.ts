@@ -203,8 +203,8 @@ describe('what is due', () => {
       expect.stringMatching(/^optional cp1 -: certificates expire in 41 days, .*: apiserver$/),
     ]);
     const { findings } = await judged({ vars: { kubernetes_version: 'v1.33.0' } });
-    const command = 'set kubernetes_version: v1.34.9 in the inventory';
-    expect(findings).toMatchObject(hosts.map((host) => ({ host, kind: 'optional', command })));
+    const advice = 'set kubernetes_version: v1.34.9 in the inventory';
+    expect(findings).toMatchObject(hosts.map((host) => ({ host, kind: 'optional', advice })));
   });
 
   it('has the order of the playbooks, in which the checks of an operator keep their places', () => {
