@@ -5,6 +5,7 @@ import type { Finding } from './rules/finding.ts';
 import { judgeMembership } from './rules/membership.ts';
 import type { Judged } from './rules/plan.ts';
 import type { RuleCluster } from './rules/rule.ts';
+import { clockObstacle } from './rules/wrong-clock.ts';
 
 /** An operation with the hosts of `--limit`, which are undefined for all hosts. */
 export interface Request {
@@ -71,7 +72,7 @@ export function unmetNeed(
   { operation, hosts: limit }: Request,
   cluster: RuleCluster,
   nodes: readonly NodeModel[],
-  { hosts, findings }: Pick<Judged, 'hosts' | 'findings'>,
+  { hosts, findings, reinstalled }: Judged,
 ): string | undefined {
   const { name, joins, needsOneCa } = operation;
   const asked = nodes.flatMap((node) => {
@@ -83,7 +84,20 @@ export function unmetNeed(
   // kubeadm writes only one CA into a kubeconfig, and gives the controller manager a file with both, which that rejects.
   if (needsOneCa && !isRemedy && controlPlanes.some(({ state }) => state.rotates_ca))
     return 'The rotation of the CA has not ended, and kubeadm cannot work with two CAs. Run rotate-ca.yml first';
+  // kubeadm signs with the clock of its host. One finding can hide the next, so this reads the states.
+  const signing = joins !== undefined || operation.despite.includes('!host/clock') ? asked : [];
+  const clocks = signing.flatMap(({ node, state }) =>
+    node.retiring ? [] : (clockObstacle(cluster, node.name, state.clock_offset) ?? []),
+  );
+  if (clocks.length > 0) return clocks.join('\n');
   if (joins === undefined) return undefined;
+  const takesPart = (node: NodeModel): boolean =>
+    limit?.has(node.name) !== false &&
+    !node.retiring &&
+    (!node.skipped || (node.is_control_plane && joins !== 'workers'));
+  const silent = nodes.find((node) => takesPart(node) && hosts[node.name]?.unreachable);
+  if (silent !== undefined)
+    return `${silent.name} does not answer: ${hosts[silent.name]?.msg}. Bring it back, or remove it first`;
   const membership = judgeMembership(cluster, asked);
   if (membership.kind === 'refused') return `${membership.message}\n${membership.help}`;
   if (membership.kind === 'new' && joins !== 'all')
@@ -91,7 +105,7 @@ export function unmetNeed(
   const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
   if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
     return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
-  const claim = findings.find(({ host, allow }) => allow?.startsWith('node/reinstalled') && limit?.has(host) !== false);
-  if (claim === undefined || joins === 'control_plane') return undefined;
-  return `${claim.host}: ${claim.reason}. To join it, add "--allow ${claim.allow}"`;
+  const claiming = reinstalled.find((host) => limit?.has(host) !== false);
+  if (claiming === undefined || joins === 'control_plane') return undefined;
+  return `${claiming} claims not to have joined, but its Node exists. If you have reinstalled it, add "--allow node/reinstalled=${claiming}". Otherwise it may be compromised: switch it off, and remove it`;
 }

@@ -29,7 +29,7 @@ describe('the playbooks that come with hlb', () => {
     const lines = stdout.match(/(?<=^ {2}).*/gm) ?? [];
     expect(
       lines
-        .map((line) => line.split(' ')[0])
+        .map((line) => line.replace(/ .*/, ''))
         .concat('doctor.yml', 'due.yml')
         .toSorted(),
     ).toEqual(names.toSorted());

@@ -33,8 +33,11 @@ describe('a verb', () => {
   });
 
   it.each([
-    ...verbs.map(({ name, examples, playbooks }) => [`${name} ${Object.keys(examples)[0]}`.trim(), playbooks[0]]),
-    ['remove cp1 --dead', 'remove-control-plane.yml'],
+    ...verbs.map(({ name, examples, playbooks }) => [
+      `${name} ${Object.keys(examples).at(-1)}`.trim(),
+      playbooks[name === 'remove' ? 1 : 0],
+    ]),
+    ['remove w1', 'remove-worker.yml'],
     ['play bootstrap.yml -i inventory', 'bootstrap.yml'],
   ])('"hlb %s" runs %s, and prints only JSON with --json', async (words = '', playbook = '') => {
     const { code, stdout, stderr } = await (await project()).hlb([...words.split(' '), '--json', '--yes']);
@@ -64,10 +67,11 @@ describe('a verb', () => {
   });
 
   it('restores a named file, and otherwise prefers the survivor of a lost quorum', () => {
-    const lostQuorum = [{ playbook: 'recover-quorum.yml' }];
+    const lostQuorum = [{ kind: 'broken', playbook: 'recover-quorum.yml' }] as const;
+    expect(restorationOf([{ kind: 'broken', playbook: 'repair-nodes.yml' }], undefined)).toBeUndefined();
     expect(restorationOf(lostQuorum, undefined)).toBe('recover-quorum.yml');
     expect(restorationOf(lostQuorum, 'a.db')).toBe('etcd-restore.yml');
-    expect(restorationOf([{ playbook: 'restore-cluster.yml' }], 'a.age')).toBe('restore-cluster.yml');
+    expect(restorationOf([{ kind: 'broken', playbook: 'restore-cluster.yml' }], 'a.age')).toBe('restore-cluster.yml');
   });
 
   it('completes hosts, but runs no program of the project for that', async () => {
@@ -86,10 +90,12 @@ describe('a verb', () => {
 });
 
 describe('the edit of the inventory after a verb', () => {
+  const notes = 'w1 and w2 share a power supply\n';
+
   async function edited(name: string, text: string, version?: string) {
-    const { dir, read } = await setupHlb({ [name]: text });
+    const { dir, read } = await setupHlb({ [name]: text, 'NOTES.md': notes });
     const where = {
-      sources: [join(dir, name)],
+      sources: [dir],
       playbookDirs: [],
       runProgram: () => Promise.reject(new Error('No program')),
     };
@@ -100,6 +106,7 @@ describe('the edit of the inventory after a verb', () => {
     const err = { ...system.err, write: (line: unknown) => void said.push(String(line)) };
     const edit = version === undefined ? withoutHosts(inventory, ['w1']) : withVersion(inventory, version);
     await offerEdit(edit, { inventory, readInventory }, { yes: true, color: false }, { ...system, err });
+    expect(await read('NOTES.md')).toBe(notes);
     return { text: await read(name), said: said.join() };
   }
 
@@ -112,6 +119,7 @@ describe('the edit of the inventory after a verb', () => {
     ['a.yml', 'workers:\n  hosts:\n«    w1:\n»\n# GPUs\ngpu:\n  hosts:\n    w2:\n«    w1: {a: 1}\n»'],
     ['a.yml', 'workers:\n  hosts:\n«    w1:\n      a: 1\n»    # w2:\n    #   a: 2\n'],
     ['a.yml', 'workers: {hosts: {«w1: {a: 1}, »w2: null}} # flow\n'],
+    ['a.yml', 'workers: {vars: {dns: {hosts: {w1: a}}}, hosts: {«w1: {}, »w2: {hosts: {w1: a}}}}'],
     ['hosts', '[workers]\n; ours\n«w1 a=1\n»w10\n'],
   ])('removes a host, and keeps comments and layout (%#)', async (name, marked) => {
     expect((await edited(name, marked.replace(/[«»]/g, ''))).text).toBe(marked.replace(/«[^»]*»/g, ''));
@@ -124,7 +132,7 @@ describe('the edit of the inventory after a verb', () => {
 
   it('sets the version, and leaves comments alone', async () => {
     const text = (version: string) =>
-      `all:\n  hosts: {a: }\n  vars:\n    # kubernetes_version: v1.1.1\n    kubernetes_version: "${version}" # ours\n`;
+      `all:\n  hosts: {a: }\n  vars:\n    # kubernetes_version: v1.1.1\n    other: {kubernetes_version: v1.34.9}\n    kubernetes_version: "${version}" # ours\n`;
     expect((await edited('a.yml', text('v1.34.9'), 'v1.35.1')).text).toBe(text('v1.35.1'));
   });
 });

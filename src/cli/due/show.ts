@@ -124,7 +124,7 @@ function print(
 ): void {
   // One line among the events of the run.
   if (json)
-    return void out.write(
+    return out.write(
       `${redactor.text(JSON.stringify({ type: 'plan', id, due: work.map((one) => dueJson(one, given)) }))}\n`,
     );
   out.write(

@@ -154,7 +154,8 @@ async function prepare(run: RunContext, admitted: Admitted, play: Play): Promise
     { operation: declared, hosts: operation.removes === undefined ? admitted.hosts : undefined },
     cluster,
     surveyed.map(({ node }) => node),
-    { hosts: admitted.latest.judged.hosts, findings: before.findings },
+    // A restore brings back the Nodes of workers that were lost with the cluster, so only the first survey can tell.
+    { ...admitted.latest.judged, reinstalled: before.reinstalled },
   );
   if (unmet === undefined) return undefined;
   return changesOf(run) > admitted.changes ? { halted: 'failed', message: unmet } : refusal(operation.name, unmet);
@@ -190,7 +191,10 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
   for (let round = 1; !signal.aborted; round += 1) {
     const after = await survey(surveyed, forks);
     const findings = unfinished(admitted, before, after.findings);
-    if (findings.length === 0) return void options.conclude?.(conclusionOf(admitted, after, options.given));
+    if (findings.length === 0) {
+      options.conclude?.(conclusionOf(admitted, after, options.given));
+      break;
+    }
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
     if (clock.monotonic() >= deadline) return { halted: 'failed', message, findings };
     if (round === 2)

@@ -1,8 +1,8 @@
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import { painter } from '../../core/paint.ts';
 import type { Inventory } from '../../inventory/model.ts';
+import { sourcesOf } from '../../inventory/sources.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
 import { constantOf } from '../../vars/constant.ts';
@@ -26,7 +26,12 @@ const versionsIn = ({ groups, hosts }: Inventory) =>
 export const withVersion = (inventory: Inventory, version: string): Edit => ({
   task: `Set kubernetes_version to ${version}`,
   paths: versionsIn(inventory).map(({ at }) => at.source.path),
-  rewrite: (text) => text.replace(/^([^#\n]*\bkubernetes_version["']? *[:=] *["']?)v?\d[\w.+-]*/gm, `$1${version}`),
+  rewrite: (text) =>
+    text.replace(/v?\d+\.\d+\.\d+[\w.+-]*/g, (found, offset: number) =>
+      versionsIn(inventory).some(({ at }) => at.source.text === text && at.start <= offset && offset < at.end)
+        ? version
+        : found,
+    ),
   isDone: (after) => versionsIn(after).length > 0 && versionsIn(after).every((term) => constantOf(term) === version),
 });
 
@@ -35,8 +40,8 @@ export function withoutHosts(inventory: Inventory, names: readonly string[]): Ed
   return {
     task: `Remove ${names.join(', ')}`,
     paths: inventory.sources
-      .filter(existsSync)
-      .flatMap((path) => (statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : path)),
+      .flatMap((path) => sourcesOf(path, () => {}))
+      .flatMap((source) => (source.kind === 'file' ? source.path : [])),
     rewrite: (text) => withoutEntries(text, names),
     isDone: (after) => [...after.hosts.keys()].join() === staying.join(),
   };
@@ -51,7 +56,8 @@ function withoutEntries(text: string, names: readonly string[]): string {
   const cuts: (readonly [number, number])[] = [];
   visit(document, {
     Pair: (_, { key, value: hosts }) => {
-      if (!isScalar(key) || key.value !== 'hosts' || !isMap(hosts)) return;
+      if (!isScalar(key) || key.value === 'vars') return visit.SKIP;
+      if (key.value !== 'hosts' || !isMap(hosts)) return undefined;
       for (const { key: name, value } of hosts.items) {
         if (!isScalar(name) || !name.range || !names.includes(String(name.value))) continue;
         const [start] = name.range;
@@ -59,6 +65,7 @@ function withoutEntries(text: string, names: readonly string[]): string {
         const rest = (hosts.flow ? /^:?\s*,? */ : /^.*\r?\n?/).exec(text.slice(end))?.[0] ?? '';
         cuts.push([hosts.flow ? start : text.lastIndexOf('\n', start) + 1, end + rest.length]);
       }
+      return visit.SKIP;
     },
   });
   return cuts.reduceRight((left, [start, end]) => left.slice(0, start) + left.slice(end), text);
@@ -75,12 +82,12 @@ export async function offerEdit(
   const files = [...new Set(paths)]
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
-    .filter(({ text }) => !text.startsWith('#!') && rewrite(text) !== text);
+    .filter(({ text }) => rewrite(text) !== text);
   const names = files.map(({ path }) => path).join(', ');
   const answer = files.length === 0 ? 'no' : yes ? 'yes' : await createAsk(system)(`${task} in ${names}? [Y/n]`, true);
   if (/^(y|yes|)$/i.test(answer?.trim() ?? 'no')) {
     const written = files.filter(({ path, text }) => tryWrite(path, rewrite(text)));
-    if (isDone(await readInventory())) return void system.err.write(`Updated ${names}.\n`);
+    if (isDone(await readInventory())) return system.err.write(`Updated ${names}.\n`);
     for (const { path, text } of written) writeFileSync(path, text);
   }
   const warning = painter(color && system.err.color)('yellow', 'warning:');

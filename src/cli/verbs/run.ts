@@ -10,6 +10,7 @@ import { didYouMean } from '../../core/suggest.ts';
 import { hostsOf } from '../../inventory/relations.ts';
 import type { System } from '../../system/system.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
+import type { DueWork } from '../due/collect.ts';
 import { findDue } from '../due/find.ts';
 import { type Input, loadInput } from '../input/load.ts';
 import { commandTextOf, sharedOptions } from '../play/command-text.ts';
@@ -73,8 +74,14 @@ export async function runVerb(
     playbook = chosen;
   }
   const found = verb.name === 'restore' ? await findDue('due.yml', given, system) : undefined;
-  if (typeof found === 'number' && found !== exitCodes.failed && found !== exitCodes.refused) return found;
-  if (typeof found === 'object') playbook = restorationOf(found.work, file);
+  if (typeof found === 'number' && (file === undefined || found !== exitCodes.failed)) return found;
+  const restoration = typeof found === 'object' ? restorationOf(found.work, file) : playbook;
+  if (restoration === undefined) {
+    const help = '"hlb plan" names the repair. To restore a backup anyway, name it: hlb restore FILE';
+    refuse([problem('cli/no-plan', 'The cluster is broken, and a repair may lose less data than a restore', help)]);
+    return exitCodes.refused;
+  }
+  playbook = restoration;
 
   const code = await play([playbook], options, system, {
     given: sharedOptions(command),
@@ -111,8 +118,13 @@ function removalOf(hosts: readonly string[], { inventory, hasInventory }: Input)
   return problem('cli/host-list', 'Expected either workers or control planes, found both', 'Remove the workers first');
 }
 
-/** The survivor of a lost quorum has newer data than any backup, so hlb uses it unless the operator names a file. */
-export function restorationOf(work: readonly { readonly playbook?: string }[], file: string | undefined): string {
-  const candidates = ['restore-cluster.yml', ...(file === undefined ? ['recover-quorum.yml'] : [])];
-  return candidates.find((name) => work.some(({ playbook }) => playbook === name)) ?? 'etcd-restore.yml';
+/** A broken cluster may still have newer data than any backup, so hlb drops that only if the operator names a file. */
+export function restorationOf(
+  work: readonly Pick<DueWork, 'kind' | 'playbook'>[],
+  file: string | undefined,
+): string | undefined {
+  const remedies = work.filter(({ kind }) => kind === 'broken').map(({ playbook }) => playbook);
+  if (remedies.includes('restore-cluster.yml')) return 'restore-cluster.yml';
+  if (file !== undefined || remedies.length === 0) return 'etcd-restore.yml';
+  return remedies.find((one) => one === 'recover-quorum.yml');
 }

@@ -23,7 +23,7 @@ import { missingObjects } from './kubeadm-objects.ts';
 import { ofKubespray } from './kubespray.ts';
 import { lostQuorum } from './lost-quorum.ts';
 import { nodeNotReady } from './node-not-ready.ts';
-import { otherCluster } from './other-cluster.ts';
+import { otherCluster, ownControlPlanes } from './other-cluster.ts';
 import { deadWebhooks, noDns, noLeader } from './services-down.ts';
 import { leftEtcd } from './left-etcd.ts';
 import { missingAnswer } from './missing-answer.ts';
@@ -119,6 +119,8 @@ export const Judged = z.object({
   /** The control planes whose API server is ready. */
   ready: z.array(z.string()),
   has_api: z.boolean(),
+  /** The workers that claim to be new although their Node exists. No other finding hides them here. */
+  reinstalled: z.array(z.string()),
   /** The control plane for requests to the cluster, or the one that creates it. */
   contact: z.string(),
   /** What repair-nodes.yml does, by host. */
@@ -134,7 +136,7 @@ const isReached = (state: AskedHost['state']): state is NodeState => !('unreacha
 /** What makes a control plane the contact, the most important first. */
 const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boolean)[] = [
   ({ state }) => state.api_ready && state.unfinished === '',
-  ({ node }) => !node.retiring,
+  ({ node }) => !node.retiring && !node.skipped,
   ({ state }) => state.joined,
   ({ state }) => state.unfinished === 'init',
   // kubectl needs the balancer of its host, and etcdctl needs containerd.
@@ -143,7 +145,9 @@ const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boo
 
 export function contactOf(hosts: readonly AskedHost[]): string {
   const all = hosts.filter(({ node }) => node.is_control_plane);
-  const [best] = merits.reduce((left, has) => (left.some(has) ? left.filter(has) : left), reachedIn(all));
+  const own = ownControlPlanes(reachedIn(all));
+  const candidates = reachedIn(all).filter(({ node }) => own.length === 0 || own.includes(node.name));
+  const [best] = merits.reduce((left, has) => (left.some(has) ? left.filter(has) : left), candidates);
   return (best ?? all[0])?.node.name ?? '';
 }
 
@@ -188,6 +192,7 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     ready,
     hosts: surveyedHostsOf(cluster, hosts, api),
     api,
+    reinstalled: findingsOf([reinstalledWorker], views).map(({ host }) => host),
     has_api: ready.length > 0,
     contact: contactOf(hosts),
     repairs: Object.fromEntries(repairs),

@@ -37,6 +37,7 @@ it('the zone of a node is that of the inventory, or else that of its Node', asyn
 it.each<readonly [string, Case, string]>([
   ['the first control plane', {}, 'cp1'],
   ['one whose API server is ready', { states: { cp1: down, cp2: 'unreachable' } }, 'cp3'],
+  ['one of this cluster', { states: { cp1: { ca: ['other'] } } }, 'cp2'],
   ['one that stays', { groups: 'retiring: {hosts: {cp1: {}}}' }, 'cp2'],
   ['one whose balancer works', { states: { cp1: { endpoint_answers: false } } }, 'cp2'],
   ['one that has joined, if no API server is ready', { states: { cp1: fresh('cp1'), cp2: down, cp3: down } }, 'cp2'],

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { unmetNeed } from '../../../../src/cluster/gate.ts';
+import type { Operation } from '../../../../src/cluster/operation.ts';
+import { type Case, everywhere, judged } from './judged.ts';
+import { fresh, hosts, inventory } from './states.ts';
+
+const operation: Operation = {
+  name: 'join.yml',
+  danger: 'safe',
+  warning: '',
+  hosts: 'any',
+  removes: undefined,
+  stops: undefined,
+  surveys: 'all',
+  joins: 'workers',
+  needsStackedEtcd: false,
+  needsOneCa: true,
+  repairs: [],
+  despite: ['all'],
+};
+
+/** Its finding hides all others. */
+const restoring = { restoring: { id: 'a', file: 'a.age' } };
+
+it.each<readonly [string, Case, string]>([
+  ['a healthy cluster', {}, 'admitted'],
+  ['no cluster', { states: everywhere(fresh) }, 'There is no cluster yet'],
+  ['a rotation of the CA', { states: { cp2: { rotates_ca: true } } }, 'Run rotate-ca.yml first'],
+  ['a rotation that only a worker claims', { states: { w1: { rotates_ca: true } } }, 'admitted'],
+  [
+    'a wrong clock behind a different fault',
+    { states: { cp1: restoring, cp2: { clock_offset: 7200 } } },
+    'The clock of cp2',
+  ],
+  [
+    'a reinstalled worker behind a different fault',
+    { states: { cp1: restoring, w1: fresh('w1') } },
+    'node/reinstalled=w1',
+  ],
+  ['a host that does not answer', { states: { cp1: 'unreachable' } }, 'cp1 does not answer'],
+])('the gate judges a join with %s', async (_, one, verdict) => {
+  const { cluster, node } = await inventory();
+  const unmet = unmetNeed({ operation, hosts: undefined }, cluster, hosts.map(node), await judged(one));
+  expect(unmet ?? 'admitted').toContain(verdict);
+});
