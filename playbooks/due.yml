@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Lists the playbooks that are due on the hosts of the inventory, and changes nothing.
+# Lists the playbooks that are pending on the hosts of the inventory, and changes nothing.
 #
 #   hlb plan -i inventory       lists what is due
 #   hlb apply -i inventory      runs what is due
@@ -9,7 +9,7 @@
 - operation:
     danger: read-only
 
-- name: Find the playbooks that are due
+- name: Find the playbooks that are pending
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   gather_facts: false
   check_mode: true

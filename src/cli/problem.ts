@@ -6,7 +6,7 @@ export const noInventory = (): Diagnostic =>
   problem(
     'cli/no-inventory',
     'No inventory was given',
-    'Change to the folder of your project, or name an inventory with -i. "hlb init" creates a project for new hosts, and "hlb adopt USER@HOST" for a running cluster',
+    'Change to your project, or name an inventory with -i or HLB_INVENTORY. "hlb init" creates a project for new hosts, and "hlb adopt USER@HOST" for a running cluster',
   );
 
 /** Creates a diagnostic about the command line, which has no place in a file. */

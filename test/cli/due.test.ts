@@ -38,13 +38,13 @@ const cluster = (): Promise<HlbRig> =>
   });
 
 describe('hlb plan without a playbook', () => {
-  it('lists the playbooks that are due in order, with hosts, reasons and the command for each', async () => {
+  it('lists the playbooks that are pending in order, with hosts, reasons and the command for each', async () => {
     const { hlb, dir } = await cluster();
     const { code, stdout, stderr } = await hlb(['plan', '-i', 'hosts', '-f', '5']);
     expect(stderr).toBe('');
     expect(stdout).toBe(
       lines(
-        '2 playbooks due, in this order:',
+        '2 playbooks pending, in this order:',
         '1. files.yml: a, b: it has no file',
         '   hlb play files.yml -i hosts',
         '2. note.yml: a: there is no note',
@@ -107,7 +107,12 @@ describe('hlb plan without a playbook', () => {
     const { hlb } = await cluster();
     const { code, stdout } = await hlb(['plan', '-i', 'hosts', '-e', 'full=1']);
     expect(stdout).toBe(
-      lines('Broken, repair this first:', '  a, b: its disk is full', '', '2 playbooks more will be due after that.'),
+      lines(
+        'Broken, repair this first:',
+        '  a, b: its disk is full',
+        '',
+        '2 playbooks more will be pending after that.',
+      ),
     );
     expect(code).toBe(3);
     expect(await hlb(['apply', '-i', 'hosts', '-e', 'full=1', '--yes'])).toMatchObject({ code: 3 });
@@ -123,14 +128,14 @@ describe('hlb plan without a playbook', () => {
 });
 
 describe('hlb apply', () => {
-  it('runs the playbooks that are due, each with its variables, and lists again', async () => {
+  it('runs the playbooks that are pending, each with its variables, and lists again', async () => {
     const { hlb, read } = await cluster();
     const { code, stdout, stderr } = await hlb(['apply', '-i', 'hosts', '--yes']);
     expect(stderr).toBe('');
     expect(await read('note')).toBe('two words');
-    expect(stdout.slice(stdout.indexOf('Nothing is due.'))).toBe(
+    expect(stdout.slice(stdout.indexOf('No pending changes.'))).toBe(
       lines(
-        'Nothing is due.',
+        'No pending changes.',
         '',
         '"hlb apply" leaves this to you:',
         '  clean.yml: b: it has two files',

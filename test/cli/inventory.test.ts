@@ -47,7 +47,7 @@ describe('hlb inventory', () => {
     expect((await hlb(['inventory', '--list'])).stderr).toBe(
       lines(
         'error cli/no-inventory: No inventory was given',
-        '  help: Name one with -i, or set HLB_INVENTORY',
+        '  help: Change to your project, or name an inventory with -i or HLB_INVENTORY. "hlb init" creates a project for new hosts, and "hlb adopt USER@HOST" for a running cluster',
         '',
         '1 error',
       ),

@@ -49,7 +49,10 @@ describe('on the cluster of the demo, the modules', options, () => {
 
   beforeAll(async () => {
     cluster = clusterOn(await labFor(name, { shape: { controlPlanes: 3, workers: 1 }, k8sVersions: [] }));
-    expect(await ranHlb(['plan', '-i', cluster.lab.inventory])).toMatchObject({ code: 0, stdout: 'Nothing is due.\n' });
+    expect(await ranHlb(['plan', '-i', cluster.lab.inventory])).toMatchObject({
+      code: 0,
+      stdout: 'No pending changes.\n',
+    });
   });
   afterAll(() => labGone(name));
 

@@ -55,7 +55,7 @@ async function expectBalancers({ control }: Hosts): Promise<void> {
 
 async function expectNothingDue(): Promise<void> {
   const { code, stdout, stderr } = await hlb(['plan']);
-  expect({ code, stdout }, stderr).toEqual({ code: 0, stdout: 'Nothing is due.\n' });
+  expect({ code, stdout }, stderr).toEqual({ code: 0, stdout: 'No pending changes.\n' });
 }
 
 /**

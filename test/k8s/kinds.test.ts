@@ -70,7 +70,7 @@ async function configuresWithoutDowntime(made: HandMade): Promise<void> {
   expect(plan).toMatch(/\d\. configure\.yml/);
   expect(plan).not.toContain('would be refused');
   await said(made, [0], 'apply', '--yes');
-  expect(await said(made, [0], 'plan', ...downtime)).toContain('Nothing is due');
+  expect(await said(made, [0], 'plan', ...downtime)).toContain('No pending changes');
 }
 
 async function judgesTheUsedEndpoint(made: HandMade): Promise<void> {

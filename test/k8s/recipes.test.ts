@@ -187,6 +187,6 @@ kubectl create clusterrolebinding profiler --clusterrole=cluster-admin --service
   });
 
   it('leave nothing due and no drift', async () => {
-    expect(await hlb('plan')).toBe('Nothing is due.\n');
+    expect(await hlb('plan')).toBe('No pending changes.\n');
   });
 });

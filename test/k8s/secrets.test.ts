@@ -65,7 +65,7 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
 
   it('a variable of the control plane is in its pod, but in no ConfigMap and not on a worker', async () => {
     await beforeKubeadm('w1', 'cat config.yaml >>/tmp/seen 2>&1; env >>/tmp/seen');
-    expect(await (await controller(small)).ends(0, 'plan')).toContain('Nothing is due');
+    expect(await (await controller(small)).ends(0, 'plan')).toContain('No pending changes');
     const seen = await cluster.ok('w1', 'find /tmp/seen /etc/kubernetes -type f -exec cat {} +');
     expect(seen).toContain('HLB_INPUT');
     expect(seen).not.toContain(secret);

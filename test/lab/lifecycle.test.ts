@@ -160,10 +160,10 @@ describe('a running cluster', skipFor(reason), () => {
     expect(await schedulable()).toBe(true);
   });
 
-  it('has playbooks due in hlb plan, and none after hlb apply', async () => {
+  it('has playbooks pending in hlb plan, and none after hlb apply', async () => {
     const hlb = (...args: readonly string[]): Promise<Ran> => ranHlb([...args, '-i', cluster.lab.inventory]);
     const idle = await hlb('plan');
-    expect(idle, idle.stderr).toMatchObject({ code: 0, stdout: 'Nothing is due.\n' });
+    expect(idle, idle.stderr).toMatchObject({ code: 0, stdout: 'No pending changes.\n' });
     // An inventory that does not fit the cluster.
     expect((await hlb('plan', '-e', 'lb_port=17443')).stdout).toContain('1. move-endpoint.yml: cp1, cp2, cp3, w1: ');
     expect((await hlb('plan', '-e', 'lb_placement=kube_vip', '-e', 'vip_address=198.19.0.9')).stdout).toContain(
@@ -172,7 +172,7 @@ describe('a running cluster', skipFor(reason), () => {
     const older = await hlb('plan', '-e', 'kubernetes_version=v1.33.0');
     expect(older).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/^Nothing is due\.[^]*set kubernetes_version: v1/),
+      stdout: expect.stringMatching(/^No pending changes\.[^]*set kubernetes_version: v1/),
     });
 
     await cluster.ok('w1', 'kubeadm reset -f');
@@ -215,7 +215,7 @@ describe('a running cluster', skipFor(reason), () => {
     const apply = async (): Promise<void> => {
       const applied = await hlb('apply', '--yes');
       const text = applied.stdout + applied.stderr;
-      expect(applied, text).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing is due.') });
+      expect(applied, text).toMatchObject({ code: 0, stdout: expect.stringContaining('No pending changes.') });
     };
     await losesNone(cluster.lab, ['cp1', 'cp2', 'cp3'], apply, { perSecond: 50 });
   });

@@ -12,7 +12,7 @@ export function addApply(program: Command, system: System, end: End): void {
       program
         .command('apply')
         .summary('create the cluster, add nodes, change settings, renew certificates')
-        .description('list the playbooks that are due on the cluster, ask, and run them'),
+        .description('list the playbooks that are pending on the cluster, ask, and run them'),
     ),
   )
     .optionsGroup('Run:')
@@ -27,7 +27,7 @@ export function addApply(program: Command, system: System, end: End): void {
       [
         '',
         'Exit codes:',
-        '  0 nothing is due any more   3 something is broken, or a guard refused   10 other playbooks are due now',
+        '  0 up to date   3 refused or not confirmed   10 other changes are pending now',
         '',
         'Examples:',
         '  hlb apply',

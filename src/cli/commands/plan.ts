@@ -11,7 +11,7 @@ export function addPlan(program: Command, system: System, end: End): void {
     .summary('show what differs between the inventory and the cluster')
     .argument('[playbooks...]', 'playbooks whose rollouts to preview')
     .description(
-      'list the playbooks that are due on the cluster; with playbooks, preview their rollouts: the batches, the verdicts of the guards, and each single failure that would stop them; changes nothing',
+      'list the playbooks that are pending on the cluster; with playbooks, preview their rollouts: the batches, the verdicts of the guards, and each single failure that would stop them; changes nothing',
     );
   addAllowOption(addPlaybookOptions(command))
     .option('-l, --limit <pattern>', 'change only the hosts of this pattern; guards still ask all hosts')

@@ -25,7 +25,7 @@ export interface ShowDueOptions extends DueOptions {
 }
 
 /**
- * Runs `hlb plan` without a playbook, which lists the playbooks that are due. `given` are the operator's options, for the
+ * Runs `hlb plan` without a playbook, which lists the playbooks that are pending. `given` are the operator's options, for the
  * commands in the list.
  */
 export async function showDue(options: ShowDueOptions, given: string, system: System): Promise<number> {
@@ -64,7 +64,7 @@ export type ApplyOptions = Omit<PlayOptions, 'fuse'> & { readonly plan?: string 
 
 const SavedPlan = z.object({ id: z.string() });
 
-/** Runs `hlb apply`: lists the playbooks that are due, asks, runs them, and lists again. */
+/** Runs `hlb apply`: lists the playbooks that are pending, asks, runs them, and lists again. */
 export async function applyDue(options: ApplyOptions, given: string, system: System): Promise<number> {
   const report = (...words: Parameters<typeof problem>): void =>
     writeDiagnostics([problem(...words)], { output: system.err, format: options.format, color: system.err.color });
@@ -132,7 +132,7 @@ function print(
   );
 }
 
-/** On stderr, so that a script can still compare the output with "Nothing is due." */
+/** On stderr, so that a script can still compare the output with "No pending changes." */
 function warn(
   { warnings, redactor }: FoundDue,
   given: string,

@@ -31,7 +31,7 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
     return [
       paint('red', blocking[0]?.kind === 'broken' ? 'Broken, repair this first:' : 'hlb cannot apply the inventory:'),
       ...blocking.flatMap((one) => itemLines(one, options, '  ', paint)),
-      ...(other === 0 ? [] : ['', `${counted(other, 'playbook')} more will be due after that.`]),
+      ...(other === 0 ? [] : ['', `${counted(other, 'playbook')} more will be pending after that.`]),
     ];
   }
   const due = work.filter((one) => one.kind === 'due');
@@ -39,8 +39,8 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
   const drift = work.filter((one) => one.kind === 'drift');
   return [
     ...(due.length === 0
-      ? [paint('green', 'Nothing is due.')]
-      : [`${counted(due.length, 'playbook')} due, in this order:`]),
+      ? [paint('green', 'No pending changes.')]
+      : [`${counted(due.length, 'playbook')} pending, in this order:`]),
     ...due.flatMap((one, index) => itemLines(one, options, `${index + 1}. `, paint)),
     ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', options].filter(Boolean).join(' ')}`]),
     ...driftLines(drift, options, paint),

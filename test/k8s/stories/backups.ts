@@ -78,7 +78,7 @@ const scheduleBackups: Story = {
       expect(await due()).toMatch(/cp1.*its backup is overdue: the last good one is 9 h old/);
       await cluster.ok('cp1', 'rm /root/no-shipping; test ! -e /var/lib/hlb/scheduled-backup');
       await changes(playbook, ...args);
-      expect(await due()).toBe('Nothing is due.\n');
+      expect(await due()).toBe('No pending changes.\n');
     } finally {
       await succeeds(playbook);
     }

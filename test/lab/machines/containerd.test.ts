@@ -120,7 +120,7 @@ describe('containerd', skipFor(reason), () => {
     for (const kept of ['"defaultRuntimeName": "nvidia"', '"maxContainerLogSize": 4096', 'quay.example.org'])
       expect(info).toContain(kept);
     expect(await on('w1', `cat /var/lib/hlb/containerd/original${config}`)).toContain('# Of Docker.');
-    expect(await hlb(0, 'plan')).toContain('Nothing is due');
+    expect(await hlb(0, 'plan')).toContain('No pending changes');
   });
 
   it('restores the programs and files with which containerd ran, if it does not start', async () => {
@@ -187,6 +187,6 @@ describe('containerd', skipFor(reason), () => {
     }
     expect(await on('w1', 'ctr version')).toContain(release.settings.containerd_version);
     expect(await runtimeOf('w1')).not.toContain('true');
-    expect(await hlb(0, 'plan')).toContain('Nothing is due');
+    expect(await hlb(0, 'plan')).toContain('No pending changes');
   });
 });

@@ -31,7 +31,7 @@ describe('move-endpoint.yml', skipFor(reason), () => {
     expect((await cluster.kubectl('get configmap cluster-info -n kube-public -o json')).stdout).toContain(endpoint);
     expect(await apiServers()).toEqual(before);
     const plan = await planned(settings);
-    expect(plan).toMatch(/Nothing is due|due, in this order/);
+    expect(plan).toMatch(/No pending changes|pending, in this order/);
     expect(plan).not.toMatch(/(move-endpoint|restart-control-plane|update-backends)\.yml|[Bb]roken/);
     expect(await play('move-endpoint.yml', settings)).toMatchObject({ code: 0, changed: 0 });
   }

@@ -72,7 +72,7 @@ workers: {hosts: {${worker}: {ansible_host: ${w1}, ${settings}}}}`;
     expect(await sh('w1', 'cat /var/lib/kubelet/kubeadm-flags.env')).toContain('--node-ip=198.19.250.21');
     const [status, plan] = await Promise.all([hlb('status'), hlb('plan')]);
     expect(status.code, status.stdout).toBe(0);
-    expect(plan.stdout).toContain('Nothing is due');
+    expect(plan.stdout).toContain('No pending changes');
   });
 
   it('are reported if a Node has another address, and refused if the inventory states another name', async () => {

@@ -77,7 +77,7 @@ describe('charts and objects on a real cluster', skipFor(reason), () => {
     expect(first.code, first.text).toBe(0);
     expect(await onNode('cat /etc/cni/net.d/10-flannel.conflist')).toMatch(/"subnet": "198\.19\./);
     expect(await onNode('kubectl get node cp1 -o yaml')).toContain(`node-public-ip: ${lab.hosts[0]?.address}`);
-    expect(await planned()).toContain('Nothing is due');
+    expect(await planned()).toContain('No pending changes');
   });
 
   it('creates, changes, waits for and deletes objects', async () => {

@@ -46,7 +46,7 @@ describe('hosts of the RHEL family', skipFor(reason), () => {
     await hlb(0, ['play', 'bootstrap.yml']);
     expect(await cluster.ok('w1', 'rpm -q kubelet conntrack-tools iptables-nft haproxy')).toContain('kubelet-1.34.3-');
     expect(await cluster.ok('w1', 'dnf -q repoquery --available kubelet')).toBe('');
-    expect(await hlb(0, ['plan', '--exit-code'])).toContain('Nothing is due.');
+    expect(await hlb(0, ['plan', '--exit-code'])).toContain('No pending changes.');
   });
 
   it('keep a firewalld that lets the control plane reach pods, and closes other ports', async () => {

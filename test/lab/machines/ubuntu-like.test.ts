@@ -90,7 +90,7 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
     expect(ran.code, ran.text).toBe(0);
     expect(await hlb('plan', '--exit-code', ...password)).toMatchObject({
       code: 0,
-      stdout: 'Nothing is due.\n',
+      stdout: 'No pending changes.\n',
       text: expect.stringMatching(/Kubernetes v1.34 ended on 2026-10-27.*containerd 1\.7\.\d+ is not tested/),
     });
   });

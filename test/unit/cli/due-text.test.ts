@@ -48,7 +48,7 @@ describe('hlb plan', () => {
       `        maxPods: ${pods}`,
     ];
     expect(textOf(edit('w1', 5), edit('w2', 6))).toEqual([
-      'Nothing is due.',
+      'No pending changes.',
       '',
       'Drift, which "hlb apply" does not erase:',
       ...linesOf('w1', 5),
