@@ -182,6 +182,7 @@ describe('hlb apply in a pipeline', () => {
 
   it('changes only the hosts of --limit, and prints only JSON with --json', async () => {
     const { hlb, dir } = await cluster();
+    expect((await hlb(['plan', '-i', 'hosts', '-l', 'b'])).stdout).toContain('hlb apply -i hosts --limit b');
     const { code, stdout } = await hlb(['apply', '-yi', 'hosts', '--limit', 'b', '--diff', '--json']);
     const events = stdout
       .trim()

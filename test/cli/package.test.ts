@@ -66,7 +66,7 @@ describe('the package', () => {
     const hlb = join(dir, 'node_modules', 'hlb');
     const words = ['play', 'bootstrap.yml', '-i', 'inventory', '--list-tasks'];
     const { stdout, stderr } = await execute('node', [join(hlb, 'bin', 'hlb.js'), ...words], { cwd: dir });
-    expect(stderr).toContain(join(hlb, 'playbooks', 'bootstrap.yml'));
+    expect(stderr).toBe('');
     expect(stdout).toContain('Create the cluster');
   });
 

@@ -117,11 +117,12 @@ const isBlocked = ({ work }: FoundDue): boolean => blockingIn(work).length > 0;
 const dueIn = ({ work }: FoundDue): readonly PreviewedWork[] => work.filter((one) => one.kind === 'due');
 
 function print(
-  { work, id, redactor }: FoundDue,
+  { work: all, id, redactor }: FoundDue,
   given: string,
-  { color, json }: Pick<ShowDueOptions, 'color' | 'json'>,
+  { color, json, limit }: Pick<ShowDueOptions, 'color' | 'json' | 'limit'>,
   { out }: System,
 ): void {
+  const work = all.map((one) => (one.kind === 'due' && limit !== undefined ? { ...one, limit } : one));
   // One line among the events of the run.
   if (json)
     return out.write(

@@ -36,13 +36,14 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
   }
   const due = work.filter((one) => one.kind === 'due');
   const optional = work.filter((one) => one.kind === 'optional');
+  const limit = due[0]?.limit && `--limit ${shellQuote(due[0].limit)}`;
   const drift = work.filter((one) => one.kind === 'drift');
   return [
     ...(due.length === 0
       ? [paint('green', 'No pending changes.')]
       : [`${counted(due.length, 'playbook')} pending, in this order:`]),
     ...due.flatMap((one, index) => itemLines(one, options, `${index + 1}. `, paint)),
-    ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', options].filter(Boolean).join(' ')}`]),
+    ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', options, limit].filter(Boolean).join(' ')}`]),
     ...driftLines(drift, options, paint),
     ...(optional.length === 0
       ? []
