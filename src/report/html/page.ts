@@ -92,7 +92,7 @@ export function createPage(): Page {
       const backends = chart.markup(startedAt, endedAt);
       const title = `${subject}${start?.playbooks.map((path) => path.replace(/^.*\//, '')).join(', ') ?? 'hlb'}: ${verdictOf(end, open)}`;
       const body = [
-        headerMarkup(title, start, end, recap),
+        headerMarkup(title, start, end, recap, subject !== ''),
         requests === undefined ? html`` : requestsMarkup(requests),
         subject === '' ? html`` : phasesChart(starts, startedAt, endedAt),
         backends === undefined
@@ -147,6 +147,7 @@ function headerMarkup(
   start: RunStart | undefined,
   end: RunEnd | undefined,
   recap: ReturnType<typeof createRecap>,
+  hasPhases: boolean,
 ): Markup {
   const isGood = end?.exitCode === exitCodes.ok;
   const heading = html`<h1 class="verdict ${isGood ? 'good' : 'bad'}">${title}</h1>`;
@@ -158,8 +159,7 @@ function headerMarkup(
   return html`<header>${heading}
 <p>${counted(Object.keys(hosts).length, 'host')}, ${counted(tasks, 'task')}, ${changes}, ${durationText(end.durationMs)}, <time>${new Date(start.at).toISOString()}</time></p>
 ${
-  // A longer list would push the charts off the screen, and the tasks follow anyway.
-  changedTasks.length === 0 || changedTasks.length > 5
+  changedTasks.length === 0 || hasPhases
     ? html``
     : html`<p>${check ? 'Would change' : 'Changed'}: ${changedTasks.join(', ')}</p>
 `

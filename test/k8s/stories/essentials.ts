@@ -83,13 +83,7 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
   try {
     const before = await state();
     const saved = await savedBy(async () => {
-      const { code, stdout, stderr } = await hlb([
-        'play',
-        '--yes',
-        'upgrade.yml',
-        '-e',
-        `kubernetes_version=${versions.newer}`,
-      ]);
+      const { code, stdout, stderr } = await hlb(['upgrade', versions.newer, '--yes']);
       expect(code, stdout + stderr).toBe(3);
       expect(stdout + stderr).toContain('kube-scheduler --kube-api-qps was set to 60 by hand');
       expect(stdout + stderr).toContain('extraArgs: {kube-api-qps: "60"}');
