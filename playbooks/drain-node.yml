@@ -6,13 +6,13 @@
 
 - operation:
     danger: disruptive
-    warning: A drain evicts the pods of these nodes, and an uncordon lets them take pods again.
+    warning: A drain evicts the pods of these nodes, and leaves the nodes cordoned.
     hosts: named
     despite: [host/unreachable, node/not-ready, pods/no-network, pods/no-dns]
     inputs:
       uncordon: { type: bool, description: Whether the nodes are uncordoned instead of drained }
 
-- name: Drain the nodes
+- name: Drain or uncordon the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   serial: 1

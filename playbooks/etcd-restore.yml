@@ -24,7 +24,7 @@
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
 
-- name: Check that every host answers
+- name: Check the hosts, and choose the backup
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   gather_facts: false
   check_mode: true
@@ -37,6 +37,11 @@
       import_role:
         name: backup
         tasks_from: newest
+
+    - name: Check the file
+      import_role:
+        name: backup
+        tasks_from: check
 
 - name: Restore etcd
   hosts: control_plane

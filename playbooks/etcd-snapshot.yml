@@ -102,3 +102,9 @@
         msg: "{{ snapshot_file }}: {{ saved['keys'] }} keys at revision {{ saved.revision }}, {{ saved.size }} bytes, hash {{ saved.hash }}"
       run_once: true
       when: not ansible_check_mode
+
+    - name: Show what a plain snapshot lacks
+      debug:
+        msg: This plain snapshot is not encrypted, and cannot replace lost control planes. For a complete backup, set "backup_recipients"
+      run_once: true
+      when: not is_complete

@@ -47,6 +47,7 @@ export function createProgram(system: System, end: End, wanted?: string): Comman
       outputError: (text, write) =>
         write(
           text
+            .replace(/unknown option '--dry-run'\n/, '$&(Use "hlb plan", or --check with a playbook)\n')
             .replace(/unknown command '(.+\.ya?ml)'\n/, '$&(Did you mean play $1?)\n')
             .replace(
               /too many arguments for 'run'.*\n/,

@@ -117,7 +117,7 @@ function endingOf(recap: Recap, failures: readonly FailureGroup[], options: Omit
     ...recap.refusals.flatMap((one) => verdictText(one, paint)),
     ...marginText(recap),
     ...probeText(recap, paint),
-    ...verdictOf(recap, options),
+    ...verdictOf(recap, options).flatMap((line) => wrapped(line, '  ', paint)),
   ];
 }
 

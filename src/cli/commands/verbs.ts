@@ -10,7 +10,7 @@ const argumentTexts: Readonly<Record<NonNullable<Verb['argument']>, string>> = {
   '<hosts...>': 'names of hosts in the inventory',
   '[hosts...]': 'hosts or groups of the inventory',
   '[version]': 'such as v1.35.1; by default "kubernetes_version" of the inventory',
-  '[file]': 'a backup or a plain snapshot; by default the newest encrypted backup',
+  '[file]': 'a backup or a plain snapshot; by default the newest backup',
 };
 
 export function addVerbs(program: Command, system: System, end: End): void {

@@ -21,6 +21,11 @@ import { itemLines } from '../due/text.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
 import { survey, surveyedHosts, waitForKubeadm } from './survey.ts';
 
+export interface Conclusion {
+  readonly state: string;
+  readonly next: string;
+}
+
 export interface GateOptions {
   /** Absent if the operator has confirmed already. */
   readonly ask?: Ask | undefined;
@@ -30,7 +35,7 @@ export interface GateOptions {
   /** Receives each survey before an operation. */
   readonly onSurvey?: (judged: Judged) => void;
   /** Receives the state of the cluster and the next command, if the last survey of an operation has confirmed it. */
-  readonly conclude?: (lines: readonly string[]) => void;
+  readonly conclude?: (conclusion: Conclusion | undefined) => void;
   /** Receives the findings that have stopped the run, with their remedies. */
   readonly explain: (lines: readonly string[]) => void;
 }
@@ -192,7 +197,7 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
     const after = await survey(surveyed, forks);
     const findings = unfinished(admitted, before, after.findings);
     if (findings.length === 0) {
-      options.conclude?.(conclusionOf(admitted, after, options.given));
+      options.conclude?.(conclusionOf(admitted, after));
       break;
     }
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
@@ -204,23 +209,19 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
   return undefined;
 }
 
-function conclusionOf(
-  { cluster, before, operation, hosts }: Admitted,
-  after: Judged,
-  given: string,
-): readonly string[] {
+function conclusionOf({ cluster, before, operation, hosts }: Admitted, after: Judged): Conclusion | undefined {
   const { nodes, version } = after.api;
-  if (!nodes.answered || !version.answered) return [];
+  if (!nodes.answered || !version.answered) return undefined;
   const all = Object.values(nodes.value);
   const counts = `${all.filter(({ ready }) => ready).length} of ${counted(all.length, 'node')} and ${counted(after.ready.length, 'API server')}`;
   const isPending = after.findings.some(
     ({ kind, host }) => ['broken', 'due'].includes(kind) && !(operation.removes && hosts?.has(host)),
   );
   const next = isPending ? 'plan' : before.joined.length === 0 ? 'kubeconfig --merge' : 'status';
-  return [
-    `The cluster "${cluster.cluster_name}" runs Kubernetes ${version.value}. ${counts} are ready.`,
-    `Next: hlb ${next} ${given}`.trimEnd(),
-  ];
+  return {
+    state: `The cluster "${cluster.cluster_name}" runs Kubernetes ${version.value}. ${counts} are ready.`,
+    next: `hlb ${next}`,
+  };
 }
 
 function hostsByCode(findings: readonly Finding[]): readonly (readonly [string, readonly string[]])[] {

@@ -15,7 +15,7 @@ import { beginRun } from '../runs/begin-run.ts';
 import { endingPlays } from '../runs/ending-plays.ts';
 import { ownName } from '../../runs/process.ts';
 import type { System } from '../../system/system.ts';
-import { createGate } from '../gate/gate.ts';
+import { type Conclusion, createGate } from '../gate/gate.ts';
 import { unexpected } from '../unexpected.ts';
 import { commonRunOptions } from './common-run-options.ts';
 import type { PlayOptions } from './options.ts';
@@ -29,6 +29,7 @@ interface Execution {
   readonly ownView: View | undefined;
   readonly command: CommandText | undefined;
   readonly given: string;
+  readonly afterwards?: (() => Promise<string | undefined>) | undefined;
   /** Absent if they have to be read first. */
   readonly passwords: Passwords | undefined;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
@@ -40,7 +41,7 @@ export async function execute(
   input: Input,
   limit: ReadonlySet<string> | undefined,
   options: PlayOptions,
-  { system, redactor, ownView, command, given, passwords: known, stopsAtOnce }: Execution,
+  { system, redactor, ownView, command, given, afterwards, passwords: known, stopsAtOnce }: Execution,
 ): Promise<number> {
   const report = (problems: readonly Diagnostic[]): void =>
     writeDiagnostics(problems, { output: system.err, format: options.format, color: system.err.color });
@@ -71,10 +72,11 @@ export async function execute(
   if (events !== undefined) listeners.push(events.emit);
   for (const notice of notices) warn(notice);
   const remedies: string[] = [];
-  let conclusion: readonly string[] = [];
+  let conclusion: Conclusion | undefined;
+  let hasSucceeded = false;
   const gate = createGate({
-    conclude: (lines) => {
-      conclusion = lines;
+    conclude: (found) => {
+      conclusion = found;
     },
     ask: options.yes === true ? undefined : ask,
     given,
@@ -109,7 +111,7 @@ export async function execute(
       },
       gate,
     );
-    if (exitCode !== exitCodes.ok || !phases) conclusion = [];
+    hasSucceeded = exitCode === exitCodes.ok && options.check !== true;
     return exitCode;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);
@@ -118,7 +120,11 @@ export async function execute(
   } finally {
     events?.close();
     await view.end();
-    for (const line of conclusion) system.out.write(`${redactor.text(line)}\n`);
+    if (hasSucceeded) {
+      const next = (await afterwards?.()) ?? conclusion?.next;
+      const lines = [conclusion?.state ?? [], next === undefined ? [] : `Next: ${next} ${given}`.trimEnd()].flat();
+      if (phases) for (const line of lines) system.out.write(`${redactor.text(line)}\n`);
+    }
     for (const line of remedies) system.err.write(`${redactor.text(line)}\n`);
     const unwritten = writeReports(files);
     if (unwritten.length > 0) report(unwritten);

@@ -30,6 +30,8 @@ export interface PlayExtras {
   readonly command?: (hides: (text: string) => boolean) => CommandText;
   /** The operator's options, for the commands of remedies. */
   readonly given?: string;
+  /** Runs after a successful run, before its last line. It may return the command that this line advises. */
+  readonly afterwards?: () => Promise<string | undefined>;
   /** Passwords that the operator has given already. */
   readonly passwords?: Passwords;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
@@ -41,7 +43,7 @@ export async function play(
   paths: readonly string[],
   options: PlayOptions,
   system: System,
-  { texts, ownView, command, given = '', passwords, stopsAtOnce = false }: PlayExtras = {},
+  { texts, ownView, command, given = '', passwords, afterwards, stopsAtOnce = false }: PlayExtras = {},
 ): Promise<number> {
   const { out, err } = system;
   const redactor = createRedactor();
@@ -59,6 +61,7 @@ export async function play(
     system,
     redactor,
     ownView,
+    afterwards,
     given,
     command:
       again && (({ limit: some, ...change }) => again(some && runsApart(input) ? { ...change, limit: some } : change)),
@@ -100,7 +103,7 @@ export async function loadPlay(
       ...withoutInventory(input),
       ...(named?.ok === false ? [named.error] : []),
       ...(limit?.diagnostics ?? []),
-      ...limitProblems(input, options.limit),
+      ...(hasErrors(limit?.diagnostics ?? []) ? [] : limitProblems(input, options.limit)),
       ...startProblems(input, options),
       ...unknownTags(input, options),
       ...reportProblems(options),

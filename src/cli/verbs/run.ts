@@ -59,6 +59,8 @@ export async function runVerb(
     ...given,
     fuse: true,
     extraVars: [...(given.extraVars ?? []), JSON.stringify(inputs)],
+    // It shares its operation with the drain, but disrupts nothing.
+    ...(verb.name === 'uncordon' && { yes: true }),
     ...(dryRun && { check: true }),
     ...(hosts.length > 0 && { limit: hosts.join(',') }),
     ...(dead && { allow: [...(given.allow ?? []), `host/lost=${hosts.join(',')}`] }),
@@ -83,19 +85,19 @@ export async function runVerb(
   }
   playbook = restoration;
 
-  const code = await play([playbook], options, system, {
+  return play([playbook], options, system, {
     given: sharedOptions(command),
     command: (hides) => () => commandTextOf(command, hides)({}),
     ...(typeof found === 'object' && { passwords: found.passwords }),
+    afterwards: async () => {
+      if (input !== undefined) {
+        const edit =
+          version === undefined ? withoutHosts(input.inventory, hosts) : withVersion(input.inventory, version);
+        await offerEdit(edit, input, options, system);
+      }
+      return verb.next && [verb.next, ...hosts].join(' ');
+    },
   });
-  if (code === exitCodes.ok && dryRun === undefined && input !== undefined)
-    await offerEdit(
-      version === undefined ? withoutHosts(input.inventory, hosts) : withVersion(input.inventory, version),
-      input,
-      options,
-      system,
-    );
-  return code;
 }
 
 /** Playbooks look for a relative path beside the inventory, and a shell completes it from the working directory. */

@@ -11,6 +11,8 @@ export interface Verb {
   readonly playbooks: readonly [string, ...string[]];
   /** The inputs that the verb implies. */
   readonly sets?: JsonObject;
+  /** The command to advise afterwards, without the hosts. */
+  readonly next?: string;
   /** Arguments, each with what it does. */
   readonly examples: Readonly<Record<string, string>>;
 }
@@ -32,6 +34,7 @@ export const verbs: readonly Verb[] = [
     summary: 'evict the pods of nodes, and keep the nodes cordoned',
     playbooks: ['drain-node.yml'],
     sets: { uncordon: false },
+    next: 'hlb uncordon',
     examples: { w1: 'until "hlb uncordon w1"' },
   },
   {
@@ -89,6 +92,8 @@ export const verbs: readonly Verb[] = [
     argument: '[file]',
     summary: 'restore a backup, or recover etcd after the loss of its quorum',
     playbooks: ['etcd-restore.yml', 'recover-quorum.yml', 'restore-cluster.yml'],
+    // A backup may have Nodes and settings that the inventory no longer has.
+    next: 'hlb plan',
     examples: {
       '--identity key.txt': 'the newest encrypted backup',
       'etcd.db --allow backup/unverified': 'a plain snapshot',

@@ -1,17 +1,18 @@
-# Makes "snapshot" the newest complete backup on this machine, unless it is given.
+# Makes "snapshot" the newest complete backup on this machine, or else the newest plain snapshot, unless it is given.
 - name: Choose the newest backup
   when: snapshot == ''
   run_once: true
   # By the time in its name, since a copy has another time than the file. A time in the future does not count.
   vars:
     backup_time: '\d{8}T\d{6}Z'
-    backup_names: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
+    backup_names: "{{ backup_listed | select('search', 'age$') | list or backup_listed }}"
+    backup_listed: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
     backup_times: "{{ backup_names | map('regex_search', backup_time) | select('le', now(utc=true, fmt='%Y%m%dT%H%M%SZ')) | list }}"
   block:
     - name: List the backups on this machine
       find:
         paths: "{{ hlb_cluster.snapshots }}"
-        patterns: ['.*\d{8}T\d{6}Z.*\.tar\.gz\.age$']
+        patterns: ['.*\d{8}T\d{6}Z.*\.(tar\.gz\.age|db)$']
         use_regex: true
       delegate_to: localhost
       vars: { ansible_become: false }
@@ -21,7 +22,7 @@
       assert:
         that: backup_times | length > 0
         fail_msg: >-
-          Expected a complete backup in {{ hlb_cluster.snapshots }}, found none.
+          Expected a backup in {{ hlb_cluster.snapshots }}, found none.
           Name the file of a backup or of a plain snapshot: "hlb restore FILE", or "hlb backup verify FILE"
         quiet: true
 
@@ -31,5 +32,5 @@
 
 - name: Show the backup
   debug:
-    msg: "{{ backup_file }}"
+    msg: "Backup: {{ backup_file }}"
   run_once: true

@@ -57,5 +57,5 @@
 
 - name: Show the next step
   debug:
-    msg: "{{ inventory_hostname }} has left the cluster. Take it out of the inventory, or hlb apply will join it again"
+    msg: "{{ inventory_hostname }} has left the cluster. While the inventory lists it, hlb apply would join it again"
   when: not ansible_check_mode
