@@ -223,6 +223,8 @@ async function get(api: ApiClient, flags: Parsed): Promise<void> {
       message,
     );
   }
+  if (flags.rest.filter((word) => word.includes('/')).length > 1)
+    throw new ApiError(400, 'BadRequest', 'the test double gets only one kind at a time');
   const { kind, names } = words(flags.rest.slice(1));
   const output = option(flags, 'output') ?? '';
   if (names.length > 0) {

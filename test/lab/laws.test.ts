@@ -106,7 +106,7 @@ describe('on a lab host', skipFor(reason), () => {
 
   it('shows the servers of a balancer that binds its port twice', async () => {
     await played('a-balancer-with-two-bind-lines');
-    const { stdout } = await ranHlb(['status', '-i', lab.inventory, '-e', 'lb_placement=service']);
+    const { stdout } = await ranHlb(['status', '--backends', '-i', lab.inventory, '-e', 'lb_placement=service']);
     expect(stdout).toMatch(/m1.*up/i);
   });
 
