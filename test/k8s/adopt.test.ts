@@ -150,11 +150,7 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
         },
         all: { vars: { ansible_become: true, control_plane_files: ['audit/policy.yaml'] } },
       });
-      expect(await made.hlb(['plan'])).toMatchObject({
-        code: 3,
-        stdout: expect.stringContaining('would be refused now'),
-      });
-      const plan = await made.hlb(['plan', '--json', '--allow', 'api/downtime']);
+      const plan = await made.hlb(['plan', '--json']);
       expect(plan.code, plan.stderr).toBe(0);
       expect(plan.stdout).not.toContain('"drift"');
     }));
@@ -209,7 +205,7 @@ describe('hlb adopt on a cluster with years of hand edits', skipFor(noKubernetes
     expect(await cluster.ok('w1', 'ps -eww -o args')).toMatch(/kubelet .*--v=1/);
     const pod = await kubectl(cluster, 'cp1', '-n kube-system get pod kube-controller-manager-cp1 -o yaml');
     for (const text of [versions.newer, 'cpu: 150m', token]) expect(pod).toContain(text);
-    const plan = await made.hlb(['plan', '--allow', 'api/downtime', ...newer]);
+    const plan = await made.hlb(['plan', ...newer]);
     expect(plan.code, plan.stdout + plan.stderr).toBe(0);
     expect(plan.stdout).not.toMatch(/Drift|Broken|restarts kube/);
   });

@@ -63,7 +63,7 @@ describe('An adopted cluster whose owner rotates the encryption keys by hand', s
         `encryption-provider-config: ${keysFile}`,
       );
       await said(0, 'play', '--yes', 'migrate-balancers.yml');
-      const plan = await said(0, 'plan', '--allow', 'api/downtime');
+      const plan = await said(0, 'plan');
       for (const offer of ['kube-scheduler --profiling', 'kube-apiserver serves profiles', 'gets the mode 0600'])
         expect(plan).toContain(offer);
       expect(plan).not.toMatch(/would be refused|Drift/);
@@ -95,7 +95,7 @@ describe('An adopted cluster whose owner rotates the encryption keys by hand', s
 
   it('keeps them when configure.yml erases hand edits and restarts the API server', () =>
     made.once('configured', async () => {
-      expect(await said(0, 'plan', '--allow', 'api/downtime')).not.toContain(keysFile);
+      expect(await said(0, 'plan')).not.toContain(keysFile);
       await said(0, 'play', '--yes', 'configure.yml', ...overwriting);
       await expectNewKey(both);
       await expectHardened(made.cluster, { control: both, workers: [] });

@@ -53,7 +53,7 @@ async function takesOverBalancers(made: HandMade): Promise<void> {
   // Other playbooks have written the file again, so it no longer tells what the pod of w1 has loaded.
   await made.cluster.ok('w1', 'touch /etc/kubernetes/haproxy-apiserver-lb.cfg');
   await said(made, [0], 'status');
-  const plan = await said(made, [0], 'plan', ...downtime);
+  const plan = await said(made, [0], 'plan');
   expect(plan).toContain('hlb has not taken over its balancer yet');
   expect(plan).not.toContain('cannot be known in advance');
   const migrates = async () => void (await said(made, [0], 'play', '--yes', 'migrate-balancers.yml'));
@@ -66,11 +66,11 @@ async function takesOverBalancers(made: HandMade): Promise<void> {
 }
 
 async function configuresWithoutDowntime(made: HandMade): Promise<void> {
-  const plan = await said(made, [0], 'plan', ...downtime);
+  const plan = await said(made, [0], 'plan');
   expect(plan).toMatch(/\d\. configure\.yml/);
   expect(plan).not.toContain('would be refused');
   await said(made, [0], 'apply', '--yes');
-  expect(await said(made, [0], 'plan', ...downtime)).toContain('No pending changes');
+  expect(await said(made, [0], 'plan')).toContain('No pending changes');
 }
 
 async function judgesTheUsedEndpoint(made: HandMade): Promise<void> {
@@ -110,7 +110,7 @@ async function movesWhatWasLeftBehind(made: HandMade): Promise<void> {
 ${system} delete pods --selector=k8s-app=kube-proxy; ${system} rollout status daemonset/kube-proxy --timeout=50s`,
   );
   expect(await said(made, [0], 'status')).toContain(`${old}, used by kube-proxy on cp1, cp2, leads only to cp1`);
-  expect(await said(made, [0], 'plan', ...downtime)).toContain(`kube-proxy reaches the API at ${old}`);
+  expect(await said(made, [0], 'plan')).toContain(`kube-proxy reaches the API at ${old}`);
   expect(await said(made, [2, 3], ...upgrade)).toContain('Run move-endpoint.yml');
   await said(made, [0], 'play', '--yes', 'move-endpoint.yml');
   expect(await said(made, [0], 'status')).not.toContain('kube-proxy');
@@ -124,7 +124,7 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
       inventory.setIn(['all', 'vars', name], value);
   });
   const nodes = (await nodesOf(made.cluster, 'cp1')).map(({ name }) => name);
-  expect(await said(made, [0], 'plan', ...downtime)).toContain('move-endpoint.yml');
+  expect(await said(made, [0], 'plan')).toContain('move-endpoint.yml');
   const servers = () => Promise.all(nodes.map((host) => made.cluster.ok(host, 'pgrep -x kube-apiserver || true')));
   const before = await servers();
   await said(made, [0], 'play', '--yes', 'move-endpoint.yml', '--check');
@@ -136,7 +136,7 @@ async function movesTo(made: HandMade, endpoint: string, settings: object): Prom
     expect(
       await made.cluster.ok(host, 'cd /etc/kubernetes; grep -s server: admin.conf || grep server: kubelet.conf'),
     ).toContain(endpoint);
-  expect(await said(made, [0], 'plan', ...downtime)).not.toMatch(/move-endpoint.yml|Drift/);
+  expect(await said(made, [0], 'plan')).not.toMatch(/move-endpoint.yml|Drift/);
   await said(made, [0], 'status');
 }
 
@@ -193,7 +193,7 @@ async function usesExternalEtcd(made: HandMade): Promise<void> {
 }
 
 async function comparesKubeVip(made: HandMade): Promise<void> {
-  expect(await said(made, [0], 'plan', ...downtime)).not.toContain('its kube-vip has other settings');
+  expect(await said(made, [0], 'plan')).not.toContain('its kube-vip has other settings');
 }
 
 async function keepsKubeVip({ cluster, hosts }: HandMade): Promise<void> {

@@ -134,16 +134,16 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
   it('gets lines for the inventory that keep its text, and end the drift', async () => {
     await restartKubelet();
     await admin('wait --for=condition=Ready --timeout=55s node/w1');
-    expect((await succeeds('plan', '--allow', 'api/downtime')).text).not.toContain('Drift');
+    expect((await succeeds('plan')).text).not.toContain('Drift');
     mkdirSync(join(made.project, 'host_vars'));
     for (const text of [hostile, `${withHeader}2`]) {
       await setField('providerID', text);
       await restartKubelet();
-      const shown = (await succeeds('plan', '--allow', 'api/downtime')).text;
+      const shown = (await succeeds('plan')).text;
       const [, lines = ''] = /To keep that.*\n((?: {6}.*\n)+)/.exec(shown) ?? [];
       expect(lines, shown).toContain('52;c;eA==');
       writeFileSync(join(made.project, 'host_vars/w1.yml'), lines);
-      expect((await succeeds('plan', '--allow', 'api/downtime')).text).not.toContain('Drift');
+      expect((await succeeds('plan')).text).not.toContain('Drift');
     }
   });
 
@@ -186,7 +186,7 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
         'is not allowed to modify labels',
       );
     }
-    expect((await succeeds('plan', '--allow', 'api/downtime')).text).not.toMatch(/quarantine|untrusted|cordoned/);
+    expect((await succeeds('plan')).text).not.toMatch(/quarantine|untrusted|cordoned/);
     const configure = [
       'play',
       '--yes',
@@ -222,7 +222,7 @@ printf '%s\\n' ${quote(`${name}: ${JSON.stringify(text)}`)} >> /var/lib/kubelet/
   it('cannot make a rotation of the CA pending', async () => {
     await onWorker('mkdir /etc/kubernetes/pki/hlb-rotation; touch /etc/kubernetes/pki/hlb-rotation/new.crt');
     afterwards('rm -r /etc/kubernetes/pki/hlb-rotation');
-    const { text } = await succeeds('plan', '--allow', 'api/downtime');
+    const { text } = await succeeds('plan');
     expect(text).toContain('no control plane rotates the CA');
     expect(text).not.toContain('rotate-ca.yml');
   });

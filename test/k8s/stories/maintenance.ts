@@ -53,6 +53,11 @@ const due: Story = {
     } finally {
       await cluster.ok('cp1', 'rm /run/reboot-required');
     }
+    const unreleased = await hlb(['plan', '-e', `kubernetes_version=${settings().kubernetes_version}99`]);
+    expect(unreleased, textOf(unreleased)).toMatchObject({
+      code: 3,
+      stdout: expect.stringContaining('would be refused now'),
+    });
   },
 };
 
