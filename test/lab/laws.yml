@@ -117,7 +117,7 @@
 - kubeadm_token: {}
   story: bootstrap
 - kubeadm_attempt: {}
-  story: bootstrap
+  story: return-to-service
 - node_identity: {}
   law: reads
 - port_check: {state: closed}
