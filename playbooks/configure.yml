@@ -18,7 +18,7 @@
     needs_one_ca: true
     stops: node
     # Wrong settings may be the cause.
-    despite: [containerd, kubelet/down, manifest/invalid, api, pods/no-network, pods/no-dns]
+    despite: [containerd, kubelet/down, manifest/invalid, api, "!api/missing-objects", pods/no-network, pods/no-dns]
 
 - name: Clean up after an interrupted run
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

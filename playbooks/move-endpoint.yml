@@ -18,7 +18,7 @@
     warning: Every kubelet and kube-proxy restarts with the new endpoint.
     needs_one_ca: true
     # The old endpoint may be the cause.
-    despite: [api, balancer, node/not-ready, pods, host/unreadable]
+    despite: [api, "!api/missing-objects", balancer, node/not-ready, pods, host/unreadable]
     inputs:
       keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
 
