@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -51,10 +51,14 @@ const dynamicImports = {
   },
 };
 
-/** The files that the lists of built-in modules and guards import. */
+/** The lists of built-in guards and of each group of modules. */
+const groups = (await readdir('src/modules')).filter((name) => name.endsWith('.ts') && name !== 'registry.ts');
+const lists = ['dist/guards/registry.js', ...groups.map((name) => `dist/modules/${name.replace(/ts$/, 'js')}`)];
+
+/** The files that those lists import. */
 const builtIn = [];
-for (const folder of ['dist/modules', 'dist/guards']) {
-  const list = await readFile(`${folder}/registry.js`, 'utf8');
+for (const path of lists) {
+  const [folder, list] = [dirname(path), await readFile(path, 'utf8')];
   for (const [, file] of list.matchAll(/from ['"]\.\/([\w/]+\.js)['"]/g)) builtIn.push(`${folder}/${file}`);
 }
 
@@ -66,7 +70,7 @@ const deferred = {
   name: 'deferred',
   setup(on) {
     on.onResolve({ filter: /^\.\/[\w/]+\.js$/ }, ({ importer, path, resolveDir }) =>
-      /dist\/(modules|guards)\/registry\.js$/.test(importer)
+      lists.includes(relative('.', importer))
         ? { path: resolve(resolveDir, path), namespace: 'deferred' }
         : undefined,
     );

@@ -143,6 +143,8 @@ export interface ModuleDefinition<Params> {
   /** The group of kubernetes.core by which `module_defaults` may name the module, as in `group/kubernetes.core.k8s`. */
   readonly actionGroup?: 'k8s' | 'helm';
   readonly summary: string;
+  /** Set for a step of the shipped playbooks, which the reference does not list. */
+  readonly internal?: true;
   /** One task each, in YAML. Tests parse and check them. */
   readonly examples: readonly string[];
   /**
@@ -196,7 +198,7 @@ export interface ModuleDefinition<Params> {
   disrupts?(params: Params, plan: Plan, seen: Seen, context: Context): readonly Disrupts[];
   /**
    * Lists the most that the module can disrupt, for tasks whose plan cannot be computed in advance. Without `params`:
-   * for any parameters. Default: `node`.
+   * for any parameters. Default: `node` if the module has `disrupts`, and otherwise `nothing`.
    */
   mayDisrupt?(params: Params | undefined): readonly Disrupts[];
   /**

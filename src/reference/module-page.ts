@@ -6,6 +6,7 @@ import type { Page, Part } from './page.ts';
 
 export function modulePage(module: Module): Page {
   const { name, summary, aliases = [], freeForm, examples } = module;
+  if (module.internal) return { title: name, parts: [{ kind: 'text', text: `An internal step. ${summary}.` }] };
   const parameters = parametersOf(module);
   const returns = Object.entries(module.returns.shape).map(([field, schema]) => [
     `\`${field}\``,

@@ -48,10 +48,10 @@ export function lawsOf(module: Module, cases: readonly NamedCase[]): readonly La
   ];
 }
 
-function saysWhatItIsFor({ name, summary, examples }: Module): void {
+function saysWhatItIsFor({ name, summary, examples, internal }: Module): void {
   match(name, /^[a-z][a-z0-9_]*$/);
   match(summary, /^[A-Z].*[^.]$/, `The summary "${summary}" begins with a capital and has no period at its end`);
-  ok(examples.length > 0, 'A module has an example');
+  ok(internal === true || examples.length > 0, 'A module has an example');
 }
 
 function describesAll({ params, returns }: Module): void {

@@ -9,11 +9,12 @@ import { file } from '../../host/ask.ts';
 import type { Change, WaitUntil } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { flagIn, manifestQueryOf } from '../lib/control-plane.ts';
 import { kubeadmVersion, withKubeadmInput } from '../lib/kubeadm-render.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({ cluster: clusterParam(ClusterModel), node: nodeParam(NodeModel) });
 type Params = z.output<typeof params>;
@@ -93,10 +94,9 @@ function served({ cluster, node }: Params, name: string): WaitUntil {
  * The API server loads its serving certificate again when the files change, and keeps its connections.
  * https://github.com/kubernetes/apiserver/blob/v0.34.0/pkg/server/dynamiccertificates/dynamic_serving_content.go
  */
-export default defineModule({
+export default defineStep({
   name: 'apiserver_names',
   summary: "Adds the endpoint of the inventory to an API server's certificate, without a restart and keeping all names",
-  examples: ['apiserver_names: {}'],
   params,
   returns: z.object({ added: z.array(z.string()).meta({ description: 'The names that the certificate lacked' }) }),
   convergence: () => 'converges',
@@ -132,6 +132,4 @@ export default defineModule({
     ]);
   },
   result: (p, seen) => ({ added: [...missingNames(p, seen)] }),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

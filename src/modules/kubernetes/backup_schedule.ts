@@ -6,11 +6,12 @@ import { file, unit } from '../../host/ask.ts';
 import type { Change, Systemctl } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../../module/define.ts';
 import { choice, required } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { layoutOf, layoutQueries } from '../lib/backup-archive.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 import { unitFileQuery } from '../lib/unit-file.ts';
 import {
   recordFile,
@@ -81,10 +82,9 @@ const backingUp = runShell(
 );
 
 /** The host needs the program `age`. Give the task `diff: false`, since `backup_hook` may hold a password. */
-export default defineModule({
+export default defineStep({
   name: 'backup_schedule',
   summary: 'Manages the systemd timer that makes encrypted backups on a control plane, and reports the last good one',
-  examples: ['backup_schedule:\n  state: applied', 'backup_schedule:\n  state: compared\nregister: schedule'],
   params,
   returns: z.object({
     findings: z.array(Finding).optional().meta({ description: 'With `compared`: what is due, for the module `due`' }),
@@ -110,5 +110,4 @@ export default defineModule({
     const findings = [...findingsOf([() => work], [{ node: { name: context.host } }])];
     return { findings, ...(last !== undefined && { last_good: last }) };
   },
-  mayDisrupt: () => ['nothing'],
 });

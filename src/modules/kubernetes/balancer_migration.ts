@@ -11,11 +11,12 @@ import { defaultPlace } from '../../ha/balancer-place.ts';
 import { standIn } from '../../ha/stand-in.ts';
 import { file, unit } from '../../host/ask.ts';
 import { contentOf } from '../../host/content.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { manifestsDirectory } from '../../module/kubernetes.ts';
 import { filledText, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { manifestTemplate, withoutPin } from '../lib/manifest-template.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   placement: required(filledText(), 'How the balancer is to run: static_pod, service or external'),
@@ -48,15 +49,11 @@ const leftovers = (p: Params) =>
 const isUnfinished = (p: Params, seen: Seen): boolean =>
   seen(standInUnit).activeState !== 'inactive' || leftovers(p).some((query) => seen(query).exists);
 
-export default defineModule({
+export default defineStep({
   name: 'balancer_migration',
   summary: "Compares a node's balancer with the inventory, and reports the steps that replace it",
-  examples: [
-    'balancer_migration:\n  placement: service\n  endpoint: 127.0.0.1:17443\n  template: haproxy-apiserver-lb.yaml.j2\n  state: "{{ node_state }}"\nregister: migration',
-  ],
   params,
   returns: BalancerMigration,
-  convergence: () => 'reads',
   needs: (p) => [manifestTemplate(p.template)],
   observe: (p, seen) => [manifest, standInUnit, service, ...leftovers(p), ...processQueries(p, seen)],
   plan: (p) => {

@@ -7,9 +7,10 @@ import type { Change } from '../../host/change.ts';
 import type { Condition } from '../../host/condition.ts';
 import { contentOf } from '../../host/content.ts';
 import { run, writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../../module/define.ts';
 import { choice, filledText, int, optional, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z
   .strictObject({
@@ -170,15 +171,10 @@ function stop(p: Params, seen: Seen, context: Context): Plan {
 }
 
 /** Has no interim state: after an interrupted run, the stand-in may be the only balancer of the node. */
-export default defineModule({
+export default defineStep({
   name: 'balancer_stand_in',
   summary: "Starts or stops a second haproxy that keeps a node's port open while its balancer is replaced",
-  examples: [
-    'balancer_stand_in:\n  state: started\n  image: docker.io/library/haproxy:lts',
-    'balancer_stand_in:\n  state: stopped',
-  ],
   params,
-  returns: z.object({}),
   convergence: () => 'converges',
   observe: (p, seen, _inputs, context) => {
     if (p.state === 'stopped') return [successorQuery(p, context), standInUnit, standInSocket];
@@ -186,7 +182,4 @@ export default defineModule({
     return [standInHealth, listening, configQuery(p), ...(rule === undefined ? [] : [besideQuery, ruleQuery(rule)])];
   },
   plan: (p, seen, _inputs, context) => (p.state === 'started' ? start(p, seen) : stop(p, seen, context)),
-  result: () => ({}),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -3,10 +3,10 @@ import { RotatingHost, type Rotation, rotationOf } from '../../cluster/ca/rotati
 import { ClusterModel } from '../../cluster/model.ts';
 import type { Refusal } from '../../cluster/rules/create-or-join.ts';
 import { flag, text } from '../../cluster/state.ts';
-import { defineModule } from '../../module/define.ts';
 import { required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   hosts: required(
@@ -27,18 +27,15 @@ function decide({ hosts, api: { nodes }, cluster }: z.output<typeof params>): Ro
 }
 
 /** Sends nothing to the host. */
-export default defineModule({
+export default defineStep({
   name: 'ca_rotation',
   summary: "Decides whether a rotation of the cluster's CA begins or continues, and on which hosts",
-  examples: ['ca_rotation:\n  hosts: "{{ answers }}"\n  api: "{{ cluster }}"\nrun_once: true\nregister: rotation'],
   params,
   returns: z.object({
     begins: flag('False if an earlier run has begun the rotation'),
     holder: text('The control plane that has the new CA, or makes it'),
     hosts: z.array(z.string()).meta({ description: 'The hosts that still take part' }),
   }),
-  convergence: () => 'reads',
-  observe: () => [],
   plan: (p) => {
     const found = decide(p);
     return 'message' in found

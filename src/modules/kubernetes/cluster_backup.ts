@@ -6,7 +6,7 @@ import { caText, certificateFingerprints, clusterCaQuery } from '../../ha/certif
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
 import {
   choice,
@@ -23,6 +23,7 @@ import {
 import { plan, refuse } from '../../module/plan.ts';
 import { layoutOf, layoutQueries, packing } from '../lib/backup-archive.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 
 const readsFile = (state: string): boolean => /^opened$|_installed$/.test(state);
 
@@ -173,14 +174,10 @@ function planFor(p: Params, seen: Seen, inputs: Inputs, { check }: Context): Pla
 }
 
 /** A backup is opened in the memory of the controller, and never unpacked on a disk. Give the task `diff: false`. */
-export default defineModule({
+export default defineStep({
   name: 'cluster_backup',
   summary:
     'Saves an encrypted backup with all that a rebuild of the cluster needs, or verifies one and copies its parts to a host',
-  examples: [
-    'cluster_backup:\n  state: fetched\n  file: /srv/backups/today.tar.gz.age',
-    'cluster_backup:\n  state: opened\n  file: /srv/backups/today.tar.gz.age\n  identity: /media/safe/key.txt',
-  ],
   params,
   returns: z.object({
     ...Object.fromEntries(
@@ -203,5 +200,4 @@ export default defineModule({
     if (found?.ok !== true) return {};
     return { ...found.value, path: p.path, keys_file: found.value.manifest.encryption_file && `${p.path}/keys.yaml` };
   },
-  mayDisrupt: () => ['nothing'],
 });

@@ -6,13 +6,14 @@ import { caText, certificateFingerprints } from '../../ha/certificate.ts';
 import { command, directory, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { caKeyQuery } from '../../module/kubeadm-progress.ts';
 import { kubeletConfig, kubeletKubeconfig } from '../../module/kubernetes.ts';
 import { choice, int, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../lib/control-plane.ts';
+import { defineStep } from '../lib/step.ts';
 import { generating, ofControlPlane, ofNode, proving } from './cluster_ca/scripts.ts';
 
 const params = z.strictObject({
@@ -74,10 +75,9 @@ function changesOf(p: Params, seen: Seen): readonly Change[] {
   }
 }
 
-export default defineModule({
+export default defineStep({
   name: 'cluster_ca',
   summary: "Reads how far a rotation of the cluster's CA has come on a host, or does one step of it; restarts nothing",
-  examples: ['cluster_ca: {}\nregister: ca', 'cluster_ca:\n  state: node\n  round: 1'],
   params,
   returns: HostCa.extend({ folder: text('The folder that holds both CAs while the rotation lasts') }),
   convergence: ({ state }) => (state === 'read' ? 'reads' : state === 'generated' ? 'converges' : 'always'),
@@ -93,6 +93,4 @@ export default defineModule({
     has_key: seen(caKeyQuery).exists,
     used_files: state === 'read' ? seen(usedFiles).stdout.split('\n').filter(Boolean) : [],
   }),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { obstaclesTo, steps } from '../../cluster/rules/obstacles.ts';
 import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
 import { answered, notAsked } from '../../cluster/state.ts';
-import { defineModule } from '../../module/define.ts';
 import { choice, filledText, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { expirationQuery } from '../lib/certificates.ts';
 import { apiParam, clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { certificatesOf, clockOffsetOf, clockQuery, versionQueries, versionsOf } from '../lib/node-state.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   before: required(
@@ -27,14 +27,11 @@ const readsVersions = ({ before }: Params): boolean => before === 'upgrade' || b
 const readsCertificates = ({ before, node }: Params): boolean =>
   node.is_control_plane && (before === 'maintenance' || before === 'upgrade');
 
-export default defineModule({
+export default defineStep({
   name: 'cluster_check',
   summary:
     'Checks that the next step of a playbook is safe on this node, and fails with all obstacles; changes nothing',
-  examples: ['cluster_check:\n  before: maintenance\n  api: "{{ cluster }}"'],
   params,
-  returns: z.object({}),
-  convergence: () => 'reads',
   observe: (p) => [
     ...(readsClock(p) ? [clockQuery] : []),
     ...(readsCertificates(p) ? [expirationQuery] : []),
@@ -49,6 +46,4 @@ export default defineModule({
     });
     return obstacles.length === 0 ? plan([], { why: 'nothing forbids the step' }) : refuse(obstacles.join('\n'));
   },
-  result: () => ({}),
-  mayDisrupt: () => ['nothing'],
 });

@@ -27,7 +27,7 @@ import type { Change } from '../../host/change.ts';
 import { hashOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -52,6 +52,7 @@ import {
 } from '../lib/kubeadm-render.ts';
 import { inSystem, kubeProxyPods, readyProxyNodes } from '../lib/kube-proxy.ts';
 import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 import { coreDnsReconfigured, kubeProxyReconfigured } from './cluster_config/add-ons.ts';
 
 const params = z.strictObject({
@@ -311,10 +312,9 @@ function completing(p: Params, sources: Sources, seen: Seen): Plan {
 }
 
 /** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
-export default defineModule({
+export default defineStep({
   name: 'cluster_config',
   summary: "Compares kubeadm's ConfigMaps, kube-proxy and CoreDNS with the inventory, and changes them with a rollback",
-  examples: ['cluster_config:\n  state: compared\n  before: upgrade', 'cluster_config:\n  state: applied'],
   params,
   returns: z.object({
     findings: findingsField,

@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, filledText, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -16,6 +16,7 @@ import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { nodesOf } from '../lib/kube-nodes.ts';
 import { kubeProxyPods, kubeProxyRestarted, readyProxyNodes } from '../lib/kube-proxy.ts';
 import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -161,14 +162,10 @@ function checkingCopies(p: Params, seen: Seen): Plan {
 }
 
 /** Runs on one control plane. `node_endpoint` does the same for the files of each node. */
-export default defineModule({
+export default defineStep({
   name: 'cluster_endpoint',
   summary:
     "Gives kubeadm's ConfigMaps and kube-proxy the endpoint of the inventory, and finds other copies of the old one",
-  examples: [
-    'cluster_endpoint:\n  state: applied',
-    'cluster_endpoint:\n  state: unused\n  former: ["192.0.2.11:6443"]',
-  ],
   params,
   returns: z.object({
     load_balancers: z
@@ -185,6 +182,4 @@ export default defineModule({
     );
     return { load_balancers: announced.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`) };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

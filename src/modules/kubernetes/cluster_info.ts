@@ -3,10 +3,8 @@ import { type Answer, ClusterState, notAsked, unanswered } from '../../cluster/s
 import { etcdQuery } from '../../ha/etcd-status.ts';
 import { attempt } from '../../host/ask.ts';
 import type { CommandFact } from '../../host/observation.ts';
-import { defineModule } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, filledText, list, optional, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
 import {
   clusterVersionOf,
   clusterVersionQuery,
@@ -19,6 +17,7 @@ import {
   objectsQuery,
 } from '../lib/cluster-state.ts';
 import { storageOf, storageQuery } from '../lib/etcd-storage.ts';
+import { defineStep } from '../lib/step.ts';
 import { backendsQueries, deadWebhooksOf, webhooksQuery } from './cluster_info/webhooks.ts';
 
 const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'missing'] as const;
@@ -48,18 +47,12 @@ const queryOf = (p: Params, part: Part) =>
   );
 
 /** Does not fail if the API or etcd is silent: the rules that need the answer decide what that means. */
-export default defineModule({
+export default defineStep({
   name: 'cluster_info',
   summary: 'Reports the version, the Nodes and the members of etcd of a cluster, as this control plane sees them',
-  examples: [
-    'cluster_info: {}\ndelegate_to: cp1\nrun_once: true\nregister: cluster',
-    'cluster_info:\n  gather: [version, nodes]\n  node_name: worker1\ndelegate_to: cp1',
-  ],
   params,
   returns: ClusterState,
-  convergence: () => 'reads',
   observe: (p, seen) => [...p.gather.map((part) => queryOf(p, part)), ...backendsQueries(seen)],
-  plan: () => plan([], { why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, { now }): ClusterState => {
     const read = <T>(part: Part, decode: (fact: CommandFact) => Answer<T>): Answer<T> => {
       if (!p.gather.includes(part)) return notAsked;
@@ -76,5 +69,4 @@ export default defineModule({
       ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
     };
   },
-  mayDisrupt: () => ['nothing'],
 });

@@ -12,7 +12,7 @@ import { file } from '../../host/ask.ts';
 import { contentOf } from '../../host/content.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, int, optional, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -20,6 +20,7 @@ import { restoreMarkOf, restoreMarkQuery } from '../lib/backup-archive.ts';
 import { answersOfHosts, clusterParam, computed, nodeParam } from '../lib/cluster-params.ts';
 import { defaultData, keptPath, stagedIn, staging, swapping } from '../lib/etcd-files.ts';
 import { kubectlWords } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -105,13 +106,9 @@ ${get} secrets --all-namespaces >/dev/null`;
 }
 
 /** The mark ties an interrupted restore to its backup, and makes `hlb plan` list it. */
-export default defineModule({
+export default defineStep({
   name: 'cluster_restore',
   summary: 'Checks and marks the restore of a cluster that has lost all control planes, and gives a new one the data',
-  examples: [
-    'cluster_restore:\n  state: checked\n  hosts: "{{ hosts }}"\nrun_once: true\nregister: restore',
-    'cluster_restore:\n  state: data_restored\n  backup: "{{ opened }}"',
-  ],
   params,
   returns: z.object({
     first: z.string().optional().meta({ description: 'With `checked`: the control plane that gets the data' }),
@@ -145,5 +142,4 @@ export default defineModule({
     const found = p.state === 'checked' ? judgeRestore(p.cluster, p.hosts ?? []) : undefined;
     return found?.ok === true ? { ...found.value } : {};
   },
-  mayDisrupt: () => ['nothing'],
 });

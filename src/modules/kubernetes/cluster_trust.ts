@@ -5,11 +5,12 @@ import { someOf } from '../../core/some-of.ts';
 import { caText, certificateFingerprints, clusterCaQuery } from '../../ha/certificate.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, filledText, int, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -104,10 +105,9 @@ function restarting({ namespace, object, trusts }: Workload, mark: string, secon
   ];
 }
 
-export default defineModule({
+export default defineStep({
   name: 'cluster_trust',
   summary: 'Gives the CAs of a control plane to cluster-info and to the pods that use the API',
-  examples: ['cluster_trust:\n  state: published', 'cluster_trust:\n  state: restarted\n  keep_pods_in: [databases]'],
   params,
   returns: z.object({
     workloads: z.array(z.string()).meta({ description: 'The workloads that hlb restarts, as namespace/kind/name' }),
@@ -134,6 +134,4 @@ export default defineModule({
     const { workloads, left } = readers?.ok === true ? readers.value : { workloads: [], left: [] };
     return { workloads: workloads.map(({ namespace, object }) => `${namespace}/${object}`), left: [...left] };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -113,6 +113,4 @@ export default defineModule({
     return plan(names.map((name) => run(['crictl', 'pull', name], { ...options, summary: `pull ${name}` })));
   },
   result: (p, seen) => ({ missing: [...(missing(p, seen) ?? [])] }),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

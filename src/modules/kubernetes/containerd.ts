@@ -13,7 +13,7 @@ import { textOf } from '../../core/bytes.ts';
 import { err } from '../../core/result.ts';
 import { command, file } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
-import { defineModule, type Plan, type Seen, type Stage } from '../../module/define.ts';
+import type { Plan, Seen, Stage } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
 import { choice, int, required, withDefault } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
@@ -21,6 +21,7 @@ import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { asking, containerdHost, containerdUnit } from '../lib/containerd-host.ts';
 import { rollbackMessage } from '../lib/kubeadm-render.ts';
 import { complaintOf } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 import { downloadDirectory, downloadPath, reconfigured, systemctl, written } from './containerd/changes.ts';
 
 const params = z.strictObject({
@@ -99,11 +100,10 @@ function applying(p: Params, found: ReturnType<typeof compared>, decision: Decis
   return staged([...reconfigured(decision, former, p.timeout), ...enable], readBack(decision));
 }
 
-export default defineModule({
+export default defineStep({
   name: 'containerd',
   summary:
     "Gives containerd the version and the settings that Kubernetes and the inventory need, and keeps the operator's own",
-  examples: ['containerd:\n  state: compared\nregister: runtime', 'containerd:\n  state: applied'],
   params,
   returns: z.object({
     joined: z.boolean().meta({ description: 'Whether the host has joined a cluster' }),

@@ -4,11 +4,12 @@ import { command } from '../../host/ask.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import { choice, filledText, required } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
 import { complaintOf } from '../lib/kubectl.ts';
 import { ownServerParams, ownServerWords } from '../lib/own-api-server.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -84,13 +85,11 @@ function read(p: Params, seen: Seen): Plan {
 }
 
 /** Runs on a control plane. If a Secret changes during the rewrite, the task may fail: repeat it with `until`. */
-export default defineModule({
+export default defineStep({
   name: 'encrypted_secrets',
   summary:
     'Encrypts all Secrets with the current key by writing them again, or checks that an API server can read them',
-  examples: ['encrypted_secrets:\n  state: rewritten\n  key: hlb-20260131T120000\n  address: 192.0.2.11\n  port: 6443'],
   params,
-  returns: z.object({}),
   convergence: (p) => (p.state === 'rewritten' ? 'converges' : 'reads'),
   observe: (p, seen) => (p.state === 'rewritten' ? [countQuery(p)] : [sampleQuery, ...readQueries(p, seen)]),
   plan: (p, seen) => (p.state === 'rewritten' ? rewrite(p, seen) : read(p, seen)),
@@ -102,6 +101,4 @@ export default defineModule({
     const found = `Only ${encrypted} of ${all} Secrets are encrypted with the key ${p.key}. Run the playbook again`;
     return { failed: true, msg: [found, ...said].join('\n') };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

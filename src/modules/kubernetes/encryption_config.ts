@@ -6,10 +6,10 @@ import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import { writeFile } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
 import { choice, filledText, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { fileQuery, pathParam, providersOf } from '../lib/encryption-file.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   path: pathParam,
@@ -24,14 +24,10 @@ const params = z.strictObject({
 const folderQuery = (path: string) => file(posix.dirname(path), { follow: true });
 
 /** Give the task `no_log`, since `--diff` shows the file with its other keys. */
-export default defineModule({
+export default defineStep({
   name: 'encryption_config',
   summary: 'Writes the encryption configuration of a control plane for one phase of a key rotation',
-  examples: [
-    'encryption_config:\n  path: /etc/kubernetes/enc/config.yaml\n  phase: decrypt\n  name: "{{ key.name }}"\n  secret: "{{ key.secret }}"',
-  ],
   params,
-  returns: z.object({}),
   convergence: () => 'converges',
   observe: (p) => [fileQuery(p.path), folderQuery(p.path)],
   plan: (p, seen) => {
@@ -47,7 +43,4 @@ export default defineModule({
       : [{ kind: 'make-directory', path, parents: true, mode: 0o700 }];
     return plan([...prepare, writeFile(p.path, contentOf(stringify(configurationOf(wanted))), { mode: 0o600 })]);
   },
-  result: () => ({}),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -5,11 +5,12 @@ import { encryptionFlag, keysPathOfManifest } from '../../cluster/kubeadm-config
 import { Finding } from '../../cluster/rules/finding.ts';
 import { hashOf } from '../../host/content.ts';
 import type { FileFact } from '../../host/observation.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { bool, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import { fileQuery, pathParam, providersOf } from '../lib/encryption-file.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   path: pathParam,
@@ -34,10 +35,9 @@ function digestsOf(fact: FileFact): string[] {
 }
 
 /** Its result holds no key, so a task needs no `no_log`. */
-export default defineModule({
+export default defineStep({
   name: 'encryption_info',
   summary: 'Reports how a control plane encrypts Secrets, without its keys',
-  examples: ['encryption_info:\n  path: /etc/kubernetes/enc/config.yaml'],
   params,
   returns: z.object({
     host: z.string().meta({ description: 'Name of the host in the inventory' }),
@@ -50,7 +50,6 @@ export default defineModule({
     problem: z.string().meta({ description: 'Why hlb cannot replace the key here; empty if it can' }),
     findings: z.array(Finding).meta({ description: 'What is due if Secrets must be encrypted, for the module `due`' }),
   }),
-  convergence: () => 'reads',
   observe: (p, seen) => {
     const used = manifests.every((one) => seen.maybe(one) !== undefined) ? usedPath(seen) : undefined;
     return [...manifests, ...[...new Set([p.path, used ?? p.path])].map(fileQuery)];

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { keyName, ownKeyOf } from '../../cluster/encryption.ts';
 import { command } from '../../host/ask.ts';
-import { defineModule } from '../../module/define.ts';
 import { filledText, optional } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { fileQuery, pathParam, providersOf } from '../lib/encryption-file.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   path: pathParam,
@@ -16,17 +16,15 @@ const random = command(['sh', '-c', 'head -c 32 /dev/urandom | base64'], {
 });
 
 /** Writes nothing: `encryption_config` gives the key to each control plane. */
-export default defineModule({
+export default defineStep({
   name: 'encryption_key',
   summary:
     'Returns a key of the encryption configuration, or a new random key if the configuration has no key of this name',
-  examples: ['encryption_key:\n  path: /etc/kubernetes/enc/config.yaml\nregister: key'],
   params,
   returns: z.object({
     name: z.string().meta({ description: 'Name of the key' }),
     secret: z.string().meta({ description: '32 bytes as base64', secret: true }),
   }),
-  convergence: () => 'reads',
   observe: (p) => [fileQuery(p.path), random],
   plan: (p, seen) => {
     const providers = providersOf(seen(fileQuery(p.path)));

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { hasLoaded } from '../../cluster/encryption.ts';
 import { command, file } from '../../host/ask.ts';
 import { quoteAll } from '../../host/quote.ts';
-import { defineModule } from '../../module/define.ts';
 import { plan } from '../../module/plan.ts';
 import { pathParam } from '../lib/encryption-file.ts';
 import { ownServerParams, ownServerWords } from '../lib/own-api-server.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({ path: pathParam, ...ownServerParams });
 type Params = z.output<typeof params>;
@@ -22,15 +22,10 @@ const timeQuery = (p: Params) =>
   command(['stat', '-L', '-c', '%.Y', p.path], { answers: [{ code: 0, lines: String.raw`^\d+[.,]\d+$`, least: 1 }] });
 
 /** An API server looks at the file once a minute, so repeat the task with `until`. */
-export default defineModule({
+export default defineStep({
   name: 'encryption_loaded',
   summary: 'Fails unless the API server of the host has loaded the current encryption configuration',
-  examples: [
-    'encryption_loaded:\n  path: /etc/kubernetes/enc/config.yaml\n  address: 192.0.2.11\n  port: 6443\nregister: loaded\nuntil: loaded is success',
-  ],
   params,
-  returns: z.object({}),
-  convergence: () => 'reads',
   observe: (p, _seen, _inputs, { check }) => (check ? [] : [metricsQuery(p), hashQuery(p), timeQuery(p)]),
   plan: (_p, _seen, _inputs, { check }) =>
     plan([], check ? { why: 'check mode writes no configuration', skip: true } : { why: 'asking changes nothing' }),

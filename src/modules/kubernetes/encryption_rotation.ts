@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { keyName, nextRotation, ProviderSummary } from '../../cluster/encryption.ts';
-import { defineModule } from '../../module/define.ts';
 import { int, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   control_planes: required(
@@ -17,10 +17,9 @@ const params = z.strictObject({
 });
 
 /** Sends nothing to the host. */
-export default defineModule({
+export default defineStep({
   name: 'encryption_rotation',
   summary: 'Decides whether the key that encrypts Secrets is replaced, and whether an earlier rotation continues',
-  examples: ['encryption_rotation:\n  control_planes: ["{{ found }}"]\n  rotate_after: 90'],
   params,
   returns: z.object({
     due: z.boolean().meta({ description: 'Whether there is something to do' }),
@@ -28,8 +27,6 @@ export default defineModule({
     key: z.string().meta({ description: 'Name of the key that all control planes get; empty if nothing is due' }),
     holder: z.string().meta({ description: 'The control plane that has this key, or that generates it' }),
   }),
-  convergence: () => 'reads',
-  observe: () => [],
   plan: (p, _seen, _inputs, { now }) => {
     const problems = p.control_planes.filter((one) => one.problem !== '').map((one) => `${one.host}: ${one.problem}`);
     if (problems.length === 0) return plan([], { why: nextRotation(p.control_planes, now, p.rotate_after).reason });

@@ -4,10 +4,11 @@ import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { hostOfEndpoint, isLoopback } from '../../core/address.ts';
 import { someOf } from '../../core/some-of.ts';
 import { command } from '../../host/ask.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { bool, filledText, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   endpoints: required(list(filledText()), 'The endpoints, such as 192.0.2.10:6443'),
@@ -56,15 +57,13 @@ function usersOf(p: Params, seen: Seen): readonly string[] {
   return [...new Set(users)];
 }
 
-export default defineModule({
+export default defineStep({
   name: 'endpoint_users',
   summary: 'Finds the programs that are still connected to a former endpoint of the API',
-  examples: ['endpoint_users:\n  endpoints: ["127.0.0.1:16443"]\n  closing: true'],
   params,
   returns: z.object({
     users: z.array(z.string()).meta({ description: 'One sentence for each program and each client of another host' }),
   }),
-  convergence: () => 'reads',
   observe: (p) => p.endpoints.map(connections),
   plan: (p, seen) => {
     const users = someOf(usersOf(p, seen), '; ');
@@ -79,5 +78,4 @@ export default defineModule({
     });
   },
   result: (p, seen) => ({ users: [...usersOf(p, seen)] }),
-  mayDisrupt: () => ['nothing'],
 });

@@ -9,7 +9,7 @@ import { attempt, command, file } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../../module/define.ts';
 import { choice, int, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../lib/control-plane.ts';
@@ -23,6 +23,7 @@ import {
   statusIn,
 } from '../lib/etcd-files.ts';
 import { complaintOf } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: withDefault(
@@ -131,10 +132,9 @@ mkdir -p -- ${quote(keptOf(seen, context))} || exit
 for f in ${quoteAll(remainsOf(seen))}; do [ ! -e "$f" ] || mv -- "$f" ${quote(keptOf(seen, context))} || exit; done`;
 
 /** Needs neither a quorum nor a running etcd, and never deletes data. */
-export default defineModule({
+export default defineStep({
   name: 'etcd_data',
   summary: "Reports how new the data of this host's etcd member is, or stops the member for good",
-  examples: ['etcd_data: {}\nregister: member', 'etcd_data:\n  state: fenced'],
   params,
   returns: z.object({
     ...Object.fromEntries(

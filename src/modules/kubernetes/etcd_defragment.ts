@@ -3,10 +3,11 @@ import { defragmentationReason, sizeText } from '../../cluster/rules/etcd-health
 import type { EtcdStorage } from '../../cluster/state.ts';
 import { etcdctlFunction } from '../../ha/etcdctl.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule, type Plan } from '../../module/define.ts';
+import type { Plan } from '../../module/define.ts';
 import { choice, int, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { storageOf, storageQuery } from '../lib/etcd-storage.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: withDefault(
@@ -54,10 +55,9 @@ function planFor(p: Params, storage: EtcdStorage): Plan {
 const blocks = (p: Params | undefined): boolean => p === undefined || p.state === 'defragmented';
 
 /** https://etcd.io/docs/v3.6/op-guide/maintenance/ */
-export default defineModule({
+export default defineStep({
   name: 'etcd_defragment',
   summary: 'Reports whether etcd needs a defragmentation, compacts it, defragments one member, or disarms NOSPACE',
-  examples: ['etcd_defragment: {}\nregister: etcd', 'etcd_defragment:\n  state: defragmented'],
   params,
   returns: z.object({
     reason: z.string().meta({ description: 'Why a defragmentation was due before the task; empty if none was' }),

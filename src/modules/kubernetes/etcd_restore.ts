@@ -4,7 +4,7 @@ import { unreadable } from '../../cluster/stored-secrets.ts';
 import { endpointText } from '../../core/address.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { removePath, runShell } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, dict, filledText, int, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -22,6 +22,7 @@ import {
   swapping,
 } from '../lib/etcd-files.ts';
 import { kubectlWords } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 import { objectsIn, reading, storedIn, versionsIn } from './etcd_restore/scratch.ts';
 
 const params = z.strictObject({
@@ -120,14 +121,10 @@ function resultOfTest(p: Params, seen: Seen, stdout: string) {
 }
 
 /** Every step that a bad snapshot can fail comes before `swapped`, the only one that needs a stopped etcd. */
-export default defineModule({
+export default defineStep({
   name: 'etcd_restore',
   summary:
     "Tests a snapshot of etcd, and replaces the data of this host's member with it in steps that can be reverted",
-  examples: [
-    'etcd_restore:\n  state: tested\n  path: /root/snapshot.db\nregister: tested',
-    'etcd_restore:\n  state: swapped',
-  ],
   params,
   returns: z.object({
     objects: z.record(z.string(), z.int()).optional().meta({ description: 'With `tested`: their number by kind' }),
@@ -159,5 +156,4 @@ export default defineModule({
     if (p.state === 'tested') return resultOfTest(p, seen, done.stdout);
     return p.state === 'swapped' ? { kept: keptPath(memberOf(seen)?.data ?? '', context) } : {};
   },
-  mayDisrupt: () => ['nothing'],
 });

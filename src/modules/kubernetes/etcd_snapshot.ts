@@ -185,6 +185,4 @@ export default defineModule({
       ? { ...found, failed: true, msg: `etcdutl does not see a snapshot with keys in "${p.path}"` }
       : found;
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

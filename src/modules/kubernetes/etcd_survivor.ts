@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { RuleCluster } from '../../cluster/rules/rule.ts';
 import { EtcdData, recoveryOf } from '../../cluster/rules/survivor.ts';
 import { Unreachable } from '../../cluster/state.ts';
-import { defineModule } from '../../module/define.ts';
 import { filledText, list, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, computed } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   hosts: required(
@@ -23,10 +23,9 @@ const decide = ({ cluster, hosts, lost, survivor }: z.output<typeof params>) =>
 const names = (description: string) => z.array(z.string()).meta({ description });
 
 /** Sends nothing to the host. */
-export default defineModule({
+export default defineStep({
   name: 'etcd_survivor',
   summary: 'Decides from which control plane etcd is rebuilt after the loss of its quorum',
-  examples: ['etcd_survivor:\n  hosts: "{{ data_by_host }}"\n  lost: [cp1, cp2]\nrun_once: true\nregister: recovery'],
   params,
   returns: z.object({
     survivor: z.string().meta({ description: 'The control plane whose data stays' }),
@@ -35,8 +34,6 @@ export default defineModule({
     lost: names('The control planes that do not answer'),
     lines: names('Sentences that say what will happen, and which writes can be lost'),
   }),
-  convergence: () => 'reads',
-  observe: () => [],
   plan: (p) => {
     const found = decide(p);
     return 'message' in found

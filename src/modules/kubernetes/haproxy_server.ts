@@ -192,6 +192,4 @@ export default defineModule({
       : { end: { server, state: 'ready', placement, backend, ...(socket === undefined ? {} : { socket }) } }),
     isOver: state === 'ready',
   }),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

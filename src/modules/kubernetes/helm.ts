@@ -84,6 +84,4 @@ export default defineModule({
       ...helmFields(planned, done),
     };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -98,6 +98,4 @@ export default defineModule({
     repo_url: p.repo_url ?? null,
     ...helmFields(planned, done),
   }),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { filledText, list, required } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { matchesGlob } from '../../python/glob.ts';
@@ -15,6 +15,7 @@ import {
   refreshReturns,
 } from '../lib/package-manager/detect.ts';
 import type { PackageManager, PackageSpec } from '../lib/package-manager/manager.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   names: required(
@@ -41,10 +42,9 @@ function missing(p: Params, manager: PackageManager, seen: Seen): readonly Packa
 }
 
 /** Unlike `package`, it is not stopped by a broken repository that has nothing to do with the packages. */
-export default defineModule({
+export default defineStep({
   name: 'host_packages',
   summary: 'Installs missing packages of the distribution with apt or dnf, and never removes one',
-  examples: ['host_packages:\n  names: [socat, ethtool]'],
   params,
   returns: z.object(refreshReturns),
   downloads: true,

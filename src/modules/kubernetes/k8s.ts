@@ -75,6 +75,4 @@ export default defineModule({
     if (only !== undefined && results.length === 1) return only;
     return { changed: results.some((one) => one['changed']), result: { results } };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -104,5 +104,4 @@ export default defineModule({
     const objects = p.metadata_only ? found.value.map(metadataOf) : found.value;
     return { resources: objects.map((one) => hideFields(one, p.hidden_fields)), api_found: true };
   },
-  mayDisrupt: () => ['nothing'],
 });

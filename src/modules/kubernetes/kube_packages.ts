@@ -3,7 +3,7 @@ import { ClusterModel, NodeModel } from '../../cluster/model.ts';
 import { heldPackages, kubernetesRepository, offerFor, suits, upstreamOf } from '../../cluster/package-repository.ts';
 import type { Change } from '../../host/change.ts';
 import type { Observation } from '../../host/observation.ts';
-import { type Context, defineModule, type Plan, type Seen, type Stage } from '../../module/define.ts';
+import type { Context, Plan, Seen, Stage } from '../../module/define.ts';
 import { choice, list, withDefault } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
@@ -16,6 +16,7 @@ import {
   refreshReturns,
 } from '../lib/package-manager/detect.ts';
 import type { PackageManager } from '../lib/package-manager/manager.ts';
+import { defineStep } from '../lib/step.ts';
 import {
   choiceOf,
   indexLacks,
@@ -159,10 +160,9 @@ function holdInstalled(p: Params, manager: PackageManager, heldBefore: readonly 
   };
 }
 
-export default defineModule({
+export default defineStep({
   name: 'kube_packages',
   summary: 'Installs and holds kubelet, kubeadm and kubectl with apt or dnf, and keeps their repository and its key',
-  examples: ['kube_packages: {}', 'kube_packages:\n  names: [kubeadm]\n  state: available'],
   params,
   returns: z.object({
     ...refreshReturns,

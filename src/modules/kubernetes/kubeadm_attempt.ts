@@ -7,7 +7,7 @@ import type { Change } from '../../host/change.ts';
 import type { FileQuery, Observation } from '../../host/observation.ts';
 import { quote } from '../../host/quote.ts';
 import { removePath, run, runShell } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import {
   caKeyQuery,
   certificateQuery,
@@ -23,6 +23,7 @@ import { places } from '../lib/certificates.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
 import { flagOnHost, manifestQueryOf } from '../lib/control-plane.ts';
 import { marking } from '../lib/kubeadm-run.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -133,12 +134,10 @@ function cleaning(p: Params, seen: Seen): Plan {
 }
 
 /** Never runs `kubeadm reset`, and never removes data of etcd or the key of a CA. */
-export default defineModule({
+export default defineStep({
   name: 'kubeadm_attempt',
   summary: 'Waits for a running kubeadm, or prepares the next attempt after an unfinished `init` or `join`',
-  examples: ['kubeadm_attempt:\n  state: ended', 'kubeadm_attempt:\n  state: cleaned'],
   params,
-  returns: z.object({}),
   farReaching: true,
   // The attempt stays unfinished until kubeadm_init or kubeadm_join has succeeded.
   convergence: (p) => (p.state === 'ended' ? 'reads' : 'always'),
@@ -150,6 +149,5 @@ export default defineModule({
       help: 'Find it with "pgrep -a kubeadm", and end it',
     });
   },
-  result: () => ({}),
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : ['nothing']),
 });

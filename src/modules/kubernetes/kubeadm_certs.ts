@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { quote } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule, type Plan } from '../../module/define.ts';
+import type { Plan } from '../../module/define.ts';
 import { bool, filledText, int, list, optional, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import {
@@ -14,6 +14,7 @@ import {
   expirationWords,
   places,
 } from '../lib/certificates.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   renew_within: optional(
@@ -103,14 +104,9 @@ function shown(one: Certificate, now: number): z.infer<typeof Shown> {
   };
 }
 
-export default defineModule({
+export default defineStep({
   name: 'kubeadm_certs',
   summary: 'Reports when the certificates of a control plane expire, and renews those that are due; restarts nothing',
-  examples: [
-    'kubeadm_certs: {}\nregister: certs',
-    'kubeadm_certs:\n  renew_within: 90',
-    'kubeadm_certs:\n  force: true\n  certificates: [apiserver]',
-  ],
   params,
   returns: z.object({
     certificates: z.array(Shown).meta({

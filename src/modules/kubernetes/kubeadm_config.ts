@@ -20,7 +20,7 @@ import { contentOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { quote } from '../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import { kubeletConfig, kubeletFlagsFile, manifestsDirectory } from '../../module/kubernetes.ts';
 import { choice, optional, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -50,6 +50,7 @@ import {
   withKubeadmInput,
 } from '../lib/kubeadm-render.ts';
 import { kubeletHealthUrl } from '../lib/node-state.ts';
+import { defineStep } from '../lib/step.ts';
 import * as observed from './kubeadm_config/observed.ts';
 import * as reconfigure from './kubeadm_config/reconfigure.ts';
 
@@ -292,13 +293,9 @@ function recovering({ part, cluster }: Params, seen: Seen): Plan {
   return plan(reconfigure.componentRestored(part, { former, dependents, seconds }));
 }
 
-export default defineModule({
+export default defineStep({
   name: 'kubeadm_config',
   summary: 'Compares the static pods and the kubelet of a node with the inventory, and changes them with a rollback',
-  examples: [
-    'kubeadm_config:\n  state: compared\n  before: upgrade',
-    'kubeadm_config:\n  state: applied\n  part: kube-apiserver',
-  ],
   params,
   returns: z.object({
     joined: z.boolean().meta({ description: 'Whether the host has joined a cluster' }),

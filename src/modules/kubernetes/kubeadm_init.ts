@@ -4,7 +4,6 @@ import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
 import { progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
   adminKubeconfig,
@@ -16,6 +15,7 @@ import {
 import { bool, filledText, float, int, list, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z
   .strictObject({
@@ -46,10 +46,9 @@ const dropIn = file(standaloneDropIn);
 const traces = [admin, kubelet, apiServer, etcd];
 
 /** Runs kubeadm detached, so that it continues if the connection is lost and is not started twice. It completes an earlier attempt, since each phase of kubeadm keeps what exists. */
-export default defineModule({
+export default defineStep({
   name: 'kubeadm_init',
   summary: 'Makes a host the first control plane of a cluster',
-  examples: ['kubeadm_init:\n  config: /etc/kubernetes/kubeadm-config.yaml\n  advertise_address: 192.0.2.11'],
   params,
   returns: z.object({
     admin_conf: z.string().meta({ description: 'Path of the kubeconfig of the administrator' }),

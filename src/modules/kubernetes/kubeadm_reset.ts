@@ -7,7 +7,7 @@ import { removalOf } from '../../ha/quorum.ts';
 import { directory, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { removePath, run, runShell } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { unfinishedMark } from '../../module/kubeadm-progress.ts';
 import { bool, filledText, int, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -19,6 +19,7 @@ import {
   kubeletKubeconfig,
   manifestsDirectory,
 } from '../../module/kubernetes.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   check_quorum: withDefault(
@@ -73,10 +74,9 @@ function reset(p: Params): Change {
 }
 
 /** Also removes the balancer if it is a static pod. Programs that still run on the host then cannot reach the API. */
-export default defineModule({
+export default defineStep({
   name: 'kubeadm_reset',
   summary: 'Removes everything that kubeadm has created on a host, including all static pods',
-  examples: ['kubeadm_reset: {}', 'kubeadm_reset:\n  check_quorum: false\n  cni: true'],
   params,
   returns: z.object({
     member_left: z.boolean().meta({

@@ -113,5 +113,4 @@ export default defineModule({
     ...(state === 'present' && { end: { state: 'absent' } }),
     isOver: state === 'absent',
   }),
-  mayDisrupt: () => ['nothing'],
 });

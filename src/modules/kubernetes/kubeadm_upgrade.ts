@@ -10,13 +10,14 @@ import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
-import { defineModule, type Disrupts, type Plan, type Seen } from '../../module/define.ts';
+import type { Disrupts, Plan, Seen } from '../../module/define.ts';
 import { bool, choice, filledText, int, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { componentDisrupts, healthOf, manifestQueryOf } from '../lib/control-plane.ts';
 import { adminKubeconfig, kubeletKubeconfig, preflightFlag } from '../../module/kubernetes.ts';
 import { clusterVersionOf, clusterVersionQuery, etcdOf, kubeNodesOf, kubeNodesQuery } from '../lib/cluster-state.ts';
 import { versionQueries, versionsOf } from '../lib/node-state.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z
   .strictObject({
@@ -159,14 +160,9 @@ function resultOf(p: Params, seen: Seen, isUpgraded: boolean): JsonObject {
  * Performs one node's part of an upgrade, without its packages: replace kubeadm before it, and kubelet and kubectl
  * after it.
  */
-export default defineModule({
+export default defineStep({
   name: 'kubeadm_upgrade',
   summary: 'Upgrades the control plane of a cluster, or the part of it that runs on one node, to another version',
-  examples: [
-    'kubeadm_upgrade:\n  command: plan\n  version: v1.34.9',
-    'kubeadm_upgrade:\n  command: apply\n  version: v1.34.9',
-    'kubeadm_upgrade:\n  command: node\n  version: v1.34.9',
-  ],
   params,
   returns: z.object({
     version: z.string().meta({ description: 'The wanted version' }),

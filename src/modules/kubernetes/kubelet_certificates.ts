@@ -5,11 +5,12 @@ import { Finding } from '../../cluster/rules/finding.ts';
 import { requestProblem, requestsCertificate, servingSigner, userOf } from '../../cluster/serving-requests.ts';
 import { wait } from '../../host/ask.ts';
 import type { Observation } from '../../host/observation.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../../module/define.ts';
 import { bool, filledText, list, optional, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 import { contentOf, contentQuery } from './kubelet_certificates/request-content.ts';
 
 const Node = NodeModel.pick({ name: true, node_name: true, node_address: true, node_ips: true }).extend({
@@ -104,12 +105,9 @@ function failures(p: Params, seen: Seen, context: Context): readonly string[] {
 }
 
 /** Without `serverTLSBootstrap` in the inventory, it asks nothing. */
-export default defineModule({
+export default defineStep({
   name: 'kubelet_certificates',
   summary: 'Approves the requests of kubelets for serving certificates that match the inventory',
-  examples: [
-    'kubelet_certificates:\n  nodes: ["{{ hlb_node }}"]\ndelegate_to: cp1\nregister: requests\nuntil: requests is success',
-  ],
   params,
   returns: z.object({
     approved: z.array(z.string()).meta({ description: 'Names of the requests that it approves' }),
@@ -157,6 +155,4 @@ export default defineModule({
       ...(problems.length === 0 ? {} : { failed: true, msg: problems.join('\n') }),
     };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

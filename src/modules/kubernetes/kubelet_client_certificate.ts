@@ -4,11 +4,11 @@ import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { quote } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
 import { caKeyQuery, kubeletCertificate, kubeletKubeconfigQuery } from '../../module/kubeadm-progress.ts';
 import { kubeletKubeconfig } from '../../module/kubernetes.ts';
 import { choice, filledText, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -61,13 +61,9 @@ const helps = {
 };
 
 /** Needs no API server, so it also works after all nodes were off. The key never leaves the node. */
-export default defineModule({
+export default defineStep({
   name: 'kubelet_client_certificate',
   summary: "Replaces the client certificate of a kubelet that cannot renew it, signed with the cluster's CA",
-  examples: [
-    'kubelet_client_certificate:\n  state: requested\n  node_name: w1\nregister: request',
-    'kubelet_client_certificate:\n  state: signed\n  node_name: w1\n  pem: "{{ request.pem }}"\ndelegate_to: cp1',
-  ],
   params,
   returns: z.object({ pem: z.string().meta({ description: 'The request or the certificate; empty for `installed`' }) }),
   convergence: () => 'always',
@@ -78,6 +74,4 @@ export default defineModule({
       : refuse(`Expected ${needed(p).path}, found none`, { help: helps[p.state] }),
   // In check mode, what is left out is unknown to later tasks.
   result: (_p, _seen, _plan, [done]) => (done?.status === 'done' ? { pem: done.stdout } : {}),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

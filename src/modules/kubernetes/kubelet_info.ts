@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { Mapping } from '../../cluster/kubeadm-config/fields.ts';
-import { defineModule } from '../../module/define.ts';
 import { filledText, required } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   node_name: required(filledText(), 'Name of the Node'),
@@ -15,10 +14,9 @@ const queryOf = (p: z.output<typeof params>) =>
   kubectlQuery(p.kubeconfig, ['get', '--raw', `/api/v1/nodes/${encodeURIComponent(p.node_name)}/proxy/configz`]);
 
 /** Does not fail without an answer: a kubelet whose serving certificate is not approved yet gives none. */
-export default defineModule({
+export default defineStep({
   name: 'kubelet_info',
   summary: 'Reports the configuration with which the kubelet of a node runs',
-  examples: ['kubelet_info:\n  node_name: w1'],
   params,
   returns: z.object({
     config: Mapping.nullable().meta({
@@ -26,9 +24,7 @@ export default defineModule({
     }),
     problem: z.string().meta({ description: 'Why there is no answer; empty otherwise' }),
   }),
-  convergence: () => 'reads',
   observe: (p) => [queryOf(p)],
-  plan: () => plan([], { why: 'asking changes nothing' }),
   result: (p, seen) => {
     const answer = kubectlObject(seen(queryOf(p)), z.object({ kubeletconfig: Mapping }));
     if (answer.ok && answer.value !== undefined) return { config: answer.value.kubeletconfig, problem: '' };

@@ -5,7 +5,7 @@ import type { Change } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { writeFile } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import {
   kubeletConfig,
   kubeletFlagsFile,
@@ -15,6 +15,7 @@ import {
 } from '../../module/kubernetes.ts';
 import { bool, choice, filledText, float, int, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(
@@ -169,11 +170,10 @@ function down(p: Params, seen: Seen): Plan {
  * Breaks a circular dependency: the balancer's static pod needs kubelet, kubelet needs the join, and the join needs the
  * balancer.
  */
-export default defineModule({
+export default defineStep({
   name: 'kubelet_standalone',
   summary:
     'Runs kubelet without a cluster until a static pod runs, then restores the former state while the pod keeps running',
-  examples: ['kubelet_standalone:\n  state: up', 'kubelet_standalone:\n  state: down'],
   params,
   returns: z.object({
     state: z.string().meta({ description: '"up" or "down"' }),

@@ -9,12 +9,13 @@ import {
 } from '../../cluster/labels-and-taints.ts';
 import { RuleCluster, RuleNode } from '../../cluster/rules/rule.ts';
 import type { Change } from '../../host/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Plan, Seen } from '../../module/define.ts';
 import { bool, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 import { NodeObject } from '../lib/node-object.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   cluster: clusterParam(RuleCluster.pick({ pods_on_control_planes: true })),
@@ -74,11 +75,10 @@ function planFor(p: Params, comparison: NodeComparison): Plan {
 }
 
 /** Works through the API, because a kubelet may not change its taints, or give itself labels such as `node-role`. */
-export default defineModule({
+export default defineStep({
   name: 'labels_and_taints',
   summary:
     'Gives a Node the labels and taints of the inventory, and removes those that hlb set and the inventory lacks',
-  examples: ['labels_and_taints:\n  cluster: "{{ hlb_cluster }}"\n  node: "{{ hlb_node }}"\ndelegate_to: cp1'],
   params,
   returns: z.object({
     changes: z.array(z.string()).meta({ description: 'What it changes, such as "label disk: hdd -> ssd"' }),
@@ -104,6 +104,4 @@ export default defineModule({
     const { changes = [], edits = [] } = comparisonOf(p, seen) ?? {};
     return { changes: changes.map(describeChange), edits: edits.map(describeEdit) };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

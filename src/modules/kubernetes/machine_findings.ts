@@ -4,10 +4,10 @@ import { MachineState } from '../../cluster/machine/state.ts';
 import { Finding } from '../../cluster/rules/finding.ts';
 import { findingTexts, judgeMachines, MachineFinding } from '../../cluster/rules/machine/judge.ts';
 import { Unreachable } from '../../cluster/state.ts';
-import { defineModule } from '../../module/define.ts';
 import { bool, filledText, list, optional, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, computed, occasionParam } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   hosts: required(
@@ -36,18 +36,15 @@ const judge = ({ cluster, hosts, before, only, ports }: z.output<typeof params>,
 ];
 
 /** Sends nothing to the host. Run it once, since a rule compares the hosts with each other. */
-export default defineModule({
+export default defineStep({
   name: 'machine_findings',
   summary:
     'Applies the rules for machines to all hosts. Before the changes of a playbook, it prints the warnings and fails with all obstacles',
-  examples: ['machine_findings:\n  hosts: "{{ hosts }}"\nrun_once: true\nregister: found'],
   params,
   returns: z.object({
     findings: z.array(Finding).meta({ description: 'The findings, for the module `due`' }),
     obstacles: z.array(z.string()).meta({ description: 'The findings that forbid the playbook, as texts' }),
   }),
-  convergence: () => 'reads',
-  observe: () => [],
   plan: (p, _seen, _inputs, { now }) => {
     const why = 'rules change nothing';
     if (p.before === 'doctor' || p.before === 'plan') return plan([], { why });
@@ -69,5 +66,4 @@ export default defineModule({
       obstacles: findingTexts(found.filter(({ refuses }) => refuses)),
     };
   },
-  mayDisrupt: () => ['nothing'],
 });

@@ -2,10 +2,9 @@ import { z } from 'zod';
 import { MachineNode } from '../../cluster/machine/inputs.ts';
 import { MachineState } from '../../cluster/machine/state.ts';
 import { OfflineCluster } from '../../cluster/offline/needs.ts';
-import { defineModule } from '../../module/define.ts';
 import { bool, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
 import { clusterParam, nodeParam, occasionParam } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 import { basics } from './machine_info/basics.ts';
 import { boot } from './machine_info/boot.ts';
 import { occupants } from './machine_info/occupants.ts';
@@ -23,13 +22,11 @@ const params = z.strictObject({
   node: nodeParam(MachineNode),
 });
 
-export default defineModule({
+export default defineStep({
   name: 'machine_info',
   summary: 'Reports the properties of a machine that matter to a node, for the rules of `machine_findings`',
-  examples: ['machine_info: {}\nregister: machine'],
   params,
   returns: MachineState,
-  convergence: () => 'reads',
   needs: (p: z.output<typeof params>) => [...folderNeeds(p), ...occupants.needs(p)],
   observe: (p, seen) =>
     [
@@ -43,7 +40,6 @@ export default defineModule({
       system,
       firewalld,
     ].flatMap((part) => part.observe(p, seen)),
-  plan: () => plan([], { why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, inputs, context): MachineState => ({
     ...basics.read(p, seen, context),
     boot: boot.read(p, seen, context),
@@ -55,5 +51,4 @@ export default defineModule({
     offline: selectionOf(p, system.read(p, seen, context), inputs),
     firewalld: firewalld.read(p, seen, context),
   }),
-  mayDisrupt: () => ['nothing'],
 });

@@ -3,11 +3,12 @@ import { command } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { quoteAll } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
-import { defineModule, type Seen, type Stage } from '../../module/define.ts';
+import type { Seen, Stage } from '../../module/define.ts';
 import { filledText, int, required, withDefault } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
 import { nodesOf, nodesQuery } from '../lib/kube-nodes.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../lib/kubectl.ts';
+import { defineStep } from '../lib/step.ts';
 import { chosenNodes, label, manifestOf, namespace, type Pod, podList } from './network_proof/pods.ts';
 import { type Problem, probeProblem, probeScript } from './network_proof/probes.ts';
 
@@ -97,13 +98,10 @@ function probing(p: Params): Stage {
 }
 
 /** Its pods are gone when it ends, so it reports no change. */
-export default defineModule({
+export default defineStep({
   name: 'network_proof',
   summary: 'Checks with short-lived pods that pods start, reach each other and the API, and resolve names',
-  examples: ['network_proof:\n  image: registry.k8s.io/e2e-test-images/busybox:1.36.1-1'],
   params,
-  returns: z.object({}),
-  convergence: () => 'reads',
   observe: (p, _seen, _inputs, { check }) => (check ? [] : [nodesQuery(p.kubeconfig)]),
   plan: (p, seen, _inputs, { check }) => {
     if (check) return plan([], { why: 'check mode starts no pods', skip: true });
@@ -118,6 +116,4 @@ export default defineModule({
     const problem = seen.maybe(podsQuery(p)) === undefined ? undefined : problemOf(p, seen);
     return problem === undefined ? {} : { failed: true, msg: `${problem.message}\n${problem.help}` };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -16,11 +16,12 @@ import { ofThisCluster } from '../../ha/certificate.ts';
 import { configName, podLayout, serviceLayout } from '../../ha/layout.ts';
 import { command, file, port, silence, wait } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { bool, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, computed, nodeParam } from '../lib/cluster-params.ts';
 import { kubeVipManifest } from '../lib/node-state.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: required(computed(MoveState), 'Result of `node_info` on the host'),
@@ -96,13 +97,11 @@ function hostOf(p: Params, seen: Seen): MovingHost {
   };
 }
 
-export default defineModule({
+export default defineStep({
   name: 'node_endpoint',
   summary: 'Compares the endpoint that a host uses with the inventory, and reports the steps that move it',
-  examples: ['node_endpoint:\n  state: "{{ node_state }}"\nregister: move'],
   params,
   returns: NodeMove,
-  convergence: () => 'reads',
   observe: (p) => [
     servers,
     note,
@@ -117,5 +116,4 @@ export default defineModule({
     return obstacles.length > 0 ? refuse(obstacles.join('\n')) : plan([], { why: 'comparing changes nothing' });
   },
   result: (p, seen) => nodeMove(hostOf(p, seen)),
-  mayDisrupt: () => ['nothing'],
 });

@@ -3,13 +3,14 @@ import { otherNameText } from '../../cluster/rules/node-names.ts';
 import { RuleNode } from '../../cluster/rules/rule.ts';
 import { completingPlaybook } from '../../cluster/rules/unfinished-kubeadm.ts';
 import { sameAddress } from '../../core/address.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { kubeletKubeconfigQuery, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import { bool, choice, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubesprayQuery, kubesprayRefusal } from '../lib/kubespray.ts';
 import { nodeNameOf, nodeNameQueries } from '../lib/node-name.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   source: withDefault(
@@ -36,13 +37,10 @@ function claimedName({ source, api, node }: Params, seen: Seen): string {
 }
 
 /** The name comes from the inventory. What a host or its Node says can only cause a refusal. */
-export default defineModule({
+export default defineStep({
   name: 'node_identity',
   summary: 'Checks that a host has the Node that the inventory names; changes nothing',
-  examples: ['node_identity: {}', 'node_identity:\n  source: api\n  api: "{{ cluster }}"'],
   params,
-  returns: z.object({}),
-  convergence: () => 'reads',
   observe: (p, seen) =>
     p.source === 'host' ? [...progressQueries(seen.maybe), ...nodeNameQueries, kubesprayQuery] : [],
   plan: (p, seen) => {
@@ -65,6 +63,4 @@ export default defineModule({
       },
     );
   },
-  result: () => ({}),
-  mayDisrupt: () => ['nothing'],
 });

@@ -11,7 +11,7 @@ import { manifestQuery, mountedFile } from '../../ha/pod-manifest.ts';
 import { standIn } from '../../ha/stand-in.ts';
 import { command, file, http, silence } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { hasJoined, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
   adminKubeconfig,
@@ -21,7 +21,6 @@ import {
   manifestsDirectory,
 } from '../../module/kubernetes.ts';
 import { choice, float, list, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../lib/backup-archive.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubesprayQuery } from '../lib/kubespray.ts';
@@ -40,6 +39,7 @@ import {
   versionsOf,
 } from '../lib/node-state.ts';
 import { needsReboot, rebootQuery } from '../lib/reboot-required.ts';
+import { defineStep } from '../lib/step.ts';
 import { HealthCluster, type HealthSubject, healthQueries, nodeHealth } from './node_info/health.ts';
 
 const params = z.strictObject({
@@ -121,13 +121,11 @@ function healthSubject(p: Params, seen: Seen): HealthSubject {
   };
 }
 
-export default defineModule({
+export default defineStep({
   name: 'node_info',
   summary: 'Reports the state of a host: whether it has joined a cluster, its health, clock, certificates and versions',
-  examples: ['node_info: {}\nregister: host', 'node_info:\n  gather: [certificates, versions]'],
   params,
   returns: NodeState,
-  convergence: () => 'reads',
   observe: (p, seen) => [
     clockQuery,
     ...traces,
@@ -153,7 +151,6 @@ export default defineModule({
     ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
     ...(p.gather.includes('health') ? healthQueries(healthSubject(p, seen), seen) : []),
   ],
-  plan: () => plan([], { why: 'asking changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
     const isJoined = hasJoined(seen.maybe);
@@ -191,5 +188,4 @@ export default defineModule({
       ...(p.gather.includes('health') && { health: nodeHealth(healthSubject(p, seen), seen, now) }),
     };
   },
-  mayDisrupt: () => ['nothing'],
 });

@@ -2,12 +2,13 @@ import { z } from 'zod';
 import { interfaceFor, ownAddress } from '../../cluster/machine/network.ts';
 import { command, directory, file } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { kubeletKubeconfig } from '../../module/kubernetes.ts';
 import { filledText, list, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../lib/host-addresses.ts';
 import { cniDirectory, type NodeNetwork, nodeNetwork } from '../lib/node-network.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   node_name: required(filledText(), 'Name of the Node'),
@@ -59,13 +60,11 @@ function networkOf(p: Params, seen: Seen): NodeNetwork | undefined {
   };
 }
 
-export default defineModule({
+export default defineStep({
   name: 'node_network',
   summary: 'Reports the addresses that a host has as a Node, the networks that it is on, and its network plugins',
-  examples: ['node_network:\n  node_name: w1\n  node_address: 192.0.2.21'],
   params,
   returns: nodeNetwork,
-  convergence: () => 'reads',
   observe: (p) => [...addressQueries(p.node_address), routes4, routes6, joined, plugins],
   plan: (p, seen) =>
     networkOf(p, seen) === undefined

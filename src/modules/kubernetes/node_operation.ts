@@ -5,12 +5,13 @@ import { notAsked } from '../../cluster/state.ts';
 import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
 import { http } from '../../host/ask.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../../module/define.ts';
 import { bool, choice, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { certificatesOf, componentQueries, componentsOf, versionQueries, versionsOf } from '../lib/node-state.ts';
 import { needsReboot, rebootQuery } from '../lib/reboot-required.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   operation: required(choice(operations), 'The operation to check'),
@@ -42,14 +43,10 @@ function decide(p: Params, seen: Seen, { now }: Context) {
   return decideOperation(p.operation, { ...p, state });
 }
 
-export default defineModule({
+export default defineStep({
   name: 'node_operation',
   summary:
     'Reports whether a renewal, a restart, an upgrade or a reboot is due on this node, by the rules of `hlb plan`',
-  examples: [
-    'node_operation:\n  operation: restart\nregister: restart',
-    'node_operation:\n  operation: upgrade\n  api: "{{ cluster }}"',
-  ],
   params,
   returns: z.object({
     due: z.boolean().meta({ description: 'Whether the operation is due' }),
@@ -58,7 +55,6 @@ export default defineModule({
     kubelet_version: z.string().meta({ description: 'For `upgrade`: the version of the running kubelet' }),
     command: z.string().meta({ description: 'For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`' }),
   }),
-  convergence: () => 'reads',
   observe: queriesOf,
   plan: (p, seen, _inputs, context) => {
     const decision = decide(p, seen, context);
@@ -69,5 +65,4 @@ export default defineModule({
     const decision = decide(p, seen, context);
     return decision.ok ? { ...decision.value } : {};
   },
-  mayDisrupt: () => ['nothing'],
 });

@@ -17,13 +17,14 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import { parentOf } from '../../host/path.ts';
 import { run, runShell, writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../../module/define.ts';
 import { kubeletKubeconfig } from '../../module/kubernetes.ts';
 import { choice, int, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
 import { kubectlWords } from '../lib/kubectl.ts';
 import { bootFileQueries, inEffect, inEffectQueries, serviceLink, staleFiles } from '../lib/prerequisites.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: withDefault(
@@ -99,10 +100,9 @@ function verified(p: Params, seen: Seen, context: Context): Plan {
   });
 }
 
-export default defineModule({
+export default defineStep({
   name: 'node_prerequisites',
   summary: 'Gives a node its kernel modules and kernel parameters, and keeps swap off at boot; or reads them back',
-  examples: ['node_prerequisites: {}', 'node_prerequisites:\n  state: verified'],
   params,
   returns: z.object({
     keeps_swap: z.boolean().meta({ description: 'Whether `kubelet_config` allows swap, so that it must stay' }),
@@ -114,5 +114,4 @@ export default defineModule({
   ],
   plan: (p, seen, _inputs, context) => (p.state === 'present' ? present(p, seen) : verified(p, seen, context)),
   result: (p) => ({ keeps_swap: keepsSwap(p.node) }),
-  mayDisrupt: () => ['nothing'],
 });

@@ -8,9 +8,10 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { Observation } from '../../host/observation.ts';
 import { run, writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../../module/define.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { clusterParam, nodeParam } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 import { firewalld } from './machine_info/firewalld.ts';
 import { outputOf, probe, succeeds } from '../lib/probe.ts';
 
@@ -68,12 +69,10 @@ const questions = (p: Params, seen: Seen): readonly Observation[] => [
 ];
 
 /** Turns nothing off, and changes nothing on a host that has none of the three. */
-export default defineModule({
+export default defineStep({
   name: 'node_system',
   summary: 'Configures the firewalld, NetworkManager and SELinux of a host so that they do not hinder the cluster',
-  examples: ['node_system: {}'],
   params,
-  returns: z.object({}),
   convergence: () => 'converges',
   observe: questions,
   plan: (p, seen, _inputs, context) => {
@@ -91,7 +90,4 @@ export default defineModule({
     ];
     return plan(changes, changes.length === 0 ? { why: 'nothing of the system hinders the cluster' } : {});
   },
-  result: () => ({}),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

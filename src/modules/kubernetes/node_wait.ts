@@ -5,11 +5,12 @@ import { etcdctlFunction } from '../../ha/etcdctl.ts';
 import { wait } from '../../host/ask.ts';
 import type { Condition } from '../../host/condition.ts';
 import type { WaitQuery } from '../../host/observation.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../../module/define.ts';
 import { bool, filledText, int, required, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { kubeletFile, kubeletHealthUrl } from '../lib/node-state.ts';
 import { textOf } from '../lib/probe.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   node: required(
@@ -71,13 +72,11 @@ function reached(parts: readonly Part[], seen: Seen): readonly Part[] {
 const unhealthy = (parts: readonly Part[], seen: Seen): Part | undefined => parts.find(({ query }) => !seen(query).met);
 
 /** Asks each part itself, never a balancer, which would answer from another control plane. */
-export default defineModule({
+export default defineStep({
   name: 'node_wait',
   summary: 'Waits until kubelet is healthy, and on a control plane until its API server is ready and its etcd votes',
-  examples: ['node_wait:\n  node: {is_control_plane: true, api_server: {address: 192.0.2.11, port: 6443}}'],
   params,
   returns: z.object({ elapsed: z.number().meta({ description: 'Seconds waited' }) }),
-  convergence: () => 'reads',
   observe: (p, seen, _inputs, context) => [
     kubeletFile,
     ...(seen.maybe(kubeletFile) === undefined ? [] : reached(partsOf(p, seen, context), seen)).map(

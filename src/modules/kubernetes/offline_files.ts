@@ -1,23 +1,20 @@
 import { posix } from 'node:path';
-import { z } from 'zod';
 import { nodeFolder } from '../../cluster/offline/node.ts';
 import { directory } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { removePath, writeFile } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
 import { plan } from '../../module/plan.ts';
 import { inStages } from '../lib/in-stages.ts';
 import { needOf, offlineParams, refusalOf } from '../lib/offline.ts';
+import { defineStep } from '../lib/step.ts';
 
 const query = directory(nodeFolder, { hashes: ['sha256'] });
 
-export default defineModule({
+export default defineStep({
   name: 'offline_files',
   summary:
     'Sends a host the packages and downloads of the offline folder that it does not have, and removes earlier ones',
-  examples: ['offline_files:\n  folder: "{{ hlb_cluster.offline_folder }}"\n  selection: "{{ machine.offline }}"'],
   params: offlineParams,
-  returns: z.object({}),
   convergence: () => 'converges',
   needs: (p) => p.selection.files.map((file) => needOf(p, file)),
   observe: () => [query],
@@ -44,7 +41,4 @@ export default defineModule({
     const units = preparation.length === 0 ? writes : [preparation, ...writes];
     return check ? plan(units.flat()) : inStages(units);
   },
-  result: () => ({}),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -1,15 +1,15 @@
-import { z } from 'zod';
 import { nodeFolder } from '../../cluster/offline/node.ts';
 import type { Selection } from '../../cluster/offline/selection.ts';
 import { attempt, command } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { removePath, run, writeFile } from '../../module/change.ts';
-import { defineModule, type Seen, type Stage } from '../../module/define.ts';
+import type { Seen, Stage } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
 import { plan, type Refusal, refuse, staged } from '../../module/plan.ts';
 import { inStages } from '../lib/in-stages.ts';
 import { complaintOf } from '../lib/kubectl.ts';
 import { needOf, type OfflineParams, offlineParams, refusalOf } from '../lib/offline.ts';
+import { defineStep } from '../lib/step.ts';
 
 type Image = Selection['images'][number];
 
@@ -70,12 +70,10 @@ const readBack = (p: OfflineParams): Stage => ({
   },
 });
 
-export default defineModule({
+export default defineStep({
   name: 'offline_images',
   summary: 'Imports the images of the offline folder that a node does not have into containerd, and pins them',
-  examples: ['offline_images:\n  folder: "{{ hlb_cluster.offline_folder }}"\n  selection: "{{ machine.offline }}"'],
   params: offlineParams,
-  returns: z.object({}),
   convergence: () => 'converges',
   needs: (p) => p.selection.images.map((image) => needOf(p, image)),
   observe: () => [query],
@@ -99,7 +97,4 @@ export default defineModule({
     if (check) return plan([...imports.flat(), ...labels]);
     return inStages(imports, { observe: () => [], plan: () => staged(labels, readBack(p)) });
   },
-  result: () => ({}),
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { heldPackages } from '../../cluster/package-repository.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { plan } from '../../module/plan.ts';
 import { managerOf, managerQueries } from '../lib/package-manager/detect.ts';
 import { withExcluded } from '../lib/package-manager/dnf-ini.ts';
 import { textAt, textQuery, writeText } from '../lib/package-manager/text-file.ts';
 import { needrestartFile, needrestartProgram } from '../lib/reboot-required.ts';
+import { defineStep } from '../lib/step.ts';
 
 const mark = '# Written by hlb.';
 
@@ -57,12 +58,10 @@ function ofDnf(seen: Seen) {
 }
 
 /** haproxy needs nothing more: the scripts of its package know only its own unit, which hlb does not use. */
-export default defineModule({
+export default defineStep({
   name: 'package_restarts',
   summary: 'Keeps installations and unattended upgrades from restarting containerd, kubelet and the balancer',
-  examples: ['package_restarts: {}'],
   params: z.strictObject({}),
-  returns: z.object({}),
   convergence: () => 'converges',
   observe: () => [
     ...managerQueries,
@@ -74,6 +73,4 @@ export default defineModule({
     const changes = format === 'deb' ? ofApt(seen) : ofDnf(seen);
     return plan(changes, changes.length === 0 ? { why: 'no installation restarts them' } : {});
   },
-  result: () => ({}),
-  mayDisrupt: () => ['nothing'],
 });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Observation } from '../../host/observation.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../../module/define.ts';
 import { bool, choice, withDefault } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
 import { clusterParam } from '../lib/cluster-params.ts';
@@ -14,6 +14,7 @@ import {
   refreshReturns,
 } from '../lib/package-manager/detect.ts';
 import type { PackageManager } from '../lib/package-manager/manager.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   state: withDefault(choice(['listed', 'downloaded', 'installed']), 'listed', 'What to do with the updates'),
@@ -38,10 +39,9 @@ function planUpdates(p: Params, manager: PackageManager, seen: Seen): Plan {
   return plan([{ ...manager.upgrade(updates.value, { onlyDownload }), quiet: onlyDownload }]);
 }
 
-export default defineModule({
+export default defineStep({
   name: 'package_updates',
   summary: "Lists or installs the updates of a node's packages with apt or dnf, except those of Kubernetes",
-  examples: ['package_updates:\n  update_cache: true\nregister: found', 'package_updates:\n  state: installed'],
   params,
   returns: z.object({
     updates: z.array(z.string()).meta({ description: 'The packages that had an update, without those on hold' }),

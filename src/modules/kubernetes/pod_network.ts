@@ -14,7 +14,7 @@ import { architectureOf } from '../../cluster/systems.ts';
 import { ok, type Result } from '../../core/result.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { command } from '../../host/ask.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import type { Inputs, Need } from '../../module/need.ts';
 import { bool, choice, json, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
@@ -23,6 +23,7 @@ import { programPath } from '../lib/kube-access.ts';
 import { documentsOf, itemsOf } from '../lib/kube-objects.ts';
 import { downloadedText, downloadQuery, inputText } from '../lib/manifest-source.ts';
 import { type NodeNetwork, nodeNetwork } from '../lib/node-network.ts';
+import { defineStep } from '../lib/step.ts';
 import { decideBridge, type Refused, refused } from './pod_network/decide.ts';
 import { dueWork, hostProblem, type PluginSpec, rolloutsOf } from './pod_network/plugin.ts';
 import { clusterQueries, type RunningPlugin, runningPlugin } from './pod_network/running.ts';
@@ -151,10 +152,9 @@ function decidePlugin(p: Params, seen: Seen, spec: PluginSpec, running: RunningP
 }
 
 /** Runs before the first change, so that no cluster is created whose pods could not reach each other. */
-export default defineModule({
+export default defineStep({
   name: 'pod_network',
   summary: 'Decides which pod network a cluster gets, and refuses one that cannot work on its nodes',
-  examples: ['pod_network:\n  hosts: ["{{ node_network }}"]\n  cluster_exists: false'],
   downloads: true,
   params,
   returns: z.object({
@@ -167,7 +167,6 @@ export default defineModule({
     rollouts: z.array(z.string()).meta({ description: 'The DaemonSets to wait for, as NAMESPACE/NAME' }),
     findings: z.array(Finding).meta({ description: 'What `hlb plan` lists, for the module `due`' }),
   }),
-  convergence: () => 'reads',
   needs: (p) => [readsOf(p).need ?? []].flat(),
   observe: (p) => {
     const { url } = readsOf(p);

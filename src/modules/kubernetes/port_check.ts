@@ -5,13 +5,13 @@ import { RuleNode } from '../../cluster/rules/rule.ts';
 import { commaSeparated } from '../../cluster/setting-types.ts';
 import { file } from '../../host/ask.ts';
 import type { Observation } from '../../host/observation.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { hasJoined, kubeletKubeconfigQuery, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import { configName, layoutOf } from '../../ha/layout.ts';
 import { choice, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
 import { clusterParam, computed, nodeParam } from '../lib/cluster-params.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../lib/host-addresses.ts';
+import { defineStep } from '../lib/step.ts';
 import { chainsQuery, firewalldQuery, firewallQueries, firewallsOf } from './port_check/firewalls.ts';
 import * as scripts from './port_check/scripts.ts';
 
@@ -103,10 +103,9 @@ function testedOf(p: Params, seen: Seen): Tested {
 const described = <S extends z.ZodType>(schema: S, description: string) => schema.optional().meta({ description });
 
 /** The listeners write no file and end by themselves, so they are observations: `hlb doctor` and check mode have them too. */
-export default defineModule({
+export default defineStep({
   name: 'port_check',
   summary: 'Tests the ports that the hosts of a cluster need of each other, also before anything listens on them',
-  examples: ['port_check:\n  state: listening\nregister: host', 'port_check:\n  state: closed'],
   params,
   returns: z.object({
     host: described(PortHost, 'With `listening`: the `address` and the `firewalls` of the host, for `port_findings`'),
@@ -115,13 +114,10 @@ export default defineModule({
       'The `outcome` of the `probes`. With `closed`: the own TCP ports that are `listening`, and the UDP ports that stayed `silent`',
     ),
   }),
-  convergence: () => 'reads',
   observe: (p, seen) => {
     if (p.state === 'listening') return listeningQueries(p, seen);
     if (p.state === 'closed') return [closedQuery(p)];
     return p.probes.length === 0 ? [] : [scripts.probed(p.probes)];
   },
-  plan: () => plan([], { why: 'testing changes nothing' }),
   result: (p, seen) => (p.state === 'listening' ? { host: hostOf(p, seen) } : { tested: testedOf(p, seen) }),
-  mayDisrupt: () => ['nothing'],
 });

@@ -2,10 +2,9 @@ import { z } from 'zod';
 import { PortCluster, PortHost, Probe, plannedProbes, Tested } from '../../cluster/ports.ts';
 import { closedPorts } from '../../cluster/rules/closed-ports.ts';
 import { MachineFinding } from '../../cluster/rules/machine/judge.ts';
-import { defineModule } from '../../module/define.ts';
 import { required, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
 import { clusterParam, computed } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   hosts: required(computed(z.array(PortHost)), 'The `host` that `port_check` has reported on each host'),
@@ -14,21 +13,16 @@ const params = z.strictObject({
 });
 
 /** Sends nothing to the host. Run it once before the probes, and once after them. */
-export default defineModule({
+export default defineStep({
   name: 'port_findings',
   summary: 'Decides which host tests which port, and names the firewall and the command for each port that is closed',
-  examples: ['port_findings:\n  hosts: "{{ hosts }}"\nrun_once: true\nregister: ports'],
   params,
   returns: z.object({
     probes: z.record(z.string(), z.array(Probe)).meta({ description: 'By host: the ports that it must test' }),
     findings: z.array(MachineFinding).meta({ description: 'The closed ports, for `machine_findings`' }),
   }),
-  convergence: () => 'reads',
-  observe: () => [],
-  plan: () => plan([], { why: 'rules change nothing' }),
   result: ({ cluster, hosts, tested }) => ({
     probes: plannedProbes(cluster, hosts),
     findings: closedPorts(cluster, hosts, tested),
   }),
-  mayDisrupt: () => ['nothing'],
 });

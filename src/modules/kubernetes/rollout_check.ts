@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { drainedHosts, judgeRollout, RolloutCluster, RolloutHost, stoppedHosts } from '../../cluster/rules/rollout.ts';
 import { notAsked } from '../../cluster/state.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { bool, filledText, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
+import { defineStep } from '../lib/step.ts';
 import { abruptServers, requestedOf, requestedQuery, serverPodsQuery } from './rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from './rollout_check/endpoint.ts';
 import { workloadOf, workloadQueries } from './rollout_check/workload.ts';
@@ -43,11 +44,10 @@ const judge = (p: Params, seen: Seen) =>
   });
 
 /** Run it once, on a control plane. It takes one round trip whatever the size of the cluster, and none if no work is due. */
-export default defineModule({
+export default defineStep({
   name: 'rollout_check',
   summary:
     'Fails with everything that would stop a rollout, on all nodes, or reports what clients can notice; changes nothing',
-  examples: ['rollout_check:\n  hosts: "{{ hosts }}"\n  api: "{{ cluster }}"\ndelegate_to: cp1\nrun_once: true'],
   params,
   returns: z.object({
     report: z

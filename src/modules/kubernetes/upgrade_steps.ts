@@ -4,12 +4,13 @@ import { imageConfiguration } from '../../cluster/offline/kubeadm.ts';
 import { kubernetesRepository, type Offer } from '../../cluster/package-repository.ts';
 import { imagesOfSteps, minorsBetween, upgradeRoute } from '../../cluster/rules/upgrade-steps.ts';
 import type { Answer } from '../../cluster/state.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import type { Seen } from '../../module/define.ts';
 import { required } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
 import { askManager, managerOf, PackageAccess } from '../lib/package-manager/detect.ts';
 import type { PackageManager } from '../lib/package-manager/manager.ts';
+import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
   nodes: required(
@@ -58,10 +59,9 @@ function offered(p: Params, seen: Seen): readonly (readonly string[])[] {
 
 const names = (description: string) => z.array(z.string()).meta({ description });
 
-export default defineModule({
+export default defineStep({
   name: 'upgrade_steps',
   summary: 'Chooses the versions through which an upgrade goes, one for each minor version; changes nothing',
-  examples: ['upgrade_steps:\n  nodes: "{{ nodes }}"\n  api: "{{ cluster }}"\nrun_once: true\nregister: route'],
   params,
   returns: z.object({
     steps: names('The versions in their order. The last is `kubernetes_version`'),

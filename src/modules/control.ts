@@ -1,0 +1,12 @@
+export { default as add_host } from './control/add_host.ts';
+export { default as assert } from './control/assert.ts';
+export { default as async_status } from './control/async_status.ts';
+export { default as debug } from './control/debug.ts';
+export { default as fail } from './control/fail.ts';
+export { default as group_by } from './control/group_by.ts';
+export { default as include_vars } from './control/include_vars.ts';
+export { default as meta } from './control/meta.ts';
+export { default as pause } from './control/pause.ts';
+export { default as set_fact } from './control/set_fact.ts';
+export { default as set_stats } from './control/set_stats.ts';
+export { default as validate_argument_spec } from './control/validate_argument_spec.ts';

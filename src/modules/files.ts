@@ -1,0 +1,17 @@
+export { default as archive } from './files/archive.ts';
+export { default as assemble } from './files/assemble.ts';
+export { default as blockinfile } from './files/blockinfile.ts';
+export { default as copy } from './files/copy.ts';
+export { default as fetch } from './files/fetch.ts';
+export { default as file } from './files/file.ts';
+export { default as find } from './files/find.ts';
+export { default as git } from './files/git.ts';
+export { default as ini_file } from './files/ini_file.ts';
+export { default as lineinfile } from './files/lineinfile.ts';
+export { default as replace } from './files/replace.ts';
+export { default as slurp } from './files/slurp.ts';
+export { default as stat } from './files/stat.ts';
+export { default as synchronize } from './files/synchronize.ts';
+export { default as tempfile } from './files/tempfile.ts';
+export { default as template } from './files/template.ts';
+export { default as unarchive } from './files/unarchive.ts';

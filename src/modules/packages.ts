@@ -1,0 +1,10 @@
+export { default as apt } from './packages/apt.ts';
+export { default as apt_key } from './packages/apt_key.ts';
+export { default as apt_repository } from './packages/apt_repository.ts';
+export { default as deb822_repository } from './packages/deb822_repository.ts';
+export { default as debconf } from './packages/debconf.ts';
+export { default as dnf } from './packages/dnf.ts';
+export { default as dpkg_selections } from './packages/dpkg_selections.ts';
+export { default as package } from './packages/package.ts';
+export { default as package_facts } from './packages/package_facts.ts';
+export { default as yum_repository } from './packages/yum_repository.ts';
