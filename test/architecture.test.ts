@@ -131,6 +131,14 @@ describe('the layers', () => {
     expect(wrong).toEqual([]);
   });
 
+  it('call crictl only with "crictl" or "crictlWords" of host/crictl.ts', () => {
+    const bare = /[[(]\s*'crictl',|(?<!")\bcrictl (ps|pods|inspect[ip]?|images|exec|stop|pull|logs|rmp?) /;
+    const callers = files.filter(
+      (file) => /^(host|ha|guards|modules)\//.test(file) && bare.test(readFileSync(join(root, file), 'utf8')),
+    );
+    expect(callers).toEqual(['host/crictl.ts']);
+  });
+
   it('are made of small files', () => {
     const sizes = files.map((file) => ({ file, lines: readFileSync(join(root, file), 'utf8').split('\n').length }));
     expect(sizes.filter((one) => one.lines > 500)).toEqual([]);

@@ -1,3 +1,4 @@
+import { crictl } from '../host/crictl.ts';
 import { quote } from '../host/quote.ts';
 
 const certificates = '/etc/kubernetes/pki/etcd';
@@ -20,10 +21,10 @@ export function etcdctlFunction(endpoint?: string): string {
     '--dial-timeout=2s',
     '--command-timeout=3s',
   ].join(' ');
-  return `c=$(crictl ps -q --name '^etcd$') || exit
+  return `c=$(${crictl} ps -q --name '^etcd$') || exit
 c=$(printf '%s\\n' "$c" | head -n 1)
 [ "$c" ] || { echo 'no etcd container runs here' >&2; exit 1; }
-${endpoint === undefined ? ownEndpoint : ''}e() { crictl exec "$c" etcdctl ${flags} "$@"; }`;
+${endpoint === undefined ? ownEndpoint : ''}e() { ${crictl} exec "$c" etcdctl ${flags} "$@"; }`;
 }
 
 /**

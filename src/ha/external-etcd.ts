@@ -14,7 +14,7 @@ export const usesExternalEtcd = `! grep -qs . ${manifestsOf('etcd')} && grep -qs
 /** Sets `servers` to the URLs of etcd, and defines `e URLS ARGUMENTS` for etcdctl and `ask ARGUMENTS` for curl. */
 export const externalEtcdFunctions = String.raw`flag() { sed -n "s/^ *- \"\{0,1\}--etcd-$1=\([^\"]*\).*/\1/p" ${manifestsOf('kube-apiserver')} 2>/dev/null | tail -n 1; }
 servers=$(flag servers | tr , ' ') ca=$(flag cafile) cert=$(flag certfile) key=$(flag keyfile)
-e() { urls=$(echo $1 | tr ' ' ,); shift; ETCDCTL_API=3 etcdctl --endpoints="$urls" --cacert="$ca" --cert="$cert" --key="$key" --dial-timeout=2s "$@"; }
+e() { urls=$(echo $1 | tr ' ' ,); shift; env -i PATH="$PATH" ETCDCTL_API=3 etcdctl --endpoints="$urls" --cacert="$ca" --cert="$cert" --key="$key" --dial-timeout=2s "$@"; }
 ask() { [ -z "$ca" ] || set -- --cacert "$ca" "$@"; [ -z "$cert" ] || set -- --cert "$cert" --key "$key" "$@"
 curl -q -g -sSf --noproxy '*' --connect-timeout 2 "$@"; }`;
 

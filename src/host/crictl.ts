@@ -1,6 +1,23 @@
 import { flattenJson } from './json-awk.ts';
 import { quote } from './quote.ts';
 
+export const socketPath = '/run/containerd/containerd.sock';
+
+/**
+ * Returns a call of crictl that ignores /etc/crictl.yaml, which may name another runtime or turn on the debug log. By itself,
+ * crictl would try the sockets of three runtimes, and give up after 2 s.
+ */
+export const crictlWords = (...words: readonly string[]): readonly string[] => [
+  'crictl',
+  '--config=/dev/null',
+  `--runtime-endpoint=unix://${socketPath}`,
+  '--timeout=10s',
+  ...words,
+];
+
+/** The same for a script. */
+export const crictl = crictlWords().join(' ');
+
 /** An awk program that prints one value of each item with all the wanted values, from the flat lines of one list. */
 const picker = String.raw`
 { k = $1; v = $2; sub(/^[^\/]*\//, "", k); i = k; sub(/\/.*/, "", i); sub(/^[^\/]*\//, "", k)

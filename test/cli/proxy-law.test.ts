@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { exports } from '../../src/host/apply/script.ts';
-import { anyProxy, withoutProxy } from '../../src/host/proxy.ts';
+import { anyProxy, clusterEnvironment } from '../../src/host/proxy.ts';
 import { moduleGroups } from '../../src/modules/registry.ts';
 import { runCase } from '../../src/testing/case.ts';
 import { readCases } from '../../src/testing/read-cases.ts';
@@ -38,7 +38,7 @@ describe("The host's proxy", () => {
       npm_config_Proxy: proxy,
       GOPROXY: 'off',
     };
-    const script = `${exports({ ...withoutProxy, NO_PROXY: 'a' })}env | grep -i proxy | sort`;
+    const script = `${exports({ ...clusterEnvironment, NO_PROXY: 'a' })}env | grep -i proxy | sort`;
     expect(execFileSync('/bin/sh', ['-c', script], { env, encoding: 'utf8' })).toBe('GOPROXY=off\nNO_PROXY=a\n');
   });
 

@@ -329,11 +329,17 @@ function parsedOr(text: string): Json {
   }
 }
 
-/** Returns the runtime's socket. Reads /etc/crictl.yaml without a YAML parser, which would double the start time. */
-function socketOf(parsed: Parsed): string | undefined {
+/** Reads /etc/crictl.yaml without a YAML parser, which would double the start time. */
+function configured(parsed: Parsed, key: string): string | undefined {
   const file = option(parsed, 'config') ?? '/etc/crictl.yaml';
-  const line = existsSync(file) ? /^runtime-endpoint:\s*["']?([^"'\s]+)/m.exec(readFileSync(file, 'utf8')) : null;
-  const socket = option(parsed, 'runtime-endpoint') ?? process.env['CONTAINER_RUNTIME_ENDPOINT'] ?? line?.[1];
+  return new RegExp(`^${key}:\\s*["']?([^"'\\s]+)`, 'm').exec(existsSync(file) ? readFileSync(file, 'utf8') : '')?.[1];
+}
+
+function socketOf(parsed: Parsed): string | undefined {
+  const socket =
+    option(parsed, 'runtime-endpoint') ??
+    process.env['CONTAINER_RUNTIME_ENDPOINT'] ??
+    configured(parsed, 'runtime-endpoint');
   return socket?.replace(/^unix:\/\//, '');
 }
 
@@ -393,6 +399,8 @@ export async function crictl(argv: readonly string[]): Promise<void> {
     if (error instanceof FlagError) throw new Exit(1, `Incorrect Usage: ${error.message}`);
     throw error;
   }
+  if (configured(globals, 'debug') === 'true')
+    warn(`time="${new Date().toISOString()}" level=debug msg="Get runtime connection"`);
   const cri = criClient(socketOf(globals), answerMs);
   try {
     await command(cri, parsed);

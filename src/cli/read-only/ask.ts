@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import { observeStage } from '../../engine/task/observe.ts';
 import type { Observation } from '../../host/observation.ts';
-import { withoutProxy } from '../../host/proxy.ts';
+import { clusterEnvironment } from '../../host/proxy.ts';
 import type { Module, Seen } from '../../module/define.ts';
 import { plan } from '../../module/plan.ts';
 import { seenIn } from '../../module/seen.ts';
@@ -21,7 +21,7 @@ export const isUnreachable = ({ reason = 'aborted' }: NoAnswer): boolean =>
 
 /** Sends a host nothing but observations, so it cannot change one. */
 export async function ask<T>(shell: Shell, { observe, read }: Questions<T>): Promise<Result<T, NoAnswer>> {
-  const observed = await observeStage({ observe, plan: () => plan([]) }, new Map(), shell, withoutProxy);
+  const observed = await observeStage({ observe, plan: () => plan([]) }, new Map(), shell, clusterEnvironment);
   if (!observed.ok) return observed;
   const { facts, problem } = observed.value;
   return problem === undefined ? ok(read(seenIn(facts))) : err(problem);

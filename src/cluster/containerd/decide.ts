@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
+import { socketPath } from '../../host/crictl.ts';
 import type { Intrusion } from '../machine/intrusion.ts';
 import { architectures } from '../systems.ts';
 import { isOlder } from '../versions.ts';
@@ -25,7 +26,6 @@ import { textsOf, tomlText, valueAt, withValue } from './toml.ts';
 import * as units from './units.ts';
 
 export const defaultConfigPath = '/etc/containerd/config.toml';
-export const socketPath = '/run/containerd/containerd.sock';
 export const stateDirectory = '/var/lib/hlb/containerd';
 export const recordPath = `${stateDirectory}/record.json`;
 /** Has each file as it was before hlb first changed it, below its own path. */

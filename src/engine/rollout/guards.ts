@@ -10,7 +10,7 @@ import { toText } from '../../expr/runtime/text.ts';
 import type { Facts } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
 import type { Observation } from '../../host/observation.ts';
-import { withoutProxy } from '../../host/proxy.ts';
+import { clusterEnvironment } from '../../host/proxy.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
 import { groupNames } from '../../inventory/relations.ts';
 import { canonicalArguments } from '../../module/arguments.ts';
@@ -221,7 +221,7 @@ async function takeSnapshot(ready: readonly Ready[], batch: BatchContext, busy: 
     busy.map((name) => [name, { kind: 'unreachable', reason: 'busy with a task' }]),
   );
   const asked = new Map<string, Set<string>>();
-  const askAll = async (guards: readonly Ready[], environment: typeof withoutProxy): Promise<void> => {
+  const askAll = async (guards: readonly Ready[], environment: typeof clusterEnvironment): Promise<void> => {
     for (let round = 0; round < maximumRounds; round += 1) {
       const wanted = wantedNow(guards, snapshot, asked);
       if (wanted.size === 0) break;
@@ -244,7 +244,7 @@ async function takeSnapshot(ready: readonly Ready[], batch: BatchContext, busy: 
   };
   const downloading = ready.filter(({ guard }) => guard.downloads === true);
   const direct = ready.filter((one) => !downloading.includes(one));
-  await askAll(direct, withoutProxy);
+  await askAll(direct, clusterEnvironment);
   await askAll(downloading, {});
   return snapshot;
 }
@@ -256,7 +256,7 @@ async function takeSnapshot(ready: readonly Ready[], batch: BatchContext, busy: 
 export async function observeSoon(
   name: string,
   observations: readonly Observation[],
-  environment: typeof withoutProxy,
+  environment: typeof clusterEnvironment,
   batch: BatchContext,
 ): Promise<Result<Knowledge, Failure>> {
   const { silent, options } = batch.play.run;

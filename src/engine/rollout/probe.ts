@@ -16,7 +16,7 @@ import {
 } from '../../ha/probe.ts';
 import { factOf } from '../../host/facts.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { withoutProxy } from '../../host/proxy.ts';
+import { clusterEnvironment } from '../../host/proxy.ts';
 import type { Cluster, Disruption } from '../../module/guard.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
@@ -113,7 +113,7 @@ function probeOf({ controlPlanes, workers }: Nodes, service: ApiService | undefi
     probeQuery({ paths, service: service?.url ?? '', requests, pauseSeconds });
   const askNow = async (node: string, paths: readonly ProbePath[], requests: number) => {
     const query = queryOf(paths, requests, 0);
-    return answerTo(query, await observeSoon(node, [query], withoutProxy, batch));
+    return answerTo(query, await observeSoon(node, [query], clusterEnvironment, batch));
   };
 
   /** Notes the paths that a node has, from its first requests. */
@@ -172,7 +172,7 @@ function probeOf({ controlPlanes, workers }: Nodes, service: ApiService | undefi
       const requests = Math.min(mostRequestsPerTrip, 2 + Math.floor((clock.monotonic() - began) / 10_000));
       const query = queryOf([...pathsOf(node).keys()], requests, 1);
       const wasDowntime = isDowntime;
-      const answer = answerTo(query, await observe([query], shell, { environment: withoutProxy }));
+      const answer = answerTo(query, await observe([query], shell, { environment: clusterEnvironment }));
       if (answer !== undefined && !away.has(node) && !signal.aborted)
         count(node, answer.requests, wasDowntime || isDowntime);
     }

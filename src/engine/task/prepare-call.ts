@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import { isMapping } from '../../core/value.ts';
 import { type Environment, OMIT } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
-import { withoutProxy } from '../../host/proxy.ts';
+import { clusterEnvironment } from '../../host/proxy.ts';
 import type { Context, Module } from '../../module/define.ts';
 import {
   inputOf,
@@ -126,7 +126,7 @@ export async function prepareCall(
       argumentsHash: args.hash,
       inputs: inputsOf(inputs.value),
       context,
-      environment: task.module.downloads === false ? { ...withoutProxy, ...environment } : environment,
+      environment: task.module.downloads === false ? { ...clusterEnvironment, ...environment } : environment,
       ignoreErrors,
       hidden,
       delegateFacts,

@@ -1,5 +1,5 @@
 import type { Condition } from '../condition.ts';
-import { idsWhere } from '../crictl.ts';
+import { crictl, idsWhere } from '../crictl.ts';
 import { quote } from '../quote.ts';
 
 /**
@@ -18,12 +18,12 @@ export function container(condition: Extract<Condition, { kind: 'container' }>, 
   ]);
   return `i=; l='
 '
-if ! j=$(crictl pods -o json 2>&1); then seen="crictl pods: $j"
+if ! j=$(${crictl} pods -o json 2>/dev/null); then seen="crictl pods: $(${crictl} pods 2>&1 >/dev/null)"
 else b=$(printf '%s\\n' "$j" | ${sandboxes})
 case $b in
 '') seen=${quote(`no ready sandbox of the pod ${condition.pod}`)};;
 *"$l"*) seen=${quote(`several ready sandboxes of the pod ${condition.pod}`)};;
-*) if ! j=$(crictl ps -a -o json 2>&1); then seen="crictl ps: $j"
+*) if ! j=$(${crictl} ps -a -o json 2>/dev/null); then seen="crictl ps: $(${crictl} ps 2>&1 >/dev/null)"
 else i=$(printf '%s\\n' "$j" | ${running})
 case $i in
 '') seen=${quote(`the container ${condition.container} of the pod ${condition.pod} is not running`)};;

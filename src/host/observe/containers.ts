@@ -1,4 +1,4 @@
-import { idsWhere, nodeNameWord } from '../crictl.ts';
+import { crictl, idsWhere, nodeNameWord } from '../crictl.ts';
 import { parseGoJson } from '../go-json.ts';
 import type { ContainersFact, ContainersQuery } from '../observation.ts';
 import { quote } from '../quote.ts';
@@ -12,10 +12,10 @@ export function observeContainers(query: ContainersQuery): Part {
   const ofPod = query.pod === undefined ? [] : ([['labels/io.kubernetes.pod.name', quote(query.pod)]] as const);
   const running = idsWhere([['state', 'CONTAINER_RUNNING'], ...ofPod]);
   const script = `for try in 1 2 3; do
-  p=$(crictl pods -o json) && c=$(crictl ps -a -o json) || exit
+  p=$(${crictl} pods -o json) && c=$(${crictl} ps -a -o json) || exit
   i=$(printf '%s\\n' "$c" | ${running})
   d=
-  [ ! "$i" ] || d=$(crictl inspect -o json $i) || continue
+  [ ! "$i" ] || d=$(${crictl} inspect -o json $i) || continue
   case $d in *'"CONTAINER_EXITED"'*) ;; *) break;; esac
 done
 printf '%s\\0%s\\0%s\\0%s' "$p" "$c" ${nodeNameWord} "$d"`;

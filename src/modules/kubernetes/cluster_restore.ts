@@ -10,6 +10,7 @@ import { endpointText } from '../../core/address.ts';
 import { clusterCaQuery } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import { contentOf } from '../../host/content.ts';
+import { crictl } from '../../host/crictl.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
 import type { Context, Plan, Seen } from '../../module/define.ts';
@@ -91,7 +92,7 @@ rm -rf -- ${quote(stagedIn(data))}`;
 function pulling(p: Params): Plan {
   const script = `config=$(mktemp) && trap 'rm -f "$config"' EXIT && printf %s ${quote(imageConfiguration(p.cluster))} >"$config" || exit
 image=$(kubeadm config images list --config "$config" | grep '/etcd[:@][^/]*$') || exit
-crictl inspecti "$image" >/dev/null 2>&1 || crictl pull "$image" >&2 || exit
+${crictl} inspecti "$image" >/dev/null 2>&1 || ${crictl} pull "$image" >&2 || exit
 echo "$image"`;
   return plan([runShell(script, { detach: true, timeoutMs: p.timeout * 1000, summary: 'pull the image of etcd' })]);
 }

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { defaultHostsDirectory } from '../../cluster/containerd/registries.ts';
 import { fullImageName, isImageName } from '../../cluster/image-name.ts';
 import { attempt, command } from '../../host/ask.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { run } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
@@ -27,7 +28,7 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-const query = command(['crictl', 'images', '-o', 'json'], { timeoutMs: 60_000, answers: 'any' });
+const query = command(crictlWords('images', '-o', 'json'), { timeoutMs: 60_000, answers: 'any' });
 
 const Images = z.looseObject({
   images: z.array(
@@ -110,7 +111,7 @@ export default defineModule({
     if (names.length === 0) return plan([], { why: 'the node has every image' });
     if (p.state === 'available') return availability(names, seen);
     const options = { timeoutMs: p.timeout * 1000, touches: ['images'] };
-    return plan(names.map((name) => run(['crictl', 'pull', name], { ...options, summary: `pull ${name}` })));
+    return plan(names.map((name) => run(crictlWords('pull', name), { ...options, summary: `pull ${name}` })));
   },
   result: (p, seen) => ({ missing: [...(missing(p, seen) ?? [])] }),
 });

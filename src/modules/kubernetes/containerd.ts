@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { type Decision, decideContainerd, socketPath } from '../../cluster/containerd/decide.ts';
+import { type Decision, decideContainerd } from '../../cluster/containerd/decide.ts';
 import { Effective, effectiveOf, mismatches } from '../../cluster/containerd/effective.ts';
 import { ContainerdCluster, ContainerdNode } from '../../cluster/containerd/inputs.ts';
 import { authoritiesOf } from '../../cluster/containerd/registries.ts';
@@ -12,6 +12,7 @@ import { containerdObstacles, containerdWork } from '../../cluster/rules/changed
 import { textOf } from '../../core/bytes.ts';
 import { err } from '../../core/result.ts';
 import { command, file } from '../../host/ask.ts';
+import { crictlWords, socketPath } from '../../host/crictl.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import type { Plan, Seen, Stage } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
@@ -38,7 +39,7 @@ type Params = z.output<typeof params>;
 const authorityNeed = ({ cluster }: Params, path: string) =>
   ({ kind: 'file', src: posix.resolve(cluster.inventory_dir, path) }) as const;
 
-const infoCommand = ['crictl', '--runtime-endpoint', `unix://${socketPath}`, '--timeout', '10s', 'info'];
+const infoCommand = crictlWords('info');
 const infoQuery = command(['sh', '-c', `[ -S ${socketPath} ] && exec "$@"`, 'sh', ...infoCommand], { answers: 'any' });
 
 function compared(p: Params, seen: Seen, inputs: Inputs) {

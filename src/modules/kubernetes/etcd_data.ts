@@ -6,6 +6,7 @@ import { caText, certificateFingerprints, clusterCaQuery } from '../../ha/certif
 import { parseMembers } from '../../ha/etcd-status.ts';
 import { etcdctlFunction } from '../../ha/etcdctl.ts';
 import { attempt, command, file } from '../../host/ask.ts';
+import { crictl } from '../../host/crictl.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
@@ -126,8 +127,8 @@ const keptOf = (seen: Seen, context: Context): string => keptPath(dataOf(seen), 
 
 const fencing = (seen: Seen, context: Context): string => `umask 077
 systemctl stop kubelet || exit
-ids=$(crictl ps -q --name '^(${components.join('|')})$') || exit
-[ -z "$ids" ] || crictl stop $ids || exit
+ids=$(${crictl} ps -q --name '^(${components.join('|')})$') || exit
+[ -z "$ids" ] || ${crictl} stop $ids || exit
 mkdir -p -- ${quote(keptOf(seen, context))} || exit
 for f in ${quoteAll(remainsOf(seen))}; do [ ! -e "$f" ] || mv -- "$f" ${quote(keptOf(seen, context))} || exit; done`;
 

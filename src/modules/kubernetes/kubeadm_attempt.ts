@@ -4,6 +4,7 @@ import { ClusterModel } from '../../cluster/model.ts';
 import { clusterCa } from '../../ha/certificate.ts';
 import { attempt, command, containers, file, silence, unit } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import type { FileQuery, Observation } from '../../host/observation.ts';
 import { quote } from '../../host/quote.ts';
 import { removePath, run, runShell } from '../../module/change.ts';
@@ -96,7 +97,7 @@ function removePods(p: Params, seen: Seen): readonly Change[] {
   });
   const stillEmpty = dataQueries(p, seen).map(({ path }) => `[ ! -e ${quote(path)} ]`);
   return [
-    ...(ids.length === 0 ? [] : [run(['crictl', 'rmp', '--force', ...ids], { summary: 'stop the control plane' })]),
+    ...(ids.length === 0 ? [] : [run(crictlWords('rmp', '--force', ...ids), { summary: 'stop the control plane' })]),
     runShell(`${stillEmpty.join(' && ')} || { echo 'etcd has just started: run the playbook again' >&2; exit 1; }`, {
       summary: 'check that etcd still has no data',
       quiet: true,

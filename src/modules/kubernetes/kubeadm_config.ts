@@ -17,6 +17,7 @@ import { isOlder } from '../../cluster/versions.ts';
 import { containers, file, wait } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
+import { crictl } from '../../host/crictl.ts';
 import type { Observation } from '../../host/observation.ts';
 import { quote } from '../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../module/change.ts';
@@ -196,7 +197,7 @@ function changing(
   const phases = certificates.map(({ phase }) => `phase certs ${phase}`).join('\n');
   const { script, env } = withKubeadmInput(observed.inputOf(p, sources, seen), [], phases);
   const image = imageIn(manifest) ?? '';
-  const pull = runShell(`crictl inspecti ${quote(image)} >/dev/null 2>&1 || crictl pull ${quote(image)}`, {
+  const pull = runShell(`${crictl} inspecti ${quote(image)} >/dev/null 2>&1 || ${crictl} pull ${quote(image)}`, {
     summary: `pull ${image} if it is missing`,
     timeoutMs: 900_000,
   });

@@ -3,6 +3,7 @@ import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import { runShell } from '../../module/change.ts';
 import { progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
@@ -112,6 +113,6 @@ function ready(p: Params) {
     timeoutMs: 120_000,
     intervalMs: 500,
     summary: `wait until the API server ${endpointText(p.advertise_address, p.api_port)} answers 200 at /readyz`,
-    onTimeout: ['crictl', 'ps', '-a'],
+    onTimeout: crictlWords('ps', '-a'),
   } as const;
 }

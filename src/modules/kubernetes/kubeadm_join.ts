@@ -7,6 +7,7 @@ import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import { runShell, writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { hasJoined, isRegistered, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
@@ -144,7 +145,7 @@ function apiServerReady(p: Params): Change {
     timeoutMs: 120_000,
     intervalMs: 500,
     summary: `wait until the API server ${place} answers 200 at /readyz`,
-    onTimeout: ['crictl', 'ps', '-a'],
+    onTimeout: crictlWords('ps', '-a'),
   };
 }
 

@@ -8,6 +8,7 @@ import type { JsonObject } from '../../core/value.ts';
 import { etcdQuery } from '../../ha/etcd-status.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
 import type { Disrupts, Plan, Seen } from '../../module/define.ts';
@@ -129,7 +130,7 @@ function upgrade(p: Params, seen: Seen): readonly Change[] {
       timeoutMs: 120_000,
       intervalMs: 500,
       summary: `wait until ${healthy.url} answers ${healthy.statuses.join(' or ')}`,
-      onTimeout: ['crictl', 'ps', '-a'],
+      onTimeout: crictlWords('ps', '-a'),
     },
   ];
 }

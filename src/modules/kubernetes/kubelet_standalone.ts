@@ -3,6 +3,7 @@ import { criSocket } from '../../cluster/kubeadm-config/documents.ts';
 import { containers, file, port, unit } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
+import { crictl } from '../../host/crictl.ts';
 import type { Observation } from '../../host/observation.ts';
 import { writeFile } from '../../module/change.ts';
 import type { Plan, Seen } from '../../module/define.ts';
@@ -145,7 +146,7 @@ function up(p: Params, seen: Seen): Plan {
       onTimeout: [
         'sh',
         '-c',
-        `crictl ps -a; crictl logs --tail 10 "$(crictl ps -a -q --name '^${p.container}$' | head -n 1)" 2>&1; journalctl -u kubelet -n 10 --no-pager -o cat`,
+        `${crictl} ps -a; ${crictl} logs --tail 10 "$(${crictl} ps -a -q --name '^${p.container}$' | head -n 1)" 2>&1; journalctl -u kubelet -n 10 --no-pager -o cat`,
       ],
     },
   ]);

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { attempt, command, containers, file, silence, unit } from '../../host/ask.ts';
 import { contentOf } from '../../host/content.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { removePath, writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
@@ -186,7 +187,7 @@ export default defineModule({
               timeoutMs: p.timeout * 1000,
               intervalMs: 1000,
               summary: `wait until the pod ${p.name} has one ready sandbox`,
-              onTimeout: ['crictl', 'ps', '-a'],
+              onTimeout: crictlWords('ps', '-a'),
             } as const,
           ]
         : []),

@@ -1,9 +1,10 @@
 import { posix } from 'node:path';
-import { type ContainerdHost, defaultConfigPath, recordPath, socketPath } from '../../cluster/containerd/decide.ts';
+import { type ContainerdHost, defaultConfigPath, recordPath } from '../../cluster/containerd/decide.ts';
 import { distributionPackage, releaseDirectory, releaseFiles } from '../../cluster/containerd/release.ts';
 import { proxyPattern } from '../../cluster/containerd/units.ts';
 import { numbersIn } from '../../cluster/versions.ts';
 import { attempt, command, file, unit } from '../../host/ask.ts';
+import { socketPath } from '../../host/crictl.ts';
 import type { FactTable, Observation, Question, UnitFact } from '../../host/observation.ts';
 import type { Seen } from '../../module/define.ts';
 import { kubeletKubeconfig } from '../../module/kubernetes.ts';

@@ -7,6 +7,7 @@ import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change, WaitUntil } from '../../host/change.ts';
 import type { Condition } from '../../host/condition.ts';
+import { crictl, crictlWords } from '../../host/crictl.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { runShell } from '../../module/change.ts';
 import type { Disrupts, Seen } from '../../module/define.ts';
@@ -108,7 +109,7 @@ function answers(url: string, statuses: readonly number[] = [200]): HttpConditio
 const localOf = (address: string): string => (address === '0.0.0.0' || address === '::' ? '127.0.0.1' : address);
 
 /** Succeeds only if crictl answers and lists no container. */
-const goneScript = 'c=$(crictl ps -q --name "^$1\\$") && [ -z "$c" ]';
+const goneScript = `c=$(${crictl} ps -q --name "^$1\\$") && [ -z "$c" ]`;
 
 /** Waits until kubelet has stopped the container with this name, whose manifest is gone. */
 export function stopped(component: string, seconds: number): WaitUntil {
@@ -118,7 +119,7 @@ export function stopped(component: string, seconds: number): WaitUntil {
     timeoutMs: seconds * 1000,
     intervalMs: 200,
     summary: `wait until ${component} has stopped`,
-    onTimeout: ['crictl', 'ps', '--name', component],
+    onTimeout: crictlWords('ps', '--name', component),
   };
 }
 
@@ -137,7 +138,7 @@ export function healthy(component: Component, manifest: string, seconds: number)
     onTimeout: [
       'sh',
       '-c',
-      'crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\\$" | head -n 1)" 2>&1',
+      `${crictl} ps -a --name "$1"; ${crictl} logs --tail 10 "$(${crictl} ps -a -q --name "^$1\\$" | head -n 1)" 2>&1`,
       'sh',
       component,
     ],
@@ -159,7 +160,7 @@ const pathsOf = (component: Component) => ({
 
 /** kubelet takes the ended container of a pod that returns for a crash, and delays the second such start by 10 s or more. */
 const forgetting = (some: readonly Component[]): Change =>
-  runShell(`ids=$(crictl ps -a -q --name '^(${some.join('|')})$'); [ -z "$ids" ] || crictl rm $ids`, {
+  runShell(`ids=$(${crictl} ps -a -q --name '^(${some.join('|')})$'); [ -z "$ids" ] || ${crictl} rm $ids`, {
     summary: `remove the ended containers of ${some.join(', ')}`,
     allowed: 'any',
     quiet: true,

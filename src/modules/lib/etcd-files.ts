@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { crictl } from '../../host/crictl.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import type { Context, Seen } from '../../module/define.ts';
@@ -114,7 +115,7 @@ ${needsRoom(1, quote(`${data}/member`), quote(posix.dirname(data)))}`;
 
 const whileStopped = (data: string): string => `umask 077
 member=${quote(`${data}/member`)} staged=${quote(stagedIn(data))}
-c=$(crictl ps -q --name '^etcd$') || exit
+c=$(${crictl} ps -q --name '^etcd$') || exit
 [ -z "$c" ] || { echo 'etcd runs here, so its data cannot be replaced' >&2; exit 1; }`;
 
 /** Replaces a file in one step, behind a link too. `from` is a shell word. */

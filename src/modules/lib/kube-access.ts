@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { command } from '../../host/ask.ts';
 import type { Run } from '../../host/change.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { withoutProxy } from '../../host/proxy.ts';
+import { clusterEnvironment } from '../../host/proxy.ts';
 import { quote, quotePath, quotePaths } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
@@ -93,7 +93,7 @@ export function kubectlAccess(p: KubectlAccess): Access {
   ]);
   const proxy = p.proxy === undefined ? {} : { HTTPS_PROXY: p.proxy, NO_PROXY: p.no_proxy ?? '' };
   return {
-    env: { ...withoutProxy, ...environmentOf(p), ...proxy },
+    env: { ...clusterEnvironment, ...environmentOf(p), ...proxy },
     prelude: `${commonPrelude}
 ${needsKubeconfig}
 if [ -n "$K8S_AUTH_API_KEY" ]; then printf ${quote(tokenConfig)} "$K8S_AUTH_API_KEY" >"$d/token"; KUBECONFIG=$k:$d/token; fi

@@ -53,7 +53,7 @@ export function kubectlList<T>(fact: CommandFact, schema: z.ZodType<T>): Result<
 }
 
 /** Log lines, and the advice after an error message. */
-const noise = /^[EIW]\d{4} |^\{"level"|^execing |^To see the stack trace|^See 'kube/;
+const noise = /^[EIW]\d{4} |^\{"level"|(^|msg=")execing |^To see the stack trace|^See 'kube/;
 
 /** Returns the error message of a Kubernetes tool without its log lines. */
 export function complaintOf({ code, stderr }: CommandFact): string {

@@ -77,7 +77,7 @@ function changeScript(p: Params): string {
 if [ -z "$i" ]; then echo 'Found no key there' >&2; false; else case $b in *"$i"*) ${apt} del "$i";; esac; fi; }`;
   const use = (key: string): string => (p.state === 'absent' ? remove(key) : `${apt} add ${key}`);
   const fetched = `k=$(mktemp) || exit
-if command -v curl >/dev/null 2>&1; then curl -fsSL ${insecure[0]}-o "$k" ${url}; else wget -q ${insecure[1]}-O "$k" ${url}; fi &&
+if command -v curl >/dev/null 2>&1; then curl -q -fsSL ${insecure[0]}-o "$k" ${url}; else wget -q ${insecure[1]}-O "$k" ${url}; fi &&
 ${use('"$k"')}; c=$?; rm -f "$k"; [ $c -eq 0 ] || exit $c`;
   const change =
     p.url !== undefined

@@ -27,12 +27,24 @@ import { type Story, standard, versions } from '../story.ts';
 /** The fewest live API servers that the guards have seen behind the balancer of any node. */
 const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
 
+const crictlEndpoints = (socket: string): string =>
+  `runtime-endpoint: unix://${socket}\nimage-endpoint: unix://${socket}\n`;
+
+/** The settings of https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/, and those of a runtime that is gone. */
+const crictlFiles = {
+  cp1: `${crictlEndpoints('/var/run/containerd/containerd.sock')}timeout: 10\ndebug: true\n`,
+  cp2: crictlEndpoints('/var/run/dockershim.sock'),
+};
+
 const bootstrap: Story = {
   playbook: 'bootstrap',
   does: 'makes a cluster of new hosts, with settings for all six components, an audit policy and a patch; the clients run during a second run, which changes nothing',
   from: 'new hosts',
   run: async ({ cluster, timed, underClients }) => {
+    for (const [host, text] of Object.entries(crictlFiles)) await cluster.write(host, '/etc/crictl.yaml', text);
     await timed(() => changes('bootstrap.yml'));
+    // The checks of the stories call crictl as an operator does.
+    for (const host of Object.keys(crictlFiles)) await cluster.ok(host, 'rm /etc/crictl.yaml');
     await deployWorkload(cluster.lab, io);
     await underClients(() => changesNothing('bootstrap.yml'));
     await succeeds('bootstrap.yml', '--check', '--exit-code');

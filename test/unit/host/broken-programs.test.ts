@@ -35,7 +35,7 @@ const fixtures = join(import.meta.dirname, '..', '..', 'fixtures', 'host');
 
 /** Replacements for programs that this machine may not have, with the output of the real ones. */
 const standIns: Readonly<Record<string, string>> = {
-  crictl: `case $1 in pods) cat '${fixtures}/crictl-pods.json';; ps) cat '${fixtures}/crictl-ps.json';; *) cat '${fixtures}/crictl-inspect.json';; esac`,
+  crictl: `case $4 in pods) cat '${fixtures}/crictl-pods.json';; ps) cat '${fixtures}/crictl-ps.json';; *) cat '${fixtures}/crictl-inspect.json';; esac`,
   systemctl: `case "$*" in
 *--global*) echo enabled;;
 *is-enabled*) echo disabled;;

@@ -277,7 +277,7 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
     const crictl = (pods: string, ps: string): RunOptions =>
       standIn(
         'crictl',
-        `case $1 in pods) cat '${pods}';; ps) cat '${ps}';; inspect) cat '${join(fixtures, 'crictl-inspect.json')}';; esac`,
+        `echo 'level=debug msg="Response: {"' >&2; case $4 in pods) cat '${pods}';; ps) cat '${ps}';; inspect) cat '${join(fixtures, 'crictl-inspect.json')}';; esac`,
       );
     const pods = join(fixtures, 'crictl-pods.json');
     const ps = join(fixtures, 'crictl-ps.json');

@@ -3,6 +3,7 @@ import { BackupCluster } from '../../../cluster/backup.ts';
 import { ClusterModel } from '../../../cluster/model.ts';
 import { clusterCa } from '../../../ha/certificate.ts';
 import { etcdctlFunction } from '../../../ha/etcdctl.ts';
+import { crictl } from '../../../host/crictl.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { type Layout, packing } from '../../lib/backup-archive.ts';
 import { needsRoom } from '../../lib/etcd-files.ts';
@@ -45,7 +46,7 @@ began=$(date +%s)
 file=${backupFolder}/scheduled-$(date -u +%Y%m%dT%H%M%SZ)-$(uname -n).tar.gz.age
 # A member without a quorum would give a snapshot of old data.
 e endpoint health && e --command-timeout=600s snapshot save "$inside" || exit
-crictl exec "$c" etcdutl snapshot status "$inside" && mv -- "$made" "$w/etcd.db" || exit
+${crictl} exec "$c" etcdutl snapshot status "$inside" && mv -- "$made" "$w/etcd.db" || exit
 ${packing(workFolder, cluster, layout)}
 age ${quoteAll(cluster.backup_recipients.flatMap((key) => ['-r', key]))} -o "$w/encrypted" "$w/backup.tar.gz" || exit
 mv "$w/encrypted" ${backupFolder}/.part && sync ${backupFolder}/.part && mv ${backupFolder}/.part "$file" || exit

@@ -29,6 +29,7 @@ import { undoOf } from '../../../ha/transition.ts';
 import { command, containers, file, haproxy, http, unit } from '../../../host/ask.ts';
 import type { Change, Transaction, WaitUntil } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
+import { crictlWords } from '../../../host/crictl.ts';
 import type { ContainersFact, Observation } from '../../../host/observation.ts';
 import { run, writeFile } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
@@ -107,7 +108,7 @@ function containerOf(p: Params, fact: ContainersFact | undefined): Container | u
  * configuration.
  */
 function inPlace(container: Container | undefined, argv: readonly string[]): readonly string[] {
-  return container === undefined ? argv : ['crictl', 'exec', container.id, ...argv];
+  return container === undefined ? argv : crictlWords('exec', container.id, ...argv);
 }
 
 /**
@@ -400,7 +401,7 @@ export function prepareMigration(p: Params, container: Container | undefined): r
     container === undefined
       ? []
       : [
-          run(['crictl', 'exec', container.id, 'sh', '-c', lookAtArgument, 'sh', text], {
+          run(crictlWords('exec', container.id, 'sh', '-c', lookAtArgument, 'sh', text), {
             summary: 'have haproxy check the next configuration',
             touches: [],
             quiet: true,

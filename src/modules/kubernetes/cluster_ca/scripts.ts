@@ -1,5 +1,6 @@
 import { type Round, rotationDirectory as folder, trustedAfter } from '../../../cluster/ca/rotation.ts';
 import { clusterCa } from '../../../ha/certificate.ts';
+import { crictl } from '../../../host/crictl.ts';
 import { quote } from '../../../host/quote.ts';
 import { kubeletCertificate } from '../../../module/kubeadm-progress.ts';
 import { adminKubeconfig, kubeletKubeconfig, manifestsDirectory } from '../../../module/kubernetes.ts';
@@ -62,7 +63,7 @@ export const ofControlPlane = (round: Round): string =>
     prelude,
     ...controlPlaneSteps[round],
     'for name in controller-manager scheduler super-admin admin; do embed /etc/kubernetes/$name.conf; done',
-    `for id in $(crictl ps -q --name '^kube-vip$'); do crictl stop "$id"; done`,
+    `for id in $(${crictl} ps -q --name '^kube-vip$'); do ${crictl} stop "$id"; done`,
   ].join('\n');
 
 /** Without its serving certificate, a kubelet with serverTLSBootstrap requests a new one when it starts. */

@@ -3,6 +3,7 @@ import { type Component, hlbDirectory } from '../../../cluster/kubeadm-config/fi
 import type { Change, Content, Transaction, WaitUntil } from '../../../host/change.ts';
 import type { Condition } from '../../../host/condition.ts';
 import { contentOf } from '../../../host/content.ts';
+import { crictl } from '../../../host/crictl.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
 import {
@@ -119,14 +120,14 @@ export function componentReconfigured(
   const [path, away] = [manifestQueryOf(component).path, stoppedQueryOf(component).path];
   const keys = next.certificates.bases.flatMap((base) => [`${base}.crt`, `${base}.key`]);
   const newest = (filter: string): string =>
-    `id=$(crictl ps ${filter} -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
+    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
   // kubelet restarts a crashed container at once, so the newest one may be running again. It keeps the one before.
   const exited = `${newest('--state exited')}; [ -n "$id" ]`;
   const scripts = {
     exited,
     // Without a container, only kubelet knows the reason, such as a missing volume.
     error: `${exited} || { ${newest('-a')}; }
-{ if [ -n "$id" ]; then crictl logs --tail 1 "$id"; crictl logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
+{ if [ -n "$id" ]; then ${crictl} logs --tail 1 "$id"; ${crictl} logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
 else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '^E'; fi; } 2>&1 | tail -n 1`,
   };
   const answers = healthy(component, next.manifest, next.seconds);

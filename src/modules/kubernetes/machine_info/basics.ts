@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Basics } from '../../../cluster/machine/basics.ts';
 import { port, system } from '../../../host/ask.ts';
+import { crictlWords } from '../../../host/crictl.ts';
 import type { Seen } from '../../../module/define.ts';
 import { hasJoined, progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
 import { clockOffsetOf, clockQuery } from '../../lib/node-state.ts';
@@ -48,7 +49,7 @@ function registryOf({ cluster, node }: Params): { readonly name: string; readonl
     name,
     ways: [
       probe('getent', 'hosts', name),
-      probe('crictl', 'inspecti', cluster.lb_image),
+      probe(...crictlWords('inspecti', cluster.lb_image)),
       ...[registry, '_default'].map((one) => probe('test', '-e', `/etc/containerd/certs.d/${one}/hosts.toml`)),
       probe('grep', '-qsE', String.raw`registry\.mirrors.*["'](\*|${registry})["']`, '/etc/containerd/config.toml'),
     ],

@@ -13,6 +13,7 @@ import { configName, podLayout, serviceLayout } from '../../../ha/layout.ts';
 import { parseServersState } from '../../../ha/servers-state.ts';
 import { addressQuery } from '../../../ha/vip-status.ts';
 import { attempt, command, containers, file, glob, haproxy, http, port, unit, wait } from '../../../host/ask.ts';
+import { crictl } from '../../../host/crictl.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
 import type { Seen } from '../../../module/define.ts';
@@ -121,7 +122,7 @@ function manifestFiles(seen: Seen) {
 }
 
 function crashQuery(component: Component) {
-  const logs = `crictl logs --tail 300 "$(crictl ps --state exited -q --name '^${component}$' | head -n 1)" 2>&1`;
+  const logs = `${crictl} logs --tail 300 "$(${crictl} ps --state exited -q --name '^${component}$' | head -n 1)" 2>&1`;
   return attempt(command(['sh', '-c', `${logs} | grep -E ${quote(fatalLine)} | head -n 1`], { timeoutMs: 10_000 }));
 }
 

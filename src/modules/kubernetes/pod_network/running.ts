@@ -4,7 +4,7 @@ import type { PluginRecord, PluginRelease } from '../../../cluster/network/insta
 import type { PluginSource } from '../../../cluster/network/source.ts';
 import { err, ok, type Result } from '../../../core/result.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
-import { withoutProxy } from '../../../host/proxy.ts';
+import { clusterEnvironment } from '../../../host/proxy.ts';
 import type { Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { nodesOf, nodesQuery } from '../../lib/kube-nodes.ts';
@@ -18,7 +18,7 @@ import type { RunningNetwork } from './decide.ts';
 export const recordName = 'hlb-network-plugin';
 
 /** The task may have a proxy for the download of a manifest. */
-const direct = (query: CommandQuery): CommandQuery => ({ ...query, env: { ...withoutProxy, NO_PROXY: '*' } });
+const direct = (query: CommandQuery): CommandQuery => ({ ...query, env: { ...clusterEnvironment, NO_PROXY: '*' } });
 const get = (...words: readonly string[]) => direct(kubectlQuery(adminKubeconfig, ['get', ...words]));
 
 const nodes = direct(nodesQuery(adminKubeconfig));

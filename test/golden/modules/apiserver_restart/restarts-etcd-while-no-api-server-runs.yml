@@ -19,7 +19,7 @@ changes:
           argv:
             - sh
             - -c
-            - c=$(crictl ps -q --name "^$1\$") && [ -z "$c" ]
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
             - sh
             - kube-apiserver
           code: 0
@@ -28,11 +28,14 @@ changes:
         summary: wait until kube-apiserver has stopped
         onTimeout:
           - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
           - ps
           - --name
           - kube-apiserver
       - kind: run
-        shell: ids=$(crictl ps -a -q --name '^(kube-apiserver)$'); [ -z "$ids" ] || crictl rm $ids
+        shell: ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name '^(kube-apiserver)$'); [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rm $ids
         summary: remove the ended containers of kube-apiserver
         allowed: any
         quiet: true
@@ -45,7 +48,7 @@ changes:
           argv:
             - sh
             - -c
-            - c=$(crictl ps -q --name "^$1\$") && [ -z "$c" ]
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
             - sh
             - etcd
           code: 0
@@ -54,11 +57,14 @@ changes:
         summary: wait until etcd has stopped
         onTimeout:
           - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
           - ps
           - --name
           - etcd
       - kind: run
-        shell: ids=$(crictl ps -a -q --name '^(etcd)$'); [ -z "$ids" ] || crictl rm $ids
+        shell: ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name '^(etcd)$'); [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rm $ids
         summary: remove the ended containers of etcd
         allowed: any
         quiet: true
@@ -82,7 +88,7 @@ changes:
         onTimeout:
           - sh
           - -c
-          - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
+          - crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a --name "$1"; crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s logs --tail 10 "$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name "^$1\$" | head -n 1)" 2>&1
           - sh
           - etcd
       - kind: run
@@ -107,7 +113,7 @@ changes:
         onTimeout:
           - sh
           - -c
-          - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
+          - crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a --name "$1"; crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s logs --tail 10 "$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name "^$1\$" | head -n 1)" 2>&1
           - sh
           - kube-apiserver
     verify: []

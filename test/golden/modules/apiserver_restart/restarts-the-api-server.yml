@@ -17,7 +17,7 @@ changes:
           argv:
             - sh
             - -c
-            - c=$(crictl ps -q --name "^$1\$") && [ -z "$c" ]
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
             - sh
             - kube-apiserver
           code: 0
@@ -26,11 +26,14 @@ changes:
         summary: wait until kube-apiserver has stopped
         onTimeout:
           - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
           - ps
           - --name
           - kube-apiserver
       - kind: run
-        shell: ids=$(crictl ps -a -q --name '^(kube-apiserver)$'); [ -z "$ids" ] || crictl rm $ids
+        shell: ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name '^(kube-apiserver)$'); [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rm $ids
         summary: remove the ended containers of kube-apiserver
         allowed: any
         quiet: true
@@ -56,7 +59,7 @@ changes:
         onTimeout:
           - sh
           - -c
-          - crictl ps -a --name "$1"; crictl logs --tail 10 "$(crictl ps -a -q --name "^$1\$" | head -n 1)" 2>&1
+          - crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a --name "$1"; crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s logs --tail 10 "$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name "^$1\$" | head -n 1)" 2>&1
           - sh
           - kube-apiserver
     verify: []

@@ -17,7 +17,7 @@ changes:
           argv:
             - sh
             - -c
-            - c=$(crictl ps -q --name "^$1\$") && [ -z "$c" ]
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
             - sh
             - kube-scheduler
           code: 0
@@ -26,11 +26,14 @@ changes:
         summary: wait until kube-scheduler has stopped
         onTimeout:
           - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
           - ps
           - --name
           - kube-scheduler
       - kind: run
-        shell: ids=$(crictl ps -a -q --name '^(kube-scheduler)$'); [ -z "$ids" ] || crictl rm $ids
+        shell: ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name '^(kube-scheduler)$'); [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rm $ids
         summary: remove the ended containers of kube-scheduler
         allowed: any
         quiet: true

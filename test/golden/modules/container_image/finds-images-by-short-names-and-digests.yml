@@ -1,7 +1,7 @@
 why: the node has every image
 params: { names: [haproxy, "mine/etcd:3.6", "mirror:5000/etcd:3.6", "registry.k8s.io/pause:3.10@sha256:ee65"] }
 host:
-  - ask: { kind: command, argv: [crictl, images, -o, json] }
+  - ask: { kind: command, argv: [crictl, --config=/dev/null, "--runtime-endpoint=unix:///run/containerd/containerd.sock", --timeout=10s, images, -o, json] }
     fact:
       stdout: |
         {"images": [

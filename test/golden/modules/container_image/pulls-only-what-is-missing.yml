@@ -1,6 +1,6 @@
 params: { names: ["registry.k8s.io/pause:3.10", "registry.k8s.io/pause:3.10.1"] }
 host:
-  - ask: { kind: command, argv: [crictl, images, -o, json] }
+  - ask: { kind: command, argv: [crictl, --config=/dev/null, "--runtime-endpoint=unix:///run/containerd/containerd.sock", --timeout=10s, images, -o, json] }
     fact:
       stdout: |
         {"images": [
@@ -9,7 +9,7 @@ host:
         ]}
 changes:
   - kind: run
-    argv: [crictl, pull, "registry.k8s.io/pause:3.10.1"]
+    argv: [crictl, --config=/dev/null, "--runtime-endpoint=unix:///run/containerd/containerd.sock", --timeout=10s, pull, "registry.k8s.io/pause:3.10.1"]
     touches: [images]
     timeoutMs: 900000
     summary: pull registry.k8s.io/pause:3.10.1

@@ -21,7 +21,7 @@ host:
   - { ask: { kind: command }, fact: { stdout: "\u001eend" } }
 later:
   - host:
-      - ask: { kind: command, argv: [crictl, --runtime-endpoint, "unix:///run/containerd/containerd.sock", --timeout, 10s, info] }
+      - ask: { kind: command, argv: [crictl, --config=/dev/null, "--runtime-endpoint=unix:///run/containerd/containerd.sock", --timeout=10s, info] }
         fact:
           stdout: '{"config": {"cni": {"binDir": "/usr/lib/cni", "confDir": "/etc/cni/net.d"}, "containerd": {"defaultRuntimeName": "runc", "runtimes": {"runc": {"runtimeType": "io.containerd.runc.v2", "options": {"SystemdCgroup": true}}}}}}'
     refuse: containerd runs with the directory of CNI programs "/usr/lib/cni", expected "/opt/cni/bin"

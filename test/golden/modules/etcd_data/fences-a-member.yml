@@ -9,8 +9,8 @@ changes:
     shell: |-
       umask 077
       systemctl stop kubelet || exit
-      ids=$(crictl ps -q --name '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$') || exit
-      [ -z "$ids" ] || crictl stop $ids || exit
+      ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$') || exit
+      [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop $ids || exit
       mkdir -p -- '/srv/etcd.before-1700000000' || exit
       for f in '/etc/kubernetes/manifests/etcd.yaml' '/srv/etcd/member'; do [ ! -e "$f" ] || mv -- "$f" '/srv/etcd.before-1700000000' || exit; done
     detach: true

@@ -7,12 +7,12 @@ host:
 changes:
   - kind: run
     shell: |-
-      c=$(crictl ps -q --name '^etcd$') || exit
+      c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^etcd$') || exit
       c=$(printf '%s\n' "$c" | head -n 1)
       [ "$c" ] || { echo 'no etcd container runs here' >&2; exit 1; }
       etcd=https://127.0.0.1:2379
       ! grep -qs -e '--listen-client-urls=.*//\[::1]:2379' /etc/kubernetes/manifests/etcd.yaml || etcd='https://[::1]:2379'
-      e() { crictl exec "$c" etcdctl --endpoints="$etcd" --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key --dial-timeout=2s --command-timeout=3s "$@"; }
+      e() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s exec "$c" etcdctl --endpoints="$etcd" --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key --dial-timeout=2s --command-timeout=3s "$@"; }
       e --command-timeout=15s member remove 9074b0f1f6c4dbcc
     summary: remove 9074b0f1f6c4dbcc (not started) from etcd
     timeoutMs: 20000

@@ -46,6 +46,8 @@ changes:
       kubectl create --validate=warn --filename=- --output=json
     env:
       "*_proxy": ""
+      KUBERC: "off"
+      CONTAINERD_ADDRESS: /run/containerd/containerd.sock
     touches:
       - kubernetes:Namespace shop
     timeoutMs: 300000

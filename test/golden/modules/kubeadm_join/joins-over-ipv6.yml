@@ -53,5 +53,5 @@ changes:
     timeoutMs: 120000
     intervalMs: 500
     summary: wait until the API server [fd00::12]:6443 answers 200 at /readyz
-    onTimeout: [crictl, ps, -a]
+    onTimeout: [crictl, --config=/dev/null, "--runtime-endpoint=unix:///run/containerd/containerd.sock", --timeout=10s, ps, -a]
 disrupts: [node]

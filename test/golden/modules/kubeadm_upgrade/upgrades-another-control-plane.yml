@@ -41,6 +41,9 @@ changes:
     summary: wait until https://10.77.0.11:6443/readyz answers 200
     onTimeout:
       - crictl
+      - --config=/dev/null
+      - --runtime-endpoint=unix:///run/containerd/containerd.sock
+      - --timeout=10s
       - ps
       - -a
 disrupts: [etcd, api_server]
