@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { z } from 'zod';
 import { setupHlb } from '../rig/hlb.ts';
 
@@ -65,25 +65,11 @@ describe('the playbooks that come with hlb', () => {
     expect(again.stderr).toContain(`"${name}" already exists, and nothing was copied`);
   });
 
-  it('need no sudo on the controller, although the inventory has ansible_become for all hosts', async () => {
+  it('run no task on the controller, which may lack sudo and the tools of Linux', () => {
     const found = readdirSync(shipped, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.yml'))
       .flatMap((name) => onController(parse(readFileSync(join(shipped, name), 'utf8'))));
-    expect(found).not.toEqual([]);
-    const tasks = found.map(({ name, become, vars }) => ({
-      name,
-      become,
-      vars,
-      delegate_to: 'localhost',
-      command: 'id',
-    }));
-    const rig = await setupHlb({
-      // Root needs no sudo to become root, so the user is another one.
-      inventory: `all: {vars: {ansible_become: true, ansible_become_user: nobody, ansible_become_exe: /bin/false}}\n${inventory}`,
-      'site.yml': stringify([{ hosts: 'cp1', gather_facts: false, tasks }], { aliasDuplicateObjects: false }),
-    });
-    const { code, stdout, stderr } = await rig.hlb(['play', 'site.yml', '-i', 'inventory']);
-    expect(code, stdout + stderr).toBe(0);
+    expect(found).toEqual([]);
   });
 
   const here = 'all: {vars: {ansible_connection: local, node_address: 127.0.0.1}}\n';

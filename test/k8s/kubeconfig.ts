@@ -8,7 +8,7 @@ import { expect, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
-import { bin, lines, type Ran } from '../rig/hlb.ts';
+import { bin, lines, pathWithOnlySsh, type Ran } from '../rig/hlb.ts';
 import type { TestLab } from '../rig/lab.ts';
 
 /** An operator with an empty home, who runs programs behind the words of `prefix`. */
@@ -26,7 +26,17 @@ function operatorOf(lab: TestLab, prefix: readonly string[] = []) {
   const dead = join(dirname(lab.inventory), 'dead.yml');
   onTestFinished(() => rmSync(dead, { force: true }));
   writeFileSync(dead, 'control_plane: {hosts: {cp0: {ansible_host: 127.0.0.9, ansible_port: 1}}}\n');
-  const command = [process.execPath, bin, 'kubeconfig', '-i', dead, '-i', lab.inventory];
+  const command = [
+    'env',
+    `PATH=${pathWithOnlySsh(home)}`,
+    process.execPath,
+    bin,
+    'kubeconfig',
+    '-i',
+    dead,
+    '-i',
+    lab.inventory,
+  ];
   return {
     home,
     hlb: (...args: readonly string[]) => run([...command, ...args]),

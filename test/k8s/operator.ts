@@ -7,7 +7,7 @@ import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import type { LabIo } from '../../src/lab/options.ts';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
-import { bin, type Ran } from '../rig/hlb.ts';
+import { bin, pathWithOnlySsh, type Ran } from '../rig/hlb.ts';
 import type { Hosts } from '../rig/inventory-of.ts';
 import type { TestLab } from '../rig/lab.ts';
 import { play, type Recap, shipped } from '../rig/shipped.ts';
@@ -40,7 +40,7 @@ interface Phase {
   readonly afterMs?: number;
 }
 
-/** Runs the built hlb in the project, on a controller whose sudo always fails. */
+/** Runs the built hlb in the project, on a controller that has no other program than ssh. */
 export const hlb = (args: readonly string[]): Promise<Ran> => runHlb(args);
 
 function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
@@ -48,7 +48,7 @@ function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
   const child = spawn(process.execPath, [bin, ...args], {
     cwd: projectFolder,
     // With a home of its own, hlb finds no journal of an earlier cluster.
-    env: { PATH: `${join(projectFolder, 'bin')}:${process.env['PATH']}`, HOME: projectFolder, LANG: 'C.UTF-8' },
+    env: { PATH: pathWithOnlySsh(projectFolder), HOME: projectFolder, LANG: 'C.UTF-8' },
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: hangsAfterMs,
   });
@@ -70,11 +70,9 @@ function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
   });
 }
 
-/** Makes the project for a new lab: the lab's one file, and a sudo like that of a laptop, which wants a password. */
+/** Makes the project for a new lab, with the lab's one file. */
 export function makeProject(lab: TestLab, version: string): void {
-  for (const folder of ['bin', 'group_vars/all']) mkdirSync(join(projectFolder, folder), { recursive: true });
-  const sudo = '#!/bin/sh\necho "sudo: a password is required" >&2\nexit 1\n';
-  writeFileSync(join(projectFolder, 'bin', 'sudo'), sudo, { mode: 0o755 });
+  mkdirSync(join(projectFolder, 'group_vars/all'), { recursive: true });
   copyFileSync(lab.vars, join(projectFolder, 'group_vars', 'all', 'lab.yml'));
   writeFileSync(settingsFile, stringify({ cluster_name: clusterName, kubernetes_version: version }));
 }

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -128,4 +128,11 @@ export function ranHlb(args: readonly string[]): Promise<Ran> {
 /** Lines with their line breaks. */
 export function lines(...all: readonly string[]): string {
   return all.map((line) => `${line}\n`).join('');
+}
+
+/** Returns a PATH below this folder without the tools of GNU, which a Mac lacks, and without sudo. */
+export function pathWithOnlySsh(folder: string): string {
+  const path = join(folder, '.only-ssh');
+  if (mkdirSync(path, { recursive: true }) !== undefined) symlinkSync('/usr/bin/ssh', join(path, 'ssh'));
+  return path;
 }

@@ -6,18 +6,10 @@
   vars:
     backup_time: '\d{8}T\d{6}Z'
     backup_names: "{{ backup_listed | select('search', 'age$') | list or backup_listed }}"
-    backup_listed: "{{ backup_found.files | map(attribute='path') | map('basename') | list }}"
+    backup_pattern: '{{ backup_time }}.*\.(tar\.gz\.age|db)$'
+    backup_listed: "{{ query('fileglob', (hlb_cluster.snapshots | expanduser | realpath) ~ '/*') | map('basename') | select('search', backup_pattern) | list }}"
     backup_times: "{{ backup_names | map('regex_search', backup_time) | select('le', now(utc=true, fmt='%Y%m%dT%H%M%SZ')) | list }}"
   block:
-    - name: List the backups on this machine
-      find:
-        paths: "{{ hlb_cluster.snapshots }}"
-        patterns: ['.*\d{8}T\d{6}Z.*\.(tar\.gz\.age|db)$']
-        use_regex: true
-      delegate_to: localhost
-      vars: { ansible_become: false }
-      register: backup_found
-
     - name: Check that there is a backup
       assert:
         that: backup_times | length > 0
