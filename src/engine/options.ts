@@ -107,6 +107,8 @@ export interface RunOptions {
   readonly transport: Transport;
   readonly controller: Controller;
   readonly connection: ConnectionDefaults;
+  /** Multiplies time limits and retries. Default: 1. */
+  readonly timeoutFactor?: number;
   readonly clock: Clock;
   readonly random: Random;
   /** Receives events that are not redacted yet: the caller must redact them (core/redact-event.ts). */

@@ -25,6 +25,7 @@ import { observeSystem } from './observe/system.ts';
 import { observeUnits } from './observe/unit.ts';
 import { quote } from './quote.ts';
 import type { Step, StepResult } from './session.ts';
+import { scaledQuestion, scaledStep } from './time-limits.ts';
 
 /**
  * The answers of a host. Each question is in exactly one of the two maps. Questions about files also return `identity`.
@@ -49,12 +50,16 @@ export interface CompiledObservations {
 export function compileObservations(
   observations: readonly Observation[],
   env: Readonly<Record<string, string>> = {},
+  timeoutFactor = 1,
 ): CompiledObservations {
-  const questions = observations.map((one) => (one.kind === 'attempt' ? one.of : one));
+  const questionOf = (one: Observation) => scaledQuestion(one.kind === 'attempt' ? one.of : one, timeoutFactor);
+  const questions = observations.map(questionOf);
   const parts = partsOf([...new Map(questions.map((one) => [keyOf(one), one])).values()]);
   const prefix = surroundings(env);
   return {
-    steps: parts.flatMap((part) => part.steps.map((step) => ({ ...step, script: prefix + step.script }))),
+    steps: parts.flatMap((part) =>
+      part.steps.map((step) => ({ ...scaledStep(step, timeoutFactor), script: prefix + step.script })),
+    ),
     decode: (results) => {
       const answers = new Map<string, Answer>();
       let at = 0;
@@ -66,7 +71,7 @@ export function compileObservations(
       const facts = new Map<string, Known>();
       const forward = new Map<string, Observation>();
       for (const observation of answers.has(keyOf(identity())) ? [...observations, identity()] : observations) {
-        const answer = answers.get(keyOf(observation.kind === 'attempt' ? observation.of : observation));
+        const answer = answers.get(keyOf(questionOf(observation)));
         if (answer === undefined || 'forward' in answer) forward.set(keyOf(observation), observation);
         else facts.set(keyOf(observation), knownFrom(observation, answer));
       }

@@ -17,6 +17,8 @@ export interface TransportOptions {
   readonly runId?: string;
   /** The number of attempts if a connection is dropped before its handshake. @default 12 */
   readonly connectAttempts?: number;
+  /** Multiplies the defaults of the times below. @default 1 */
+  readonly timeoutFactor?: number;
   /** The time limit for sudo, su or doas to answer. @default 30000 */
   readonly becomeTimeoutMs?: number;
   /** The interval of keepalive requests. After three without an answer, the connection is lost. @default 10000 */

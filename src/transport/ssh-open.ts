@@ -54,7 +54,7 @@ export function createSshOpener(options: TransportOptions): OpenLink {
   const keys = createSshKeys(prompt);
   const gate = createGate(loginsAtOnce);
   const inAll = createGate(loginsInAll);
-  const keepaliveMs = options.keepaliveMs ?? defaultKeepaliveMs;
+  const keepaliveMs = options.keepaliveMs ?? defaultKeepaliveMs * (options.timeoutFactor ?? 1);
   const jumps = new Map<string, SharedLink>();
   const masters = new Map<string, UsedMaster>();
   const files = new Map<string, boolean>();

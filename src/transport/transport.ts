@@ -11,6 +11,7 @@ import type { OpenLink } from './ssh-open.ts';
  * configuration.
  */
 export function createTransport(options: TransportOptions): Transport {
+  const { timeoutFactor = 1 } = options;
   const incarnation = randomBytes(4).toString('hex');
   const runId = (options.runId ?? randomBytes(6).toString('hex')).replace(/[^\w-]/g, '_');
   let openSsh: Promise<OpenLink> | undefined;
@@ -36,9 +37,9 @@ export function createTransport(options: TransportOptions): Transport {
           clock: options.clock,
           runId,
           incarnation,
-          becomeTimeoutMs: options.becomeTimeoutMs ?? 30_000,
-          graceMs: options.graceMs ?? 10_000,
-          reconnectMs: options.reconnectMs ?? 60_000,
+          becomeTimeoutMs: options.becomeTimeoutMs ?? 30_000 * timeoutFactor,
+          graceMs: options.graceMs ?? 10_000 * timeoutFactor,
+          reconnectMs: options.reconnectMs ?? 60_000 * timeoutFactor,
         }),
       );
     },

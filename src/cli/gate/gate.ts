@@ -192,7 +192,8 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
   const hadWork = changesOf(run) > admitted.changes || unfinished(admitted, before, before.findings).length > 0;
   if (check || !hadWork || operation.danger === 'read-only' || operation.surveys !== 'all') return undefined;
   if ([...run.states.values()].some(isOut)) return undefined;
-  const deadline = clock.monotonic() + Math.min(settleMs, admitted.cluster.return_seconds * 1000);
+  const deadline =
+    clock.monotonic() + Math.min(settleMs, admitted.cluster.return_seconds * 1000) * admitted.cluster.timeout_factor;
   for (let round = 1; !signal.aborted; round += 1) {
     const after = await survey(surveyed, forks);
     const findings = unfinished(admitted, before, after.findings);

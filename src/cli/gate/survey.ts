@@ -61,11 +61,12 @@ async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number)
   if (!login.ok) return { unreachable: true, msg: login.error.message, logged_in: !isUnreachable(login.error) };
   const given = { cluster, node, timeout, gather: ['certificates', 'versions', 'health'] };
   const late = new AbortController();
-  const cancel = shell.clock.startTimer(deadlineSeconds * 1000, () => late.abort(new Error('Deadline')));
+  const seconds = deadlineSeconds * shell.timeoutFactor;
+  const cancel = shell.clock.startTimer(seconds * 1000, () => late.abort(new Error('Deadline')));
   const limited = { ...shell, answerLimit: 16, signal: AbortSignal.any([shell.signal, late.signal]) };
   const answer = await ask(limited, questionsOf(nodeInfo, given, node.name, shell.clock.now() / 1000));
   cancel();
-  if (late.signal.aborted) return { unreachable: true, msg: `no answer within ${deadlineSeconds} s`, logged_in: true };
+  if (late.signal.aborted) return { unreachable: true, msg: `no answer within ${seconds} s`, logged_in: true };
   const state = answer.ok ? NodeState.safeParse(answer.value).data : undefined;
   return (
     state ?? { unreachable: true, msg: answer.ok ? 'its answers are not valid' : answer.error.message, logged_in: true }

@@ -1,5 +1,6 @@
 import type { Redactor } from '../../core/redact.ts';
 import type { RunOptions } from '../../engine/options.ts';
+import { timeoutFactorOf } from '../../inventory/cluster/read-cluster.ts';
 import { createTransport } from '../../transport/transport.ts';
 import type { Input } from '../input/load.ts';
 import type { Ask } from '../../system/prompt.ts';
@@ -24,7 +25,9 @@ export interface RunBasis {
 export function commonRunOptions({ runId, input, options, passwords, system, redactor, ask, warn }: RunBasis) {
   const { clock, random, env } = system;
   const { registry, guards, readFile, decrypt } = input.loadOptions;
+  const timeoutFactor = timeoutFactorOf(input.inventory, input.extraVars);
   const transport = createTransport({
+    timeoutFactor,
     clock,
     random,
     runId,
@@ -44,7 +47,8 @@ export function commonRunOptions({ runId, input, options, passwords, system, red
     decrypt,
     transport: system.network?.(transport) ?? transport,
     controller: createController(system, ask),
-    connection: connectionOf(options, passwords),
+    connection: connectionOf({ ...options, timeout: options.timeout * timeoutFactor }, passwords),
+    timeoutFactor,
     clock,
     random,
     onSecret: redactor.register,

@@ -129,6 +129,19 @@ const ofKubelet = [
   'featureGates',
 ];
 
+/** Returns the `timeouts` of init and join: multiples of kubeadm's defaults, or undefined to keep those. */
+export function kubeadmTimeouts(factor: number): Readonly<Record<string, string>> | undefined {
+  const minutes = {
+    controlPlaneComponentHealthCheck: 4,
+    kubeletHealthCheck: 4,
+    kubernetesAPICall: 1,
+    etcdAPICall: 2,
+    tlsBootstrap: 5,
+  };
+  if (factor === 1) return undefined;
+  return Object.fromEntries(Object.entries(minutes).map(([name, usual]) => [name, `${usual * factor}m`]));
+}
+
 /** Returns the `nodeRegistration` of init and join. `nodeIps` is empty if kubelet chooses the address of the Node. */
 export function nodeRegistration(cluster: ClusterModel, node: NodeModel, nodeIps: string) {
   return {
@@ -164,6 +177,7 @@ export function kubeadmInput(
       localAPIEndpoint: { advertiseAddress, bindPort: cluster.api_port },
       nodeRegistration: nodeRegistration(cluster, node, options.nodeIps ?? ''),
       patches: { directory: options.patches },
+      timeouts: kubeadmTimeouts(cluster.timeout_factor),
     },
     Object.fromEntries(fields.filter(([name]) => node.is_control_plane || ofKubelet.includes(name))),
     {

@@ -17,6 +17,12 @@ export const maintenance = {
       description: 'Seconds until a node must be back in service.',
       change: nextRun,
     }),
+    timeout_factor: setting(integer(1).default(1), {
+      topic: 'Maintenance',
+      description:
+        'For slow machines: multiplies the time limits of waits, commands, guards, SSH, and "kubeadm init" and "join", and the number of retries.',
+      change: nextRun,
+    }),
     renew_within: setting(integer(0).default(90), {
       topic: 'Maintenance',
       description: 'Days: certificates that expire within them are renewed.',

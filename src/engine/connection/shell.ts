@@ -42,6 +42,7 @@ export interface Shell {
   readonly halt: AbortSignal;
   /** The limit for the output of one observation, in MiB. Default: 256. */
   readonly answerLimit?: number;
+  readonly timeoutFactor: number;
   readonly runId: string;
   /** Returns an id that is unique in the run; names a detached command. */
   readonly nextId: () => string;

@@ -154,7 +154,10 @@ function guardingOf(ready: readonly Ready[], whole: Cluster, batch: BatchContext
       });
     },
     backends: (snapshot) => counting?.guard.backends?.(counting.params, counting.cluster, snapshot) ?? [],
-    patienceMs: Math.max(0, ...ready.map(({ guard, params }) => guard.patience(params))) * 1000,
+    patienceMs:
+      Math.max(0, ...ready.map(({ guard, params }) => guard.patience(params))) *
+      1000 *
+      (batch.play.run.options.timeoutFactor ?? 1),
   };
   return guarding;
 }

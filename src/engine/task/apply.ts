@@ -10,6 +10,7 @@ import { describeChange } from '../../host/describe.ts';
 import { holderScript } from '../../host/package-lock.ts';
 import { quoteAll } from '../../host/quote.ts';
 import type { Session } from '../../host/session.ts';
+import { scaledChange } from '../../host/time-limits.ts';
 import type { HostLock } from '../connection/locks.ts';
 import type { Shell } from '../connection/shell.ts';
 import { stopped } from '../connection/sleep.ts';
@@ -41,7 +42,13 @@ export async function applyChanges(
   shell: Shell,
 ): Promise<Result<readonly (readonly ChangeOutcome[])[], Failure>> {
   const all = work.flatMap(({ call, changes }) =>
-    changes.map((change, index): Applying => ({ call, change, last: index === changes.length - 1 })),
+    changes.map(
+      (change, index): Applying => ({
+        call,
+        change: scaledChange(change, shell.timeoutFactor),
+        last: index === changes.length - 1,
+      }),
+    ),
   );
   const [first] = all;
   if (first === undefined) return ok(work.map(() => []));

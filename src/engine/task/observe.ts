@@ -182,8 +182,10 @@ async function ask(
   if (first === undefined) return ok(new Map());
   const session = await shell.session();
   if (!session.ok) return session;
-  const batch = lastCompiled(first, [JSON.stringify(environment), ...observations.map(keyOf)], () =>
-    compileObservations(observations, environment),
+  const batch = lastCompiled(
+    first,
+    [JSON.stringify(environment), shell.timeoutFactor, ...observations.map(keyOf)],
+    () => compileObservations(observations, environment, shell.timeoutFactor),
   );
   const marks = shell.marks?.ask(session.value) ?? [];
   const lock = changing === undefined ? undefined : await shell.lock(session.value, entryName(changing.task));

@@ -30,7 +30,7 @@ export async function retried(
   const delay = await numeric('delay', task.delay, env, answers);
   if (!retries.ok) return failedCall(call.item, templateFailure(retries.error));
   if (!delay.ok) return failedCall(call.item, templateFailure(delay.error));
-  const most = 1 + Math.max(0, retries.value ?? defaultRetries);
+  const most = 1 + Math.max(0, retries.value ?? defaultRetries) * shell.timeoutFactor;
   const delayMs = 1000 * Math.max(0, delay.value ?? defaultDelaySeconds);
   for (let attempt = 1; ; attempt += 1) {
     const next = await executeCalls([call], shell).next();

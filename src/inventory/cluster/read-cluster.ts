@@ -95,6 +95,15 @@ export function readCluster(inventory: Inventory, around: Surroundings): Cluster
   };
 }
 
+/** Reads `timeout_factor` before a run begins, when no lookup has an answer. `readCluster` reports a wrong value. */
+export function timeoutFactorOf(inventory: Inventory, extra: Variables): number {
+  const [first] = hostsOf(inventory, clusterGroups.controlPlane);
+  if (first === undefined) return 1;
+  const around = { extra, workingDirectory: '.', answer: () => undefined, now: () => 0, random: () => 0 };
+  const text = evaluator(inventory, first, around, { diagnostics: [], requests: [] }).text('timeout_factor');
+  return Math.max(1, Number(text) || 1);
+}
+
 /** One of these hosts would get the certificate of the other's Node. */
 function sharedNodes(hosts: readonly DescribedHost[]): readonly SettingProblem[] {
   const byNode = new Map<string, string[]>();

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
-import { criSocket, kubeadmApi } from '../../cluster/kubeadm-config/documents.ts';
+import { criSocket, kubeadmApi, kubeadmTimeouts } from '../../cluster/kubeadm-config/documents.ts';
 import { endpointText } from '../../core/address.ts';
 import { jsonFields } from '../../core/value.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
@@ -56,6 +56,7 @@ const params = z
       '30s',
       'Time limit for finding the cluster; without one, kubeadm waits 5 minutes if the token has expired',
     ),
+    timeout_factor: withDefault(int({ min: 1 }), 1, "Multiplies kubeadm's other time limits"),
     ignore_preflight_errors: withDefault(
       list(filledText()),
       [],
@@ -94,7 +95,7 @@ function configOf(p: Params): string {
       apiVersion: kubeadmApi,
       kind: 'JoinConfiguration',
       discovery: { bootstrapToken: { apiServerEndpoint: p.endpoint, token: p.token, caCertHashes: [p.ca_cert_hash] } },
-      timeouts: { discovery: p.discovery_timeout },
+      timeouts: { ...kubeadmTimeouts(p.timeout_factor), discovery: p.discovery_timeout },
       nodeRegistration: jsonFields(p.node_registration),
       patches: p.patches === undefined ? undefined : { directory: p.patches },
       controlPlane: p.control_plane ? controlPlane : undefined,

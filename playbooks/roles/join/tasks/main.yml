@@ -50,6 +50,8 @@
     api_port: "{{ hlb_cluster.api_port }}"
     node_registration: "{{ settings_staged.node_registration }}"
     patches: "{{ settings_staged.patches }}"
+    discovery_timeout: "{{ 30 * hlb_cluster.timeout_factor }}s"
+    timeout_factor: "{{ hlb_cluster.timeout_factor }}"
     ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
   when: not join_node.joined
 

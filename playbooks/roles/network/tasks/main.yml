@@ -13,7 +13,7 @@
 - name: Test that pods start, reach each other and the API, and resolve names
   network_proof:
     image: "{{ hlb_cluster.network_proof_image }}"
-    timeout: "{{ hlb_cluster.network_proof_seconds }}"
+    timeout: "{{ hlb_cluster.network_proof_seconds * hlb_cluster.timeout_factor }}"
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   when: network_choice.install != 'none' and hlb_cluster.network_proof_image | length > 0

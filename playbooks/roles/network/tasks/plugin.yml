@@ -101,6 +101,6 @@
         name: "{{ item | basename }}"
         wait: true
         wait_sleep: 2
-        wait_timeout: "{{ hlb_cluster.network_seconds }}"
+        wait_timeout: "{{ hlb_cluster.network_seconds * hlb_cluster.timeout_factor }}"
       loop: "{{ network_choice.rollouts }}"
       when: not ansible_check_mode
