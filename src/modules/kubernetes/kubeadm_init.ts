@@ -4,7 +4,7 @@ import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { crictlWords } from '../../host/crictl.ts';
-import { runShell } from '../../module/change.ts';
+import { removePath, runShell } from '../../module/change.ts';
 import { progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
   adminKubeconfig,
@@ -44,6 +44,8 @@ const kubelet = file(kubeletKubeconfig);
 const apiServer = file(`${manifestsDirectory}/kube-apiserver.yaml`);
 const etcd = file(`${manifestsDirectory}/etcd.yaml`);
 const dropIn = file(standaloneDropIn);
+/** The pods of an earlier attempt mount these as FileOrCreate, so the balancer's kubelet creates them empty, and kubeadm rejects that. */
+const mounted = ['controller-manager', 'scheduler'].map((name) => file(`/etc/kubernetes/${name}.conf`));
 const traces = [admin, kubelet, apiServer, etcd];
 
 /** Runs kubeadm detached, so that it continues if the connection is lost and is not started twice. It completes an earlier attempt, since each phase of kubeadm keeps what exists. */
@@ -56,7 +58,7 @@ export default defineStep({
   }),
   farReaching: true,
   convergence: () => 'converges',
-  observe: (_, seen) => [...traces, dropIn, ...progressQueries(seen.maybe)],
+  observe: (_, seen) => [...traces, ...mounted, dropIn, ...progressQueries(seen.maybe)],
   plan: (p, seen) => {
     const unfinished = unfinishedOf(seen.maybe);
     const found = traces.filter((one) => seen(one).exists).map((one) => one.path);
@@ -75,8 +77,17 @@ export default defineStep({
         },
       );
     }
+    const removals = mounted.flatMap((one) => {
+      const fact = seen(one);
+      return fact.exists && fact.size === 0 ? [removePath(one.path)] : [];
+    });
     // The checks of kubeadm would stop at the files and ports of its earlier attempt, which has passed them.
-    return plan([...marking('init', seen), initialise(p, found.length > 0 ? ['preflight'] : []), ready(p)]);
+    return plan([
+      ...marking('init', seen),
+      ...removals,
+      initialise(p, found.length > 0 ? ['preflight'] : []),
+      ready(p),
+    ]);
   },
   result: () => ({ admin_conf: adminKubeconfig }),
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),

@@ -2,8 +2,11 @@ params: { config: /etc/kubernetes/kubeadm-config.yaml, advertise_address: 192.0.
 host:
   - { ask: { kind: file, path: /var/lib/kubelet/hlb-kubeadm-unfinished }, fact: { exists: true, content: "init\n" } }
   - { ask: { kind: file, path: /etc/kubernetes/manifests/etcd.yaml }, fact: { exists: true } }
+  - { ask: { kind: file, path: /etc/kubernetes/controller-manager.conf }, fact: { exists: true, size: 0 } }
+  - { ask: { kind: file, path: /etc/kubernetes/scheduler.conf }, fact: { exists: true, size: 5600 } }
   - { ask: { kind: file }, fact: { exists: false, parentMissing: false } }
 changes:
+  - { kind: remove, path: /etc/kubernetes/controller-manager.conf }
   - kind: run
     shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--upload-certs' '--skip-phases=preflight,addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
     detach: true
