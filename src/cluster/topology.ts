@@ -2,6 +2,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { endpointText } from '../core/address.ts';
 import type { Placement } from '../ha/layout.ts';
+import { fullImageName } from './image-name.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
 import { proxyOf } from './proxy.ts';
 import { allowanceOf } from './settings/checks.ts';
@@ -54,6 +55,8 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
     cluster_name: name,
     snapshots: settings.snapshots ?? join(dirname(inventoryFile), 'snapshots', name),
     offline_folder: settings.offline_folder === '' ? '' : resolve(dirname(inventoryFile), settings.offline_folder),
+    // Unlike kubelet, ctr does not complete a name such as "haproxy:3.2".
+    lb_image: fullImageName(settings.lb_image),
     pod_subnet: podSubnet,
     service_subnet: serviceSubnet,
     endpoint,

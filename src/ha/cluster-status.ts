@@ -152,7 +152,7 @@ function nodeStatus(node: string, placement: string, { cluster, answers, apart }
   return {
     ...rest,
     ...common,
-    backends: backends.map((backend) => ({ ...backend, server: nameOf(cluster, backend) })),
+    backends: backends.map((backend) => ({ ...backend, server: nameOf(cluster, backend, node) })),
     reloadFailed,
   };
 }

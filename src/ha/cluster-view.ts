@@ -155,13 +155,13 @@ export function serversToAsk(cluster: Cluster, answers: ReadonlyMap<string, Host
 /** Returns the servers that balancers list and the inventory does not, under their names in the views. */
 function unknownHostsIn(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly Server[] {
   const unknownHosts = new Map<string, Server>();
-  for (const answer of answers.values()) {
+  for (const [host, answer] of answers) {
     if (answer.kind !== 'answered') continue;
     for (const backend of answer.status.balancer?.backends ?? []) {
       if (backend.address === undefined || backend.port === undefined) continue;
-      const name = nameOf(cluster, backend);
+      const name = nameOf(cluster, backend, host);
       const { address, port } = backend;
-      if (apiServerAt(cluster.apiServers, backend) === undefined) unknownHosts.set(name, { name, address, port });
+      if (serverOn(cluster, name) === undefined) unknownHosts.set(name, { name, address, port });
     }
   }
   return [...unknownHosts.values()];
@@ -169,10 +169,12 @@ function unknownHostsIn(cluster: Cluster, answers: ReadonlyMap<string, HostAnswe
 
 /**
  * Returns the inventory's name of a server that a balancer lists. Otherwise returns the balancer's name, with the
- * address appended if the inventory uses that name for another server.
+ * address appended if the inventory uses that name for another server. On a control plane `host`, the loopback address is
+ * a second way to its own server.
  */
-export function nameOf(cluster: Cluster, backend: LoadedBackend): string {
-  const known = apiServerAt(cluster.apiServers, backend);
+export function nameOf(cluster: Cluster, backend: LoadedBackend, host?: string): string {
+  const isOwn = ({ name, port }: Server) => name === host && port === backend.port && isLoopback(backend.address ?? '');
+  const known = apiServerAt(cluster.apiServers, backend) ?? cluster.apiServers.find(isOwn);
   if (known !== undefined) return known.name;
   const taken = cluster.apiServers.some((one) => one.name === backend.name);
   return taken ? `${backend.name}@${backend.address ?? ''}` : backend.name;
@@ -235,9 +237,9 @@ function nodesOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): re
     const answer = answers.get(host);
     const backends = answer?.kind === 'answered' ? answer.status.balancer?.backends : undefined;
     if (backends === undefined) return { name: host, loaded: 'unknown' };
-    const loaded = new Set(backends.map((one) => nameOf(cluster, one)));
+    const loaded = new Set(backends.map((one) => nameOf(cluster, one, host)));
     const asked = backends.every((one) => one.up !== undefined);
-    const up = new Set(backends.filter((one) => one.up === true).map((one) => nameOf(cluster, one)));
+    const up = new Set(backends.filter((one) => one.up === true).map((one) => nameOf(cluster, one, host)));
     return { name: host, loaded, ...(asked ? { up } : {}) };
   });
   return cluster.vip === undefined ? nodes : [...nodes, sharedAddress(cluster, cluster.vip, answers)];

@@ -61,7 +61,7 @@ async function hintsOf(contact: string, options: AdoptOptions): Promise<Result<H
   const sources = options.from === undefined ? [] : [options.from];
   const { inventory, diagnostics } = await loadInventory({ sources, playbookDirs: [], runProgram });
   if (hasErrors(diagnostics)) return err(diagnostics);
-  const known = loginsIn(inventory);
+  const known = loginsIn(inventory, options.privateKey !== undefined);
   const { ansible_host: host, ...stated } = login;
   const ofInventory = typeof host === 'string' ? known.get(host) : undefined;
   return ok({ contact: { ...login, ...ofInventory, ...loginOfOptions(options), ...stated }, given, known });
@@ -121,6 +121,11 @@ async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise
     ...(newPassword === undefined
       ? []
       : [`${newPassword} opens the secrets of the project. git ignores it, so keep a copy.`]),
+    ...(around.options.privateKey === undefined
+      ? []
+      : [
+          'The project does not name your key. Pass --private-key again, or add the key to ssh-agent or ~/.ssh/config.',
+        ]),
   ]);
   return unreached.length > 0 ? exitCodes.unreachable : showPlan(nodes, folder, files.value, around);
 }

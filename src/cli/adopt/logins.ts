@@ -1,5 +1,4 @@
 import { isIP } from 'node:net';
-import { resolve } from 'node:path';
 import { addressesOf, type ApiNode } from '../../cluster/adoption/found.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { connectionVariables } from '../../engine/connection/connection-variables.ts';
@@ -22,18 +21,16 @@ export function loginIn(text: string): JsonObject | undefined {
   };
 }
 
-/** Returns the options that later commands need too, as variables. */
+/** Returns the options that later commands need too, as variables. The key belongs to one person, so it stays an option. */
 export function loginOfOptions({
   user,
-  privateKey,
   jump,
   hostKey,
   connection,
   becomeMethod,
-}: AdoptOptions): JsonObject {
+}: Pick<AdoptOptions, 'user' | 'jump' | 'hostKey' | 'connection' | 'becomeMethod'>): JsonObject {
   return {
     ...(user === undefined ? {} : { ansible_user: user }),
-    ...(privateKey === undefined ? {} : { ansible_ssh_private_key_file: resolve(privateKey) }),
     ...(jump === undefined ? {} : { ansible_ssh_extra_args: `-o ProxyJump=${jump}` }),
     ...(hostKey === 'off' ? { hlb_host_key: hostKey } : {}),
     ...(connection === 'auto' ? {} : { ansible_connection: connection }),
@@ -54,11 +51,12 @@ const variables = Object.values(connectionVariables);
 export const loginNames: readonly string[] = variables.flatMap((one) => ('secret' in one ? [] : one.names));
 
 /** The logins of another inventory, by each name and address that it has for a host. Kubespray's `ip` is that of the Node. */
-export function loginsIn(inventory: Inventory): ReadonlyMap<string, JsonObject> {
+export function loginsIn(inventory: Inventory, hasOwnKey: boolean): ReadonlyMap<string, JsonObject> {
+  const left = ['ansible_become', ...(hasOwnKey ? connectionVariables.keyFile.names : [])];
   return new Map(
     [...inventory.hosts.keys()].flatMap((name) => {
       const all = hostJson(inventory, name);
-      const own = Object.entries(all).filter(([key]) => loginNames.includes(key) && key !== 'ansible_become');
+      const own = Object.entries(all).filter(([key]) => loginNames.includes(key) && !left.includes(key));
       const login = { ansible_host: name, ...Object.fromEntries(own) };
       return [name, all['ansible_host'], all['ip'], all['node_address']]
         .filter((key) => typeof key === 'string')

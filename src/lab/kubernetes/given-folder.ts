@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
+import { fullImageName } from '../../cluster/image-name.ts';
 import { layoutOf } from '../oci.ts';
 import { problem } from '../problem.ts';
 import { must, run } from '../run.ts';
@@ -50,12 +51,6 @@ export const contentOf = (folder: string): readonly string[] =>
 /** The file manifest.json in an archive of `docker save`. */
 const DockerManifest = z.array(z.object({ RepoTags: z.array(z.string()).nullable() }));
 
-/** Adds what Docker leaves out of a name such as "nginx:1" or "calico/node:v3": a registry has a dot or a port. */
-function fullReference(name: string): string {
-  if (/^(localhost|[^/]*[.:][^/]*)\//.test(name)) return name;
-  return `docker.io/${name.includes('/') ? '' : 'library/'}${name}`;
-}
-
 /** Fills `to` with the release in a folder. Its images are archives of `docker save` or `ctr images export`. */
 export async function importFolder(folder: string, to: string): Promise<void> {
   for (const file of programsIn(folder)) cpSync(join(folder, file), join(to, file), { dereference: true });
@@ -73,7 +68,7 @@ export async function importFolder(folder: string, to: string): Promise<void> {
       );
     const listed = DockerManifest.parse(JSON.parse(readFileSync(join(unpacked, 'manifest.json'), 'utf8')));
     rmSync(unpacked, { recursive: true });
-    for (const reference of listed.flatMap(({ RepoTags }) => RepoTags ?? []).map(fullReference)) {
+    for (const reference of listed.flatMap(({ RepoTags }) => RepoTags ?? []).map(fullImageName)) {
       const target = `oci:${layoutOf(images, reference)}:${reference}`;
       const source = `docker-archive:${archive}:${reference}`;
       await must('skopeo', ['copy', '--quiet', '--dest-oci-accept-uncompressed-layers', source, target]);

@@ -98,6 +98,13 @@ describe('the view of a cluster', () => {
     ]);
   });
 
+  it('counts the own server of a control plane once if its balancer also lists 127.0.0.1', () => {
+    const backends = ['127.0.0.1', '10.0.0.11'].map((address) => ({ name: address, address, port: 6443 }));
+    const answers = new Map([['cp1', status({ ...loaded(...backends), ready })]]);
+    expect(clusterView(cluster, answers, new Map()).nodes[0]).toEqual({ name: 'cp1', loaded: new Set(['cp1']) });
+    expect(serversToAsk(cluster, answers).map(({ name }) => name)).toEqual(['cp2', 'cp3']);
+  });
+
   it('reports no server states if a balancer did not answer', () => {
     const { nodes } = clusterView(cluster, new Map([['w1', status(loaded({ name: 'cp1' }))]]), new Map());
     expect(nodes[1]).toEqual({ name: 'w1', loaded: new Set(['cp1']) });

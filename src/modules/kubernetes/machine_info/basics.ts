@@ -42,7 +42,7 @@ const proxy = probe('systemctl', 'show', '--property=Environment', 'containerd')
 /** Returns the host that the balancer's image comes from, and the questions of which one must succeed without a proxy. */
 function registryOf({ cluster, node }: Params): { readonly name: string; readonly ways: readonly Probe[] } | undefined {
   if (cluster.lb_placement !== 'static_pod' || !node.runs_balancer || cluster.offline_folder !== '') return undefined;
-  const registry = /^([^/]*[.:][^/]*|localhost)\//.exec(cluster.lb_image)?.[1] ?? 'docker.io';
+  const [registry = ''] = cluster.lb_image.split('/');
   if ([registry, '_default'].some((one) => node.registry_mirrors[one] !== undefined)) return undefined;
   const name = registry === 'docker.io' ? 'registry-1.docker.io' : registry.replace(/:\d+$/, '');
   return {

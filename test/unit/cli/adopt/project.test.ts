@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { loginIn, loginsFor } from '../../../../src/cli/adopt/logins.ts';
+import { loginIn, loginOfOptions, loginsFor } from '../../../../src/cli/adopt/logins.ts';
 import { occupied, writeFiles } from '../../../../src/cli/adopt/project.ts';
 import { adoptedText, inventoryText } from '../../../../src/cli/adopt/project-text.ts';
 import { reportPage } from '../../../../src/cli/adopt/report-text.ts';
@@ -26,6 +26,11 @@ describe('A login', () => {
     ['root@', undefined],
     ['cp1:99999', undefined],
   ])('is read from %s', (text, login) => expect(loginIn(text)).toEqual(login));
+
+  it('lacks the key of the person who adopts, which would override that of a colleague', () => {
+    const options = { user: 'ops', privateKey: 'key', connection: 'auto', becomeMethod: 'sudo' } as const;
+    expect(loginOfOptions(options)).toEqual({ ansible_user: 'ops' });
+  });
 
   it('of another node is tried by name first only if the control plane was given by name', () => {
     const tried = (contact: string, known = new Map()) =>
@@ -168,4 +173,9 @@ describe('The folder of the project', () => {
     expect(writeFiles(folder, files)?.message).toContain('audit/policy.yaml" already exists');
     expect(occupied(folder)).toBeUndefined();
   });
+});
+
+it('gives playbooks the full name of an image that the cluster names in short', async () => {
+  const { cluster } = await modelOf('control_plane: {hosts: {cp1: {lb_image: "haproxy:3.3.1"}}}');
+  expect(cluster.lb_image).toBe('docker.io/library/haproxy:3.3.1');
 });
