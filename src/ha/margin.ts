@@ -61,13 +61,14 @@ export function nodeMargin(node: NodeView, healthy: ReadonlySet<string>, taken: 
 }
 
 /** Describes the numbers of the verdict in a sentence. */
-export function marginText(verdict: MarginVerdict): string {
+export function marginText(verdict: MarginVerdict, vip?: string): string {
   const { weakest, needs } = verdict;
   if (weakest === undefined) return 'no node has a balancer';
+  const isShared = weakest.node === vip;
   if (weakest.listed === 'unknown')
-    return `node ${weakest.node} cannot be asked and counts as having no live backend; ${needs} needed`;
+    return `${isShared ? 'the shared address' : 'node'} ${weakest.node} cannot be asked and counts as having no live backend; ${needs} needed`;
   const names = weakest.keeps.length === 0 ? 'none' : weakest.keeps.join(', ');
-  return `weakest node ${weakest.node} keeps ${weakest.keeps.length} of ${weakest.listed} backends (${names}), needs ${needs}`;
+  return `${isShared ? 'the shared address' : 'weakest node'} ${weakest.node} keeps ${weakest.keeps.length} of ${weakest.listed} backends (${names}), needs ${needs}`;
 }
 
 /** Returns the weakest node for JSON. */

@@ -45,7 +45,10 @@ function inFolder(path: string, report: (diagnostic: Diagnostic) => void): reado
   return listFolder(path, report).flatMap((name) => {
     if (ignored.test(name)) return [];
     const below = join(path, name);
-    return kindOf(below) === 'folder' ? inFolder(below, report) : [fileSource(below)];
+    if (kindOf(below) === 'folder') return inFolder(below, report);
+    const source = fileSource(below);
+    // Settings such as "kube_vip_manifest" name documents of Kubernetes beside the inventory.
+    return source.kind === 'file' && /^apiVersion: +["']?\w/m.test(beginningOf(below, 4096).toString()) ? [] : [source];
   });
 }
 

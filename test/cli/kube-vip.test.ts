@@ -19,6 +19,7 @@ async function project(file: string): Promise<HlbRig> {
     'play.yml': lines(
       '- hosts: control_plane',
       '  gather_facts: false',
+      '  module_defaults: {static_pod: {directory: "{{ playbook_dir }}/manifests"}}',
       '  tasks:',
       `    - import_role: {name: kube_vip, tasks_from: ${file}}`,
     ),
@@ -51,13 +52,24 @@ describe('the role kube_vip', () => {
     expect(code, stdout).toBe(0);
   });
 
-  it('removes the address that "kubeadm reset" has left', async () => {
-    const { hlb, read, write } = await project('remove_address');
-    await write('addresses', '2: host0    inet 10.9.9.9/32 scope global host0\n');
-    const { code, stdout } = await hlb(['play', 'play.yml', '-i', 'hosts']);
-    expect(code, stdout).toBe(0);
-    expect(await read('addresses')).toBe('address delete 10.9.9.9/32 dev host0\n');
+  it('may have its manifest in the folder of the inventory', async () => {
+    const { hlb } = await setupHlb({
+      'prod/hosts': '[control_plane]\ncp1 kube_vip_manifest=vip.yaml\n',
+      'prod/vip.yaml': 'apiVersion: v1\nkind: Pod\nspec: {hostNetwork: true}\n',
+    });
+    expect(await hlb(['inventory', '-i', 'prod', '--graph'])).toMatchObject({ code: 0, stderr: '' });
   });
+
+  it.each(['remove_address', 'yield'])(
+    'removes the address that a killed kube-vip has left, in %s.yml',
+    async (file) => {
+      const { hlb, read, write } = await project(file);
+      await write('addresses', '2: host0    inet 10.9.9.9/32 scope global host0\n');
+      const { code, stdout } = await hlb(['play', 'play.yml', '-i', 'hosts']);
+      expect(code, stdout).toBe(0);
+      expect(await read('addresses')).toBe('address delete 10.9.9.9/32 dev host0\n');
+    },
+  );
 });
 
 describe('hlb plan', () => {
@@ -72,7 +84,7 @@ describe('hlb plan', () => {
     const hlb = `${process.execPath} ${bin} play -i hosts`;
     const due = `${hlb} compare.yml --check`;
     const script = `cp -a /etc etc; mount --bind etc /etc; mkdir -p /etc/kubernetes/manifests
-${hlb} make.yml >&2; grep vip_interface /etc/kubernetes/manifests/kube-vip.yaml; ${due}; echo =====; ${due} -e vip_interface=eth7`;
+${hlb} make.yml >&2; cat /etc/kubernetes/manifests/kube-vip.yaml; ${due}; echo =====; ${due} -e vip_interface=eth7`;
     const { stdout } = await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script], {
       cwd: dir,
       env: {
@@ -83,6 +95,7 @@ ${hlb} make.yml >&2; grep vip_interface /etc/kubernetes/manifests/kube-vip.yaml;
     });
     const [same = '', other = ''] = stdout.split('=====');
     expect(same).toContain('{name: vip_interface, value: "eth1"}');
+    expect(same).toContain('{name: svc_enable, value: "false"}');
     expect(same).toContain('Report a kube-vip that differs from the inventory  cp1 skipped');
     expect(other).toContain('Report a kube-vip that differs from the inventory  cp1\n');
   });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { type ApiClient, ApiError, apiClient } from './api-client.ts';
 import { type Json, objectAt, textAt } from './json.ts';
 import { readKubeconfig } from './kubeconfig.ts';
-import { ending, program, warn } from './program.ts';
+import { ending, Exit, program, warn } from './program.ts';
 
 /** `ip` and `arping` have a root of their own in the image, with its libraries. */
 function tool(path: string, ...args: readonly string[]): void {
@@ -20,6 +20,7 @@ interface Settings {
   readonly node: string;
   readonly lease: string;
   readonly leaseSeconds: number;
+  readonly renewSeconds: number;
   readonly retrySeconds: number;
 }
 
@@ -32,6 +33,7 @@ function settings(): Settings {
     node: of('vip_nodename', ''),
     lease: of('vip_leasename', 'plndr-cp-lock'),
     leaseSeconds: Number(of('vip_leaseduration', '5')),
+    renewSeconds: Number(of('vip_renewdeadline', '3')),
     retrySeconds: Number(of('vip_retryperiod', '1')),
   };
 }
@@ -73,10 +75,9 @@ program('kube-vip', async () => {
   const wanted = settings();
   const cidr = `${wanted.address}/${wanted.subnet}`;
   let isLeading = false;
-  const drop = (): void => {
-    if (isLeading) tool('/usr/bin/ip', 'addr', 'del', cidr, 'dev', wanted.interface);
-    isLeading = false;
-  };
+  const drop = (): void => tool('/usr/bin/ip', 'addr', 'del', cidr, 'dev', wanted.interface);
+  // A kube-vip that was killed has left the address.
+  drop();
   // With hostAliases the name "kubernetes" is the node itself: the real one too asks its own API server.
   const config = readKubeconfig(readFileSync('/etc/kubernetes/admin.conf', 'utf8'));
   const api = apiClient({ ...config, server: 'https://kubernetes:6443' }, 2000);
@@ -94,14 +95,16 @@ program('kube-vip', async () => {
         tool('/usr/bin/ip', 'addr', 'replace', cidr, 'dev', wanted.interface);
         tool('/usr/bin/arping', '-c', '3', '-w', '3', '-U', '-I', wanted.interface, wanted.address);
       }
-      if (!leads) drop();
+      if (!leads && isLeading) break;
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 409)
         warn(`error retrieving resource lock kube-system/${wanted.lease}: ${String(error)}`);
-      if (Date.now() - renewed > wanted.leaseSeconds * 1000) drop();
+      if (isLeading && Date.now() - renewed > wanted.renewSeconds * 1000) break;
     }
     await life.wait(wanted.retrySeconds * 1000);
   }
-  if (isLeading) await release(api, wanted).catch((error: unknown) => warn(String(error)));
+  if (isLeading && life.signal.aborted) await release(api, wanted).catch((error: unknown) => warn(String(error)));
   drop();
+  // As recorded of 1.0.2, a leader ends with a panic, even after SIGTERM.
+  if (isLeading) throw new Exit(2, 'ERROR lost leadership, restarting kube-vip\npanic:  [recovered, repanicked]');
 });

@@ -15,7 +15,7 @@ export function statusJson(status: ClusterStatus, now: number): JsonObject {
       needs: margin.needs,
       safe: margin.safe,
       weakest: weakestJson(margin),
-      message: marginText(margin),
+      message: marginText(margin, status.vip?.address),
     },
     nodes: status.nodes.map(nodeJson),
     endpoints: status.endpoints.map(({ endpoint, client, nodes, servers, problem }) => ({

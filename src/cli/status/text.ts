@@ -34,7 +34,7 @@ export function statusText(status: ClusterStatus, color: boolean, overview?: Ove
     ...status.unfinished.map(({ host, command, playbook }) =>
       line('kubeadm', paint('red', `${host}: "kubeadm ${command}" has not finished; ${playbook} completes it`)),
     ),
-    line('margin', paint(status.margin.safe ? 'green' : 'red', marginText(status.margin))),
+    line('margin', paint(status.margin.safe ? 'green' : 'red', marginText(status.margin, status.vip?.address))),
   ];
 }
 

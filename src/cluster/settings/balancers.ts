@@ -71,6 +71,11 @@ export const balancers = {
       description: 'The image of kube-vip.',
       change: replacesKubeVip,
     }),
+    kube_vip_services: setting(bool.default(false), {
+      topic: 'Balancers',
+      description: 'Whether kube-vip also announces the addresses of Services of the type LoadBalancer.',
+      change: replacesKubeVip,
+    }),
   },
   ofHost: {
     vip_interface: setting(text.default(''), {

@@ -24,3 +24,10 @@ describe('the margin in words', () => {
     expect(marginText(verdict)).toBe('node w3 cannot be asked and counts as having no live backend; 1 needed');
   });
 });
+
+it('does not call the address of kube-vip a node', () => {
+  const servers = new Set(['cp1']);
+  expect(marginText(marginOf([{ name: '10.0.0.9', loaded: servers }], servers, new Set(), 1), '10.0.0.9')).toBe(
+    'the shared address 10.0.0.9 keeps 1 of 1 backends (cp1), needs 1',
+  );
+});

@@ -11,14 +11,8 @@
   vars:
     kube_vip_lasting_manifest: "{{ lookup('template', kube_vip_template) }}"
 
-- name: Wait until the shared address has left this host
-  command: ip -o address show to {{ hlb_cluster.vip_address }}
-  register: kube_vip_own_address
-  until: kube_vip_own_address is success and kube_vip_own_address.stdout == ''
-  retries: 60
-  delay: 1
-  changed_when: false
-  disrupts: nothing
+- name: Remove the shared address if kube-vip has left it
+  import_tasks: remove_address.yml
 
 - name: Wait until an API server answers at the shared address
   uri:

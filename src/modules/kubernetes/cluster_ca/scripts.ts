@@ -63,7 +63,7 @@ export const ofControlPlane = (round: Round): string =>
     prelude,
     ...controlPlaneSteps[round],
     'for name in controller-manager scheduler super-admin admin; do embed /etc/kubernetes/$name.conf; done',
-    `for id in $(${crictl} ps -q --name '^kube-vip$'); do ${crictl} stop "$id"; done`,
+    `for id in $(${crictl} ps -q --name '^kube-vip$'); do ${crictl} stop --timeout=30 "$id"; done`,
   ].join('\n');
 
 /** Without its serving certificate, a kubelet with serverTLSBootstrap requests a new one when it starts. */

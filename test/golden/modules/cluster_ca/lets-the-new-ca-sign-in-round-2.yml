@@ -16,7 +16,7 @@ changes:
       if [ -e /etc/kubernetes/$name.conf ]; then kubeadm certs renew $name.conf; embed /etc/kubernetes/$name.conf; fi
       done
       for name in controller-manager scheduler super-admin admin; do embed /etc/kubernetes/$name.conf; done
-      for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^kube-vip$'); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop "$id"; done
+      for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^kube-vip$'); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout=30 "$id"; done
     detach: true
     summary: write the files of the control plane for round 2
     timeoutMs: 300000
