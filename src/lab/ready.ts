@@ -13,9 +13,9 @@ import type { LabHost } from './shape.ts';
 const bootTimeoutMs = 120_000;
 
 /** Returns true if an SSH server answers at an address. */
-export function sshAnswers(address: string): Promise<boolean> {
+export function sshAnswers(address: string, timeoutMs = 1000): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = createConnection({ host: address, port: 22, timeout: 1000 });
+    const socket = createConnection({ host: address, port: 22, timeout: timeoutMs });
     const end = (answer: boolean): void => {
       socket.destroy();
       resolve(answer);

@@ -1,5 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { isIPv4 } from 'node:net';
 import { dirname, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
 import { packageRoot } from './files.ts';
 import { inventoryPath, removeInventory, varsPath, writeInventory } from './inventory.ts';
@@ -24,6 +26,9 @@ const VagrantLab = z.object({
   kubernetes: z.strictObject({ folder: z.string(), at: z.string(), script: z.string() }).optional(),
 });
 type VagrantLab = z.infer<typeof VagrantLab>;
+
+/** An emulated machine needs many seconds to answer. */
+const sshSeconds = 60;
 
 /**
  * Returns the directory of a lab. Labs of virtual machines do not need root, so it is in the user's state directory.
@@ -51,8 +56,10 @@ export function readVagrant(name: string, io: LabIo): VagrantLab | undefined {
  * Replaces the network of the hosts' addresses. VirtualBox allows host-only networks in 192.168.56.0/21, which is
  * enough for eight labs.
  */
-function addressed(hosts: readonly LabHost[], index: number): LabHost[] {
-  return hosts.map((host) => ({ ...host, address: `192.168.${56 + index}.${host.address.split('.').at(-1)}` }));
+function addressed(hosts: readonly LabHost[], index: number, network = `192.168.${56 + index}.0`): LabHost[] {
+  if (!isIPv4(network))
+    throw problem('lab/bad-options', `Expected HLB_VAGRANT_NETWORK such as 192.168.56.0, found "${network}"`);
+  return hosts.map((host) => ({ ...host, address: network.replace(/\d+$/, host.address.replace(/.*\./, '')) }));
 }
 
 function freeIndex(io: LabIo): number {
@@ -104,12 +111,18 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
   if (second !== undefined)
     throw problem('lab/bad-options', `Expected one --k8s-dir with --provider vagrant, found also "${second}"`);
   const folder = given === undefined ? undefined : kubernetesFolder(given, ['crictl']);
+  if (before !== undefined && folder !== undefined && folder !== before.kubernetes?.folder)
+    throw problem(
+      'lab/bad-options',
+      `Virtual machines get --k8s-dir when they are created, and the lab "${options.name}" exists without "${folder}"`,
+      'Run "hlb lab down" first',
+    );
   const lab: VagrantLab = {
     name: options.name,
     index,
     shape,
     inventory: inventoryPath(options.project, options.name),
-    hosts: addressed(labHosts(shape, index), index),
+    hosts: addressed(labHosts(shape, index), index, before?.hosts[0]?.address ?? io.env['HLB_VAGRANT_NETWORK']),
     ...(before?.kubernetes === undefined ? {} : { kubernetes: before.kubernetes }),
     ...(folder === undefined ? {} : { kubernetes: { folder, at: sharedFolder, script: installScript() } }),
   };
@@ -122,7 +135,11 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
   const started = lab.hosts.map((host) => host.name).filter((name) => !running.has(name));
   if (started.length > 0) {
     io.say(`Starting ${started.join(', ')} with Vagrant`);
-    await must('vagrant', ['up', ...started], { env, onOutput: (text) => io.say(text.trimEnd()) });
+    const onOutput = (text: string): void => {
+      const lines = stripVTControlCharacters(text).split(/[\r\n]/);
+      for (const line of lines) if (!/^\s*$|Progress: \d+%/.test(line)) io.say(line);
+    };
+    await must('vagrant', ['up', ...started], { env, onOutput });
   }
   await writeAccess(lab, dir, env, await kubernetesVars(lab, options));
   return { inventory: lab.inventory, vars: varsPath(lab.inventory), hosts: lab.hosts, started, doubles: false };
@@ -151,8 +168,17 @@ async function writeAccess(
   const of = (host: LabHost, key: string, otherwise: string): string => reach.get(host.name)?.get(key) ?? otherwise;
   const knownHosts = join(dir, 'known_hosts');
   const scanned = await Promise.all(
-    lab.hosts.map((host) => run('ssh-keyscan', ['-p', of(host, 'Port', '22'), of(host, 'HostName', host.address)])),
+    lab.hosts.map((host) =>
+      run('ssh-keyscan', ['-T', `${sshSeconds}`, '-p', of(host, 'Port', '22'), of(host, 'HostName', host.address)]),
+    ),
   );
+  const silent = lab.hosts.find((_, at) => !/^[^#\n]/m.test(scanned[at]?.stdout ?? ''));
+  if (silent !== undefined)
+    throw problem(
+      'lab/command-failed',
+      `Expected the host key of ${silent.name} within ${sshSeconds} s, but ssh-keyscan found none`,
+      'Run "hlb lab up" again when the machine has booted',
+    );
   writeFileSync(knownHosts, scanned.map((one) => one.stdout).join(''));
   writeInventory(lab.inventory, {
     name: lab.name,
@@ -177,7 +203,7 @@ export async function vagrantStatus(lab: VagrantLab, io: LabIo): Promise<LabStat
     lab.hosts.map(async (host) => ({
       ...host,
       system: running.has(host.name) ? 'running' : 'stopped',
-      ssh: running.has(host.name) && (await sshAnswers(host.address)),
+      ssh: running.has(host.name) && (await sshAnswers(host.address, sshSeconds * 1000)),
     })),
   );
   return {

@@ -31,7 +31,7 @@ export function installDoubles(root: string): void {
   mkdirSync(join(root, 'etc/kubernetes/manifests'), { recursive: true });
 }
 
-/** Returns a script that does the same on a virtual machine with the real programs, and imports the images if it has containerd. */
+/** Returns a script that does the same on a virtual machine with the real programs, and adds the CNI programs and the images. */
 export function installScript(): string {
   const written = files.map(
     ({ path, text }) => `mkdir -p ${dirname(path)}\ncat > ${path} <<'HLB_FILE'\n${text}HLB_FILE\n`,
@@ -42,9 +42,10 @@ export function installScript(): string {
   return `set -e
 ${written.join('')}${links.join('')}mkdir -p /etc/kubernetes/manifests
 systemctl daemon-reload
-if command -v ctr > /dev/null; then
-  for image in ${sharedFolder}/images/*.tar; do [ -e "$image" ] && ctr --namespace k8s.io images import "$image"; done
-fi
-true
+export DEBIAN_FRONTEND=noninteractive
+add() { apt-get update -q && apt-get install -qy --no-install-recommends "$@"; }
+command -v ctr > /dev/null || add containerd
+[ -e /opt/cni/bin/bridge ] || { add containernetworking-plugins; mkdir -p /opt/cni/bin; cp /usr/lib/cni/* /opt/cni/bin; }
+for image in ${sharedFolder}/images/*.tar; do [ ! -e "$image" ] || ctr --namespace k8s.io images import "$image"; done
 `;
 }
