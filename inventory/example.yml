@@ -34,6 +34,7 @@ all:
     ansible_become: true
 
     cluster_name: example
-    kubernetes_version: v1.37.4
+    kubernetes_version: v1.36.3
+    containerd_version: 2.3.4
     # Choose this before the first run: the endpoint is in the certificates of the API servers.
     lb_placement: static_pod

@@ -132,7 +132,7 @@ const oldestRelease: Release = {
 
 const newestRelease: Release = {
   minor: 37,
-  patch: 'v1.37.4',
+  patch: 'v1.37.3',
   endOfLife: '2027-10-28',
   etcd: '3.7',
   pause: '3.10.2',
@@ -209,7 +209,7 @@ export const releases: readonly Release[] = [
   },
   {
     minor: 36,
-    patch: 'v1.36.1',
+    patch: 'v1.36.3',
     endOfLife: '2027-06-28',
     etcd: '3.6',
     pause: '3.10.2',
@@ -247,8 +247,8 @@ export const oldestContainerd = (version: string): string =>
  */
 export const etcdBefore: Readonly<Record<string, string>> = { '3.6': '3.5.26', '3.7': '3.6.11' };
 
-/** The version that `hlb init` writes. It moves with the table. */
-export const versionOfNewClusters = newestRelease.patch;
+/** The version that `hlb init` writes: the newest whose kubeadm has run with hlb, and that containerd's table lists. */
+export const versionOfNewClusters = releaseOf('v1.36.0').patch;
 
 /** The version of inventories that name none. It never changes, or a release of hlb would upgrade their clusters. */
 export const defaultVersion = 'v1.34.9';

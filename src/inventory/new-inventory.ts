@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { defaultRelease } from '../cluster/containerd/release.ts';
 import { settings } from '../cluster/settings.ts';
 import { versionOfNewClusters } from '../cluster/versions.ts';
 
@@ -37,7 +38,14 @@ export function inventoryText(
     '\n',
     ...(balancers.length === 0 ? [] : [group('balancers', balancers), '\n']),
     stringify({
-      all: { vars: { ...connection, cluster_name: clusterName, kubernetes_version: versionOfNewClusters } },
+      all: {
+        vars: {
+          ...connection,
+          cluster_name: clusterName,
+          kubernetes_version: versionOfNewClusters,
+          containerd_version: defaultRelease,
+        },
+      },
     }),
     '\n    # Examples of common settings. "hlb doc settings" lists all of them, with their defaults.\n',
     ...[...settings.values()].flatMap(({ name, example, description }) =>

@@ -1,5 +1,6 @@
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { haproxyTag, kubeVipImage } from '../cluster/image-name.ts';
 import { cached } from './cache.ts';
 import { doubleImages } from './double-images.ts';
 import { imageVersions } from './double-names.ts';
@@ -34,31 +35,36 @@ const idle = ['coredns/coredns:v1.12.1', ...imageVersions.map((version) => `kube
  * shares its files.
  */
 export function containerStore(places: LabPlaces, base: string, tree: string, say: Say): Promise<string> {
-  return cached(places, 'store', [imagesVersion, basename(base), basename(tree)], async (store) => {
-    say('Building the container images of the test doubles (about 10 s, once)');
-    chmodSync(store, 0o711);
-    const images = mkdtempSync(join(places.cache, 'store-images.'));
-    const newest = await haproxyImage(tree, ['lts', 'latest']);
-    // The haproxy of Debian 12 is older, so that tests can replace one image by another.
-    const others = [await haproxyImage(base, [])].filter(({ references }) => references[0] !== newest.references[0]);
-    const etcd = etcdImage(tree, 'registry.k8s.io/etcd:3.6.5-0');
-    for (const image of [newest, ...others, etcd, pauseImage(tree, idle), ...doubleImages(base)])
-      await buildImage(images, image);
-    await must('systemd-nspawn', [
-      `--directory=${base}`,
-      '--read-only',
-      '--quiet',
-      '--register=no',
-      '--keep-unit',
-      '--as-pid2',
-      '--capability=all',
-      '--system-call-filter=@keyring bpf',
-      '--tmpfs=/tmp',
-      `--bind=${store}:/var/lib/containerd`,
-      `--bind-ro=${images}:/mnt`,
-      '/bin/sh',
-      '-c',
-      importScript,
-    ]).finally(() => rmSync(images, { recursive: true }));
-  });
+  return cached(
+    places,
+    'store',
+    [imagesVersion, haproxyTag, kubeVipImage, basename(base), basename(tree)],
+    async (store) => {
+      say('Building the container images of the test doubles (about 10 s, once)');
+      chmodSync(store, 0o711);
+      const images = mkdtempSync(join(places.cache, 'store-images.'));
+      const newest = await haproxyImage(tree, [haproxyTag, 'lts', 'latest']);
+      // The haproxy of Debian 12 is older, so that tests can replace one image by another.
+      const others = [await haproxyImage(base, [])].filter(({ references }) => references[0] !== newest.references[0]);
+      const etcd = etcdImage(tree, 'registry.k8s.io/etcd:3.6.5-0');
+      for (const image of [newest, ...others, etcd, pauseImage(tree, idle), ...doubleImages(base)])
+        await buildImage(images, image);
+      await must('systemd-nspawn', [
+        `--directory=${base}`,
+        '--read-only',
+        '--quiet',
+        '--register=no',
+        '--keep-unit',
+        '--as-pid2',
+        '--capability=all',
+        '--system-call-filter=@keyring bpf',
+        '--tmpfs=/tmp',
+        `--bind=${store}:/var/lib/containerd`,
+        `--bind-ro=${images}:/mnt`,
+        '/bin/sh',
+        '-c',
+        importScript,
+      ]).finally(() => rmSync(images, { recursive: true }));
+    },
+  );
 }

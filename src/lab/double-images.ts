@@ -1,5 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { kubeVipImage } from '../cluster/image-name.ts';
 import { doubleLabel, imageVersions, runtimeDir, versionVariable } from './double-names.ts';
 import { copyProgram, loaderOf } from './libraries.ts';
 import type { ImageSpec } from './oci.ts';
@@ -53,7 +54,7 @@ export const doubleImages = (base: string): readonly ImageSpec[] => [
       doubleOf(base, name, `registry.k8s.io/${name}:${version}`, { [versionVariable]: version }),
     ),
   ),
-  doubleOf(base, 'kube-vip', 'ghcr.io/kube-vip/kube-vip:v1.0.2', {}, async (root) => {
+  doubleOf(base, 'kube-vip', kubeVipImage, {}, async (root) => {
     // The tools have their own root, because they need the libraries of the host image. Those of the runtime may be
     // newer.
     for (const tool of ['/usr/bin/ip', '/usr/bin/arping']) await copyProgram(base, tool, join(root, 'tools'));

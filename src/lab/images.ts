@@ -114,7 +114,7 @@ wait
 export const pauseImage = (tree: string, more: readonly string[] = []): ImageSpec => ({
   references: [
     'registry.k8s.io/pause:3.6',
-    ...['3.8', '3.10', '3.10.1'].map((tag) => `registry.k8s.io/pause:${tag}`),
+    ...['3.8', '3.10', '3.10.1', '3.10.2'].map((tag) => `registry.k8s.io/pause:${tag}`),
     ...more,
   ],
   config: { Env: [imagePath], Entrypoint: ['/pause'], WorkingDir: '/' },

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { releaseOf } from '../cluster/versions.ts';
 import { bridgesOf, ensureBridge, removeBridges } from './bridge.ts';
 import { labProcesses, machineCgroups, removeCgroups } from './cgroups.ts';
 import { imageVersions } from './double-names.ts';
@@ -181,6 +182,7 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
           // nf_conntrack_max belongs to the machine, and kube-proxy ends if it cannot raise it.
           kube_proxy_config: { conntrack: { maxPerCore: 0 } },
         };
+  const rejectsCgroups = machineCgroups().version === 1 && state.versions.some((one) => !releaseOf(one).cgroupV1);
   writeInventory(state.inventory, {
     name: state.name,
     hosts,
@@ -192,7 +194,10 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
       cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
       // The hosts have the cgroups of the machine, and every image of etcd that the lab builds contains the same one.
       allow: ['unsupported/cgroup', 'unsupported/etcd'],
-      kubelet_config: { localStorageCapacityIsolation: false },
+      kubelet_config: { localStorageCapacityIsolation: false, ...(rejectsCgroups ? { failCgroupV1: false } : {}) },
+      ...(rejectsCgroups ? { ignore_preflight_errors: ['SystemVerification'] } : {}),
+      // The mirror has Debian's package, and no release archive.
+      containerd_version: '',
       // A container cannot load modules, so those of the machine's kernel are used.
       node_kernel_modules: [],
       ...(state.proxy ? { http_proxy: `http://${labNetwork(state.index).mirror}:${proxyPort}` } : {}),

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { haproxyTag } from '../cluster/image-name.ts';
 import { cached } from './cache.ts';
 import { containerStore } from './container-store.ts';
 import { debianTree } from './debian-tree.ts';
@@ -88,8 +89,8 @@ async function kubernetesParts(
     const release = await withCrictl(one, io);
     releases.push({ ...release, packages: await packagesOf(places, release, tree) });
   }
-  const images = await cached(places, 'images', [imagesVersion, basename(tree)], async (folder) => {
-    for (const image of [await haproxyImage(tree, ['lts', 'latest']), pauseImage(tree), busyboxImage(tree)])
+  const images = await cached(places, 'images', [imagesVersion, haproxyTag, basename(tree)], async (folder) => {
+    for (const image of [await haproxyImage(tree, [haproxyTag, 'lts', 'latest']), pauseImage(tree), busyboxImage(tree)])
       await buildImage(folder, image);
   });
   if (releases.every(({ crictl }) => crictl !== undefined)) return { releases, images };

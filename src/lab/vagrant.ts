@@ -148,7 +148,11 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
 /** Machines install Kubernetes from the official repository, unless they have got its programs from a folder. */
 async function kubernetesVars({ kubernetes }: VagrantLab, { k8sVersions = [] }: LabUpOptions): Promise<object> {
   if (kubernetes !== undefined)
-    return { kubernetes_packages: false, kubernetes_version: await versionIn(kubernetes.folder) };
+    return {
+      kubernetes_packages: false,
+      containerd_version: '',
+      kubernetes_version: await versionIn(kubernetes.folder),
+    };
   const [version] = k8sVersions;
   return version === undefined ? {} : { kubernetes_version: version };
 }

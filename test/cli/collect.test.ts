@@ -51,7 +51,7 @@ describe('hlb collect', skipFor(reason), () => {
   const usual = [
     'registry.k8s.io/kube-apiserver:v1.34.3',
     'registry.k8s.io/pause:3.10.1',
-    'docker.io/library/haproxy:lts',
+    'docker.io/library/haproxy:3.2.26',
     'registry.k8s.io/e2e-test-images/busybox:1.36.1-1',
   ];
   beforeAll(async () => {

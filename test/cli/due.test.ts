@@ -240,7 +240,7 @@ describe('hlb doctor', () => {
       expect(await said()).toBe('registry-1.docker.io');
       expect(await said('-e', 'lb_image=registry.example:5000/haproxy:3.2')).toBe('registry.example');
       expect(await said('-e', 'lb_placement=service')).toBe('nothing');
-      await write('bin/crictl', '#!/bin/sh\n[ "$4 $5" = "inspecti docker.io/library/haproxy:lts" ]\n', 0o755);
+      await write('bin/crictl', '#!/bin/sh\n[ "$4 $5" = "inspecti docker.io/library/haproxy:3.2.26" ]\n', 0o755);
       expect(await said()).toBe('nothing');
     },
   );

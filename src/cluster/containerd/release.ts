@@ -1,6 +1,6 @@
 import type { ContainerdNode } from './inputs.ts';
 
-/** The version for systems whose distribution has no containerd: the series with long-term support. */
+/** The version for new projects, and for systems whose distribution has no containerd: the series with long-term support. */
 export const defaultRelease = '2.3.4';
 
 /** The package of Debian and Ubuntu. It depends on runc. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
+import { haproxyTag, kubeVipImage } from '../image-name.ts';
 import { bool, filledText, port, text, textLike } from '../setting-types.ts';
 import { applied, nextRun, refused, setting } from './setting.ts';
 
@@ -22,7 +23,7 @@ export const balancers = {
       description: 'The port on which the balancers accept requests.',
       change: movesEndpoint,
     }),
-    lb_image: setting(filledText.default('docker.io/library/haproxy:lts'), {
+    lb_image: setting(filledText.default(`docker.io/library/haproxy:${haproxyTag}`), {
       topic: 'Balancers',
       description: 'The image of balancers that run as static pods.',
       change: applied('migrate-balancers.yml replaces the pods, one node at a time.'),
@@ -66,7 +67,7 @@ export const balancers = {
       description: 'A name for "vip_address", which hlb writes to /etc/hosts.',
       change: movesEndpoint,
     }),
-    kube_vip_image: setting(filledText.default('ghcr.io/kube-vip/kube-vip:v1.0.2'), {
+    kube_vip_image: setting(filledText.default(kubeVipImage), {
       topic: 'Balancers',
       description: 'The image of kube-vip.',
       change: replacesKubeVip,

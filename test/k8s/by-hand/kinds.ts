@@ -122,7 +122,7 @@ const haproxy: Kind = {
   },
 };
 
-export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.0.2';
+export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.4';
 export const vipOf = (cluster: Cluster): string => cluster.address('cp1').replace(/\d+$/, '250');
 
 /** As "kube-vip manifest pod" prints it. The last volume has the runtime of the double. */

@@ -156,7 +156,7 @@ describe('hosts without any network beyond each other', skipFor(reason), () => {
     expect(await pinnedOn('cp1')).toContain(`registry.k8s.io/kube-apiserver:${first}`);
     const onWorker = await pinnedOn('w1');
     expect(onWorker).toEqual(
-      expect.arrayContaining([`registry.k8s.io/kube-proxy:${first}`, 'docker.io/library/haproxy:lts']),
+      expect.arrayContaining([`registry.k8s.io/kube-proxy:${first}`, 'docker.io/library/haproxy:3.2.26']),
     );
     expect(onWorker.filter((image) => /apiserver|etcd/.test(image))).toEqual([]);
     expect(await ok('w1', 'grep -rl pkgs.k8s.io /etc/apt || true')).toBe('');

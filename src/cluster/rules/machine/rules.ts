@@ -17,7 +17,14 @@ import {
   unknownArchitecture,
   unknownSystem,
 } from './system.ts';
-import { cgroupVersion, containerdVersion, endedVersion, etcdVersion, removedNames } from './versions.ts';
+import {
+  cgroupVersion,
+  containerdVersion,
+  deprecatedIpvs,
+  endedVersion,
+  etcdVersion,
+  removedNames,
+} from './versions.ts';
 
 /** What playbooks would remove, stop or replace of the operator's. */
 const intrusionRules: readonly IntrusionRule[] = [
@@ -38,6 +45,7 @@ export const machineRules: readonly MachineRule[] = [
   labelledContainers,
   cloudSetup,
   endedVersion,
+  deprecatedIpvs,
   cgroupVersion,
   containerdVersion,
   etcdVersion,

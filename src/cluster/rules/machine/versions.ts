@@ -50,6 +50,13 @@ export const endedVersion = onNodes((view) => {
   );
 });
 
+/** https://kep.k8s.io/5495 */
+export const deprecatedIpvs = onNodes(({ cluster, node }) =>
+  node.is_control_plane && cluster.kube_proxy_config['mode'] === 'ipvs'
+    ? warning("kube-proxy's mode ipvs is deprecated since Kubernetes v1.35", 'plan a move to the mode nftables')
+    : undefined,
+);
+
 /** kubeadm has a check of its own: https://github.com/kubernetes/kubernetes/pull/134744 */
 export const cgroupVersion = onNodes((view) => {
   const { cluster, node, state } = view;

@@ -17,7 +17,7 @@ const ofKubeadm = [
   'coredns/coredns:v1.12.1',
   'pause:3.10.1',
 ].map((name) => `registry.k8s.io/${name}`);
-const others = ['docker.io/library/haproxy:lts', 'registry.k8s.io/e2e-test-images/busybox:1.36.1-1'];
+const others = ['docker.io/library/haproxy:3.2.26', 'registry.k8s.io/e2e-test-images/busybox:1.36.1-1'];
 
 interface Given {
   readonly vars?: object;
@@ -68,7 +68,7 @@ describe('an offline folder', () => {
   });
 
   it('stays complete after a change of settings that choose no image', async () => {
-    const vars = { kubeadm_config: { apiServer: { certSANs: ['api.example.org'] } }, lb_image: 'haproxy:lts' };
+    const vars = { kubeadm_config: { apiServer: { certSANs: ['api.example.org'] } }, lb_image: 'haproxy:3.2.26' };
     expect((await selected({ vars })).problems).toEqual([]);
   });
 

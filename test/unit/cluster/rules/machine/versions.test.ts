@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
 import { ClusterSettings } from '../../../../../src/cluster/settings.ts';
-import { releaseOf, releases, versionIn, versionOfNewClusters } from '../../../../../src/cluster/versions.ts';
+import { releaseOf, seriesOf, versionOfNewClusters } from '../../../../../src/cluster/versions.ts';
 import { inventoryText } from '../../../../../src/inventory/new-inventory.ts';
 import { debian, judged } from './machines.ts';
 
@@ -21,10 +21,11 @@ describe('the version of an inventory', () => {
     expect(ClusterSettings.parse({}).kubernetes_version).toBe('v1.34.9');
   });
 
-  it('is the newest of the table if hlb init has written it', () => {
+  it('is maintained and has a tested containerd if hlb init has written it', () => {
     const text = inventoryText('prod', { controlPlanes: [{ name: 'cp1' }], workers: [], connection: {} });
     expect(text).toContain(`\n    kubernetes_version: ${versionOfNewClusters}\n`);
-    expect(versionIn(versionOfNewClusters)?.minor).toBe(releases.at(-1)?.minor);
+    const [, containerd = ''] = /^ +containerd_version: (.*)/m.exec(text) ?? [];
+    expect(releaseOf(versionOfNewClusters).containerd.map(seriesOf)).toContain(seriesOf(containerd));
     expect(releaseOf(versionOfNewClusters).endOfLife > '2026-12-26').toBe(true);
   });
 
@@ -37,6 +38,12 @@ describe('the version of an inventory', () => {
   ])('%s gets these warnings from hlb plan on %s', async (kubernetes_version, today, expected) => {
     expect(await verdicts({ cp1: { joined: true } }, { kubernetes_version }, 'plan', today)).toEqual(expected);
   });
+});
+
+it('warns of IPVS', async () => {
+  expect(await verdicts({ cp1: { joined: true } }, { kube_proxy_config: { mode: 'ipvs' } }, 'plan')).toEqual([
+    "warning: kube-proxy's mode ipvs is deprecated since Kubernetes v1.35",
+  ]);
 });
 
 describe('cgroup v1', () => {
