@@ -32,8 +32,6 @@
     - name: Find a control plane whose etcd answers, or else the one with the newest data
       import_role:
         name: living_control_plane
-      vars:
-        living_control_plane_needs_quorum: false
 
     - name: Look for a rotation of the CA
       cluster_ca: {}

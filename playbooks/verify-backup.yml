@@ -18,7 +18,6 @@
   gather_facts: false
   roles:
     - role: living_control_plane
-      living_control_plane_needs_quorum: false
       living_control_plane_needs_one_cluster: false
   tasks:
     - name: Mark the control plane that runs the scratch etcd

@@ -42,3 +42,7 @@ function cellsOf(row: string): readonly string[] {
 export function isUp(stat: ServerStat): boolean {
   return stat.status.startsWith('UP') || stat.status === 'no check';
 }
+
+/** Returns the number of failed reloads since the last successful one, from the master's answer to `show proc`. */
+export const failedReloads = (text: string): number =>
+  Number(/^\d+\s+master\s+\d+\s+\[failed: (\d+)\]/m.exec(text)?.[1] ?? 0);

@@ -98,7 +98,6 @@ export default defineStep({
   name: 'apiserver_names',
   summary: "Adds the endpoint of the inventory to an API server's certificate, without a restart and keeping all names",
   params,
-  returns: z.object({ added: z.array(z.string()).meta({ description: 'The names that the certificate lacked' }) }),
   convergence: () => 'converges',
   observe: () => [certificate, caKey, manifest, record, kubeadmVersion, file(next)],
   plan: (p, seen) => {
@@ -131,5 +130,4 @@ export default defineStep({
       { ...removePath(next), quiet: true },
     ]);
   },
-  result: (p, seen) => ({ added: [...missingNames(p, seen)] }),
 });

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { type Decision, decideContainerd } from '../../cluster/containerd/decide.ts';
-import { Effective, effectiveOf, mismatches } from '../../cluster/containerd/effective.ts';
+import { effectiveOf, mismatches } from '../../cluster/containerd/effective.ts';
 import { ContainerdCluster, ContainerdNode } from '../../cluster/containerd/inputs.ts';
 import { authoritiesOf } from '../../cluster/containerd/registries.ts';
 import { distributionPackage } from '../../cluster/containerd/release.ts';
@@ -108,11 +108,6 @@ export default defineStep({
   params,
   returns: z.object({
     joined: z.boolean().meta({ description: 'Whether the host has joined a cluster' }),
-    version: z.string().meta({ description: 'The version that ran before the task; empty if none did' }),
-    effective: Effective.nullable().meta({
-      description:
-        'What `crictl info` reported before the task: `default_runtime`, `cgroup_driver`, `cni_bin_dirs`, `cni_conf_dir`, `pause_image` and `registry_config_path`',
-    }),
     due: z.boolean().meta({ description: 'Whether containerd differs from the inventory' }),
     restarts: z.boolean().meta({ description: 'Whether `applied` restarts containerd' }),
     evicts: z.boolean().meta({ description: 'Whether the change needs a node without pods' }),
@@ -143,8 +138,6 @@ export default defineStep({
     const work = host.joined ? containerdWork(p.node, decision) : [];
     return {
       joined: host.joined,
-      version: host.runningVersion,
-      effective: host.effective ?? null,
       due: decided === undefined || decided.restarts.length + decided.updates.length > 0,
       restarts: decided !== undefined && decided.restarts.length > 0,
       evicts: decided?.evicts ?? false,

@@ -61,9 +61,6 @@ export default defineStep({
   name: 'endpoint_users',
   summary: 'Finds the programs that are still connected to a former endpoint of the API',
   params,
-  returns: z.object({
-    users: z.array(z.string()).meta({ description: 'One sentence for each program and each client of another host' }),
-  }),
   observe: (p) => p.endpoints.map(connections),
   plan: (p, seen) => {
     const users = someOf(usersOf(p, seen), '; ');
@@ -77,5 +74,4 @@ export default defineStep({
       help: 'Give them the new endpoint, then run move-endpoint.yml again. With "-e keep_old_endpoint=true", it ends the move and leaves the old endpoint open',
     });
   },
-  result: (p, seen) => ({ users: [...usersOf(p, seen)] }),
 });

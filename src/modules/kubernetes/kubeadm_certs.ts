@@ -12,7 +12,6 @@ import {
   expirationOf,
   expirationQuery,
   expirationWords,
-  places,
 } from '../lib/certificates.ts';
 import { defineStep } from '../lib/step.ts';
 
@@ -79,47 +78,11 @@ function planFor(p: Params, found: Expiration, now: number): Plan {
   );
 }
 
-const Shown = z.object({
-  name: z.string(),
-  expires: z.string(),
-  days: z.int(),
-  authority: z.string(),
-  missing: z.boolean(),
-  external: z.boolean(),
-  path: z.string(),
-  component: z.string(),
-});
-
-function shown(one: Certificate, now: number): z.infer<typeof Shown> {
-  const { path = '', component = '' } = places[one.name] ?? {};
-  return {
-    name: one.name,
-    expires: one.expirationDate ?? '',
-    days: one.missing ? 0 : daysLeft(one, now),
-    authority: one.caName,
-    missing: one.missing,
-    external: one.externallyManaged,
-    path,
-    component,
-  };
-}
-
 export default defineStep({
   name: 'kubeadm_certs',
-  summary: 'Reports when the certificates of a control plane expire, and renews those that are due; restarts nothing',
+  summary: 'Renews the certificates of a control plane that expire soon; restarts nothing',
   params,
-  returns: z.object({
-    certificates: z.array(Shown).meta({
-      description:
-        'The certificates, each with `name`, `expires`, `days` left, `authority`, `missing`, `external`, its `path`, and the static pod (`component`) that uses it once restarted',
-    }),
-    authorities: z.array(Shown).meta({ description: 'The certificate authorities, with the same fields' }),
-    days: z.int().meta({ description: 'Days until the first one expires' }),
-    renewed: z.array(z.string()).meta({ description: 'Names of the renewed certificates' }),
-    components: z.array(z.string()).meta({
-      description: 'Static pods to restart with `apiserver_restart`, so that they use the renewed certificates',
-    }),
-  }),
+  returns: z.object({ renewed: z.array(z.string()).meta({ description: 'Names of the renewed certificates' }) }),
   convergence: (p) => (p.force ? 'always' : p.renew_within === undefined ? 'reads' : 'converges'),
   observe: () => [expirationQuery],
   plan: (p, seen, _inputs, context) => {
@@ -136,15 +99,9 @@ export default defineStep({
     const isRenewed = ({ name, expirationDate }: Certificate): boolean =>
       now?.certificates.some((one) => one.name === name && one.expirationDate !== expirationDate) ?? false;
     const renewed = due.filter(isRenewed).map((one) => one.name);
-    const { certificates, certificateAuthorities } = now ?? before;
-    const used = renewed.map((name) => places[name]?.component ?? '').filter((name) => name !== '');
     const stale = only?.status === 'done' ? due.filter((one) => !isRenewed(one)).map((one) => one.name) : [];
     return {
-      certificates: certificates.map((one) => shown(one, context.now)),
-      authorities: certificateAuthorities.map((one) => shown(one, context.now)),
-      days: Math.min(...certificates.filter((one) => !one.missing).map((one) => daysLeft(one, context.now))),
       renewed,
-      components: [...new Set(used)],
       ...(stale.length === 0
         ? {}
         : { failed: true, msg: `kubeadm says that it is done, but ${stale.join(', ')} did not change` }),

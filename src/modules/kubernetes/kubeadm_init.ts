@@ -13,7 +13,7 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../module/kubernetes.ts';
-import { bool, filledText, float, int, list, path, required, withDefault } from '../../module/params.ts';
+import { filledText, float, int, list, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
 import { defineStep } from '../lib/step.ts';
@@ -23,7 +23,6 @@ const params = z
     config: required(path(), 'Path on the host of the kubeadm configuration'),
     advertise_address: required(filledText(), 'Address of the node, at which hlb checks /readyz afterwards'),
     api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
-    upload_certs: withDefault(bool(), true, 'Keep the shared certificates in the cluster for the other control planes'),
     skip_phases: withDefault(list(filledText()), [], 'Phases of kubeadm to leave out, such as "addon/kube-proxy"'),
     ignore_preflight_errors: withDefault(
       list(filledText()),
@@ -53,9 +52,6 @@ export default defineStep({
   name: 'kubeadm_init',
   summary: 'Makes a host the first control plane of a cluster',
   params,
-  returns: z.object({
-    admin_conf: z.string().meta({ description: 'Path of the kubeconfig of the administrator' }),
-  }),
   farReaching: true,
   convergence: () => 'converges',
   observe: (_, seen) => [...traces, ...mounted, dropIn, ...progressQueries(seen.maybe)],
@@ -89,12 +85,11 @@ export default defineStep({
       ready(p),
     ]);
   },
-  result: () => ({ admin_conf: adminKubeconfig }),
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),
 });
 
 function initialise(p: Params, passed: readonly string[]): Change {
-  const argv = ['kubeadm', 'init', '--config', p.config, ...(p.upload_certs ? ['--upload-certs'] : [])];
+  const argv = ['kubeadm', 'init', '--config', p.config];
   const flags = [...skipFlag([...passed, ...p.skip_phases]), ...preflightFlag(p.ignore_preflight_errors)];
   return runShell(markedScript([...argv, ...flags]), {
     detach: true,

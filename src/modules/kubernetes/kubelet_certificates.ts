@@ -110,7 +110,6 @@ export default defineStep({
   summary: 'Approves the requests of kubelets for serving certificates that match the inventory',
   params,
   returns: z.object({
-    approved: z.array(z.string()).meta({ description: 'Names of the requests that it approves' }),
     findings: z.array(Finding).meta({ description: 'The pending requests, for the module `due`' }),
   }),
   convergence: (p) => (p.approve ? 'converges' : 'reads'),
@@ -146,11 +145,10 @@ export default defineStep({
     return plan([approval], { warnings, then: { observe, plan: () => plan([]) } });
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
-    if (requesters(p).length === 0) return { approved: [], findings: [] };
+    if (requesters(p).length === 0) return { findings: [] };
     const all = verdicts(p, seen);
     const problems = failures(p, seen, context);
     return {
-      approved: all.filter(({ rejection }) => p.approve && rejection === undefined).map(({ name }) => name),
       findings: all.map((verdict) => findingOf(verdict, context)),
       ...(problems.length === 0 ? {} : { failed: true, msg: problems.join('\n') }),
     };

@@ -176,14 +176,9 @@ export default defineStep({
   summary:
     'Runs kubelet without a cluster until a static pod runs, then restores the former state while the pod keeps running',
   params,
-  returns: z.object({
-    state: z.string().meta({ description: '"up" or "down"' }),
-    joined: z.boolean().meta({ description: 'Whether the node has joined a cluster' }),
-  }),
   convergence: () => 'converges',
   observe: (p) => queries(p),
   plan: (p, seen) => (p.state === 'up' ? up(p, seen) : down(p, seen)),
-  result: (p, seen) => ({ state: p.state, joined: seen(joinedQuery).exists }),
   interim: (p) => ({
     state: 'kubelet without a cluster',
     ...(p.state === 'up' ? { end: { ...p, state: 'down' } } : {}),

@@ -80,10 +80,6 @@ export default defineStep({
   summary:
     'Gives a Node the labels and taints of the inventory, and removes those that hlb set and the inventory lacks',
   params,
-  returns: z.object({
-    changes: z.array(z.string()).meta({ description: 'What it changes, such as "label disk: hdd -> ssd"' }),
-    edits: z.array(z.string()).meta({ description: 'The hand edits that it keeps' }),
-  }),
   convergence: () => 'converges',
   observe: (p) => [nodeQuery(p)],
   plan: (p, seen, _inputs, { check }) => {
@@ -99,9 +95,5 @@ export default defineStep({
     return check
       ? plan([], { unknown: 'the node has not joined yet' })
       : refuse(`The cluster has no node "${name}"`, { help: '"hlb plan" shows the playbook that joins it' });
-  },
-  result: (p, seen) => {
-    const { changes = [], edits = [] } = comparisonOf(p, seen) ?? {};
-    return { changes: changes.map(describeChange), edits: edits.map(describeEdit) };
   },
 });

@@ -51,7 +51,6 @@ function networkOf(p: Params, seen: Seen): NodeNetwork | undefined {
     joined: seen(joined).exists,
     node_ips: chosen.join(','),
     addresses,
-    interface: ofNode?.interface ?? '',
     vip_interface: interfaceFor(own, p.vip_address, ofNode),
     networks: routes.filter((one) => one.gateway === undefined && one.dst !== 'default').map((one) => one.dst),
     cni_files: seen(plugins)

@@ -76,7 +76,6 @@ export default defineStep({
   name: 'node_wait',
   summary: 'Waits until kubelet is healthy, and on a control plane until its API server is ready and its etcd votes',
   params,
-  returns: z.object({ elapsed: z.number().meta({ description: 'Seconds waited' }) }),
   observe: (p, seen, _inputs, context) => [
     kubeletFile,
     ...(seen.maybe(kubeletFile) === undefined ? [] : reached(partsOf(p, seen, context), seen)).map(
@@ -88,10 +87,8 @@ export default defineStep({
       ? plan([], { unknown: 'what starts the node may be a task that check mode does not run' })
       : plan([], { why: 'waiting changes nothing' }),
   result: (p, seen, _plan, _done, _inputs, context) => {
-    const parts = reached(partsOf(p, seen, context), seen);
-    const elapsed = parts.reduce((sum, { query }) => sum + seen(query).elapsedMs, 0) / 1000;
-    const failed = unhealthy(parts, seen);
-    if (failed === undefined) return { elapsed };
-    return { elapsed, failed: true, msg: `${failed.failure} The last check found: ${seen(failed.query).last}` };
+    const failed = unhealthy(partsOf(p, seen, context), seen);
+    if (failed === undefined) return {};
+    return { failed: true, msg: `${failed.failure} The last check found: ${seen(failed.query).last}` };
   },
 });

@@ -9,7 +9,6 @@ export const nodeNetwork = z.object({
   joined: z.boolean().meta({ description: 'Whether the kubelet of the host has joined a cluster' }),
   node_ips: z.string().meta({ description: 'For `--node-ip` of kubelet; empty if kubelet must choose' }),
   addresses: z.array(z.string()).meta({ description: 'Addresses that the Node gets if the host joins now' }),
-  interface: z.string().default('').meta({ description: 'Interface that has the first of these addresses' }),
   vip_interface: z
     .string()
     .default('')

@@ -13,7 +13,6 @@ import {
   parseVersion,
   renderConfig,
 } from '../../../src/ha/config.ts';
-import { parseProcesses } from '../../../src/ha/processes.ts';
 import { parseServersState } from '../../../src/ha/servers-state.ts';
 import { isUp, parseStat } from '../../../src/ha/stats.ts';
 import { askHaproxy as ask } from '../../rig/haproxy-socket.ts';
@@ -121,11 +120,9 @@ describe('a running haproxy with two dead servers', needs('haproxy', binary !== 
     expect((await fetch(`http://127.0.0.1:${config.healthPort}/healthz`)).status).toBe(503);
     const up = await fetch(`http://127.0.0.1:${config.healthPort}/hlb-servers`);
     expect(await up.text()).toBe('0 cp1=0 cp2=0');
-    const before = parseProcesses(await ask(master(), 'show proc'));
-    expect(before.map((one) => one.kind)).toEqual(['master', 'worker']);
-    expect(before[0]).toMatchObject({ pid: process_.pid, reloads: 0, failedReloads: 0 });
+    expect(await ask(master(), 'show proc')).toMatch(/master\s+0 \[failed: 0\]/);
     process_.kill('SIGUSR2');
-    await until('the reload', async () => parseProcesses(await ask(master(), 'show proc'))[0]?.reloads === 1);
+    await until('the reload', async () => /master\s+1 /.test(await ask(master(), 'show proc')));
   });
 
   it.each([

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseProcesses } from '../../../src/ha/processes.ts';
 import { parseServersState } from '../../../src/ha/servers-state.ts';
-import { isUp, parseStat } from '../../../src/ha/stats.ts';
+import { failedReloads, isUp, parseStat } from '../../../src/ha/stats.ts';
 
 describe('the answers of a running haproxy', () => {
   it('say the state of each server, as 3.2 writes it', () => {
@@ -33,13 +32,8 @@ describe('the answers of a running haproxy', () => {
 # programs
 
 `;
-    const version = '2.6.12-1+deb12u4';
-    expect(parseProcesses(text)).toEqual([
-      { pid: 30959, kind: 'master', reloads: 2, failedReloads: 1, uptimeSeconds: 4, version },
-      { pid: 31084, kind: 'worker', reloads: 1, failedReloads: undefined, uptimeSeconds: 2, version },
-      { pid: 30966, kind: 'old worker', reloads: 2, failedReloads: undefined, uptimeSeconds: 4, version },
-    ]);
-    expect(parseProcesses(text.replace('0d00h00m04s', '1d02h03m04s'))[0]?.uptimeSeconds).toBe(93_784);
+    expect(failedReloads(text)).toBe(1);
+    expect(failedReloads('')).toBe(0);
   });
 
   it('may have commas and quotes in a cell', () => {

@@ -28,7 +28,6 @@
     config: "{{ settings_staged.config }}"
     advertise_address: "{{ hlb_node.node_address }}"
     api_port: "{{ hlb_cluster.api_port }}"
-    upload_certs: false
     skip_phases: "{{ hlb_cluster.kubeadm_skip_phases + create_cluster_skipped }}"
     ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors + create_cluster_ignored }}"
 

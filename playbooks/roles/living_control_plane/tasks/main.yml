@@ -1,5 +1,5 @@
 # Gives every host of the play:
-#   living_control_plane        a control plane whose etcd answers, to which tasks on the cluster are delegated
+#   living_control_plane        a control plane whose etcd answers, or else the one with the newest data
 #   living_control_plane_info   what cluster_info found there about etcd
 # It need not be the first one of the inventory, which may be dead.
 - name: Query etcd on every control plane
@@ -38,7 +38,7 @@
 
 - name: Look for the newest data
   include_tasks: newest.yml
-  when: living_control_plane == '' and not living_control_plane_needs_quorum
+  when: living_control_plane == ''
 
 - name: Check that a control plane answers
   assert:

@@ -5,9 +5,7 @@
   diff: false
 
 - name: Run kubeadm reset
-  kubeadm_reset:
-    check_quorum: false
-    cni: true
+  kubeadm_reset: {}
 
 - name: Remove the pod network
   import_role:

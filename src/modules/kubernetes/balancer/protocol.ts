@@ -22,9 +22,9 @@ import {
   stateName,
 } from '../../../ha/layout.ts';
 import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
-import { parseProcesses } from '../../../ha/processes.ts';
 import { statesFor } from '../../../ha/servers-state.ts';
 import type { SupportFile } from '../../../ha/stale-sessions.ts';
+import { failedReloads } from '../../../ha/stats.ts';
 import { undoOf } from '../../../ha/transition.ts';
 import { command, containers, file, haproxy, http, unit } from '../../../host/ask.ts';
 import type { Change, Transaction, WaitUntil } from '../../../host/change.ts';
@@ -163,7 +163,7 @@ export function queries(p: Params, seen: Seen): readonly Observation[] {
 export function reloadWarnings(p: Params, seen: Seen): readonly string[] {
   if (p.placement === 'static_pod' || !seen(masterQuery(p)).exists) return [];
   const [text = ''] = seen(processesQuery(p)).answers;
-  const failed = parseProcesses(text).find((one) => one.kind === 'master')?.failedReloads ?? 0;
+  const failed = failedReloads(text);
   if (failed === 0) return [];
   return [
     `The last ${failed === 1 ? 'reload' : `${failed} reloads`} of haproxy failed; a connection may be refused at this one`,

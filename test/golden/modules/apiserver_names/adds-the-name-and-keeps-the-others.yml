@@ -8,7 +8,6 @@ host:
   - { ask: { kind: file, path: /etc/kubernetes/pki/.hlb-next }, fact: { exists: false } }
   - { ask: { kind: file }, fact: { exists: true, content: "    - --tls-cert-file=/etc/kubernetes/pki/apiserver.crt\n" } }
   - { ask: { kind: command }, fact: { stdout: "v1.34.3\n" } }
-result: { added: [127.0.0.1] }
 changes:
   - kind: run
     shell: |-

@@ -9,7 +9,6 @@ host:
   - { ask: { kind: file, path: /etc/kubernetes/hlb/applied/kube-apiserver.json }, fact: { exists: true, content: "[]" } }
   - { ask: { kind: file }, fact: { exists: true, content: "    - --tls-cert-file=/etc/kubernetes/pki/apiserver.crt\n" } }
   - { ask: { kind: command }, fact: { stdout: "v1.34.3\n" } }
-result: { added: [] }
 changes:
   - kind: write-file
     path: /etc/kubernetes/hlb/applied/kube-apiserver.json

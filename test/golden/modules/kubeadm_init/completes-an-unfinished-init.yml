@@ -8,7 +8,7 @@ host:
 changes:
   - { kind: remove, path: /etc/kubernetes/controller-manager.conf }
   - kind: run
-    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--upload-certs' '--skip-phases=preflight,addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
+    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--skip-phases=preflight,addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
     detach: true
     timeoutMs: 600000
     summary: kubeadm init --config /etc/kubernetes/kubeadm-config.yaml

@@ -5,7 +5,7 @@ changes:
   - { kind: make-directory, path: /var/lib/kubelet, parents: true, quiet: true }
   - { kind: write-file, path: /var/lib/kubelet/hlb-kubeadm-unfinished, mode: "0644", content: "init\n", quiet: true }
   - kind: run
-    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--upload-certs' '--skip-phases=addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
+    shell: "flock --nonblock --close /var/lib/kubelet/hlb-kubeadm-unfinished 'kubeadm' 'init' '--config' '/etc/kubernetes/kubeadm-config.yaml' '--skip-phases=addon/kube-proxy' && rm -f /var/lib/kubelet/hlb-kubeadm-unfinished"
     detach: true
     timeoutMs: 600000
     summary: kubeadm init --config /etc/kubernetes/kubeadm-config.yaml

@@ -3,5 +3,4 @@ params: {}
 host:
   - { ask: {"kind": "file"}, fact: {"exists": false} }
   - { ask: {"kind": "directory", "path": "/etc/kubernetes/manifests"}, fact: {"entries": []} }
-  - { ask: {"kind": "command"}, fact: {"code": 1, "stderr": "no etcd container runs here\n"} }
-result: { member_left: false }
+  - { ask: {"kind": "directory", "path": "/etc/cni/net.d"}, fact: {"entries": []} }

@@ -2,7 +2,7 @@ params: {}
 host:
   - { ask: {"kind": "file"}, fact: {"exists": false} }
   - { ask: {"kind": "directory", "path": "/etc/kubernetes/manifests"}, fact: {"entries": [{"path": "haproxy-apiserver-lb.yaml"}]} }
-  - { ask: {"kind": "command"}, fact: {"code": 1, "stderr": "no etcd container runs here\n"} }
+  - { ask: {"kind": "directory", "path": "/etc/cni/net.d"}, fact: {"entries": []} }
 changes:
   - kind: run
     argv:

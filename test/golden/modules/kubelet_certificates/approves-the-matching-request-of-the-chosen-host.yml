@@ -62,6 +62,3 @@ later:
           last: ""
 done:
   - {}
-result:
-  approved:
-    - csr-a

@@ -31,7 +31,6 @@ host:
                         DNS:w1, IP Address:192.0.2.21
         subject=CN=system:node:w1,O=system:nodes
 result:
-  approved: []
   findings:
     - host: w1
       kind: due

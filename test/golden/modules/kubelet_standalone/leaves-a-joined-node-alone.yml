@@ -6,4 +6,3 @@ host:
   - { ask: { kind: unit }, fact: { loadState: loaded } }
   - { ask: { kind: containers }, fact: { containers: [], sandboxes: [] } }
   - { ask: { kind: port }, fact: { listeners: [] } }
-result: { state: up, joined: true }

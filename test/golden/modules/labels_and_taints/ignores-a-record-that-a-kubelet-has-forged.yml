@@ -7,4 +7,3 @@ host:
   - ask: { kind: command }
     fact:
       stdout: '{"status":{},"metadata":{"name":"w1","annotations":{"hlb/labels-and-taints":"{\"label\":{},\"taint\":{\"quarantine:NoExecute\":\"\"}}"}},"spec":{"taints":[{"key":"quarantine","effect":"NoExecute"}]}}'
-result: { changes: [], edits: [] }

@@ -13,7 +13,3 @@ host:
       kind: command
     fact:
       stdout: '{"status":{},"metadata":{"name":"w1","labels":{"zone":"c","hlb.node-restriction.kubernetes.io/set":"true","hlb.node-restriction.kubernetes.io/set-label-543e33c48b3c23d3b3ef151358533bc2":"a"}},"spec":{}}'
-result:
-  changes: []
-  edits:
-    - label zone was set to c by hand, and the inventory has a

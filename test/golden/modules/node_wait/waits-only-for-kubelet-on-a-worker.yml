@@ -4,4 +4,3 @@ params: { node: { is_control_plane: false, api_server: null } }
 host:
   - { ask: { kind: file, path: /var/lib/kubelet/config.yaml }, fact: { exists: false } }
   - { ask: { kind: wait, until: { kind: http, url: "http://127.0.0.1:10248/healthz" } }, fact: { met: true, elapsedMs: 1000, last: status 200 } }
-result: { elapsed: 1 }

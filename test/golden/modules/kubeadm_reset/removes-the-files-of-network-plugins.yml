@@ -1,4 +1,4 @@
-params: { check_quorum: false, cni: true }
+params: {}
 host:
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": true, "content": "    - --name=cp3\n"} }
   - { ask: {"kind": "file"}, fact: {"exists": true} }
@@ -26,4 +26,3 @@ done:
   - { stderr: "W1122 01:37:02.918444    3520 removeetcdmember.go:105] [reset] No kubeadm config, using etcd pod spec to get data directory\n" }
   - {}
   - {}
-result: { member_left: true }

@@ -1,7 +1,0 @@
-params: {}
-host:
-  - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": true, "content": "    - --name=cp3\n"} }
-  - { ask: {"kind": "file"}, fact: {"exists": true} }
-  - { ask: {"kind": "directory", "path": "/etc/kubernetes/manifests"}, fact: {"entries": [{"path": "haproxy-apiserver-lb.yaml"}]} }
-  - { ask: {"kind": "command"}, fact: {"stdout": "252902638f78db76, started, cp1, https://10.77.0.11:2380, https://10.77.0.11:2379, false\n9074b0f1f6c4dbcc, started, cp3, https://10.77.0.13:2380, https://10.77.0.13:2379, false\nbeb3babe9bdff15e, started, cp2, https://10.77.0.12:2380, https://10.77.0.12:2379, false\n\nhttps://10.77.0.11:2379 is healthy: successfully committed proposal: took = 9.94ms\nhttps://10.77.0.13:2379 is healthy: successfully committed proposal: took = 9.94ms\nhttps://10.77.0.12:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n"} }
-refuse: 'Resetting this host could cost etcd its quorum: etcd keeps 1 of 2 voting members without cp3, quorum is then 2'
