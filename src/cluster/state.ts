@@ -168,7 +168,7 @@ const KubeNode = z.object({
 });
 export type KubeNode = z.output<typeof KubeNode>;
 
-const Etcd = z.object({
+export const Etcd = z.object({
   members: z.array(
     z.object({
       id: z.string(),

@@ -1,5 +1,7 @@
+import type { ReadyStatus } from './api-server.ts';
 import type { Cluster } from './cluster.ts';
 import { type ClusterView, type HostAnswer, nameOf } from './cluster-view.ts';
+import type { Server } from './config.ts';
 import { type EtcdMember, isMemberAt } from './etcd-status.ts';
 import type { LoadedBackend } from './loaded-backends.ts';
 import { type MarginVerdict, marginOf } from './margin.ts';
@@ -39,17 +41,7 @@ export interface EndpointStatus {
   readonly problem: string | undefined;
 }
 
-export interface ApiServerStatus {
-  readonly name: string;
-  readonly address: string;
-  readonly port: number;
-  readonly ready: boolean;
-  /** The status code of /readyz; absent if there was no response. */
-  readonly status?: number;
-  readonly error?: string;
-  /** Set if the server belongs to another cluster. */
-  readonly foreign?: true;
-}
+export type ApiServerStatus = Server & ReadyStatus;
 
 export type EtcdStatus =
   | {

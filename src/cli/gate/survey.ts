@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 import { portsToTry } from '../../cluster/rules/partition.ts';
-import { contactOf, type Judged, judgeCluster, reachedIn } from '../../cluster/rules/plan.ts';
+import { contactOf, judgeCluster, type Judged, readyIn } from '../../cluster/rules/plan.ts';
 import type { AskedHost } from '../../cluster/rules/rule.ts';
 import { ClusterState, NodeState, unanswered, unaskedCluster } from '../../cluster/state.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
@@ -40,9 +40,7 @@ export async function survey(hosts: readonly DescribedHost[], forks: number, pat
   if (first === undefined) throw new Error('A survey needs a host');
   const limit = pLimit(forks);
   const asked = await limit.map(hosts, async (host) => ({ ...host, state: await stateOf(host, patience) }));
-  const ready = reachedIn(asked).flatMap(({ node, state }) =>
-    node.is_control_plane && state.api_ready && state.unfinished === '' ? node.name : [],
-  );
+  const ready = readyIn(asked);
   const contact = contactOf(asked);
   const [api, probed] = await Promise.all([
     apiOf(hosts.find(({ node }) => node.name === contact && ready.includes(contact))),

@@ -133,9 +133,14 @@ export const reachedIn = <Host extends AskedHost>(hosts: readonly Host[]) =>
 
 const isReached = (state: AskedHost['state']): state is NodeState => !('unreachable' in state);
 
+const servesApi = ({ state }: { readonly state: NodeState }): boolean => state.api_ready && state.unfinished === '';
+
+export const readyIn = (hosts: readonly AskedHost[]): string[] =>
+  reachedIn(hosts).flatMap((host) => (host.node.is_control_plane && servesApi(host) ? host.node.name : []));
+
 /** What makes a control plane the contact, the most important first. */
 const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boolean)[] = [
-  ({ state }) => state.api_ready && state.unfinished === '',
+  servesApi,
   ({ node }) => !node.retiring && !node.skipped,
   ({ state }) => state.joined,
   ({ state }) => state.unfinished === 'init',
@@ -156,14 +161,12 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const lost = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [{ node, state }] : []));
   const reached = reachedIn(hosts);
   const controlPlanes = reached.filter(({ node }) => node.is_control_plane);
-  const ready = controlPlanes
-    .filter(({ state }) => state.api_ready && state.unfinished === '')
-    .map(({ node }) => node.name);
+  const [ready, contact] = [readyIn(hosts), contactOf(hosts)];
   const common = {
     cluster,
     api,
     ready,
-    contact: ready[0],
+    contact: ready.includes(contact) ? contact : undefined,
     clusterExists: controlPlanes.some(({ state }) => state.joined),
     isEndpointUsed: reached.some(({ state }) => state.endpoint === cluster.endpoint),
   };
@@ -194,7 +197,7 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     api,
     reinstalled: findingsOf([reinstalledWorker], views).map(({ host }) => host),
     has_api: ready.length > 0,
-    contact: contactOf(hosts),
+    contact,
     repairs: Object.fromEntries(repairs),
   };
 }

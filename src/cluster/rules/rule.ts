@@ -62,7 +62,7 @@ export interface NodeView {
   readonly ready: readonly string[];
   /** The ports of those to which this host cannot connect. */
   readonly blocked: readonly { readonly name: string; readonly port: number }[];
-  /** The first control plane whose API server is ready. */
+  /** The control plane that the survey has asked for `api`; undefined if its API server is not ready. */
   readonly contact: string | undefined;
 }
 

@@ -1,4 +1,6 @@
 import { isLoopback, plainAddress, sameAddress } from '../../core/address.ts';
+import { addTo } from '../../core/lists-by-key.ts';
+import { perObject } from '../../core/memo.ts';
 import type { Disrupts } from '../../module/define.ts';
 import {
   type Cluster,
@@ -71,23 +73,11 @@ interface Machines {
 }
 
 /** Caches the machines of an inventory, because guards check it for each size of each batch. */
-const known = new WeakMap<readonly ClusterHost[], Machines>();
-
-function machinesOf(hosts: readonly ClusterHost[]): Machines {
-  const before = known.get(hosts);
-  if (before !== undefined) return before;
+const machinesOf = perObject((hosts: readonly ClusterHost[]): Machines => {
   const at = new Map<string, ClusterHost[]>();
-  for (const host of hosts) {
-    for (const place of new Set(placesOf(host).map(plainAddress))) {
-      const there = at.get(place) ?? [];
-      there.push(host);
-      at.set(place, there);
-    }
-  }
-  const machines = { named: new Map(hosts.map((host) => [host.name, host])), at };
-  known.set(hosts, machines);
-  return machines;
-}
+  for (const host of hosts) for (const place of new Set(placesOf(host).map(plainAddress))) addTo(at, place, host);
+  return { named: new Map(hosts.map((host) => [host.name, host])), at };
+});
 
 function placesOf(host: ClusterHost): readonly string[] {
   const isBound = host.get('ansible_port') !== undefined;

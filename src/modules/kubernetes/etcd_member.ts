@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Etcd as EtcdState } from '../../cluster/state.ts';
 import { sameAddress } from '../../core/address.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { type EtcdMember, etcdLookOf, etcdQuery } from '../../ha/etcd-status.ts';
@@ -171,14 +172,11 @@ function resultOf(p: Params, etcd: Etcd, isDone: boolean): JsonObject {
   const voters = members.filter((one) => !one.learner);
   const leader = isDone ? undefined : members.find((one) => one.id === etcd.leader);
   return {
-    members: members.map(({ id, name, addresses, learner, healthy, problem }) => ({
-      id,
-      name,
-      addresses: [...addresses],
-      learner,
-      healthy,
-      problem: problem ?? '',
-      leader: leader?.id === id,
+    members: members.map((one) => ({
+      ...one,
+      addresses: [...one.addresses],
+      problem: one.problem ?? '',
+      leader: one === leader,
     })),
     leader: leader?.name ?? '',
     voting: voters.length,
@@ -199,21 +197,9 @@ export default defineModule({
   ],
   params,
   returns: z.object({
-    members: z
-      .array(
-        z.object({
-          id: z.string(),
-          name: z.string(),
-          addresses: z.array(z.string()),
-          learner: z.boolean(),
-          healthy: z.boolean(),
-          problem: z.string(),
-          leader: z.boolean(),
-        }),
-      )
-      .meta({
-        description: 'The members, each with `id`, `name`, `addresses`, `learner`, `healthy`, `problem` and `leader`',
-      }),
+    members: z.array(EtcdState.shape.members.element.extend({ leader: z.boolean() })).meta({
+      description: 'The members, each with `id`, `name`, `addresses`, `learner`, `healthy`, `problem` and `leader`',
+    }),
     leader: z.string().meta({ description: 'Name of the leader; empty without one, and after a change' }),
     voting: z.int().meta({ description: 'Number of voting members' }),
     healthy: z.int().meta({ description: 'Number of voting members that are healthy' }),

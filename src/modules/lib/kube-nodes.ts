@@ -1,7 +1,8 @@
 import { z } from 'zod';
-import { err, ok, type Result } from '../../core/result.ts';
+import { ok, type Result } from '../../core/result.ts';
 import type { CommandFact, CommandQuery } from '../../host/observation.ts';
-import { kubectlObject, kubectlQuery } from './kubectl.ts';
+import { kubectlList, kubectlQuery } from './kubectl.ts';
+import { internalAddresses, isReady, NodeObject } from './node-object.ts';
 
 export interface ClusterNode {
   readonly name: string;
@@ -11,31 +12,18 @@ export interface ClusterNode {
   readonly addresses: readonly string[];
 }
 
-const nodeList = z.object({
-  items: z.array(
-    z.object({
-      metadata: z.object({ name: z.string(), creationTimestamp: z.string() }),
-      status: z.object({
-        addresses: z.array(z.object({ type: z.string(), address: z.string() })).default([]),
-        conditions: z.array(z.object({ type: z.string(), status: z.string() })).default([]),
-      }),
-    }),
-  ),
-});
-
 export const nodesQuery = (kubeconfig: string): CommandQuery =>
   kubectlQuery(kubeconfig, ['get', 'nodes', '--output=json']);
 
 export function nodesOf(fact: CommandFact): Result<readonly ClusterNode[], string> {
-  const list = kubectlObject(fact, nodeList);
+  const list = kubectlList(fact, z.object({ items: z.array(NodeObject) }));
   if (!list.ok) return list;
-  if (list.value === undefined) return err('it printed nothing');
   return ok(
-    list.value.items.map(({ metadata, status }) => ({
-      name: metadata.name,
-      created: metadata.creationTimestamp,
-      ready: status.conditions.some((one) => one.type === 'Ready' && one.status === 'True'),
-      addresses: status.addresses.filter((one) => one.type === 'InternalIP').map((one) => one.address),
+    list.value.items.map((node) => ({
+      name: node.metadata.name,
+      created: node.metadata.creationTimestamp ?? '',
+      ready: isReady(node),
+      addresses: internalAddresses(node),
     })),
   );
 }
