@@ -178,6 +178,9 @@ for (const file of declared) {
   await writeFile(`dist/types/${file}`, text);
 }
 
+// The steady client of the tests, where the lab looks for its client programs.
+await build({ ...common, entryPoints: ['test/rig/steady-program.ts'], outdir: 'dist/lab/clients', format: 'esm' });
+
 // Test doubles, which the lab of a checkout runs instead of Kubernetes. The package does not contain them.
 const doubles = ['kubelet', 'kubeadm', 'kubectl', 'crictl'];
 const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-vip'];

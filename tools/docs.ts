@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { createProgram } from '../src/cli/program.ts';
 import { explanations } from '../src/cli/explanations.ts';
 import { playbooksPage } from '../src/cli/help/playbooks.ts';
-import { generatedFiles } from '../src/reference/generated.ts';
+import { generatedFiles } from './reference/generated.ts';
 import { createSystem } from '../src/system/system.ts';
 import { writeRecord } from '../test/runner/page.ts';
 import { readRows } from '../test/runner/record.ts';

@@ -9,25 +9,6 @@ export type Part =
   | { readonly kind: 'code'; readonly language: string; readonly text: string }
   | { readonly kind: 'table'; readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
 
-export function markdown({ title, parts }: Page): string {
-  return `${[`# ${title}`, ...parts.map(partMarkdown)].join('\n\n')}\n`;
-}
-
-function partMarkdown(part: Part): string {
-  switch (part.kind) {
-    case 'heading':
-      return `## ${part.text}`;
-    case 'text':
-      return part.text;
-    case 'code':
-      return `\`\`\`${part.language}\n${part.text.trimEnd()}\n\`\`\``;
-    case 'table':
-      return [part.head, part.head.map(() => '---'), ...part.rows]
-        .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
-        .join('\n');
-  }
-}
-
 /** Formats a page for a terminal: the first cell of a table row on its own line, the others indented below it. */
 export function plainText({ title, parts }: Page): string {
   return `${[title, ...parts.map(partText)].join('\n\n')}\n`;

@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import {
   ClientKind,
   type ClientReport,
+  type ClientTotal,
   mostExamples,
-  reportTable,
   totalsByKind,
 } from '../../src/lab/clients/report.ts';
 import { degradedService, lostBy, type Measurement, missingTraffic } from '../../src/lab/clients/verdict.ts';
@@ -80,3 +80,17 @@ export const linesOf = ({ reports }: Measurement): readonly string[] => [
   ...reportTable(reports),
   ...reports.flatMap(({ kind, host, examples }) => examples.map((one) => `${kind} on ${host}: ${one}`)),
 ];
+
+/** Returns the lines of a table for a terminal, with a row for each kind. */
+export function reportTable(reports: readonly ClientTotal[]): readonly string[] {
+  const counts = ['requests', 'refused', 'cut', 'failed', 'throttled', 'missed', 'slow'] as const;
+  const head = [...counts, 'slowest'];
+  const line = (first: string, cells: readonly string[]): string =>
+    [first.padEnd(14), ...cells.map((cell, at) => cell.padStart(Math.max(head[at]?.length ?? 0, 4)))].join('  ');
+  return [
+    line('client', head),
+    ...totalsByKind(reports).map((one) =>
+      line(one.kind, [...counts.map((count) => String(one[count])), `${(one.slowestMs / 1000).toFixed(1)} s`]),
+    ),
+  ];
+}

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { startClients } from '../../src/lab/clients/steady.ts';
+import { startClients } from './steady.ts';
 import type { TestLab } from './lab.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Saw } from '../../src/lab/clients/steady.ts';
+import type { Saw } from './steady.ts';
 
 /** Something that the test broke, and until when losses may come of it. */
 export interface Fault {

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Saw, startClients } from '../../src/lab/clients/steady.ts';
+import { type Saw, startClients } from './steady.ts';
 import { type ApiServers, apiServersIn } from './api-servers.ts';
 import { until } from './cluster.ts';
 import { type Ran, ranHlb } from './hlb.ts';

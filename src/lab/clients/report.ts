@@ -63,17 +63,3 @@ export function totalsByKind(reports: readonly ClientTotal[]): readonly ClientTo
     };
   });
 }
-
-/** Returns the lines of a table for a terminal, with a row for each kind. */
-export function reportTable(reports: readonly ClientTotal[]): readonly string[] {
-  const counts = ['requests', 'refused', 'cut', 'failed', 'throttled', 'missed', 'slow'] as const;
-  const head = [...counts, 'slowest'];
-  const line = (first: string, cells: readonly string[]): string =>
-    [first.padEnd(14), ...cells.map((cell, at) => cell.padStart(Math.max(head[at]?.length ?? 0, 4)))].join('  ');
-  return [
-    line('client', head),
-    ...totalsByKind(reports).map((one) =>
-      line(one.kind, [...counts.map((count) => String(one[count])), `${(one.slowestMs / 1000).toFixed(1)} s`]),
-    ),
-  ];
-}

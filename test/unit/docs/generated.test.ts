@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
 import { explanations } from '../../../src/cli/explanations.ts';
 import { playbooksPage } from '../../../src/cli/help/playbooks.ts';
-import { generatedFiles } from '../../../src/reference/generated.ts';
+import { generatedFiles } from '../../../tools/reference/generated.ts';
 import { createSystem } from '../../../src/system/system.ts';
 import { project } from './pages.ts';
 

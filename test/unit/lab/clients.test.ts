@@ -7,8 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { type GroupSpec, startGroup } from '../../../src/lab/clients/group.ts';
-import { type ClientKind, type ClientTotal, reportTable, totalsByKind } from '../../../src/lab/clients/report.ts';
+import { type ClientKind, type ClientTotal, totalsByKind } from '../../../src/lab/clients/report.ts';
 import { startedAt } from '../../../src/lab/processes.ts';
+import { reportTable } from '../../k8s/losses.ts';
 import { selfSigned } from '../../rig/certificate.ts';
 
 const certificate = selfSigned('DNS:kubernetes');

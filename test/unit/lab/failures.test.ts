@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startClients } from '../../../src/lab/clients/steady.ts';
+import { startClients } from '../../rig/steady.ts';
 import { kubernetesFolder } from '../../../src/lab/kubernetes/given-folder.ts';
 import { labExec, labStatus } from '../../../src/lab/lab.ts';
 import { labFiles } from '../../../src/lab/places.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Saw } from '../../../src/lab/clients/steady.ts';
+import type { Saw } from '../../rig/steady.ts';
 import { detectionMs, type Fault, lossesOf, lowestMargin } from '../../rig/losses.ts';
 
 const run = { from: 10_000, until: 20_000 };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { LabIo, LabName } from '../options.ts';
-import { endedEarly, runningLeader, startProgram } from './child.ts';
+import type { LabIo, LabName } from '../../src/lab/options.ts';
+import { endedEarly, runningLeader, startProgram } from '../../src/lab/clients/child.ts';
 
 const Lost = z.strictObject({
   type: z.literal('lost'),

@@ -1,5 +1,5 @@
 import type { Command, Option } from 'commander';
-import { exitCodeRows } from './pages.ts';
+import { exitCodeRows } from './listings.ts';
 
 /**
  * Creates the manual page of hlb from the definitions of its commands. Options that mean the same in several commands

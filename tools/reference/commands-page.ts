@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { Page, Part } from './page.ts';
+import type { Page, Part } from '../../src/reference/page.ts';
 
 /** Creates the reference page of the command line from the help texts. */
 export function commandsPage(program: Command): Page {
