@@ -12,7 +12,6 @@ import {
 const host = (name: string, address: string, more: Partial<NodeNetwork> = {}): NodeNetwork => ({
   node_name: name,
   joined: false,
-  interface: 'eth0',
   vip_interface: '',
   node_ips: address,
   addresses: address.split(','),
