@@ -1,6 +1,5 @@
-import type { Firewalld, Zone } from './machine/firewalld.ts';
+import { type Firewalld, isOnNetwork, type Zone } from './machine/state.ts';
 import type { MachineCluster, MachineNode } from './machine/inputs.ts';
-import { isOnNetwork } from './machine/network.ts';
 import { neededPorts } from './ports.ts';
 import { commaSeparated } from './setting-types.ts';
 

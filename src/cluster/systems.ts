@@ -1,4 +1,4 @@
-import type { System } from './machine/system.ts';
+import type { System } from './machine/state.ts';
 
 /** The operating systems that hlb knows. docs/guide/systems.md says what was run on each. */
 

@@ -1,4 +1,4 @@
-import { firstDraft, type Draft, modelsOf, withEntries } from '../../cluster/adoption/draft.ts';
+import { type Draft, firstDraft, modelsOf, withEntries } from '../../cluster/adoption/draft.ts';
 import type { FoundCluster } from '../../cluster/adoption/found.ts';
 import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
 import { MachineState } from '../../cluster/machine/state.ts';

@@ -9,7 +9,7 @@ import {
   reachedOf,
 } from '../../cluster/adoption/found.ts';
 import { unequalControlPlanes } from '../../cluster/adoption/unequal.ts';
-import { rivalManifests, rivalsText } from '../../cluster/rules/missing-manifest.ts';
+import { rivalManifests, rivalsText } from '../../cluster/rules/control-plane.ts';
 import { releaseOf, sameVersion, versionIn } from '../../cluster/versions.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import { isMemberAt } from '../../ha/etcd-status.ts';

@@ -1,5 +1,5 @@
 import pLimit from 'p-limit';
-import { portsToTry } from '../../cluster/rules/partition.ts';
+import { portsToTry } from '../../cluster/rules/etcd-health.ts';
 import { contactOf, judgeCluster, type Judged, readyIn } from '../../cluster/rules/plan.ts';
 import type { AskedHost } from '../../cluster/rules/rule.ts';
 import { ClusterState, NodeState, unanswered, unaskedCluster } from '../../cluster/state.ts';

@@ -7,7 +7,19 @@ import { quote, quoteAll } from '../../host/quote.ts';
 import { kubectlWords } from '../../modules/lib/kubectl.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { describedHosts, describingPlay } from '../read-only/described-hosts.ts';
-import { firstOk } from './first-ok.ts';
+
+/** Returns the first success without waiting for the other attempts, or all errors in the order of the attempts. */
+export function firstOk<T, E>(attempts: readonly Promise<Result<T, E>>[]): Promise<Result<T, readonly E[]>> {
+  return new Promise((resolve, reject) => {
+    const errors = attempts.map(async (attempt) => {
+      const result = await attempt;
+      if (!result.ok) return [result.error];
+      resolve(result);
+      return [];
+    });
+    Promise.all(errors).then((all) => resolve(err(all.flat())), reject);
+  });
+}
 
 export interface ControlPlane {
   readonly name: string;

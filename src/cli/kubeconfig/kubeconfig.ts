@@ -23,13 +23,13 @@ import type { KubeconfigOptions } from './options.ts';
 import {
   type Credentials,
   findServer,
+  openTunnel,
   type RequestOptions,
   type Server,
   serverChoices,
   whyRejected,
 } from './server.ts';
 import { newSigningRequest } from './signing-request.ts';
-import { openTunnel } from './tunnel.ts';
 
 interface Setting {
   readonly user: string;

@@ -1,21 +1,83 @@
+import { z } from 'zod';
+import type { Assumption } from '../../core/assumption.ts';
+import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { forTerminal } from '../../core/printable.ts';
 import { createRedactor } from '../../core/redact.ts';
+import { didYouMean } from '../../core/suggest.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { runPlay } from '../../engine/flow/play.ts';
+import { type Gate, run } from '../../engine/flow/run.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
+import { assumeDown } from '../../ha/simulate.ts';
+import type { Inventory } from '../../inventory/model.ts';
 import { limitHosts } from '../../inventory/patterns.ts';
-import { loadInput } from '../input/load.ts';
-import { readOnlyRun } from '../read-only/run.ts';
-import { problem } from '../problem.ts';
+import { tasksIn } from '../../playbook/tasks-in.ts';
+import type { Play } from '../../playbook/tree.ts';
 import type { System } from '../../system/system.ts';
+import { loadInput } from '../input/load.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
+import { problem } from '../problem.ts';
+import { readOnlyRun } from '../read-only/run.ts';
 import { planJson } from './json.ts';
 import type { PlanOptions } from './options.ts';
-import { preflightReport } from './preflight.ts';
 import { planText } from './text.ts';
-import { readWhatIfs } from './what-if.ts';
+
+/** Parses the values of `--what-if` into assumptions, in the given order. Returns diagnostics for invalid ones. */
+export function readWhatIfs(
+  texts: readonly string[],
+  inventory: Inventory,
+): { readonly supposed: readonly Assumption[]; readonly diagnostics: readonly Diagnostic[] } {
+  const supposed: Assumption[] = [];
+  const diagnostics: Diagnostic[] = [];
+  for (const text of texts) {
+    const [, name = '', state] = /^([^=]+)=(up|down)$/.exec(text) ?? [];
+    if (state === undefined) {
+      const message = `Expected "NAME=down" or "NAME=up" after --what-if, found "${text}"`;
+      diagnostics.push(problem('cli/what-if', message, 'Such as --what-if cp2=down'));
+    } else if (!inventory.hosts.has(name)) {
+      const help = didYouMean(name, inventory.hosts.keys()) ?? '"hlb inventory --graph" shows all hosts';
+      diagnostics.push(problem('cli/unknown-host', `--what-if: the inventory has no host "${name}"`, help));
+    } else if (state === 'down') supposed.push(...assumeDown(name));
+    else supposed.push({ kind: 'up', host: name });
+  }
+  return { supposed, diagnostics };
+}
+
+const checks = ({ sections }: Play): boolean =>
+  sections.some(({ entries }) =>
+    tasksIn(entries).some(({ module }) => ['machine_findings', 'rollout_check'].includes(module.name)),
+  );
+
+/** Returns the plays up to the first one that checks, and those that check directly after it. */
+function upToChecks(plays: readonly Play[]): readonly Play[] {
+  return plays.slice(0, plays.findIndex((play, at) => checks(play) && !plays.slice(at + 1, at + 2).some(checks)) + 1);
+}
+
+const Reported = z.object({ report: z.array(z.string()) });
+
+/**
+ * Runs each playbook in check mode up to the play that checks the machines or the rollout, so that the preview reports the
+ * warnings and the refusal that the run would. Returns the lines of `rollout_check`; undefined if a playbook cannot begin.
+ */
+export async function preflightReport(options: RunOptions, gate: Gate): Promise<readonly string[] | undefined> {
+  const playbooks = options.playbooks
+    .map((one) => ({ ...one, plays: upToChecks(one.plays) }))
+    .filter(({ plays }) => plays.length > 0);
+  if (playbooks.length === 0) return [];
+  const tasks = new Set<string>();
+  const lines = new Set<string>();
+  const emit: RunOptions['emit'] = (event) => {
+    if (event.type === 'task-start' && event.module === 'rollout_check') tasks.add(event.taskId);
+    if (event.type === 'host-result' && tasks.has(event.taskId))
+      for (const line of Reported.safeParse(event.result).data?.report ?? []) lines.add(line);
+    options.emit(event);
+  };
+  const { exitCode } = await run({ ...options, playbooks, emit }, gate);
+  return exitCode === exitCodes.ok ? [...lines] : undefined;
+}
 
 /**
  * Runs `hlb plan`, which previews all rollouts of the playbooks from the current state of the hosts, without changing

@@ -3,12 +3,34 @@ import { createAdHocView } from '../../report/ad-hoc.ts';
 import { createFactsView } from '../../report/facts.ts';
 import { createPingView } from '../../report/ping.ts';
 import type { View } from '../../report/view.ts';
+import type { System } from '../../system/system.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
+import { problem } from '../problem.ts';
 import type { PlayOptions } from './options.ts';
 import { play } from './play.ts';
-import { problem } from '../problem.ts';
-import type { System } from '../../system/system.ts';
-import { type AdHocTask, adHocPath, playText } from './ad-hoc-text.ts';
+
+export interface AdHocTask {
+  readonly pattern: string;
+  readonly module: string;
+  /** Free text, `name=value`, or a mapping in YAML or JSON that begins with `{`; absent without arguments. */
+  readonly args?: string;
+}
+
+/** The path of the generated playbook in diagnostics. */
+export const adHocPath = '(command line)';
+
+/** Returns the text of a playbook with a single task, for an ad-hoc command. */
+export function playText({ pattern, module, args = '' }: AdHocTask): string {
+  const isMapping = args.trimStart().startsWith('{') && !args.trimStart().startsWith('{{');
+  const value = args.trim() === '' ? '' : isMapping ? ` ${args.trim()}` : ` ${JSON.stringify(args)}`;
+  return [
+    `- hosts: ${JSON.stringify(pattern)}`,
+    '  gather_facts: false',
+    '  tasks:',
+    `    - ${JSON.stringify(module)}:${value.replaceAll('\n', '\n        ')}`,
+    '',
+  ].join('\n');
+}
 
 /** The options of an ad-hoc command: those of `hlb play`, except the ones that only apply to playbooks. */
 export type AdHocOptions = Omit<PlayOptions, 'fuse' | 'view'>;

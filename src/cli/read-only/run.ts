@@ -1,26 +1,62 @@
 import type { Judged } from '../../cluster/rules/plan.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
+import type { Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
+import { printable } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
 import { fromData } from '../../core/value.ts';
+import { wrapped } from '../../core/wrapped.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { Gate } from '../../engine/flow/run.ts';
+import { noJournal } from '../../engine/journal/journal.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
-import type { Input } from '../input/load.ts';
-import type { InputOptions, OutputOptions } from '../option-values.ts';
-import { type Passwords, readPasswords } from '../play/passwords.ts';
-import { noInventory } from '../problem.ts';
+import { failureText } from '../../report/failure-text.ts';
+import { warningWord } from '../../report/warning-word.ts';
 import { createAsk } from '../../system/prompt.ts';
-import type { ReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';
+import { writeDiagnostics } from '../diagnostics.ts';
 import { createGate } from '../gate/gate.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
+import type { Input } from '../input/load.ts';
+import type { InputOptions, OutputOptions } from '../option-values.ts';
+import { commonRunOptions, type RunBasis } from '../play/common-run-options.ts';
+import { type Passwords, readPasswords } from '../play/passwords.ts';
+import { noInventory } from '../problem.ts';
+import type { ReachOptions } from '../reach-options.ts';
 import { unexpected } from '../unexpected.ts';
-import { readOnlyRunOptions } from './run-options.ts';
+
+export interface LookingInput extends Omit<RunBasis, 'runId' | 'warn'> {
+  readonly signal: AbortSignal;
+}
+
+/** Creates the options for a run that only observes: check mode, no journal, and only warnings as output, on stderr. */
+export function readOnlyRunOptions({ signal, ...basis }: LookingInput): RunOptions {
+  const { system, redactor } = basis;
+  const paint = painter(system.err.color, { ...system.err, redact: redactor.text });
+  const say = (word: string, message: string): void =>
+    system.err.write(
+      redactor.text(`${wrapped(`${word}: ${printable(redactor.text(message))}`, '  ', paint).join('\n')}\n`),
+    );
+  return {
+    ...commonRunOptions({ ...basis, runId: system.newRunId(), warn: (message) => say('warning', message) }),
+    emit: (event: Event) => {
+      if (event.type === 'warning') say(warningWord(event).word, event.message);
+      if (event.type === 'host-result' && event.failure !== undefined && !event.ignored)
+        system.err.write(redactor.text(`${event.host}\n${failureText(event.failure, paint).join('\n')}\n`));
+    },
+    journal: noJournal,
+    pending: [],
+    signal,
+    check: true,
+    diff: false,
+    fuse: true,
+    tags: { only: [], skip: [] },
+    verbosity: 0,
+  };
+}
 
 export interface ReadOnlyRun {
   readonly run: RunContext;

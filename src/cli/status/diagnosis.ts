@@ -1,4 +1,7 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { z } from 'zod';
+import type { Judged } from '../../cluster/rules/plan.ts';
 import { LastBackup } from '../../cluster/rules/scheduled-backups.ts';
 import type { Event } from '../../core/events.ts';
 import type { RunContext } from '../../engine/context.ts';
@@ -8,8 +11,52 @@ import type { ClusterStatus } from '../../ha/cluster-status.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { type DueWork, workOf } from '../due/collect.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
+import type { DescribedHost } from '../read-only/described-hosts.ts';
 import type { StatusOptions } from './options.ts';
-import { type Overview, overviewOf } from './overview.ts';
+
+export type Overview = ReturnType<typeof overviewOf>;
+
+/** What `hlb status` shows of the survey. It is also the field `cluster` of its JSON. */
+export function overviewOf(described: readonly DescribedHost[], { hosts, api, findings }: Judged) {
+  const cluster = described[0]?.cluster;
+  const certificates = Object.entries(hosts).flatMap(([host, { state }]) => {
+    const { leaves = [], authorities = [] } = state?.certificates.answered ? state.certificates.value : {};
+    return [...leaves, ...authorities].map(({ name, days }) => ({ host, name, days }));
+  });
+  return {
+    name: cluster?.cluster_name ?? '',
+    version: api.version.answered ? api.version.value : null,
+    nodes: described.map(({ node }) => {
+      const found = api.nodes.answered ? api.nodes.value[node.node_name] : undefined;
+      const otherwise = hosts[node.name]?.state?.joined === false ? 'NotJoined' : 'Unknown';
+      const isCordoned = found?.taints.some(({ key }) => key === 'node.kubernetes.io/unschedulable') === true;
+      const readiness = found === undefined ? otherwise : found.ready ? 'Ready' : 'NotReady';
+      return {
+        name: node.name,
+        role: node.is_control_plane ? 'control plane' : node.is_node ? 'worker' : 'load balancer',
+        version: found?.version ?? null,
+        // The words of "kubectl get nodes".
+        status: node.is_node ? readiness + (isCordoned ? ',SchedulingDisabled' : '') : '',
+      };
+    }),
+    next_expiry: certificates.toSorted((one, other) => one.days - other.days)[0] ?? null,
+    local_backup: newestIn(cluster?.snapshots ?? ''),
+    notices: workOf(findings.filter(({ kind }) => kind !== 'broken')),
+  };
+}
+
+function newestIn(folder: string): string | null {
+  try {
+    const name = readdirSync(folder)
+      .filter((one) => /^etcd-\d{8}T\d{6}Z\.(db|tar\.gz\.age)$/.test(one))
+      .sort()
+      .at(-1);
+    return name === undefined ? null : join(folder, name);
+  } catch {
+    // The folder does not exist before the first backup.
+    return null;
+  }
+}
 
 export const backupsPlay = `- hosts: control_plane
   gather_facts: false

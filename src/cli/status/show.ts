@@ -2,14 +2,42 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { forTerminal } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
-import type { System } from '../../system/system.ts';
+import type { Output, System } from '../../system/system.ts';
 import { dueJson } from '../due/json.ts';
 import { dueText, warningText } from '../due/text.ts';
 import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
-import { createScreen } from './screen.ts';
 import { backupLine, statusText, upkeepLines } from './text.ts';
+
+/** A full-screen display that is redrawn in place. `leave` restores the terminal. */
+export interface Screen {
+  readonly draw: (lines: readonly string[]) => void;
+  readonly leave: () => void;
+}
+
+const csi = '\u001b[';
+/** Switches to the alternate screen, hides the cursor and disables line wrapping. */
+const enter = `${csi}?1049h${csi}?25l${csi}?7l`;
+const restore = `${csi}?7h${csi}?25h${csi}?1049l`;
+const home = `${csi}H`;
+const toLineEnd = `${csi}K`;
+const toScreenEnd = `${csi}J`;
+
+/** Creates a screen. Each call of `draw` overwrites the previous lines in a single write, to avoid flicker. */
+export function createScreen(out: Output): Screen {
+  const write = (text: string): void => out.write(Buffer.from(text));
+  write(enter);
+  return {
+    draw: (lines) => {
+      const most = out.rows?.() ?? lines.length;
+      const shown =
+        lines.length <= most ? lines : [...lines.slice(0, most - 1), `… ${lines.length - most + 1} lines more`];
+      write(`${home}${shown.map((line) => `${forTerminal(line, out.color)}${toLineEnd}`).join('\r\n')}${toScreenEnd}`);
+    },
+    leave: () => write(restore),
+  };
+}
 
 interface Showing {
   readonly options: StatusOptions;

@@ -12,7 +12,7 @@ import type {
 } from '../../ha/cluster-status.ts';
 import { marginText } from '../../ha/margin.ts';
 import { counted } from '../../report/counted.ts';
-import type { Overview } from './overview.ts';
+import type { Overview } from './diagnosis.ts';
 
 const header = ['node', 'backend', 'state', 'weight', 'sessions', 'check', 'config', 'haproxy', 'container'] as const;
 

@@ -1,28 +1,129 @@
+import { resolve } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { placeJson } from '../../core/place-json.ts';
 import { createRedactor, type Redactor } from '../../core/redact.ts';
+import { placeText } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
+import type { JsonObject } from '../../core/value.ts';
+import type { Answer, Request } from '../../expr/api.ts';
+import { createModelVariables } from '../../inventory/cluster/model-variables.ts';
+import { inventoryScope, type Surroundings } from '../../inventory/host-scope.ts';
+import { hostLayers } from '../../inventory/layers.ts';
 import { loadInventory } from '../../inventory/load.ts';
+import type { Inventory } from '../../inventory/model.ts';
 import { isInternal } from '../../inventory/print.ts';
+import { type SetByRun, wouldBeFact } from '../../playbook/check/set-by-run.ts';
 import { playbookFolders } from '../../playbook/folders.ts';
 import { createLoading } from '../../playbook/loading.ts';
-import type { Scope } from '../../vars/scope.ts';
-import { secretVariables } from '../input/connection-secrets.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
-import { readExtraVars } from '../input/extra-vars.ts';
+import { inOrder } from '../../playbook/precedence.ts';
 import { localFiles } from '../../system/files.ts';
+import { runProgram } from '../../system/run-program.ts';
+import type { System } from '../../system/system.ts';
+import type { Scope } from '../../vars/scope.ts';
+import type { Variables } from '../../vars/term.ts';
+import { openedFiles } from '../../vault/opened-files.ts';
+import { writeDiagnostics } from '../diagnostics.ts';
+import { secretVariables } from '../input/connection-secrets.ts';
+import { readExtraVars } from '../input/extra-vars.ts';
 import { inventorySources } from '../input/inventory-sources.ts';
 import { loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { noInventory, problem } from '../problem.ts';
-import { runProgram } from '../../system/run-program.ts';
-import type { System } from '../../system/system.ts';
 import { createDecrypt } from '../vault/decrypt.ts';
-import { openedFiles } from '../../vault/opened-files.ts';
-import { type Explained, explain, explainedJson, explainedText } from './explained.ts';
-import { inRunJson, inRunText, type KnownInRun, knownInRun } from './in-run.ts';
-import { findSetting } from './play-setting.ts';
-import { hostScope } from './scope.ts';
+import { explain, type Explained, explainedJson, explainedText } from './explained.ts';
+import { findSetting, type PlaySetting } from './play-setting.ts';
+
+/** The information about a variable that only a run can determine. */
+export interface KnownInRun {
+  readonly name: string;
+  /** True if the variable has a value before the run, which the run may replace. */
+  readonly isDefined: boolean;
+  readonly isFact: boolean;
+  readonly places: readonly SetByRun[];
+}
+
+/** Returns the places that set a variable during a run. Returns undefined if a run adds nothing to the known value. */
+export function knownInRun(name: string, scope: Scope, setting: PlaySetting | undefined): KnownInRun | undefined {
+  const places = setting?.setByRun(name) ?? [];
+  const isDefined = scope.explain(name).length > 0;
+  const isFact = !isDefined && wouldBeFact(name);
+  const isSet = places.some((one) => !one.perhaps);
+  if (!isSet && !isFact && (isDefined || places.length === 0)) return undefined;
+  return { name, isDefined, isFact, places };
+}
+
+export function inRunText({ name, isDefined, isFact, places }: KnownInRun): string {
+  const isSet = places.some((one) => !one.perhaps);
+  const head = isDefined
+    ? '  a run sets it again:'
+    : isFact && !isSet
+      ? `${name}: a fact, which only the host knows; "hlb facts" asks it`
+      : isSet
+        ? `${name}: known only while a play runs`
+        : `${name}: nothing that is known before a run defines it; these may:`;
+  const lines = places.map((one) => `  ${one.perhaps ? 'perhaps ' : ''}${one.how}, ${placeText(one.at)}`);
+  return [head, ...lines].map((line) => `${line}\n`).join('');
+}
+
+export function inRunJson({ isFact, places }: KnownInRun): JsonObject {
+  return {
+    ...(isFact ? { fact: true } : {}),
+    whileRunning: places.map(({ how, at, perhaps }) => ({ how, perhaps, place: { ...placeJson(at) } })),
+  };
+}
+
+/**
+ * Creates the scope of a host before any play: the inventory, variable files beside it and beside playbooks, and `-e`.
+ * With a place in a playbook, adds the variables defined there. As in Ansible, `hostvars` contains only the former.
+ */
+export function hostScope(
+  inventory: Inventory,
+  host: string,
+  extra: Variables,
+  system: System,
+  at?: PlaySetting,
+): Scope {
+  const around: Surroundings = {
+    extra,
+    workingDirectory: resolve('.'),
+    answer: (request) => answer(request, system.env),
+    now: () => system.clock.now(),
+    random: system.random,
+  };
+  const model = createModelVariables(around);
+  return inventoryScope(inventory, host, around, {
+    layers: layersOf(inventory, host, extra, at),
+    magic: (name) => model(name, { inventory, host, answer: around.answer }),
+  });
+}
+
+function layersOf(
+  inventory: Inventory,
+  host: string,
+  extra: Variables,
+  at: PlaySetting | undefined,
+): readonly Variables[] {
+  const none: Variables = new Map();
+  return inOrder({
+    roles: at?.play.roles ?? [],
+    role: at?.task?.role,
+    inventory: hostLayers(inventory, host, at?.play.baseDir),
+    facts: none,
+    play: at?.play ?? { vars: none },
+    files: at?.files ?? [],
+    own: at?.task?.keywords.vars ?? [],
+    includeVars: none,
+    setFacts: none,
+    extra,
+  });
+}
+
+/** Answers lookups of environment variables. Files and commands depend on a running play. */
+function answer(request: Request, env: NodeJS.ProcessEnv): Answer {
+  if (request.kind === 'env') return { kind: 'text', text: env[request.name] ?? '' };
+  return { kind: 'error', message: 'A lookup of a file or command is answered only while a play runs' };
+}
 
 export interface VarsOptions extends InputOptions, OutputOptions {
   /** Playbooks whose variables are included, with the group_vars and host_vars beside them. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { perObject } from '../../core/memo.ts';
 import { documentIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
 import { kubesprayTrace } from '../rules/kubespray.ts';
-import { validName } from '../rules/node-names.ts';
+import { validName } from '../rules/nodes.ts';
 import { externalEtcd, type Flag } from '../setting-types.ts';
 
 // What "hlb adopt" reads of a cluster that no inventory describes yet.

@@ -1,4 +1,4 @@
-import type { System } from '../machine/system.ts';
+import type { System } from '../machine/state.ts';
 
 /** What packages and images are collected for. */
 export interface TargetSystem {

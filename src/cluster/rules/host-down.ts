@@ -1,7 +1,9 @@
+import { clustersByCa } from '../../ha/certificate.ts';
+import { isMemberAt } from '../../ha/etcd-status.ts';
 import { advised } from '../advised.ts';
-import { repairing } from './finding.ts';
-import { hasForeignBalancer } from './foreign-balancer.ts';
-import { balancerMoves, endpointMoves } from './moved-balancer.ts';
+import type { Answer, Unreachable } from '../state.ts';
+import { balancerMoves, endpointMoves, hasForeignBalancer } from './balancer.ts';
+import { repairing, type Work } from './finding.ts';
 import type { NodeView, Rule } from './rule.ts';
 
 /** What keeps any host from working, in the order in which one causes the next. */
@@ -60,4 +62,83 @@ export function contestedAddress(views: readonly NodeView[]): Rule {
           command: 'kubectl --namespace=kube-system get lease plndr-cp-lock',
         }
       : undefined;
+}
+
+export interface LostHost extends Pick<NodeView, 'cluster' | 'node' | 'api' | 'contact'> {
+  readonly state: Unreachable;
+}
+
+const skipping = ({ name }: LostHost['node']): string =>
+  `. If it stays off for a while, skip it with "--allow host/unreachable=${name}"`;
+
+function hasLeft({ cluster, node, api: { nodes, etcd } }: LostHost): boolean {
+  if (!node.is_control_plane || cluster.external_etcd !== null || !nodes.answered || !etcd.answered) return false;
+  const isMember = etcd.value.members.some((member) => isMemberAt(member, [node.node_address]));
+  const isNode = Object.entries(nodes.value).some(
+    ([name, { addresses }]) => name === node.node_name || addresses.includes(node.node_address),
+  );
+  return !isMember && !isNode;
+}
+
+export function unreachableHost(host: LostHost): Work {
+  const { node, state, contact } = host;
+  if (node.skipped && !node.is_control_plane) {
+    const reason =
+      'it is skipped, and misses changes such as new API servers. When it returns, run "hlb apply" without host/unreachable';
+    return { kind: 'warning', reason };
+  }
+  if (state.logged_in === true)
+    return { kind: 'broken', code: 'host/unreadable', reason: `its state cannot be read: ${state.msg}` };
+  const cause = `it cannot be reached: ${state.msg}`;
+  // The playbooks that remove a host need the API.
+  if (contact === undefined)
+    return { kind: 'broken', reason: cause + (node.is_node && !node.is_control_plane ? skipping(node) : '') };
+  if (hasLeft(host))
+    return {
+      kind: 'broken',
+      reason: `${cause}. It is not in the cluster: take it out of the inventory, or bring a machine up there`,
+    };
+  const reason = `${cause}. Bring it back, or take it out of the cluster if its machine is gone`;
+  const allow = `host/lost=${node.name}`;
+  if (node.is_control_plane)
+    return { kind: 'broken', playbook: 'remove-control-plane.yml', limit: node.name, allow, reason };
+  if (!node.is_node) return { kind: 'broken', reason };
+  return {
+    kind: 'broken',
+    playbook: 'remove-worker.yml',
+    limit: node.name,
+    allow,
+    reason: reason + skipping(node),
+  };
+}
+
+/** The rules of due work are silent without their facts, which must not be read as "nothing is due". */
+export const missingAnswer: Rule = ({ node, state, api }) => {
+  if (!node.is_node) return undefined;
+  const ofControlPlane = node.is_control_plane ? [state.certificates, state.components] : [];
+  const needed: readonly Answer<unknown>[] = [api.nodes, api.version, state.versions, ...ofControlPlane];
+  const missing = needed.find((one) => !one.answered);
+  return missing === undefined ? undefined : { kind: 'broken', reason: `its state cannot be read: ${missing.reason}` };
+};
+
+export const pendingReboot: Rule = ({ node, state }) =>
+  node.is_node && state.reboot_required
+    ? { kind: 'optional', playbook: 'reboot-nodes.yml', reason: 'its packages ask for a reboot' }
+    : undefined;
+
+type Hosts = readonly Pick<NodeView, 'node' | 'state'>[];
+
+function largestFirst(hosts: Hosts) {
+  const joined = hosts.filter(({ node, state }) => node.is_control_plane && state.joined);
+  const clusters = clustersByCa(joined.map(({ node, state }) => [node.name, state.ca]));
+  return clusters.toSorted((one, other) => other.length - one.length);
+}
+
+/** As in `hlb status`, the cluster is that of most control planes. */
+export const ownControlPlanes = (hosts: Hosts): readonly string[] => largestFirst(hosts)[0] ?? [];
+
+export function otherCluster(views: Hosts): Rule {
+  const [own = [], ...others] = largestFirst(views);
+  const reason = `it belongs to another cluster: its CA is not that of ${own.join(', ')}. Correct the inventory, or reset the host`;
+  return ({ node }) => (others.some((hosts) => hosts.includes(node.name)) ? { kind: 'broken', reason } : undefined);
 }

@@ -1,9 +1,8 @@
-import { addressesRefusal, rangesRefusal } from './addresses.ts';
+import { addressesRefusal, rangesRefusal, settingsRefusal } from './running-settings.ts';
 import { type Membership, membershipOf, type Refusal } from './create-or-join.ts';
-import { nodeNamesRefusal } from './node-names.ts';
+import { nodeNamesRefusal } from './nodes.ts';
 import { reachedIn } from './plan.ts';
 import type { AskedHost, RuleCluster } from './rule.ts';
-import { settingsRefusal } from './running-settings.ts';
 
 const refused = (refusal: Refusal): Membership => ({ kind: 'refused', ...refusal });
 

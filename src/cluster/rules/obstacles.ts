@@ -1,7 +1,7 @@
 import type { Answer, Certificates, ClusterState, Versions } from '../state.ts';
-import { deletedNodeText } from './deleted-node.ts';
-import { joinObstacle, otherMembersObstacle, replacementObstacle } from './etcd-obstacles.ts';
-import { authoritiesObstacle } from './expired-authorities.ts';
+import { deletedNodeText } from './nodes.ts';
+import { joinObstacle, otherMembersObstacle, replacementObstacle } from './etcd-health.ts';
+import { authoritiesObstacle } from './certificates.ts';
 import { needsKubeadm } from './pending-upgrade.ts';
 import type { RuleCluster, RuleNode } from './rule.ts';
 import { kubeadmProblems } from './upgrade-obstacles.ts';

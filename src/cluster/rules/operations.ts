@@ -1,10 +1,9 @@
 import { err, ok, type Result } from '../../core/result.ts';
 import type { ClusterState, NodeState } from '../state.ts';
 import { sameVersion } from '../versions.ts';
-import { deletedNodeText } from './deleted-node.ts';
-import { certificatesToRenew } from './expiring-certificates.ts';
-import { manifestObstacle } from './missing-manifest.ts';
-import { componentsToRestart } from './outdated-components.ts';
+import { deletedNodeText } from './nodes.ts';
+import { certificatesToRenew, componentsToRestart } from './certificates.ts';
+import { manifestObstacle } from './control-plane.ts';
 import { needsUpgrade } from './pending-upgrade.ts';
 import type { RuleCluster, RuleNode } from './rule.ts';
 

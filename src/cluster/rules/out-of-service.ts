@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type ClusterState, NodeState } from '../state.ts';
-import { endpointMoves } from './moved-balancer.ts';
+import { endpointMoves } from './balancer.ts';
 import type { AskedHost, Rule, RuleCluster } from './rule.ts';
 import { completingPlaybook } from './unfinished-kubeadm.ts';
 

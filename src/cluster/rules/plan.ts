@@ -2,48 +2,20 @@ import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Fault } from '../finding-codes.ts';
 import { ClusterState, type NodeState } from '../state.ts';
-import { apiServerDown, expiredCertificates } from './api-server-down.ts';
-import { changedLabels } from './changed-labels.ts';
-import { deletedNode, unknownNodes } from './deleted-node.ts';
-import { expiringCertificates, expiringExternalCertificates } from './expiring-certificates.ts';
+import * as controlPlane from './control-plane.ts';
+import * as nodes from './nodes.ts';
+import * as certificates from './certificates.ts';
 import { Finding, findingsOf, Repair, type Work } from './finding.ts';
-import { foreignBalancer, hasForeignBalancer, leftStandIn } from './foreign-balancer.ts';
-import { corruptionAlarm, damagedEtcd, etcdRefusesWrites, etcdUpkeep } from './etcd-health.ts';
-import { expiredAuthorities, expiringAuthorities } from './expired-authorities.ts';
-import {
-  containerdDown,
-  contestedAddress,
-  deadBalancer,
-  expiredKubelet,
-  fullDisk,
-  kubeletDown,
-  silentEndpoint,
-} from './host-down.ts';
+import * as balancer from './balancer.ts';
+import * as etcd from './etcd-health.ts';
+import * as machine from './host-down.ts';
 import { missingObjects } from './kubeadm-objects.ts';
 import { ofKubespray } from './kubespray.ts';
-import { lostQuorum } from './lost-quorum.ts';
-import { nodeNotReady } from './node-not-ready.ts';
-import { otherCluster, ownControlPlanes } from './other-cluster.ts';
-import { deadWebhooks, noDns, noLeader } from './services-down.ts';
-import { leftEtcd } from './left-etcd.ts';
-import { missingAnswer } from './missing-answer.ts';
-import { brokenManifest, duplicateManifests } from './missing-manifest.ts';
-import { balancerMoves, endpointMoves, movedBalancer, movedEndpoint } from './moved-balancer.ts';
-import { otherNodeAddress } from './node-address.ts';
-import { otherNodeName } from './node-names.ts';
-import { notJoined, reinstalledWorker } from './not-joined.ts';
 import { outOfService, SurveyedHost, surveyedHostsOf } from './out-of-service.ts';
-import { outdatedComponents } from './outdated-components.ts';
-import { partitioned, unreachableServers } from './partition.ts';
-import { pendingReboot } from './pending-reboot.ts';
 import { pendingUpgrade } from './pending-upgrade.ts';
 import { unfinishedRestore } from './restore.ts';
 import type { AskedHost, NodeView, Rule, RuleCluster } from './rule.ts';
-import { splitEtcd } from './split-etcd.ts';
 import { unfinishedKubeadm } from './unfinished-kubeadm.ts';
-import { rotatingCa } from './unfinished-rotation.ts';
-import { unknownEtcdMembers } from './unknown-etcd-members.ts';
-import { type LostHost, unreachableHost } from './unreachable-host.ts';
 import { wrongClock } from './wrong-clock.ts';
 
 const withCode = <One extends Work>(code: Fault, all: readonly One[]): readonly One[] =>
@@ -58,52 +30,52 @@ const fault =
 /** A finding of one step would make the later ones report its effects, so they skip the host. */
 const hostSteps: readonly Rule[] = [
   fault('host/kubespray', ofKubespray),
-  reinstalledWorker,
+  nodes.reinstalledWorker,
   unfinishedKubeadm,
-  notJoined,
-  fault('node/wrong-name', otherNodeName),
-  fault('host/disk-full', fullDisk),
-  fault('certificates/ca-expired', expiredAuthorities),
-  fault('containerd/down', containerdDown),
-  fault('kubelet/expired', expiredKubelet),
-  fault('kubelet/down', kubeletDown),
-  fault('balancer/down', deadBalancer),
-  fault('etcd/removed-member', leftEtcd),
-  fault('certificates/expired', expiredCertificates),
-  fault('manifest/duplicate', duplicateManifests),
-  fault('manifest/invalid', brokenManifest),
-  fault('etcd/corrupt', corruptionAlarm),
-  fault('etcd/corrupt', damagedEtcd),
-  fault('etcd/partition', partitioned),
+  nodes.notJoined,
+  fault('node/wrong-name', nodes.otherNodeName),
+  fault('host/disk-full', machine.fullDisk),
+  fault('certificates/ca-expired', certificates.expiredAuthorities),
+  fault('containerd/down', machine.containerdDown),
+  fault('kubelet/expired', machine.expiredKubelet),
+  fault('kubelet/down', machine.kubeletDown),
+  fault('balancer/down', machine.deadBalancer),
+  fault('etcd/removed-member', etcd.leftEtcd),
+  fault('certificates/expired', controlPlane.expiredCertificates),
+  fault('manifest/duplicate', controlPlane.duplicateManifests),
+  fault('manifest/invalid', controlPlane.brokenManifest),
+  fault('etcd/corrupt', etcd.corruptionAlarm),
+  fault('etcd/corrupt', etcd.damagedEtcd),
+  fault('etcd/partition', etcd.partitioned),
 ];
 
-const servingSteps = [fault('api/unavailable', apiServerDown)];
+const servingSteps = [fault('api/unavailable', controlPlane.apiServerDown)];
 
 /** The steps that follow if an API server is ready, and etcd accepts writes. */
 const apiSteps: readonly Rule[] = [
-  fault('api/endpoint', silentEndpoint),
-  fault('node/deleted', deletedNode),
-  fault('host/unreadable', missingAnswer),
+  fault('api/endpoint', machine.silentEndpoint),
+  fault('node/deleted', nodes.deletedNode),
+  fault('host/unreadable', machine.missingAnswer),
 ];
 
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
-  fault('balancer/no-margin', unreachableServers),
-  fault('node/not-ready', nodeNotReady),
-  fault('host/unreadable', etcdUpkeep),
-  changedLabels,
-  otherNodeAddress,
-  foreignBalancer,
-  leftStandIn,
-  movedBalancer,
-  movedEndpoint,
+  fault('balancer/no-margin', etcd.unreachableServers),
+  fault('node/not-ready', nodes.nodeNotReady),
+  fault('host/unreadable', etcd.etcdUpkeep),
+  nodes.changedLabels,
+  nodes.otherNodeAddress,
+  balancer.foreignBalancer,
+  balancer.leftStandIn,
+  balancer.movedBalancer,
+  balancer.movedEndpoint,
   outOfService,
-  expiringCertificates,
-  expiringExternalCertificates,
-  expiringAuthorities,
-  outdatedComponents,
+  certificates.expiringCertificates,
+  certificates.expiringExternalCertificates,
+  certificates.expiringAuthorities,
+  certificates.outdatedComponents,
   pendingUpgrade,
-  pendingReboot,
+  machine.pendingReboot,
 ];
 
 /** The verdict of the survey, which the playbook of an operation reads as `hlb_survey`. */
@@ -150,7 +122,7 @@ const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boo
 
 export function contactOf(hosts: readonly AskedHost[]): string {
   const all = hosts.filter(({ node }) => node.is_control_plane);
-  const own = ownControlPlanes(reachedIn(all));
+  const own = machine.ownControlPlanes(reachedIn(all));
   const candidates = reachedIn(all).filter(({ node }) => own.length === 0 || own.includes(node.name));
   const [best] = merits.reduce((left, has) => (left.some(has) ? left.filter(has) : left), candidates);
   return (best ?? all[0])?.node.name ?? '';
@@ -195,34 +167,41 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     ready,
     hosts: surveyedHostsOf(cluster, hosts, api),
     api,
-    reinstalled: findingsOf([reinstalledWorker], views).map(({ host }) => host),
+    reinstalled: findingsOf([nodes.reinstalledWorker], views).map(({ host }) => host),
     has_api: ready.length > 0,
     contact,
     repairs: Object.fromEntries(repairs),
   };
 }
 
-function judgeHosts(views: readonly NodeView[], lost: readonly LostHost[]): Passing {
-  const foreign = fault('host/other-cluster', otherCluster(views));
+function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[]): Passing {
+  const foreign = fault('host/other-cluster', machine.otherCluster(views));
   const controlPlanes = views.filter(({ node }) => node.is_control_plane);
   // With any of these, the other rules would give harmful advice.
   const alone = [
     findingsOf([fault('host/kubespray', ofKubespray)], controlPlanes),
     withCode('etcd/no-quorum', [unfinishedRestore(controlPlanes) ?? []].flat()),
-    findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', splitEtcd(views))], views) : [],
+    findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', etcd.splitEtcd(views))], views) : [],
   ].find((found) => found.length > 0);
   if (alone !== undefined) return { findings: alone, passed: [] };
   const own = passing([foreign], { findings: [], passed: views });
   const start = {
     ...own,
-    findings: [...own.findings, ...findingsOf([fault('host/unreachable', unreachableHost)], lost)],
+    findings: [...own.findings, ...findingsOf([fault('host/unreachable', machine.unreachableHost)], lost)],
   };
   const ofHosts = passing([fault('host/clock', wrongClock(views)), ...hostSteps], start);
   if (views[0]?.contact === undefined) return withoutApi(ofHosts, views);
   const { findings, passed } = withApi(ofHosts, views);
-  const ofCluster = [fault('etcd/unknown-member', unknownEtcdMembers), fault('pods/webhook', deadWebhooks)];
+  const ofCluster = [
+    fault('etcd/unknown-member', etcd.unknownEtcdMembers),
+    fault('pods/webhook', controlPlane.deadWebhooks),
+  ];
   return {
-    findings: [...findings, ...withCode('node/unknown', unknownNodes(views, lost)), ...findingsOf(ofCluster, views)],
+    findings: [
+      ...findings,
+      ...withCode('node/unknown', nodes.unknownNodes(views, lost)),
+      ...findingsOf(ofCluster, views),
+    ],
     passed,
   };
 }
@@ -230,7 +209,7 @@ function judgeHosts(views: readonly NodeView[], lost: readonly LostHost[]): Pass
 const isBroken = (findings: readonly Finding[]): boolean => findings.some(({ kind }) => kind === 'broken');
 
 function withoutApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
-  const quorum = lostQuorum(views, ofHosts.passed);
+  const quorum = etcd.lostQuorum(views, ofHosts.passed);
   // No host can join, and no API server can be ready, until etcd has a quorum.
   if (quorum !== undefined)
     return {
@@ -245,7 +224,10 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
   const served = passing(servingSteps, ofHosts);
   const isDegraded = isBroken(served.findings) || views.some(({ state }) => state.health?.endpoint_silent === true);
   // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
-  const ofEtcd = withCode('etcd/read-only', findingsOf([(view) => etcdRefusesWrites(view, { isDegraded })], views));
+  const ofEtcd = withCode(
+    'etcd/read-only',
+    findingsOf([(view) => etcd.etcdRefusesWrites(view, { isDegraded })], views),
+  );
   if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
   const lacking = findingsOf([fault('api/missing-objects', missingObjects)], views);
   if (lacking.length > 0) return { findings: [...served.findings, ...lacking], passed: [] };
@@ -255,14 +237,14 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
   );
   if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
   const { findings, passed } = passing(
-    [fault('api/endpoint', contestedAddress(views)), ...apiSteps, rotatingCa(views)],
+    [fault('api/endpoint', machine.contestedAddress(views)), ...apiSteps, certificates.rotatingCa(views)],
     served,
   );
   const all = [...findings, ...findingsOf(dueRules, passed)];
   if (isBroken(all)) return { findings: all, passed };
-  const leaderless = withCode('api/no-leader', noLeader(passed));
+  const leaderless = withCode('api/no-leader', controlPlane.noLeader(passed));
   return {
-    findings: [...all, ...(leaderless.length > 0 ? leaderless : withCode('pods/no-dns', noDns(passed)))],
+    findings: [...all, ...(leaderless.length > 0 ? leaderless : withCode('pods/no-dns', controlPlane.noDns(passed)))],
     passed,
   };
 }
@@ -284,8 +266,12 @@ function comparisonsOn(view: NodeView): Judged['working'][string] {
   const { cluster, node, state } = view;
   return {
     // A balancer that has to move is not where the inventory says.
-    compare_balancer: node.runs_balancer && !balancerMoves(view) && !hasForeignBalancer(view) && !endpointMoves(view),
+    compare_balancer:
+      node.runs_balancer &&
+      !balancer.balancerMoves(view) &&
+      !balancer.hasForeignBalancer(view) &&
+      !balancer.endpointMoves(view),
     compare_kube_vip:
-      cluster.lb_placement === 'kube_vip' && node.is_control_plane && state.kube_vip && !endpointMoves(view),
+      cluster.lb_placement === 'kube_vip' && node.is_control_plane && state.kube_vip && !balancer.endpointMoves(view),
   };
 }

@@ -4,12 +4,11 @@ import { someOf } from '../../core/some-of.ts';
 import { type BackupCluster, keysFileOf, type OpenedBackup } from '../backup.ts';
 import { ClusterModel } from '../model.ts';
 import type { NodeState, RestoreMark } from '../state.ts';
-import { addressesRefusal } from './addresses.ts';
+import { addressesRefusal, settingsRefusal } from './running-settings.ts';
 import type { Refusal } from './create-or-join.ts';
 import type { Finding } from './finding.ts';
-import { nodeNamesRefusal } from './node-names.ts';
+import { nodeNamesRefusal } from './nodes.ts';
 import { RuleCluster, type RuleNode } from './rule.ts';
-import { settingsRefusal } from './running-settings.ts';
 
 /** When restore-cluster.yml may build new control planes from a backup. */
 

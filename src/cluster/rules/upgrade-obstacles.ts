@@ -1,6 +1,6 @@
 import type { Answer, ClusterState, Etcd } from '../state.ts';
 import { upgradeProblems, versionIn } from '../versions.ts';
-import { membersWithoutVote } from './etcd-obstacles.ts';
+import { membersWithoutVote } from './etcd-health.ts';
 
 /** kubeadm does not check etcd before an upgrade, and hangs if a member is down. */
 export function etcdProblems(etcd: Answer<Etcd>): readonly string[] {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HostCa, newCaFile, type Round, rotationDirectory } from '../../cluster/ca/rotation.ts';
+import { HostCa, newCaFile, rotationDirectory, type Round } from '../../cluster/ca/rotation.ts';
 import { text } from '../../cluster/state.ts';
 import { endpointText } from '../../core/address.ts';
 import { caText, certificateFingerprints } from '../../ha/certificate.ts';

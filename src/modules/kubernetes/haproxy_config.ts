@@ -9,7 +9,7 @@ import type { Observation } from '../../host/observation.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { type Params, params } from './balancer/params.ts';
-import { usersQuery } from './balancer/users.ts';
+import { configPath, foreignProblem, serversOf, usersQuery } from './balancer/servers.ts';
 import {
   configOf,
   configQuery,
@@ -29,7 +29,6 @@ import {
   versionQuery,
   withCa,
 } from './balancer/protocol.ts';
-import { configPath, foreignProblem, serversOf } from './balancer/servers.ts';
 
 /** Returns the current text of the configuration file. */
 function currentText(p: Params, seen: Seen): string | undefined {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { advised } from '../../cluster/advised.ts';
-import { hasAddress } from '../../cluster/rules/node-address.ts';
+import { hasAddress } from '../../cluster/rules/nodes.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';

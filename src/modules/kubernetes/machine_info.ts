@@ -1,19 +1,147 @@
 import { z } from 'zod';
+import { decideContainerd } from '../../cluster/containerd/decide.ts';
+import { plainVersion } from '../../cluster/containerd/release.ts';
 import { MachineNode } from '../../cluster/machine/inputs.ts';
-import { MachineState } from '../../cluster/machine/state.ts';
-import { OfflineCluster } from '../../cluster/offline/needs.ts';
+import {
+  type ContainerdState,
+  MachineState,
+  type Network,
+  type Packages,
+  type System,
+} from '../../cluster/machine/state.ts';
+import { contentsFile } from '../../cluster/offline/contents.ts';
+import { needsOf, OfflineCluster } from '../../cluster/offline/needs.ts';
+import { pluginFile } from '../../cluster/offline/plugin.ts';
+import { select } from '../../cluster/offline/select.ts';
+import { nothingSelected, type Selection } from '../../cluster/offline/selection.ts';
+import { targetOf } from '../../cluster/offline/system.ts';
+import { heldPackages } from '../../cluster/package-repository.ts';
+import { bytesOf, textOf } from '../../core/bytes.ts';
+import { file } from '../../host/ask.ts';
+import type { Seen } from '../../module/define.ts';
+import type { Inputs, Need } from '../../module/need.ts';
 import { bool, withDefault } from '../../module/params.ts';
 import { clusterParam, nodeParam, occasionParam } from '../lib/cluster-params.ts';
+import { asking, containerdHost } from '../lib/containerd-host.ts';
+import { addressQueries, hostAddresses, resolvedAddresses } from '../lib/host-addresses.ts';
+import { publicKeysIn } from '../lib/openpgp.ts';
+import { aptManager } from '../lib/package-manager/apt.ts';
+import { managerOf, managerQueries } from '../lib/package-manager/detect.ts';
+import { dnfManager } from '../lib/package-manager/dnf.ts';
+import { textAt, textQuery } from '../lib/package-manager/text-file.ts';
+import { probe, succeeds } from '../lib/probe.ts';
+import { needrestartFile, needrestartProgram } from '../lib/reboot-required.ts';
 import { defineStep } from '../lib/step.ts';
 import { basics } from './machine_info/basics.ts';
 import { boot } from './machine_info/boot.ts';
-import { occupants } from './machine_info/occupants.ts';
-import { containerd } from './machine_info/containerd.ts';
-import { network } from './machine_info/network.ts';
-import { packages } from './machine_info/packages.ts';
-import { folderNeeds, selectionOf } from './machine_info/offline.ts';
 import { firewalld } from './machine_info/firewalld.ts';
+import { occupants } from './machine_info/occupants.ts';
+import type { Params, Part } from './machine_info/part.ts';
 import { system } from './machine_info/system.ts';
+
+const unknown = { installed: '', wanted: '', problem: '', intrusions: [] };
+
+const asked = ({ cluster, node }: Params, seen: Seen) =>
+  asking(seen, (ask): ContainerdState['containerd'] => {
+    if (!node.is_node) return unknown;
+    const host = containerdHost(ask);
+    const installed = host.program?.version ?? '';
+    // The text of a CA decides nothing here: its file has a name that only hlb uses.
+    const decision = decideContainerd({ cluster, node, host, readAuthority: () => '' });
+    if (decision.ok)
+      return { installed, wanted: decision.value.version, problem: '', intrusions: [...decision.value.intrusions] };
+    return {
+      installed,
+      wanted: plainVersion(node.containerd_version) || installed,
+      problem: decision.error,
+      intrusions: [],
+    };
+  });
+
+export const containerd: Part<ContainerdState> = {
+  observe: (p, seen) => asked(p, seen).questions,
+  read: (p, seen) => {
+    const { value, missing } = asked(p, seen);
+    return { containerd: missing === undefined ? value : { ...unknown, problem: missing } };
+  },
+};
+
+/** The URL of a proxy may contain a password, so only the exit code leaves the host. */
+const proxyOnlyForCommands = probe(
+  '/bin/sh',
+  '-c',
+  `grep -qsiE '^(export +)?https?_proxy=.*[a-z0-9]' /etc/environment && ! { systemctl show-environment; systemctl show --property=Environment containerd; } | grep -qi '_proxy='`,
+);
+
+export const network: Part<Network> = {
+  observe: ({ node }) => [...addressQueries(node.node_address), proxyOnlyForCommands],
+  read: ({ node }, seen) => ({
+    addresses: hostAddresses(seen) ?? null,
+    resolved: resolvedAddresses(node.node_address, seen),
+    proxy_only_for_commands: succeeds(seen, proxyOnlyForCommands),
+  }),
+};
+
+const restarters = [needrestartProgram, file('/usr/bin/unattended-upgrade')];
+const exceptions = file(needrestartFile);
+
+/** Asks both package managers, which saves the round trip that would find out which one the host has. */
+const queries = [aptManager({ env: {} }), dnfManager({ env: {} })].flatMap((manager) => [
+  ...manager.installed(heldPackages).ask,
+  ...manager.held.ask,
+  textQuery(manager.ownKey),
+]);
+
+export const packages: Part<Packages> = {
+  observe: () => [...managerQueries, ...queries, ...restarters, exceptions],
+  read: (p, seen, { now }) => {
+    const manager = managerOf(p.cluster, seen);
+    const held = manager?.held.read(seen) ?? [];
+    const versions = [...(manager?.installed(heldPackages).read(seen) ?? [])];
+    const key = manager === undefined ? undefined : textAt(manager.ownKey, seen);
+    const expires = publicKeysIn(bytesOf(key ?? ''))?.expires ?? Number.POSITIVE_INFINITY;
+    return {
+      kubernetes: versions.map(([name, version]) => ({ name, version, held: held.includes(name) })),
+      own_repository: key !== undefined,
+      key_days: Number.isFinite(expires) ? Math.floor((expires - now) / 86_400) : null,
+      restarts_services: restarters.some((query) => seen(query).exists) && !seen(exceptions).exists,
+    };
+  },
+};
+
+interface OfflineParams extends Params {
+  readonly installs: boolean;
+}
+
+const usesFolder = ({ cluster, before, installs }: OfflineParams): boolean =>
+  cluster.offline_folder !== '' && before !== 'plan' && (before !== 'maintenance' || installs);
+
+const folderNeed = ({ cluster }: Params) =>
+  ({ kind: 'tree', src: cluster.offline_folder, decrypt: false, mayBeAbsent: true, withBytes: contentsFile }) as const;
+
+function pluginNeed({ cluster }: OfflineParams) {
+  const src = pluginFile(cluster);
+  return src === undefined ? undefined : ({ kind: 'file', src, decrypt: false } as const);
+}
+
+/** The controller hashes the folder once for a run, and only for work that installs something. */
+export const folderNeeds = (p: OfflineParams): readonly Need[] =>
+  usesFolder(p) ? [folderNeed(p), ...[pluginNeed(p) ?? []].flat()] : [];
+
+/** Unlike the other parts, this one reads the controller. The machine's answers say what it needs from there. */
+export function selectionOf(p: OfflineParams, system: System, inputs: Inputs): Selection {
+  if (!usesFolder(p)) return nothingSelected;
+  const { files } = inputs(folderNeed(p));
+  const list = files.find(({ relative }) => relative === contentsFile)?.content;
+  const folder = {
+    contents: list?.kind === 'bytes' ? textOf(list.bytes) : undefined,
+    checksums: new Map(files.map(({ relative, content }) => [relative, content.sha256])),
+  };
+  const { packages } = system;
+  const plugin = pluginNeed(p);
+  const pluginChecksum = plugin === undefined ? undefined : inputs(plugin).content.sha256;
+  return select(folder, needsOf(p.cluster, p.node, targetOf(system), { packages, pluginChecksum }));
+}
 
 const params = z.strictObject({
   before: occasionParam(),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { otherNameText } from '../../cluster/rules/node-names.ts';
+import { otherNameText } from '../../cluster/rules/nodes.ts';
 import { RuleNode } from '../../cluster/rules/rule.ts';
 import { completingPlaybook } from '../../cluster/rules/unfinished-kubeadm.ts';
 import { sameAddress } from '../../core/address.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { interfaceFor, ownAddress } from '../../cluster/machine/network.ts';
+import { interfaceFor, ownAddress } from '../../cluster/machine/state.ts';
 import { command, directory, file } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import type { Seen } from '../../module/define.ts';

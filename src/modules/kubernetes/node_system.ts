@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { firewalldWork } from '../../cluster/firewalld.ts';
-import type { Firewalld } from '../../cluster/machine/firewalld.ts';
+import type { Firewalld } from '../../cluster/machine/state.ts';
 import { MachineCluster, MachineNode } from '../../cluster/machine/inputs.ts';
 import { unmanagedInterfaces } from '../../cluster/systems.ts';
 import { file } from '../../host/ask.ts';

@@ -4,8 +4,7 @@ import { directory } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { removePath, writeFile } from '../../module/change.ts';
 import { plan } from '../../module/plan.ts';
-import { inStages } from '../lib/in-stages.ts';
-import { needOf, offlineParams, refusalOf } from '../lib/offline.ts';
+import { inStages, needOf, offlineParams, refusalOf } from '../lib/offline.ts';
 import { defineStep } from '../lib/step.ts';
 
 const query = directory(nodeFolder, { hashes: ['sha256'] });

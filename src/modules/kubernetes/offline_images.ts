@@ -6,9 +6,8 @@ import { removePath, run, writeFile } from '../../module/change.ts';
 import type { Seen, Stage } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
 import { plan, type Refusal, refuse, staged } from '../../module/plan.ts';
-import { inStages } from '../lib/in-stages.ts';
+import { inStages, needOf, offlineParams, type OfflineParams, refusalOf } from '../lib/offline.ts';
 import { complaintOf } from '../lib/kubectl.ts';
-import { needOf, type OfflineParams, offlineParams, refusalOf } from '../lib/offline.ts';
 import { defineStep } from '../lib/step.ts';
 
 type Image = Selection['images'][number];

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type HostAddress, ownAddress } from '../../cluster/machine/network.ts';
+import { type HostAddress, ownAddress } from '../../cluster/machine/state.ts';
 import { neededPorts, outcomes, PortCluster, PortHost, Probe, Tested } from '../../cluster/ports.ts';
 import { RuleNode } from '../../cluster/rules/rule.ts';
 import { commaSeparated } from '../../cluster/setting-types.ts';

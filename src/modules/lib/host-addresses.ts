@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
-import type { HostAddress } from '../../cluster/machine/network.ts';
+import type { HostAddress } from '../../cluster/machine/state.ts';
 import { attempt, command } from '../../host/ask.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import type { Observation } from '../../host/observation.ts';

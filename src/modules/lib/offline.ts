@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { Selection } from '../../cluster/offline/selection.ts';
+import type { Change } from '../../host/change.ts';
+import type { Plan, Stage } from '../../module/define.ts';
 import type { Inputs } from '../../module/need.ts';
 import { path, required } from '../../module/params.ts';
-import { type Refusal, refuse } from '../../module/plan.ts';
+import { plan, type Refusal, refuse } from '../../module/plan.ts';
 
 /** What the modules that send parts of the offline folder have in common. */
 
@@ -29,4 +31,20 @@ export function refusalOf(p: OfflineParams, files: readonly Listed[], inputs: In
   return refuse(`Cannot use the offline folder ${p.folder}: ${reason}`, {
     help: '"hlb doctor" prints the command that completes it',
   });
+}
+
+/** The engine allows eight stages, and callers add some of their own. */
+const mostStages = 5;
+
+/**
+ * Spreads units of work over several stages, and then goes on with `last`. The engine uploads all large files of a stage
+ * to /tmp before its first change, and /tmp may be in memory.
+ */
+export function inStages(units: readonly (readonly Change[])[], last?: Stage): Plan {
+  const size = Math.ceil(units.length / mostStages);
+  const from = (start: number): Plan => {
+    const then = start + size < units.length ? { observe: () => [], plan: () => from(start + size) } : last;
+    return plan(units.slice(start, start + size).flat(), then === undefined ? {} : { then });
+  };
+  return from(0);
 }

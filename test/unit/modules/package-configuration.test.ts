@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sourcesIn } from '../../../src/modules/lib/package-manager/apt-entries.ts';
+import { sourcesIn } from '../../../src/modules/lib/package-manager/apt.ts';
 import { withExcluded } from '../../../src/modules/lib/package-manager/dnf-ini.ts';
 
 describe("apt's sources", () => {

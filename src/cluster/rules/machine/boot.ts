@@ -1,5 +1,5 @@
 import { advised } from '../../advised.ts';
-import type { Boot } from '../../machine/boot.ts';
+import type { Boot } from '../../machine/state.ts';
 import { bootService, isEssential, sysctlValue, unmetPrerequisites } from '../../prerequisites.ts';
 import type { MachineRule, MachineView, MachineWork } from './rule.ts';
 

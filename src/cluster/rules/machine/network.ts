@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { advised } from '../../advised.ts';
 import { prepares } from '../../machine/inputs.ts';
-import { type HostAddress, ownAddress } from '../../machine/network.ts';
+import { type HostAddress, ownAddress } from '../../machine/state.ts';
 import { commaSeparated } from '../../setting-types.ts';
 import type { MachineRule } from './rule.ts';
 

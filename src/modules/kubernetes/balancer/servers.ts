@@ -1,14 +1,15 @@
 import { sameAddress } from '../../../core/address.ts';
 import { placeText } from '../../../core/source.ts';
 import { findApiBackend } from '../../../ha/api-backend.ts';
-import { balancerStatus, balancerQueries, hidesBackends } from '../../../ha/balancer-status.ts';
 import { type BalancerPlace, defaultPlace } from '../../../ha/balancer-place.ts';
+import { balancerQueries, balancerStatus, hidesBackends } from '../../../ha/balancer-status.ts';
 import { bindsIn, type Server, writtenHash } from '../../../ha/config.ts';
 import { configName, layoutOf } from '../../../ha/layout.ts';
 import type { LoadedBackend } from '../../../ha/loaded-backends.ts';
+import { command } from '../../../host/ask.ts';
 import type { Facts } from '../../../host/facts.ts';
 import { keyOf } from '../../../host/key.ts';
-import type { Observation } from '../../../host/observation.ts';
+import type { CommandQuery, Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
 import type { Params } from './params.ts';
 
@@ -116,4 +117,22 @@ function factsOf(seen: Seen, queries: readonly Observation[]): Facts {
       return fact === undefined ? [] : [[keyOf(observation), { observation, fact }] as const];
     }),
   );
+}
+
+/**
+ * Prints, for each endpoint, the kubeconfigs that name it and the number of open connections to its port. `/proc/net/tcp`
+ * has the local address, the remote address and the state of each connection; 01 is an open one.
+ */
+const script = `for at; do
+port=$(printf '%04X' "\${at##*:}")
+grep -lsF "server: https://$at" /etc/kubernetes/*.conf
+cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v port=":$port" '$4 == "01" && substr($2, length($2) - 4) == port { n++ } END { if (n) print n " connections" }'
+done
+exit 0`;
+
+/** Asks what on the host still uses these endpoints, such as `127.0.0.1:16443`. Empty output means nothing. */
+export function usersQuery(endpoints: readonly string[]): CommandQuery {
+  return command(['sh', '-c', script, 'sh', ...endpoints], {
+    answers: [{ code: 0, lines: String.raw`^(/etc/kubernetes/.+\.conf|\d+ connections)$` }],
+  });
 }

@@ -1,4 +1,4 @@
-import { type Round, rotationDirectory as folder, trustedAfter } from '../../../cluster/ca/rotation.ts';
+import { rotationDirectory as folder, type Round, trustedAfter } from '../../../cluster/ca/rotation.ts';
 import { clusterCa } from '../../../ha/certificate.ts';
 import { crictl } from '../../../host/crictl.ts';
 import { quote } from '../../../host/quote.ts';

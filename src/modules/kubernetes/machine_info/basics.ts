@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Basics } from '../../../cluster/machine/basics.ts';
+import type { Basics } from '../../../cluster/machine/state.ts';
 import { port, system } from '../../../host/ask.ts';
 import { crictlWords } from '../../../host/crictl.ts';
 import type { Seen } from '../../../module/define.ts';

@@ -1,4 +1,4 @@
-import type { Boot } from '../../../cluster/machine/boot.ts';
+import type { Boot } from '../../../cluster/machine/state.ts';
 import { attempt, hostname, unit } from '../../../host/ask.ts';
 import type { Seen } from '../../../module/define.ts';
 import { bootFileQueries, inEffect, inEffectQueries, serviceLink, staleFiles } from '../../lib/prerequisites.ts';

@@ -1,5 +1,5 @@
 import { firewalldService, policyFile, serviceFile } from '../../../cluster/firewalld.ts';
-import type { Firewalld, Zone } from '../../../cluster/machine/firewalld.ts';
+import type { Firewalld, Zone } from '../../../cluster/machine/state.ts';
 import { prepares } from '../../../cluster/machine/inputs.ts';
 import type { Seen } from '../../../module/define.ts';
 import { outputOf, probe, succeeds } from '../../lib/probe.ts';

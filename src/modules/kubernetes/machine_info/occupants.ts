@@ -1,6 +1,6 @@
 import { hlbDirectory } from '../../../cluster/kubeadm-config/files.ts';
 import { prepares } from '../../../cluster/machine/inputs.ts';
-import type { Occupants } from '../../../cluster/machine/occupants.ts';
+import type { Occupants } from '../../../cluster/machine/state.ts';
 import { sharedName } from '../../../cluster/prerequisites.ts';
 import { defaultPlace } from '../../../ha/balancer-place.ts';
 import { configName, podLayout, serviceLayout } from '../../../ha/layout.ts';

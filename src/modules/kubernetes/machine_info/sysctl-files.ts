@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { Boot } from '../../../cluster/machine/boot.ts';
+import type { Boot } from '../../../cluster/machine/state.ts';
 import { sysctlFile, sysctlValue } from '../../../cluster/prerequisites.ts';
 import { probe } from '../../lib/probe.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { parseToml, valueAt } from '../../../cluster/containerd/toml.ts';
 import { prepares } from '../../../cluster/machine/inputs.ts';
-import type { System } from '../../../cluster/machine/system.ts';
+import type { System } from '../../../cluster/machine/state.ts';
 import { architectureOf, modulePackageOf, proxyModules, systemPackages } from '../../../cluster/systems.ts';
 import { attempt, command, file, system as systemFacts } from '../../../host/ask.ts';
 import type { Seen } from '../../../module/define.ts';

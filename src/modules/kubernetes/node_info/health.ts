@@ -4,7 +4,7 @@ import { hasAddOn } from '../../../cluster/kubeadm-config/documents.ts';
 import { documentIn, podIn } from '../../../cluster/kubeadm-config/fields.ts';
 import { type Component, components } from '../../../cluster/kubeadm-config/files.ts';
 import { ClusterModel } from '../../../cluster/model.ts';
-import { rivalManifests } from '../../../cluster/rules/missing-manifest.ts';
+import { rivalManifests } from '../../../cluster/rules/control-plane.ts';
 import type { NodeHealth } from '../../../cluster/state.ts';
 import { isHaproxy } from '../../../cluster/topology.ts';
 import { defaultPlace, socketOf } from '../../../ha/balancer-place.ts';

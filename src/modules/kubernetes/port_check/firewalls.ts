@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { HostAddress } from '../../../cluster/machine/network.ts';
+import type { HostAddress } from '../../../cluster/machine/state.ts';
 import type { Firewall } from '../../../cluster/ports.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import type { Observation } from '../../../host/observation.ts';

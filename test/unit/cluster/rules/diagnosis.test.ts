@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rivalManifests } from '../../../../src/cluster/rules/missing-manifest.ts';
+import { rivalManifests } from '../../../../src/cluster/rules/control-plane.ts';
 import { answered, unanswered } from '../../../../src/cluster/state.ts';
 import { type Case, down, everywhere, found, having, starting } from './judged.ts';
 import { certificates, fresh, nodes } from './states.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Boot } from '../../../../../src/cluster/machine/boot.ts';
+import type { Boot } from '../../../../../src/cluster/machine/state.ts';
 import type { Occasion } from '../../../../../src/cluster/machine/inputs.ts';
 import { bootFiles, serviceFile, swapDropIn } from '../../../../../src/cluster/prerequisites.ts';
 import { inventory } from '../states.ts';
