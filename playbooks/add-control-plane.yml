@@ -20,7 +20,6 @@
 
 - name: Find the control planes that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Check the hosts that join
@@ -40,7 +39,6 @@
 
 - name: Join the new control planes, one at a time
   hosts: joining
-  gather_facts: false
   rolling:
     batch: 1
     # With a guard, hlb also measures the API from the nodes.

@@ -14,7 +14,6 @@
 
 - name: Find the workers that have not joined
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Check the hosts that join
@@ -26,7 +25,6 @@
 
 - name: Join the new workers and verify them
   hosts: joining
-  gather_facts: false
   pre_tasks:
     - name: Prepare the next attempt where kubeadm has not finished
       include_role:

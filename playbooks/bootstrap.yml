@@ -19,7 +19,6 @@
 
 - name: Check the pod network and the settings
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   tasks:
     - name: Record the state of the host
       set_fact:
@@ -44,14 +43,12 @@
 
 - name: Check the machines
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   any_errors_fatal: true
   roles:
     - preflight
 
 - name: Prepare every node
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   pre_tasks:
     - name: Prepare the next attempt where kubeadm has not finished
       include_role:
@@ -70,7 +67,6 @@
 
 - name: Install the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   pre_tasks:
     - name: Send the files of the offline folder to hosts that run only a balancer
       import_role:
@@ -86,7 +82,6 @@
 
 - name: Create the cluster if there is none
   hosts: control_plane
-  gather_facts: false
   # If the cluster cannot be created, the other hosts cannot join it.
   any_errors_fatal: true
   roles:
@@ -101,7 +96,6 @@
 
 - name: Join the control planes, one at a time
   hosts: control_plane
-  gather_facts: false
   serial: 1
   roles:
     - role: join
@@ -109,14 +103,12 @@
 
 - name: Join the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
-  gather_facts: false
   roles:
     - join
 
 # A host receives the CA of the cluster when it joins.
 - name: Make the balancers verify the certificates of API servers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   tasks:
     - name: Read the cluster's CA for hosts that run only a balancer
       slurp:
@@ -138,20 +130,17 @@
 
 - name: Verify every node
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   roles:
     - verify
 
 # Before the test of the network, which needs the serving certificates to run commands in pods.
 - name: Give every Node its labels, taints and serving certificate
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   roles:
     - role: node_settings
       when: hlb_survey.has_api or not ansible_check_mode
 
 - name: Install and test the pod network
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   roles:
     - network

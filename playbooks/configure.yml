@@ -22,7 +22,6 @@
 
 - name: Clean up after an interrupted run
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Undo changes that an interrupted run did not verify
@@ -32,7 +31,6 @@
 
 - name: Compare the nodes with the inventory
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   check_mode: true
   tasks:
@@ -48,7 +46,6 @@
 
 - name: Find the nodes that need a change
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   check_mode: true
   roles:
     - role: survey
@@ -56,7 +53,6 @@
 
 - name: Check that nothing would stop the rollout
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   roles:
     - role: rollout_check
@@ -66,7 +62,6 @@
 
 - name: Download containerd
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Send every node what it lacks of the offline folder
@@ -81,7 +76,6 @@
 
 - name: Configure the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: 1
@@ -95,7 +89,6 @@
 
 - name: Replace a kube-vip that has other settings
   hosts: control_plane
-  gather_facts: false
   serial: 1
   roles:
     - role: kube_vip
@@ -103,7 +96,6 @@
 
 - name: Configure the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
@@ -118,7 +110,6 @@
 
 - name: Configure the add-ons, the ConfigMaps and the Nodes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Apply the settings of the cluster and of its Nodes

@@ -18,7 +18,6 @@
 
 - name: Find out whether etcd needs a defragmentation
   hosts: control_plane
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   vars:
@@ -64,7 +63,6 @@
 
 - name: Defragment etcd
   hosts: control_plane
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - *leave_out

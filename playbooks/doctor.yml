@@ -10,6 +10,5 @@
 
 - name: Check every host
   hosts: all
-  gather_facts: false
   roles:
     - doctor

@@ -14,7 +14,6 @@
 
 - name: Drain or uncordon the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   serial: 1
   vars:
     uncordon: false

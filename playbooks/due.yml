@@ -11,7 +11,6 @@
 
 - name: Find the playbooks that are pending
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   check_mode: true
   roles:
     - due

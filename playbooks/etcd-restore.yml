@@ -26,7 +26,6 @@
 
 - name: Check the hosts, and choose the backup
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   tasks:
@@ -45,7 +44,6 @@
 
 - name: Restore etcd
   hosts: control_plane
-  gather_facts: false
   any_errors_fatal: true
   vars:
     clients_of_etcd: [kube-apiserver, kube-controller-manager, kube-scheduler]
@@ -155,7 +153,6 @@
 
 - name: Restart every kubelet
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  gather_facts: false
   tasks:
     - name: Restart kubelet
       systemd:

@@ -16,7 +16,6 @@
 
 - name: Save a snapshot of etcd
   hosts: control_plane
-  gather_facts: false
   vars:
     snapshots_kept: 10
     on_host: /var/lib/hlb/snapshot

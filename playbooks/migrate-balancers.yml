@@ -18,7 +18,6 @@
 
 - name: Compare the balancers with the inventory
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   any_errors_fatal: true
   check_mode: true
   tasks:
@@ -36,7 +35,6 @@
 
 - name: Check the new image
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Send every node what it lacks of the offline folder
@@ -53,7 +51,6 @@
 
 - name: Replace the balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   rolling:
     when: migration.due
     batch: 1

@@ -24,7 +24,6 @@
 
 - name: Check that the endpoint can move
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Leave out the hosts that are allowed to be unreachable
@@ -94,7 +93,6 @@
 
 - name: Fetch the images of the new endpoint
   hosts: moving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Send every host what it lacks of the offline folder
@@ -115,7 +113,6 @@
 
 - name: Give the API servers the name of the new endpoint
   hosts: moving:&control_plane
-  gather_facts: false
   serial: 1
   max_fail_percentage: 0
   tasks:
@@ -125,7 +122,6 @@
 # No node uses it yet, so this needs no guard.
 - name: Start the new endpoint
   hosts: moving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Create the directory of hlb
@@ -166,7 +162,6 @@
 
 - name: Open the new port in the running balancers
   hosts: moving
-  gather_facts: false
   rolling:
     # In check mode, the note of the move is not written, and the guard cannot predict what follows it.
     when: move.opens_port and not ansible_check_mode
@@ -183,7 +178,6 @@
 
 - name: Test the new endpoint from every node
   hosts: "{{ hlb_cluster.patterns.nodes }}:&moving"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Resolve the shared name to the shared address
@@ -199,7 +193,6 @@
 
 - name: Switch the nodes to the new endpoint
   hosts: moving
-  gather_facts: false
   rolling:
     # In check mode, the new endpoint has not started, so the guard would refuse.
     when: move.kubeconfigs | length > 0 and not ansible_check_mode
@@ -245,7 +238,6 @@
 
 - name: Switch kube-proxy, the ConfigMaps and the network plugin
   hosts: moving:&control_plane
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Set the new endpoint in kubeadm's ConfigMaps, and restart kube-proxy
@@ -261,7 +253,6 @@
 
 - name: Wait until nothing uses the old endpoint
   hosts: moving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     # kube-vip also announces Services, and a node that was left out may need it when it returns.
@@ -296,7 +287,6 @@
 
 - name: Close the old port of the balancers that stay
   hosts: moving
-  gather_facts: false
   rolling:
     when: move_ends and move.keeps_balancer
     batch: [1, "25%"]
@@ -310,7 +300,6 @@
 
 - name: Remove the old endpoint
   hosts: moving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Remove the balancer of the node

@@ -15,7 +15,6 @@
 
 - name: Find the updates of every node
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Update the index and list the updates
@@ -25,7 +24,6 @@
 
 - name: Find the nodes to patch
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   check_mode: true
   roles:
     - role: survey
@@ -33,7 +31,6 @@
 
 - name: Check that nothing would stop the rollout
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   roles:
     - role: rollout_check
@@ -45,7 +42,6 @@
 
 - name: Patch the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: 1
@@ -54,7 +50,6 @@
 
 - name: Patch the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]

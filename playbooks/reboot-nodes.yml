@@ -15,7 +15,6 @@
 
 - name: Find the nodes that need a reboot
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   roles:
@@ -29,7 +28,6 @@
 
 - name: Reboot the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: 1
@@ -38,7 +36,6 @@
 
 - name: Reboot the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]

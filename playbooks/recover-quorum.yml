@@ -25,7 +25,6 @@
 
 - name: Find the newest data of etcd
   hosts: control_plane
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   vars:
@@ -74,7 +73,6 @@
 
 - name: Rebuild etcd
   hosts: recovering
-  gather_facts: false
   any_errors_fatal: true
   vars:
     on_host: /var/lib/hlb/etcd-recovery.db
@@ -142,7 +140,6 @@
 
 - name: Remove the other control planes from the cluster
   hosts: recovering
-  gather_facts: false
   tasks:
     - name: Skip the rest, which needs the API
       meta: end_play
@@ -166,7 +163,6 @@
 
 - name: Show the next step
   hosts: recovering
-  gather_facts: false
   tasks:
     - name: Show how the cluster gets its control planes back
       debug:

@@ -20,14 +20,12 @@
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
-  gather_facts: false
   check_mode: true
   roles:
     - mark_for_removal
 
 - name: Check that etcd keeps its quorum
   hosts: control_plane:!retiring
-  gather_facts: false
   check_mode: true
   tasks:
     - name: Simulate the removal of the member from etcd
@@ -42,7 +40,6 @@
 
 - name: Check that nothing would stop the drain
   hosts: leaving
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   tasks:
@@ -53,7 +50,6 @@
 
 - name: Check that no node reaches the API only through a host that leaves
   hosts: "{{ 'leaving' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
-  gather_facts: false
   rolling:
     batch: "100%"
     guard:
@@ -68,7 +64,6 @@
 
 - name: Send new connections to the other API servers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!retiring"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Look for the kubeconfig of kubelet
@@ -99,7 +94,6 @@
 
 - name: Remove the node from the cluster
   hosts: leaving
-  gather_facts: false
   rolling:
     batch: 1
     # With a guard, hlb also measures the API from the nodes.

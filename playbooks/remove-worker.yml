@@ -14,14 +14,12 @@
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
-  gather_facts: false
   check_mode: true
   roles:
     - mark_for_removal
 
 - name: Check that nothing would stop the drain
   hosts: leaving
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   tasks:
@@ -32,7 +30,6 @@
 
 - name: Remove the node from the cluster
   hosts: leaving
-  gather_facts: false
   serial: 1
   roles:
     - remove_node

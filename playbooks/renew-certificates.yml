@@ -17,7 +17,6 @@
 # guard. It disrupts nothing, since API servers and etcd reload the files.
 - name: Renew certificates that have already expired
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   tasks:
     - name: Renew expired certificates
       import_role:
@@ -26,7 +25,6 @@
 
 - name: Find the control planes whose certificates expire soon
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   roles:
@@ -38,7 +36,6 @@
 
 - name: Renew the certificates of the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: 1

@@ -14,7 +14,6 @@
 
 - name: Repair the hosts
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   tasks:
     - name: Repair the host
       include_role:

@@ -24,13 +24,11 @@
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
-  gather_facts: false
   roles:
     - mark_for_removal
 
 - name: Check that another control plane takes its place
   hosts: control_plane:!leaving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Check the hosts that join
@@ -42,7 +40,6 @@
 
 - name: Check the members of etcd
   hosts: control_plane:!leaving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Check that a new control plane joins
@@ -64,7 +61,6 @@
 
 - name: Check that nothing would stop the drain
   hosts: leaving
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Look for pods that block the drain
@@ -78,7 +74,6 @@
 # After the join, since the new control plane may be the only other one.
 - name: Check that no node reaches the API only through a host that leaves
   hosts: "{{ 'leaving' if hlb_cluster.lb_placement == 'none' or hlb_cluster.vip_name or hlb_cluster.control_plane_endpoint else '!all' }}"
-  gather_facts: false
   rolling:
     batch: "100%"
     guard:
@@ -93,7 +88,6 @@
 
 - name: Remove the old control plane from the cluster
   hosts: leaving
-  gather_facts: false
   serial: 1
   roles:
     - remove_node

@@ -17,7 +17,6 @@
 
 - name: Check that every host answers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Ping every host
@@ -25,7 +24,6 @@
 
 - name: Reset the workers and the hosts that run only a balancer
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}:!control_plane"
-  gather_facts: false
   tasks:
     - name: Reset the host
       import_role:
@@ -35,7 +33,6 @@
 # The members leave etcd one after another, as kubeadm does it. The last one only deletes its data.
 - name: Reset the control planes
   hosts: control_plane
-  gather_facts: false
   serial: 1
   tasks:
     - name: Reset the host

@@ -17,7 +17,6 @@
 
 - name: Find the control planes that need a restart
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   roles:
@@ -30,7 +29,6 @@
 
 - name: Restart the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: 1

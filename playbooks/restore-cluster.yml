@@ -25,7 +25,6 @@
 
 - name: Restore the first control plane
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   any_errors_fatal: true
   vars:
     is_first: "{{ inventory_hostname == restore.first }}"
@@ -213,7 +212,6 @@
 
 - name: End the restore
   hosts: control_plane
-  gather_facts: false
   tasks:
     - name: Mark the restore as finished
       cluster_restore:

@@ -12,7 +12,6 @@
 
 - name: Put the nodes back into service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   # A node that does not recover must not delay the others.
   strategy: free
   pre_tasks:

@@ -23,7 +23,6 @@
 
 - name: Find the control planes that an interrupted run has left out of service
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   roles:
@@ -34,7 +33,6 @@
 
 - name: Decide whether the rotation begins or continues
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   roles:
@@ -48,7 +46,6 @@
 
 - name: Begin the rotation
   hosts: rotating
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Give every host both CAs
@@ -59,7 +56,6 @@
 
 - name: "Round 1: trust both CAs"
   hosts: rotating
-  gather_facts: false
   any_errors_fatal: true
   vars:
     ca_rotation_round: 1
@@ -76,7 +72,6 @@
 
 - name: "Round 2: sign with the new CA"
   hosts: rotating
-  gather_facts: false
   any_errors_fatal: true
   vars:
     ca_rotation_round: 2
@@ -100,7 +95,6 @@
 
 - name: "Round 3: drop the old CA"
   hosts: rotating
-  gather_facts: false
   any_errors_fatal: true
   vars:
     ca_rotation_round: 3
@@ -118,7 +112,6 @@
 # The next run looks for a rotation on the control planes, so they come last.
 - name: End the rotation
   hosts: rotating:&control_plane
-  gather_facts: false
   tasks:
     - name: Skip the rest, which follows the rounds
       meta: end_play

@@ -22,7 +22,6 @@
 
 - name: Add the new key to every API server
   hosts: control_plane
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Read the current keys and choose the new one
@@ -44,7 +43,6 @@
 
 - name: Replace the key
   hosts: control_plane
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Replace the key if it is due

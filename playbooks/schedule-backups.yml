@@ -13,7 +13,6 @@
 
 - name: Schedule the backups
   hosts: control_plane
-  gather_facts: false
   tasks:
     # Not every distribution has a package of it.
     - name: Look for age, which encrypts the backups

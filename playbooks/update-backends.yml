@@ -21,7 +21,6 @@
 - name: Find the balancers that differ from the inventory
   # The hosts in "leaving" are being removed from the cluster, together with their balancers.
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
-  gather_facts: false
   check_mode: true
   tasks:
     # A balancer that gives no answer takes part in the rollouts, whose guard reports the cause.
@@ -41,7 +40,6 @@
 
 - name: Update the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}{{ ':!leaving' if 'leaving' in groups else '' }}"
-  gather_facts: false
   tasks:
     - name: Add the new API servers to every balancer
       when: hlb_node.runs_balancer

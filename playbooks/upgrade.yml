@@ -25,7 +25,6 @@
 
 - name: Check the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   check_mode: true
   any_errors_fatal: true
   roles:
@@ -39,7 +38,6 @@
 
 - name: Begin the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Pull images, and choose the version of this step
@@ -69,7 +67,6 @@
 
 - name: Install kubeadm and pull images on every node
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
-  gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Install kubeadm and pull images
@@ -80,7 +77,6 @@
 
 - name: Upgrade the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: 1
@@ -89,7 +85,6 @@
 
 - name: Upgrade the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
-  gather_facts: false
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]

@@ -15,7 +15,6 @@
 
 - name: Choose a control plane
   hosts: control_plane
-  gather_facts: false
   roles:
     - role: living_control_plane
       living_control_plane_needs_one_cluster: false
@@ -28,7 +27,6 @@
 
 - name: Verify the backup
   hosts: verifying
-  gather_facts: false
   tasks:
     - name: Choose the backup
       import_role:

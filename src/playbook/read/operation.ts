@@ -33,7 +33,12 @@ export function withOperation(
   const operation = { ...own, danger, inputs, needsStackedEtcd };
   return plays.map((play) => {
     const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
-    return isStep(play) ? { declared: own, ...withGuards(loading, play, own), operation, varsSchema } : play;
+    // The survey has read the hosts. The plays of an imported file keep their own default.
+    const isOwn = play.at.source === item.at.source;
+    const gatherFacts = play.gatherFacts ?? (isOwn ? { kind: 'constant', value: false, at: item.at } : undefined);
+    return isStep(play)
+      ? { declared: own, ...withGuards(loading, play, own), operation, varsSchema, gatherFacts }
+      : play;
   });
 }
 
