@@ -34,19 +34,20 @@ import { plan, refuse } from '../../module/plan.ts';
 import { missingObjectsOf, objectsQuery } from '../lib/cluster-state.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import {
-  erasesEdits,
   comparedPlan,
+  erasesEdits,
   findingsField,
   findingsFor,
   kubeadmVersion,
   offeredField,
   offeredIn,
+  onlyReports,
   rejected,
   renderQuery,
   rollbackMessage,
-  type Sources,
   settingsParams,
   sourceNeeds,
+  type Sources,
   sourcesOf,
   withKubeadmInput,
 } from '../lib/kubeadm-render.ts';
@@ -134,7 +135,7 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
     'phase upload-config all --dry-run',
     ...addOnsOf(p).map((one) => `echo ---; phase addon ${one} --print-manifest`),
   ];
-  return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'));
+  return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'), '', onlyReports(p));
 }
 
 export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {

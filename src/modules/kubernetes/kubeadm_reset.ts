@@ -16,6 +16,7 @@ import {
   kubeletKubeconfig,
   manifestsDirectory,
 } from '../../module/kubernetes.ts';
+import { renderCache } from '../lib/kubeadm-render.ts';
 import { defineStep } from '../lib/step.ts';
 
 const params = z.strictObject({
@@ -67,7 +68,7 @@ export default defineStep({
     return plan([
       reset(p),
       runShell(clean, { summary: 'check that no files of the cluster are left', quiet: true }),
-      { ...removePath(hlbDirectory), quiet: true },
+      ...[hlbDirectory, renderCache].map((path) => ({ ...removePath(path), quiet: true })),
       ...cleaning,
     ]);
   },

@@ -7,6 +7,7 @@ import { Finding, findingsOf } from '../../cluster/rules/finding.ts';
 import { type Compared, settingsObstacles, settingsWork } from '../../cluster/rules/settings.ts';
 import { command } from '../../host/ask.ts';
 import type { Content } from '../../host/change.ts';
+import { hashOf } from '../../host/content.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { quote } from '../../host/quote.ts';
 import type { Plan } from '../../module/define.ts';
@@ -106,10 +107,33 @@ ${body}`;
   return { script, env };
 }
 
+/** In memory, and only for root, since manifests may hold secrets. */
+export const renderCache = '/run/hlb-rendered';
+
+/** Only a report may use an earlier rendering. A check before a change, and the change itself, always ask kubeadm. */
+export const onlyReports = (p: SettingsParams & { readonly state: string }): boolean =>
+  p.state === 'compared' && p.before === undefined;
+
+/** Reuses the output of the same kubeadm for the same input. It expires after an hour, since kubeadm also looks at the host. */
+const cached = (body: string): string => `kept=${renderCache}/$({ echo ${hashOf('sha256', body)}
+  stat -Lc '%i %s %z' "$(command -v kubeadm)"; tail -n +1 config.yaml patches/*; } 2>/dev/null | sha256sum | cut -c 1-64)
+find ${renderCache} -type f -mmin +60 -delete 2>/dev/null
+! cat "$kept" 2>/dev/null || exit 0
+{ ${body}
+} >rendered && cat rendered || exit
+{ mkdir -p ${renderCache} && mv rendered "$kept"; } 2>/dev/null; exit 0`;
+
 /** Validates the input with kubeadm, and then runs `body`, which must print lines that match `lines`. */
-export function renderQuery(input: string, patches: readonly Patch[], body: string, lines = ''): CommandQuery {
-  const validate = `kubeadm config validate --config config.yaml >/dev/null || exit ${rejected}\n`;
-  const { script, env } = withKubeadmInput(input, patches, `${validate}${body}`);
+export function renderQuery(
+  input: string,
+  patches: readonly Patch[],
+  body: string,
+  lines = '',
+  reuses = false,
+): CommandQuery {
+  const whole = `kubeadm config validate --config config.yaml >/dev/null || exit ${rejected}\n${body}`;
+  // Otherwise a later report could contradict this rendering.
+  const { script, env } = withKubeadmInput(input, patches, reuses ? cached(whole) : `rm -rf ${renderCache}\n${whole}`);
   return command(['sh', '-c', script], {
     env,
     answers: [

@@ -6,7 +6,7 @@ import { expectCluster, namesOf } from '../final-state.ts';
 import { expectKubeconfigWorks } from '../kubeconfig.ts';
 import { leaderElection, replacedBalancers } from '../losses.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
-import { changes, changesNothing, hlb, inventory, set, settings } from '../operator.ts';
+import { changes, changesNothing, hlb, inventory, log, set, settings } from '../operator.ts';
 import { edition, writeSettings } from '../settings.ts';
 import { type Story, standard } from '../story.ts';
 import { expectNoWaste, expireKubelet, wasteSpace } from '../worst-day/damage.ts';
@@ -40,6 +40,18 @@ const doctor: Story = {
   },
 };
 
+/** Returns the milliseconds of the fastest of three runs, which other load on the machine has slowed least. */
+async function fastest(...args: readonly string[]): Promise<number> {
+  const times: number[] = [];
+  while (times.length < 3) {
+    const began = Date.now();
+    const ran = await hlb(args);
+    expect(ran.code, textOf(ran)).toBe(0);
+    times.push(Date.now() - began);
+  }
+  return Math.min(...times);
+}
+
 const due: Story = {
   playbook: 'due',
   does: 'finds a node that needs a reboot, as `hlb plan`',
@@ -53,6 +65,11 @@ const due: Story = {
     } finally {
       await cluster.ok('cp1', 'rm /run/reboot-required');
     }
+    const renderings = () => cluster.ok('cp1', 'ls -i /run/hlb-rendered');
+    const before = await renderings();
+    const [ofPlan, ofBalancers] = [await fastest('plan'), await fastest('status', '--balancers-only')];
+    log(`hlb plan: ${ofPlan} ms, the balancers alone: ${ofBalancers} ms, ratio ${(ofPlan / ofBalancers).toFixed(1)}`);
+    expect(await renderings(), 'kubeadm has rendered the same settings again').toBe(before);
     const unreleased = await hlb(['plan', '-e', `kubernetes_version=${settings().kubernetes_version}99`]);
     expect(unreleased, textOf(unreleased)).toMatchObject({
       code: 3,

@@ -30,7 +30,14 @@ import type { CommandQuery, FileQuery, Observation } from '../../../host/observa
 import type { Seen } from '../../../module/define.ts';
 import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../module/kubernetes.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../lib/control-plane.ts';
-import { kubeadmVersion, rejected, renderQuery, type SettingsParams, type Sources } from '../../lib/kubeadm-render.ts';
+import {
+  kubeadmVersion,
+  onlyReports,
+  rejected,
+  renderQuery,
+  type SettingsParams,
+  type Sources,
+} from '../../lib/kubeadm-render.ts';
 
 const withText = (path: string): FileQuery => file(path, { follow: true, contentLimit: 256 * 1024 });
 const withHash = (path: string): FileQuery => file(path, { follow: true, hashes: ['sha256'] });
@@ -206,7 +213,7 @@ export function renderQueryOf(p: Rendering, sources: Sources, seen: Seen): Comma
   ];
   const body = `${phases.map((one) => `phase ${one} --dry-run >/dev/null\n`).join('')}\
 for name in config ${componentsOf(p).join(' ')}; do printf '%s ' $name; base64 <out/$name.yaml | tr -d '\\n'; echo; done`;
-  return renderQuery(inputOf(p, sources, seen), sources.patches, body, '^[a-z-]+ [A-Za-z0-9+/=]+$');
+  return renderQuery(inputOf(p, sources, seen), sources.patches, body, '^[a-z-]+ [A-Za-z0-9+/=]+$', onlyReports(p));
 }
 
 /** Returns why kubeadm rejects the settings; undefined if it accepts them or is not installed. */

@@ -20,6 +20,7 @@ changes:
     summary: check that no files of the cluster are left
     quiet: true
   - { kind: remove, path: /etc/kubernetes/hlb, quiet: true }
+  - { kind: remove, path: /run/hlb-rendered, quiet: true }
   - kind: remove
     path: /etc/cni/net.d/10-bridge.conflist
 done:

@@ -18,4 +18,5 @@ changes:
     summary: check that no files of the cluster are left
     quiet: true
   - { kind: remove, path: /etc/kubernetes/hlb, quiet: true }
+  - { kind: remove, path: /run/hlb-rendered, quiet: true }
 disrupts: [node]
