@@ -2,7 +2,7 @@
 # Applies the settings of the inventory to a running cluster, and restarts only the affected components.
 #
 #   hlb plan -i inventory       lists each difference
-#   hlb apply -i inventory      runs this playbook if it is due
+#   hlb apply -i inventory      runs this playbook if it is pending
 #
 # 1. kubeadm validates and renders the settings on every node. A change that a running cluster does not support is refused, and so
 #    is one that would erase a hand edit, unless "--allow drift/settings" is given. Nothing has changed so far.

@@ -431,7 +431,7 @@ function unknownHelp({ servers }: Params, nodes: readonly string[]): string {
 }
 
 function awayText(away: ReadonlySet<string>): string {
-  return away.size === 0 ? '' : `while ${[...away].join(', ')} ${away.size === 1 ? 'is' : 'are'} away: `;
+  return away.size === 0 ? '' : `while ${[...away].join(', ')} ${away.size === 1 ? 'is' : 'are'} unavailable: `;
 }
 
 function leftOut(p: Params, { view, apart }: Observed): string {

@@ -81,16 +81,16 @@ describe('hlb plan', () => {
         'batch 1: cp1, cp2',
         '  cp1 is without its API server for a while',
         '  cp2 is without its API server for a while',
-        '  api_backends passes: while cp1, cp2 are away: weakest node cp1 keeps 1 of 3 backends (cp3), needs 1',
+        '  api_backends passes: while cp1, cp2 are unavailable: weakest node cp1 keeps 1 of 3 backends (cp3), needs 1',
         '',
         'batch 2: cp3',
         '  cp3 is without its API server for a while',
-        '  api_backends passes: while cp3 is away: weakest node cp1 keeps 2 of 3 backends (cp1, cp2), needs 1',
+        '  api_backends passes: while cp3 is unavailable: weakest node cp1 keeps 2 of 3 backends (cp1, cp2), needs 1',
         '',
         'Each of these failures would stop it:',
-        '  the API server of cp3 dies, before batch 1: api_backends refuses: while cp1, cp2 are away: node cp1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node cp2 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node cp3 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node w1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); needs 1',
+        '  the API server of cp3 dies, before batch 1: api_backends refuses: while cp1, cp2 are unavailable: node cp1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node cp2 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node cp3 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node w1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); needs 1',
         '    done by then: no host; not touched: cp1, cp2, cp3',
-        '  one of cp1, cp2, cp3, w1 cannot be asked, before any batch: api_backends refuses: while cp1, cp2 are away: node cp1 cannot be asked (its balancer does not say what it has loaded) and counts as having no live backend; needs 1',
+        '  one of cp1, cp2, cp3, w1 cannot be asked, before any batch: api_backends refuses: while cp1, cp2 are unavailable: node cp1 cannot be asked (its balancer does not say what it has loaded) and counts as having no live backend; needs 1',
         '    done by then: no host; not touched: cp1, cp2, cp3',
       ),
     );
@@ -116,7 +116,7 @@ describe('hlb plan', () => {
     const { plan, untouched } = await cluster('cp1=1 cp2=1');
     const { code, stdout } = await plan();
     expect(stdout).toContain(
-      'batch 1: cp1\n  you asked for 2 at a time, api_backends allows 1: while cp1, cp2 are away: node w1 keeps 0 of 2 backends',
+      'batch 1: cp1\n  you asked for 2 at a time, api_backends allows 1: while cp1, cp2 are unavailable: node w1 keeps 0 of 2 backends',
     );
     expect(stdout).toContain('batch 2: cp2\n');
     expect(stdout).toContain('batch 3: cp3\n');
@@ -156,14 +156,14 @@ describe('hlb plan', () => {
     const { plan, hlb, dir, untouched } = await cluster('cp2=1');
     const { code, stdout } = await plan();
     expect(stdout).toContain(
-      'api_backends refuses: while cp2 is away: node w1 keeps 0 of 1 backends (cp2 would be unavailable); needs 1',
+      'api_backends refuses: while cp2 is unavailable: node w1 keeps 0 of 1 backends (cp2 would be unavailable); needs 1',
     );
     expect(stdout).toContain('It would be refused before batch 2\n  done by then: cp1; not touched: cp2, cp3\n');
     expect(code).toBe(3);
     expect(untouched()).toBe(true);
     const played = await hlb(['play', 'site.yml', '-i', 'hosts']);
     expect(played.stdout).toContain(
-      'guard api_backends: refuse: while cp2 is away: node w1 keeps 0 of 1 backends (cp2 would be unavailable); needs 1',
+      'guard api_backends: refuse: while cp2 is unavailable: node w1 keeps 0 of 1 backends (cp2 would be unavailable); needs 1',
     );
     expect(played.code).toBe(3);
     expect(existsSync(join(dir, 'cp1.ran'))).toBe(true);

@@ -93,7 +93,7 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   refused: 'Refused: by the gate or a check before an operation has changed anything, or by a guard before a batch.',
   unreachable: 'A host could not be reached, and none failed.',
   badInput: 'Bad input; nothing was connected to.',
-  pending: 'Changes are due or cannot be known (`hlb play --check --exit-code`).',
+  pending: 'Changes are pending or cannot be known (`hlb play --check --exit-code`).',
   interrupted: 'Interrupted.',
 };
 

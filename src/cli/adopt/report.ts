@@ -169,9 +169,13 @@ function dates(found: FoundCluster, { certificates }: Health, now: number): Sect
   const release = releaseOf(running);
   const version = (): Item => {
     if (minor > release.minor) return item('notice', `Kubernetes v1.${minor} is newer than this hlb knows`);
-    if (minor < release.minor) return item('bad', `Kubernetes v1.${minor} has ended, and gets no security fixes`);
+    if (minor < release.minor)
+      return item('bad', `Kubernetes v1.${minor} has reached its end of life, and gets no security fixes`);
     return dayOf(now) > release.endOfLife
-      ? item('bad', `Kubernetes v1.${minor} ended on ${release.endOfLife}, and gets no security fixes`)
+      ? item(
+          'bad',
+          `Kubernetes v1.${minor} reached its end of life on ${release.endOfLife}, and gets no security fixes`,
+        )
       : item('good', `Kubernetes v1.${minor} gets fixes until ${release.endOfLife}`);
   };
   const mixed = found.nodes

@@ -10,7 +10,7 @@ export function addForksOptions(command: Command): Command {
   return command
     .optionsGroup('Run:')
     .option('-C, --check', 'change nothing: show what would change, and what is unknown')
-    .option('--exit-code', 'with --check: exit code 10 if changes are due or unknown')
+    .option('--exit-code', 'with --check: exit code 10 if changes are pending or unknown')
     .option('-D, --diff', 'show what changes in files')
     .option('-f, --forks <count>', 'how many hosts to work on at once', positiveInteger, 20);
 }

@@ -34,7 +34,7 @@ const params = z
  */
 export default defineModule({
   name: 'due',
-  summary: 'Reports to `hlb plan` and `hlb doctor` what is due or missing on a host; changes nothing',
+  summary: 'Reports to `hlb plan` and `hlb doctor` what is pending or missing on a host; changes nothing',
   examples: [
     'due:\n  playbook: renew-certificates.yml\n  reason: "a certificate expires in {{ certs.days }} days"\nwhen: certs.days < 90',
     'due:\n  findings: "{{ found.findings }}"\nrun_once: true',

@@ -73,9 +73,10 @@ function nextQuery(p: Params, pods: readonly Pod[]) {
 
 function problemOf(p: Params, seen: Seen): Problem | undefined {
   const list = kubectlObject(seen(podsQuery(p)), podList);
-  if (!list.ok) return { message: `kubectl did not list the pods of the proof: ${list.error}`, help: seeStatus };
+  if (!list.ok) return { message: `kubectl did not list the pods of the smoke test: ${list.error}`, help: seeStatus };
   const pods = list.value?.items ?? [];
-  if (pods.length < 2) return { message: 'Something else deleted the pods of the proof', help: 'Run the play again' };
+  if (pods.length < 2)
+    return { message: 'Something else deleted the pods of the smoke test', help: 'Run the play again' };
   const { stdout } = seen(nextQuery(p, pods));
   const waiting = waitingIn(pods);
   if (waiting === undefined) return probeProblem(pods, stdout);

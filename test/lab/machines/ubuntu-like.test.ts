@@ -91,7 +91,9 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
     expect(await hlb('plan', '--exit-code', ...password)).toMatchObject({
       code: 0,
       stdout: 'No pending changes.\n',
-      text: expect.stringMatching(/Kubernetes v1.34 ended on 2026-10-27.*containerd 1\.7\.\d+ is not tested/),
+      text: expect.stringMatching(
+        /Kubernetes v1.34 reached its end of life on 2026-10-27.*containerd 1\.7\.\d+ is not tested/,
+      ),
     });
   });
 

@@ -23,7 +23,7 @@ describe('api_backends', () => {
     const world = { ...healthy, loaded: { ...healthy.loaded, w2: ['cp1', 'cp2', 'cp3-'] } };
     expect(said(world)).toBe('pass: weakest node w2 keeps 2 of 3 backends (cp1, cp2), needs 1');
     expect(said(world, { cp1: { disrupts: ['api_server'] } })).toBe(
-      'pass: while cp1 is away: weakest node w2 keeps 1 of 3 backends (cp2), needs 1',
+      'pass: while cp1 is unavailable: weakest node w2 keeps 1 of 3 backends (cp2), needs 1',
     );
   });
 
@@ -32,7 +32,7 @@ describe('api_backends', () => {
     const work = { cp1: { disrupts: ['api_server'] } } as const;
     const accepted = { accept_downtime: true };
     expect(ask(guard, {}, single, work).help).toContain('"--allow api/downtime"');
-    expect(said(single, work, accepted)).toBe('pass: while cp1 is away: the API is down, as accepted');
+    expect(said(single, work, accepted)).toBe('pass: while cp1 is unavailable: the API is down, as accepted');
     expect(ask(guard, accepted, single, work).downtime).toBe(true);
     expect(ask(guard, accepted, healthy, work).downtime).toBeUndefined();
     expect(said({ ...single, unreachable: ['w1'] }, work, accepted)).toContain('refuse: node w1 cannot be asked');
@@ -48,7 +48,7 @@ describe('api_backends', () => {
   it('counts all nodes of the cluster, not only those of the batch', () => {
     const world = { ...healthy, loaded: { ...healthy.loaded, w2: ['cp1', 'cp2'] } };
     expect(said(world, { cp1: { disrupts: ['node'] }, cp2: { disrupts: ['etcd'] } })).toBe(
-      'refuse: while cp1, cp2 are away: node w2 keeps 0 of 2 backends (cp1 would be unavailable, cp2 would be unavailable); needs 1',
+      'refuse: while cp1, cp2 are unavailable: node w2 keeps 0 of 2 backends (cp1 would be unavailable, cp2 would be unavailable); needs 1',
     );
   });
 
@@ -76,7 +76,7 @@ describe('api_backends', () => {
     const world = { ...healthy, unreachable: ['cp3'] };
     expect(
       said(world, { cp1: { disrupts: ['node'] }, cp2: { disrupts: ['node'] } }, { allow_unknown: ['cp3'] }),
-    ).toContain('pass: while cp1, cp2 are away: weakest node cp1 keeps 1 of 3 backends (cp3)');
+    ).toContain('pass: while cp1, cp2 are unavailable: weakest node cp1 keeps 1 of 3 backends (cp3)');
   });
 
   it('counts a node without a running balancer as empty, unless it has not joined', () => {
@@ -104,11 +104,11 @@ describe('api_backends', () => {
     const node = { disrupts: ['node'] } as const;
     const everything = { cp1: node, cp2: node, cp3: node, w1: node, w2: node };
     expect(said(healthy, everything)).toContain(
-      'refuse: while cp1, cp2, cp3 are away: node cp1 keeps 0 of 3 backends (cp1 would be unavailable',
+      'refuse: while cp1, cp2, cp3 are unavailable: node cp1 keeps 0 of 3 backends (cp1 would be unavailable',
     );
     const alone: World = { ready: { cp1: 200 }, loaded: { cp1: ['cp1'] } };
     expect(said(alone, { cp1: node })).toBe(
-      'refuse: while cp1 is away: the cluster keeps 0 of 1 live API servers; needs 1',
+      'refuse: while cp1 is unavailable: the cluster keeps 0 of 1 live API servers; needs 1',
     );
   });
 
@@ -117,7 +117,7 @@ describe('api_backends', () => {
     const node = { disrupts: ['node'] } as const;
     expect(said(world, { w1: node })).toContain('pass');
     expect(said(world, { w1: node, cp1: node })).toBe(
-      'refuse: while cp1 is away: node w1 keeps 0 of 1 backends (cp1 would be unavailable); needs 1',
+      'refuse: while cp1 is unavailable: node w1 keeps 0 of 1 backends (cp1 would be unavailable); needs 1',
     );
   });
 
@@ -131,7 +131,7 @@ describe('api_backends', () => {
     };
     expect(said(world)).toContain('pass: weakest node w1 keeps 1 of 1 backends (cp1)');
     expect(said(world, { cp1: { disrupts: ['api_server'] } })).toBe(
-      'refuse: while cp1 is away: node w1 keeps 0 of 1 backends (cp1 would be unavailable); needs 1',
+      'refuse: while cp1 is unavailable: node w1 keeps 0 of 1 backends (cp1 would be unavailable); needs 1',
     );
   });
 

@@ -14,7 +14,7 @@ const node = { disrupts: ['node'] } as const;
 describe('work that is delegated', () => {
   it('counts for the host of the inventory whose address it is', () => {
     expect(ask(backends, {}, world, { '10.0.0.11': node }).message).toContain(
-      'while cp1 is away: node w1 keeps 0 of 1',
+      'while cp1 is unavailable: node w1 keeps 0 of 1',
     );
     expect(ask(quorum, {}, world, { '10.0.0.11': node }).message).toContain('without cp1');
     expect(ask(backends, {}, world, { '10.0.0.11': { lists: [[]] } }).message).toContain(

@@ -1,12 +1,12 @@
 # Selects the nodes that a rollout must visit. Run it in a play with "check_mode: true". It sets:
 #   survey_host    what the survey has found on the node
-#   survey_visit   whether work is due on the node, or an interrupted run may have left it out of service
+#   survey_visit   whether work is pending on the node, or an interrupted run may have left it out of service
 # A node that gives no answer is visited, so that the rollout reports the cause.
 - name: Record what the survey has found
   set_fact:
     survey_host: "{{ hlb_survey.hosts[inventory_hostname] }}"
 
-- name: Check whether the operation is due
+- name: Check whether the operation is pending
   node_operation:
     operation: "{{ survey_operation }}"
     all: "{{ survey_all }}"

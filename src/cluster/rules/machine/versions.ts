@@ -39,8 +39,8 @@ export const endedVersion = onNodes((view) => {
   if (today <= release.endOfLife) return undefined;
   const reason =
     minor < release.minor
-      ? `Kubernetes v1.${minor} has ended, and gets no security fixes`
-      : `Kubernetes v1.${minor} ended on ${release.endOfLife}, and gets no security fixes`;
+      ? `Kubernetes v1.${minor} has reached its end of life, and gets no security fixes`
+      : `Kubernetes v1.${minor} reached its end of life on ${release.endOfLife}, and gets no security fixes`;
   const isNew = !view.machines.some(({ state }) => state.joined);
   return warning(
     reason,
