@@ -77,3 +77,12 @@ describe('the gate', () => {
     expect(await (await project(''))(`own.yml ${words}`)).toEqual(refused(advice, 5));
   });
 });
+
+it.each([
+  ['', false],
+  ['gather_facts: true, ', true],
+])('a play of an operation with "%s" has facts: %s', async (keyword, has) => {
+  const own = `- operation: {danger: safe}\n- {hosts: all, ${keyword}tasks: [assert: {that: "('kernel' in ansible_facts) == ${has}"}]}\n`;
+  const play = await project('', { 'own.yml': own });
+  expect(await play('own.yml')).toMatchObject({ code: 0 });
+});

@@ -13,6 +13,11 @@ async function typed(words: string, files: Readonly<Record<string, string>> = {}
 describe('an operation', () => {
   it.each([
     ['reboot-nodes.yml -e node=w1 -e reboot_all=true', 'Name hosts with --limit'],
+    ['patch-nodes.yml -e node=w1', 'Name hosts with --limit'],
+    ['reset.yml -e node=w1 -e confirm=prod', '--yes'],
+    ['upgrade.yml -e check=true', 'Use --check'],
+    ['drain-node.yml --limit w1 -e uncordn=true', 'Did you mean "uncordon"'],
+    ['remove-worker.yml --limit w9', '"w9"'],
     ['reset.yml -e dry_run=true', 'Use --check'],
     ['reset.yml -e @vars.yml', 'vars.yml:1:1 error cluster/unknown-input'],
     ['restore-cluster.yml -e backup=FILE', 'Its inputs are snapshot, identity'],
@@ -48,6 +53,11 @@ describe('hlb check without a playbook', () => {
     for (const part of ['found "latest"', 'found "banana"', '"kubelet_config"', '"pod_subnet"', '"network_plugin"'])
       expect(text).toContain(part);
     expect(code).toBe(5);
+  });
+
+  it("recognizes Kubespray's name of the version", async () => {
+    const [, text] = await typed('check', { 'group_vars/all.yml': 'kube_version: v1.34.3' });
+    expect(text).toContain('"kubernetes_version"');
   });
 
   it.each([

@@ -9,7 +9,7 @@ import { createLoading } from '../../src/playbook/loading.ts';
 import { readPlaybook } from '../../src/playbook/read/playbook.ts';
 import { localFiles } from '../../src/system/files.ts';
 import { type Case, down, having, judged } from '../unit/cluster/rules/judged.ts';
-import { certificates, etcd, fresh, nodes } from '../unit/cluster/rules/states.ts';
+import { certificates, etcd, fresh, nodes, withStranger } from '../unit/cluster/rules/states.ts';
 
 const loading = createLoading({ ...localFiles, registry: createModules([]), extraVarNames: [], rolesPaths: [] });
 const shipped = new Map(
@@ -59,6 +59,8 @@ const cases = fc.record({
 
 const findingsIn = async (one: Case) => (await judged(one)).findings;
 
+const withCopy: Case = { states: { cp1: having({ rival_manifests: ['etcd.yaml', 'etcd.yaml.bak'] }) } };
+
 describe('the gate', () => {
   it('admits the remedy of the first fault as it is printed, and every fault has a code', async () => {
     const remedies = new Set<string>();
@@ -83,6 +85,16 @@ describe('the gate', () => {
   it.each<readonly [string, string, string | undefined, Case]>([
     ['host/other-cluster', 'remove-control-plane.yml', 'cp1', { states: { cp1: { ca: ['bb'] } } }],
     ['host/other-cluster', 'remove-worker.yml', 'w1', { states: { cp1: { ca: ['bb'] }, w1: 'unreachable' } }],
+    [
+      'pods/webhook',
+      'drain-node.yml',
+      'w1',
+      { api: { webhooks: answered([{ name: 'a', configuration: 'a', namespace: 'a', service: 'a' }]) } },
+    ],
+    ['manifest/duplicate', 'configure.yml', undefined, withCopy],
+    ['manifest/duplicate', 'upgrade.yml', undefined, withCopy],
+    ['api/missing-objects', 'configure.yml', undefined, { api: { missing: answered(['configmap/kubeadm-config']) } }],
+    ['node/unknown', 'update-backends.yml', undefined, { api: { nodes: withStranger } }],
     ['etcd/split', 'remove-control-plane.yml', 'cp1', { api: { etcd: etcd([1]) } }],
     [
       'etcd/unknown-member',
@@ -92,6 +104,16 @@ describe('the gate', () => {
     ],
   ])('lets %s block %s', async (code, playbook, limit, one) => {
     expect(blockingFaults(request(playbook, limit), await findingsIn(one))).toMatchObject([{ code }]);
+  });
+
+  it('admits the removal of a control plane once a worker that is off is allowed', async () => {
+    const blocking = async (allow: readonly string[]) =>
+      blockingFaults(
+        request('remove-control-plane.yml', 'cp3'),
+        await findingsIn({ states: { w1: 'unreachable' }, vars: { allow } }),
+      );
+    expect(await blocking([])).toMatchObject([{ code: 'host/unreachable' }]);
+    expect(await blocking(['host/unreachable=w1'])).toEqual([]);
   });
 
   it('blocks every operation on a cluster of Kubespray', async () => {

@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { imageConfiguration } from '../../../../src/cluster/offline/kubeadm.ts';
 import { rivalManifests } from '../../../../src/cluster/rules/control-plane.ts';
 import { answered, unanswered } from '../../../../src/cluster/state.ts';
-import { type Case, down, everywhere, found, having, starting } from './judged.ts';
-import { certificates, fresh, nodes } from './states.ts';
+import { kubeletHealthUrl } from '../../../../src/modules/lib/node-state.ts';
+import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
+import { certificates, etcd, fresh, inventory, nodes, withStranger } from './states.ts';
 
 const ports = (port: number, ...names: readonly string[]) => names.map((name) => ({ name, port }));
-const usual = nodes();
-const withStranger = answered(
-  Object.fromEntries(
-    Object.entries(usual.answered ? usual.value : {}).flatMap(([name, node]) => [
-      [name, node] as const,
-      ['w2', node] as const,
-    ]),
-  ),
-);
 
 describe('the survey names', () => {
   it.each<readonly [string, Case, string]>([
@@ -57,6 +51,16 @@ describe('the survey names', () => {
       'a rotation that only a worker claims, and does not begin one',
       { states: { w1: { rotates_ca: true } } },
       'warning w1 -',
+    ],
+    [
+      'a deleted object of kubeadm, with its repair',
+      { api: { missing: answered(['clusterrolebinding/kubeadm:cluster-admins']) } },
+      'broken cp1 repair-nodes.yml: .*kubeadm:cluster-admins',
+    ],
+    [
+      'a fault of the cluster on the control plane that it has asked',
+      { api: { missing: answered(['configmap/kubeadm-config']) }, states: { cp1: { endpoint_answers: false } } },
+      'broken cp2 repair-nodes.yml',
     ],
     ['a node without a margin', { blocked: { w1: ports(6443, 'cp1', 'cp2') } }, 'broken w1 -: it reaches only 1 of 3'],
     ['a node with less margin as a warning', { blocked: { w1: ports(6443, 'cp1') } }, 'warning w1'],
@@ -108,4 +112,19 @@ it('manifests are duplicates only with the same name and namespace', () => {
     'etcd.yaml',
     'etcd.yaml~',
   ]);
+});
+
+it('a stale member of etcd comes with the whole command that removes it', async () => {
+  const { findings } = await judged({ api: { etcd: etcd([1, 2, 3, 4], [4]) } });
+  expect(findings).toMatchObject([{ command: expect.stringMatching(/exec etcd-cp1 -- etcdctl .* member remove 4f$/) }]);
+});
+
+it('kubelet is asked at its own healthzPort', () => {
+  expect(kubeletHealthUrl('healthzPort: 10249')).toBe('http://127.0.0.1:10249/healthz');
+});
+
+it('kubeadm lists the images with the repositories of CoreDNS and etcd', async () => {
+  const own = { dns: { imageRepository: 'proxy/coredns' }, etcd: { local: { imageRepository: 'proxy/etcd' } } };
+  const { cluster } = await inventory({ kubeadm_config: { imageRepository: 'proxy', ...own } });
+  expect(parseAllDocuments(imageConfiguration(cluster))[1]?.toJS()).toMatchObject(own);
 });

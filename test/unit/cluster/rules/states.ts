@@ -134,3 +134,14 @@ export function nodes(changes: Readonly<Record<string, Partial<KubeNode> | null>
 }
 
 export const api: ClusterState = { version: answered(version), nodes: nodes(), etcd: etcd([1, 2, 3]) };
+
+const known = nodes();
+/** The Nodes of all hosts, and w2, which the inventory lacks. */
+export const withStranger = answered(
+  Object.fromEntries(
+    Object.entries(known.answered ? known.value : {}).flatMap(([name, node]) => [
+      [name, node] as const,
+      ['w2', node] as const,
+    ]),
+  ),
+);
