@@ -73,6 +73,28 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
     expect(await kubectl(cluster, 'cp1', 'get pods -A -o yaml')).toContain(secret);
   });
 
+  it('hlb plan does not wait for a kubeadm that is stuck', async () => {
+    await cluster.ok('cp1', 'cp /bin/sleep /opt/kubeadm && systemd-run --unit=stuck /opt/kubeadm 240');
+    await (await controller(small)).ends(0, 'plan');
+    await cluster.ok('cp1', 'systemctl is-active stuck && systemctl stop stuck');
+  });
+
+  it('a defragmentation of the only member of etcd is refused before it compacts', async () => {
+    const { ends } = await controller(small);
+    const printed = await ends(
+      3,
+      'play',
+      '--yes',
+      '--view',
+      'lines',
+      'defragment-etcd.yml',
+      '-e',
+      'defragment_all=true',
+    );
+    expect(printed).toContain('Check that the API stays available');
+    expect(printed).not.toContain('Drop the old revisions');
+  });
+
   it("hlb plan lists what a killed join has left, and hlb apply deletes it but not the operator's token", async () => {
     await (await controller({ ...small, control: ['cp1', 'cp2'] })).killedAtJoin('add-control-plane.yml', 'cp2');
     expect(await left()).toHaveLength(4);
