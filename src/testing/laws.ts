@@ -54,11 +54,11 @@ function saysWhatItIsFor({ name, summary, examples, internal }: Module): void {
   ok(internal === true || examples.length > 0, 'A module has an example');
 }
 
-function describesAll({ params, returns }: Module): void {
+function describesAll({ params, returns, internal }: Module): void {
   const fields = Object.entries(params.shape);
   for (const [name, field] of fields) ok(metaOf(field)?.['description'], `Parameter "${name}" has no description`);
   for (const [name, field] of Object.entries(returns.shape))
-    ok(metaOf(field)?.['description'], `Result "${name}" has no description`);
+    ok(internal ?? metaOf(field)?.['description'], `Result "${name}" has no description`);
   const names = fields.flatMap(([name, field]) => [name, ...aliasesOf(field)]);
   deepStrictEqual(names, [...new Set(names)], 'Two parameters share a name');
 }

@@ -32,45 +32,41 @@ export const Basics = z.object({
 export type Basics = z.output<typeof Basics>;
 
 /** The prerequisites of a node: what is in effect now, and what the next boot will make of it. */
-export const Boot = z
-  .object({
-    ...InEffect.shape,
-    /** The files of hlb that are missing or differ from the inventory. */
-    stale_files: z.array(z.string()),
-    /** The services of a node that are installed and do not start at boot. */
-    disabled_units: z.array(z.string()),
-    /** The kernel parameters to which a program gives another value than hlb. */
-    other_values: z.array(
-      z.object({
-        program: z.enum(['systemd-sysctl', 'procps', 'ufw', 'tuned']),
-        path: z.string(),
-        name: z.string(),
-        value: z.string(),
-      }),
-    ),
-    /** `missing`: the kernel has no such module. `disabled`, `dependency`: modprobe skips it, or one that it needs. */
-    module_obstacles: z.array(z.object({ name: z.string(), obstacle: z.enum(['missing', 'disabled', 'dependency']) })),
-    /** The name that the Node would get at the next boot; empty if it keeps its name. */
-    next_name: z.string(),
-  })
-  .meta({ description: 'Kernel modules, kernel parameters, swap and services: now, and after the next boot' });
+export const Boot = z.object({
+  ...InEffect.shape,
+  /** The files of hlb that are missing or differ from the inventory. */
+  stale_files: z.array(z.string()),
+  /** The services of a node that are installed and do not start at boot. */
+  disabled_units: z.array(z.string()),
+  /** The kernel parameters to which a program gives another value than hlb. */
+  other_values: z.array(
+    z.object({
+      program: z.enum(['systemd-sysctl', 'procps', 'ufw', 'tuned']),
+      path: z.string(),
+      name: z.string(),
+      value: z.string(),
+    }),
+  ),
+  /** `missing`: the kernel has no such module. `disabled`, `dependency`: modprobe skips it, or one that it needs. */
+  module_obstacles: z.array(z.object({ name: z.string(), obstacle: z.enum(['missing', 'disabled', 'dependency']) })),
+  /** The name that the Node would get at the next boot; empty if it keeps its name. */
+  next_name: z.string(),
+});
 export type Boot = z.output<typeof Boot>;
 
 /** What is already there in the places that a node uses. It is read only for playbooks that prepare nodes. */
-export const Occupants = z
-  .object({
-    /** Whether a playbook or kubeadm has begun to make the host a node. */
-    begun: z.boolean(),
-    /** Whether the host has a balancer's configuration that hlb wrote. */
-    own_balancer: z.boolean(),
-    /** Files that hlb would write, and that someone else has written. */
-    foreign_files: z.array(z.string()),
-    /** The entries of /var/lib/etcd. */
-    etcd_data: z.array(z.string()),
-    /** The lines of /etc/hosts with the name of the shared address, each as its words. */
-    hosts_lines: z.array(z.array(z.string())),
-  })
-  .meta({ description: 'Files and data of others in the places that a node uses' });
+export const Occupants = z.object({
+  /** Whether a playbook or kubeadm has begun to make the host a node. */
+  begun: z.boolean(),
+  /** Whether the host has a balancer's configuration that hlb wrote. */
+  own_balancer: z.boolean(),
+  /** Files that hlb would write, and that someone else has written. */
+  foreign_files: z.array(z.string()),
+  /** The entries of /var/lib/etcd. */
+  etcd_data: z.array(z.string()),
+  /** The lines of /etc/hosts with the name of the shared address, each as its words. */
+  hosts_lines: z.array(z.array(z.string())),
+});
 export type Occupants = z.output<typeof Occupants>;
 
 export const ContainerdState = z.object({
@@ -192,10 +188,10 @@ export const MachineState = z.object({
   boot: Boot,
   occupants: Occupants,
   ...ContainerdState.shape,
-  network: Network.meta({ description: 'The `addresses` of the host, and whether only its commands use a proxy' }),
-  packages: Packages.meta({ description: 'The Kubernetes packages with their holds, and the key of their repository' }),
-  system: System.meta({ description: 'The distribution, architecture, cgroup version and SELinux' }),
-  offline: Selection.meta({ description: 'What the host gets from the offline folder, and the `problems` with that' }),
+  network: Network,
+  packages: Packages,
+  system: System,
+  offline: Selection,
   firewalld: Firewalld.nullable().meta({
     description: 'The zones of firewalld; null without one, or if the host is not prepared',
   }),

@@ -24,8 +24,7 @@ export interface MembershipInput {
 export type Membership =
   /** There is no cluster, so `contact` creates one, or completes the one that it has begun. */
   | { readonly kind: 'new'; readonly contact: string }
-  /** A cluster exists. The other hosts join through `contact`, the first control plane with a ready API server. */
-  | { readonly kind: 'existing'; readonly contact: string; readonly ready: readonly string[] }
+  | { readonly kind: 'existing' }
   | ({ readonly kind: 'refused' } & Refusal);
 
 /**
@@ -47,11 +46,8 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
   const unknown = controlPlanes.filter((name) => !hosts.has(name));
   const begun = members.find(([name, host]) => host.unfinished === 'init' && controlPlanes.includes(name))?.[0];
   if (begun !== undefined) return completion(begun, members, unknown);
-  const ready = controlPlanes.filter(
-    (name) => hosts.get(name)?.api_ready === true && hosts.get(name)?.unfinished === '',
-  );
-  const [contact] = ready;
-  if (contact !== undefined) return { kind: 'existing', contact, ready };
+  if (controlPlanes.some((name) => hosts.get(name)?.api_ready === true && hosts.get(name)?.unfinished === ''))
+    return { kind: 'existing' };
   if (members.length > 0) {
     const states = members
       .filter(([name]) => controlPlanes.includes(name))

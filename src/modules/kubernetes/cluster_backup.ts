@@ -180,9 +180,7 @@ export default defineStep({
     'Saves an encrypted backup with all that a rebuild of the cluster needs, or verifies one and copies its parts to a host',
   params,
   returns: z.object({
-    ...Object.fromEntries(
-      Object.entries(OpenedBackup.shape).map(([name, field]) => [name, field.optional().meta({ ...field.meta() })]),
-    ),
+    ...OpenedBackup.partial().shape,
     keys_file: z.string().optional().meta({ description: 'With `opened`: the copy of its encryption keys, or empty' }),
   }),
   convergence: () => 'always',

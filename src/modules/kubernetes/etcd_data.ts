@@ -138,9 +138,7 @@ export default defineStep({
   summary: "Reports how new the data of this host's etcd member is, or stops the member for good",
   params,
   returns: z.object({
-    ...Object.fromEntries(
-      Object.entries(EtcdData.shape).map(([name, field]) => [name, field.optional().meta(field.meta() ?? {})]),
-    ),
+    ...EtcdData.partial().shape,
     kept: z.string().optional().meta({ description: 'With `fenced`: the folder with the data and the manifests' }),
   }),
   farReaching: true,

@@ -30,12 +30,6 @@
   register: due_requests
   when: hlb_survey.has_api
 
-- name: Report the pending requests
-  due:
-    findings: "{{ due_requests.findings }}"
-  run_once: true
-  when: hlb_survey.has_api
-
 - name: Ask kubelet for its configuration
   kubelet_info:
     node_name: "{{ hlb_node.node_name }}"
@@ -55,16 +49,19 @@
   register: due_stored
   when: hlb_survey.has_api
 
-- name: Report the differences of the cluster
-  due:
-    findings: "{{ due_stored.findings }}"
+- name: Compare the network plugin with the inventory
+  pod_network:
+    before: plan
+    cluster_exists: true
+  delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
+  register: due_network
   when: hlb_survey.has_api
 
-- name: Compare the network plugin with the inventory
-  import_role:
-    name: network
-    tasks_from: report
+- name: Report the differences of the cluster
+  due:
+    findings: "{{ due_requests.findings + due_stored.findings + due_network.findings }}"
+  run_once: true
   when: hlb_survey.has_api
 
 # This check must be the last one: it simulates a change, after which the state of the host is uncertain.
