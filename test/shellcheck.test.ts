@@ -1,9 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Module } from '../src/module/define.ts';
-import { builtinModules } from '../src/modules/registry.ts';
+import { moduleGroups } from '../src/modules/registry.ts';
 import { runCase } from '../src/testing/api.ts';
 import { readCases } from '../src/testing/read-cases.ts';
 import { setupHlb } from './rig/hlb.ts';
@@ -34,11 +33,10 @@ it(
   'the scripts that the modules for Kubernetes render in their cases pass shellcheck',
   requires('shellcheck'),
   async () => {
-    const names = readdirSync(join(import.meta.dirname, '../src/modules/kubernetes'));
     const scripts = new Map(
-      builtinModules
-        .filter(({ name }) => names.includes(`${name}.ts`))
-        .flatMap((module) => renderedBy(module).map((text, at) => [text, `${module.name}-${at}.sh`] as const)),
+      (moduleGroups['kubernetes'] ?? []).flatMap((module) =>
+        renderedBy(module).map((text, at) => [text, `${module.name}-${at}.sh`] as const),
+      ),
     );
     expect(scripts.size).toBeGreaterThan(80);
     const { dir } = await setupHlb(Object.fromEntries([...scripts].map(([text, file]) => [file, text])));

@@ -5,7 +5,7 @@ import { rivalManifests } from '../../../../src/cluster/rules/control-plane.ts';
 import { answered, unanswered } from '../../../../src/cluster/state.ts';
 import { kubeletHealthUrl } from '../../../../src/modules/lib/node-state.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
-import { certificates, etcd, fresh, inventory, nodes, withStranger } from './states.ts';
+import { certificates, etcd, fresh, inventory, withStranger } from './states.ts';
 
 const ports = (port: number, ...names: readonly string[]) => names.map((name) => ({ name, port }));
 
