@@ -84,13 +84,13 @@ describe('a host on which kubeadm has not finished', () => {
 
   it('joins the cluster of the others if its init has left nothing', () => {
     expect(among({ cp1: { ...fresh, unfinished: 'init' }, cp2: living(), cp3: fresh })).toMatchObject({
-      contact: 'cp2',
+      kind: 'existing',
     });
   });
 
   it('is not the control plane through which others join', () => {
-    expect(among({ cp1: { ...living(), unfinished: 'join' }, cp2: living(), cp3: fresh })).toMatchObject({
-      ready: ['cp2'],
+    expect(among({ cp1: { ...living(), unfinished: 'join' }, cp2: fresh, cp3: fresh })).toMatchObject({
+      kind: 'refused',
     });
   });
 });
