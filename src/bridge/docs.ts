@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
+import { jsonOf } from '../core/json-of.ts';
 import { addTo } from '../core/lists-by-key.ts';
 import { hashOf } from '../host/content.ts';
 import { localFiles } from '../system/files.ts';
@@ -90,12 +91,4 @@ export function createDocs(installation: Installation, places: Places, env: Node
 /** The documentation may be in a YAML file beside the module. */
 function sidecarsOf({ path }: ModuleSource): readonly string[] {
   return ['yml', 'yaml'].map((ending) => `${path.replace(/\.\w+$/, '')}.${ending}`).filter((one) => existsSync(one));
-}
-
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { jsonOf } from '../core/json-of.ts';
 import { once, perKey } from '../core/memo.ts';
 import { type Data, Exact, fromData, isList, isMapping, toData } from '../core/value.ts';
 import { compileRegex, problemText } from '../python/regex.ts';
@@ -236,14 +237,6 @@ function mappingFromText(written: string): Record<string, unknown> | undefined {
   const pairs = written.split(/\s*,\s*/).map((part) => /^([^=]+)=(.*)$/s.exec(part.trim()));
   const entries = pairs.flatMap((pair) => (pair === null ? [] : [[pair[1] ?? '', pair[2] ?? ''] as const]));
   return entries.length === pairs.length ? Object.fromEntries(entries) : undefined;
-}
-
-function jsonOf(written: string): unknown {
-  try {
-    return JSON.parse(written);
-  } catch {
-    return undefined;
-  }
 }
 
 /**

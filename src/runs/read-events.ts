@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { constants, createGunzip } from 'node:zlib';
 import type { Event } from '../core/events.ts';
+import { jsonOf } from '../core/json-of.ts';
 import { eventSchema } from './event-schema.ts';
 
 /**
@@ -20,11 +21,7 @@ export async function readEvents(path: string): Promise<readonly Event[]> {
 }
 
 function readEvent(line: string): Event | undefined {
-  try {
-    return eventSchema.safeParse(JSON.parse(line)).data;
-  } catch {
-    return undefined;
-  }
+  return eventSchema.safeParse(jsonOf(line)).data;
 }
 
 /** Decompresses as much as possible: the end may be missing after a kill, and damaged after a power failure. */

@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { jsonOf } from '../../core/json-of.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { type JournalRecord, journalRecord } from './record.ts';
 
@@ -44,14 +45,6 @@ export function readRecord(line: string): JournalRecord | undefined {
 }
 
 /** Parses the text of a line. It may be invalid although its checksum is correct, by chance or because someone edited it. */
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
 function checksum(text: string): string {
   return crc32(text).toString(16).padStart(8, '0');
 }

@@ -13,13 +13,14 @@ import { configPath, foreignProblem, serversOf, usersQuery } from './balancer/se
 import {
   configOf,
   configQuery,
+  currentText,
   examine,
   firstFiles,
   onHost,
   prepareMigration,
   queries,
-  type Running,
   reloadWarnings,
+  type Running,
   runningOf,
   servedQuery,
   singleFile,
@@ -29,12 +30,6 @@ import {
   versionQuery,
   withCa,
 } from './balancer/protocol.ts';
-
-/** Returns the current text of the configuration file. */
-function currentText(p: Params, seen: Seen): string | undefined {
-  const fact = seen(configQuery(p));
-  return fact.exists && fact.content !== undefined ? new TextDecoder().decode(fact.content) : undefined;
-}
 
 /** Returns the parameters with the servers, the former ports and the CA of the next configuration. */
 function settled(p: Params, seen: Seen): Params {

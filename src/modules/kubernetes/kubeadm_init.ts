@@ -1,9 +1,6 @@
 import { z } from 'zod';
-import { endpointText } from '../../core/address.ts';
-import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
-import { crictlWords } from '../../host/crictl.ts';
 import { removePath, runShell } from '../../module/change.ts';
 import { progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
 import {
@@ -15,7 +12,7 @@ import {
 } from '../../module/kubernetes.ts';
 import { filledText, float, int, list, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
+import { apiServerReady, markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
 import { defineStep } from '../lib/step.ts';
 
 const params = z
@@ -82,7 +79,7 @@ export default defineStep({
       ...marking('init', seen),
       ...removals,
       initialise(p, found.length > 0 ? ['preflight'] : []),
-      ready(p),
+      apiServerReady(p.advertise_address, p.api_port),
     ]);
   },
   disrupts: (_, made) => (made.kind === 'plan' && made.changes.length > 0 ? ['node'] : []),
@@ -96,29 +93,4 @@ function initialise(p: Params, passed: readonly string[]): Change {
     timeoutMs: p.timeout * 1000,
     summary: `kubeadm init --config ${p.config}`,
   });
-}
-
-/**
- * Waits until the API server reports that it is ready, because kubeadm's exit code is not sufficient. The node may stay
- * NotReady, because it has no CNI plugin yet.
- */
-function ready(p: Params) {
-  return {
-    kind: 'wait-until',
-    until: {
-      kind: 'successive',
-      times: 2,
-      of: {
-        kind: 'http',
-        url: `https://${endpointText(p.advertise_address, p.api_port)}/readyz`,
-        statuses: [200],
-        ...ofThisCluster,
-        timeoutMs: 3000,
-      },
-    },
-    timeoutMs: 120_000,
-    intervalMs: 500,
-    summary: `wait until the API server ${endpointText(p.advertise_address, p.api_port)} answers 200 at /readyz`,
-    onTimeout: crictlWords('ps', '-a'),
-  } as const;
 }

@@ -1,13 +1,10 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { criSocket, kubeadmApi, kubeadmTimeouts } from '../../cluster/kubeadm-config/documents.ts';
-import { endpointText } from '../../core/address.ts';
 import { jsonFields } from '../../core/value.ts';
-import { ofThisCluster } from '../../ha/certificate.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
-import { crictlWords } from '../../host/crictl.ts';
 import { runShell, writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { hasJoined, isRegistered, progressQueries, unfinishedOf } from '../../module/kubeadm-progress.ts';
@@ -32,7 +29,7 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../module/kubernetes.ts';
-import { markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
+import { apiServerReady, markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
 
 const params = z
   .strictObject({
@@ -130,24 +127,8 @@ function join(p: Params, seen: Seen): Plan {
       timeoutMs: p.timeout * 1000,
       summary: `kubeadm join ${p.endpoint}${p.control_plane ? ' as a control plane' : ''}`,
     }),
-    p.control_plane ? apiServerReady(p) : kubeletActive,
+    p.control_plane ? apiServerReady(p.advertise_address ?? '', p.api_port) : kubeletActive,
   ]);
-}
-
-function apiServerReady(p: Params): Change {
-  const place = endpointText(p.advertise_address ?? '', p.api_port);
-  return {
-    kind: 'wait-until',
-    until: {
-      kind: 'successive',
-      times: 2,
-      of: { kind: 'http', url: `https://${place}/readyz`, statuses: [200], ...ofThisCluster, timeoutMs: 3000 },
-    },
-    timeoutMs: 120_000,
-    intervalMs: 500,
-    summary: `wait until the API server ${place} answers 200 at /readyz`,
-    onTimeout: crictlWords('ps', '-a'),
-  };
 }
 
 const kubeletActive: Change = {

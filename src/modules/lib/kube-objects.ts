@@ -1,6 +1,7 @@
 import { type Document, parseAllDocuments, Scalar, stringify, visit } from 'yaml';
 import { z } from 'zod';
 import type { Diff } from '../../core/events.ts';
+import { jsonOf } from '../../core/json-of.ts';
 import { createCache } from '../../core/memo.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
@@ -12,11 +13,7 @@ export const ParsedObject = z.record(z.string(), z.json());
 
 /** Unlike `parseGoJson`, it keeps null, which has a meaning in patches and in the values of charts. */
 export function parseJson<T>(text: string, schema: z.ZodType<T>): T | undefined {
-  try {
-    return schema.safeParse(JSON.parse(text)).data;
-  } catch {
-    return undefined;
-  }
+  return schema.safeParse(jsonOf(text)).data;
 }
 
 export function objectAt(value: Json | undefined, ...path: readonly string[]): JsonObject {

@@ -1,5 +1,8 @@
+import { endpointText } from '../../core/address.ts';
+import { ofThisCluster } from '../../ha/certificate.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
+import { crictlWords } from '../../host/crictl.ts';
 import { quoteAll } from '../../host/quote.ts';
 import { writeFile } from '../../module/change.ts';
 import type { Seen } from '../../module/define.ts';
@@ -20,3 +23,23 @@ export const markedScript = (argv: readonly string[]): string =>
 
 export const skipFlag = (phases: readonly string[]): readonly string[] =>
   phases.length === 0 ? [] : [`--skip-phases=${[...new Set(phases)].join(',')}`];
+
+/**
+ * Waits until the API server reports that it is ready, because kubeadm's exit code is not sufficient. The node may stay
+ * NotReady, because it has no CNI plugin yet.
+ */
+export function apiServerReady(address: string, port: number): Change {
+  const place = endpointText(address, port);
+  return {
+    kind: 'wait-until',
+    until: {
+      kind: 'successive',
+      times: 2,
+      of: { kind: 'http', url: `https://${place}/readyz`, statuses: [200], ...ofThisCluster, timeoutMs: 3000 },
+    },
+    timeoutMs: 120_000,
+    intervalMs: 500,
+    summary: `wait until the API server ${place} answers 200 at /readyz`,
+    onTimeout: crictlWords('ps', '-a'),
+  };
+}

@@ -209,7 +209,7 @@ function loaded(p: Params, hash: string, container: Container | undefined): Wait
   });
 }
 
-function formerText(p: Params, seen: Seen): string | undefined {
+export function currentText(p: Params, seen: Seen): string | undefined {
   const before = seen(configQuery(p));
   return before.exists && before.content !== undefined ? new TextDecoder().decode(before.content) : undefined;
 }
@@ -298,7 +298,7 @@ function isReady(p: Params, endpoint: string, timeoutMs: number) {
  * pass from this node. Otherwise they would go down one by one after the reload.
  */
 export function trial(p: Params, seen: Seen): readonly Change[] {
-  if (p.min_up === 0 || isFollowed(p, formerText(p, seen))) return [];
+  if (p.min_up === 0 || isFollowed(p, currentText(p, seen))) return [];
   const passes = p.servers.map((server) => isReady(p, placeOf(server), 2000));
   const summary =
     `wait until at least ${p.min_up} of ${p.servers.length} API servers pass the checks of the next configuration` as const;
@@ -320,7 +320,7 @@ function hostFileOf(p: Params): string | undefined {
  */
 export function update(p: Params, seen: Seen, container: Container | undefined): Change {
   const before = seen(configQuery(p));
-  const former = formerText(p, seen);
+  const former = currentText(p, seen);
   const [states = ''] = seen(stateQuery(p)).answers;
   const served = seen(servedQuery(p));
   const oldHash = served.status === 200 ? new TextDecoder().decode(served.body).trim() : undefined;
