@@ -65,6 +65,22 @@
       any_errors_fatal: true
       when: not join_node.joined and join_node.unfinished == '' and not ansible_check_mode
 
+    # The control planes join one at a time, and each kubeadm would pull the images only then.
+    - name: Prepare all new control planes side by side
+      when: [hlb_node.is_control_plane, not join_node.joined, not ansible_check_mode, hlb_cluster.offline_folder | length == 0]
+      block:
+        - name: Write kubeadm's configuration
+          import_role:
+            name: settings
+            tasks_from: stage
+
+        # kubeadm tries again, and reports a failure in its own words.
+        - name: Pull the images of the control plane
+          command: kubeadm init phase preflight --config {{ settings_staged.config | quote }} --ignore-preflight-errors=all
+          environment: {NO_PROXY: "*"}
+          failed_when: false
+          disrupts: nothing
+
 - name: Install the API balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   pre_tasks:

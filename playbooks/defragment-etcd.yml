@@ -11,6 +11,7 @@
 - operation:
     danger: disruptive
     warning: Each member of etcd is unavailable while it is defragmented.
+    during_upgrade: true
     despite: [pods, node/not-ready]
     needs_stacked_etcd: true
     inputs:

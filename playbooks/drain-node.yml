@@ -7,16 +7,29 @@
 - operation:
     danger: disruptive
     warning: A drain evicts the pods of these nodes, and leaves the nodes cordoned.
+    during_upgrade: true
     hosts: named
     despite: [host/unreachable, node/not-ready, pods/no-network, pods/no-dns]
     inputs:
       uncordon: { type: bool, description: Whether the nodes are uncordoned instead of drained }
 
+- name: Check the drain
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  check_mode: true
+  tasks:
+    - name: List the obstacles and the workloads
+      import_role:
+        name: rollout_check
+        tasks_from: judge
+      vars:
+        rollout_check_drains: "{{ not uncordon | default(false) | bool }}"
+        maintenance_afterwards: cordoned
+
 - name: Drain or uncordon the nodes
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  serial: 1
   vars:
     uncordon: false
+    maintenance_afterwards: cordoned
   tasks:
     - name: Uncordon the node
       kube_node:
@@ -38,3 +51,9 @@
         labels: {hlb.node-restriction.kubernetes.io/cordoned: null}
       delegate_to: "{{ hlb_survey.contact }}"
       when: not uncordon | bool and maintenance_evicted.own
+
+    - name: Wait for the replacements
+      import_role:
+        name: maintenance
+        tasks_from: settle
+      when: not uncordon | bool

@@ -9,6 +9,7 @@
 
 - operation:
     danger: safe
+    during_upgrade: true
     despite: [all]
     surveys: control_plane
     inputs:

@@ -53,6 +53,6 @@
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ survey_host.zone }}"
+    zone: "{{ rollout_check_own_zone | default(survey_host.zone) }}"
   roles:
     - patch

@@ -14,6 +14,7 @@
 - operation:
     danger: irreversible
     warning: These control planes leave etcd and are reset.
+    during_upgrade: true
     removes: control_plane
     despite: [pods/no-network]
     needs_stacked_etcd: true

@@ -9,6 +9,7 @@
 - operation:
     danger: irreversible
     warning: These workers are drained and reset, and their Nodes are deleted.
+    during_upgrade: true
     removes: workers
     despite: [node/not-ready, pods/no-network]
 

@@ -7,6 +7,7 @@
 - operation:
     danger: disruptive
     warning: Control planes restart one at a time.
+    during_upgrade: true
     needs_one_ca: true
     stops: control-plane
     despite: [pods]

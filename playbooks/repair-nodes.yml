@@ -10,6 +10,7 @@
 
 - operation:
     danger: safe
+    during_upgrade: true
     despite: [all]
 
 - name: Repair the hosts

@@ -10,6 +10,7 @@
 - operation:
     danger: irreversible
     warning: Every host of the inventory loses the cluster and its data.
+    during_upgrade: true
     hosts: all
     despite: [all]
     surveys: control_plane

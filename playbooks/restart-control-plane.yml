@@ -10,6 +10,7 @@
 - operation:
     danger: disruptive
     warning: Control planes restart one at a time.
+    during_upgrade: true
     stops: control-plane
     despite: [pods]
     inputs:

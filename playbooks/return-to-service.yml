@@ -8,6 +8,7 @@
 
 - operation:
     danger: safe
+    during_upgrade: true
     despite: [all]
 
 - name: Put the nodes back into service

@@ -15,6 +15,7 @@
 
 - operation:
     danger: safe
+    during_upgrade: true
     # The guard judges every balancer and API server that the inventory has.
     despite: [all, "!node/unknown", "!etcd/unknown-member", "!host/other-cluster"]
 

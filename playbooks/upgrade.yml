@@ -9,7 +9,7 @@
 #    downtime. Nothing has changed so far.
 # 2. A snapshot of etcd is saved and copied to this machine.
 # 3. Every node gets the new kubeadm, every control plane the new images. Nothing restarts.
-# 4. The control planes are upgraded one at a time, each drained in every balancer first. The workers follow in batches,
+# 4. The control planes restart one at a time, each drained in every balancer first. The add-ons follow, then the workers in batches,
 #    zone by zone: one first, then a tenth of them ("worker_batch").
 #
 # Over several minor versions, these steps repeat for each of them.
@@ -17,11 +17,14 @@
 
 - operation:
     danger: disruptive
-    warning: Nodes are drained and upgraded. Kubernetes does not support a downgrade.
+    warning: Nodes are drained and upgraded. There is no way back to the old minor version.
+    during_upgrade: true
     needs_one_ca: true
     stops: node
     # An interrupted upgrade leaves these behind.
     despite: [kubelet/down, host/unreadable, pods/no-network]
+    inputs:
+      finish: { type: bool, description: "Whether a reversible upgrade is finished, which ends the way back" }
 
 - name: Check the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
@@ -35,6 +38,8 @@
       import_role:
         name: upgrade
         tasks_from: check
+      vars:
+        upgrade_direction: "{{ 'finish' if finish | default(false) | bool else 'upgrade' }}"
 
 - name: Begin the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
@@ -83,11 +88,22 @@
   roles:
     - upgrade
 
+- name: Upgrade kube-proxy and CoreDNS
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  tasks:
+    - name: Upgrade the add-ons
+      cluster_config:
+        state: upgraded
+        node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+      delegate_to: "{{ hlb_survey.contact }}"
+      run_once: true
+      when: not ansible_check_mode
+
 - name: Upgrade the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   rolling:
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
-    zone: "{{ survey_host.zone }}"
+    zone: "{{ rollout_check_own_zone | default(survey_host.zone) }}"
   roles:
     - upgrade

@@ -6,6 +6,7 @@
 
 - operation:
     danger: safe
+    during_upgrade: true
     despite: [all]
     surveys: control_plane
     needs_stacked_etcd: true

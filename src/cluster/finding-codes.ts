@@ -44,7 +44,10 @@ export const risks = {
   'api/downtime': 'The API is unavailable during maintenance, as with fewer than three control planes.',
   'drain/unmanaged-pods': 'A drain deletes pods without a controller.',
   'drain/emptydir-data': 'A drain deletes the data of emptyDir volumes.',
-  'drain/disruption-budget': 'A drain deletes pods regardless of their PodDisruptionBudgets.',
+  'drain/disruption-budget': 'With `:NAMESPACE/NAME`: a drain deletes pods regardless of this PodDisruptionBudget.',
+  'drain/downtime':
+    'A drain evicts the last ready pod of a workload, and does not wait for it. `:NAMESPACE/NAME` limits this to one workload.',
+  'upgrade/downgrade': 'The cluster returns to an earlier patch release. etcd keeps its version.',
   'drift/settings': 'Hand edits of the control plane, kubelet and the add-ons are erased.',
   'drift/labels': 'Hand edits of labels and taints are erased.',
   'drift/network': 'Hand edits of the network plugin are erased.',
@@ -62,7 +65,7 @@ export const risks = {
 } as const;
 
 /** `change:NAME` lets hlb remove, stop or replace a package, a unit or a file of the operator. */
-export type Code = Fault | keyof typeof risks | `change:${string}`;
+export type Code = Fault | keyof typeof risks | `${'change' | 'drain/downtime' | 'drain/disruption-budget'}:${string}`;
 
 /** With these, hlb would sign invalid certificates or change the wrong cluster or Node. */
 const neverAllowed: readonly string[] = [

@@ -72,9 +72,11 @@ export function unmetNeed(
   { operation, hosts: limit }: Request,
   cluster: RuleCluster,
   nodes: readonly NodeModel[],
-  { hosts, findings, reinstalled }: Judged,
+  { hosts, findings, reinstalled, reversible }: Judged,
 ): string | undefined {
   const { name, joins, needsOneCa } = operation;
+  if (reversible !== undefined && operation.danger !== 'read-only' && !operation.duringUpgrade)
+    return `${name} cannot run during the reversible upgrade to ${reversible.to}. Run "hlb upgrade --finish" or "hlb upgrade --undo" first`;
   const asked = nodes.flatMap((node) => {
     const { state } = hosts[node.name] ?? {};
     return state && node.is_node && (node.is_control_plane || limit?.has(node.name) !== false) ? { node, state } : [];

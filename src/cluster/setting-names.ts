@@ -18,7 +18,7 @@ export const removedSettings: ReadonlyMap<string, string> = new Map([
     allow_unsupported: 'unsupported/NAME',
     drain_delete_emptydir_data: 'drain/emptydir-data',
     drain_force: 'drain/unmanaged-pods',
-    drain_ignore_budgets: 'drain/disruption-budget',
+    drain_ignore_budgets: 'drain/disruption-budget:NAMESPACE/NAME',
     overwrite_edits: 'drift/settings',
     trust_snapshot: 'backup/unverified',
   }).map(([name, code]) => [name, `Use "--allow ${code}", or "allow: [${code}]" in the inventory`] as const),

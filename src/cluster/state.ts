@@ -53,6 +53,8 @@ const Versions = z.object({
   kubelet: z.string(),
   /** By component, without etcd, which has its own versions. Null on a host without an API server. */
   pods: z.record(z.string(), z.string()).nullable(),
+  /** The minor version that the API server emulates, such as 1.33. */
+  emulated: z.string().exactOptional(),
 });
 export type Versions = z.output<typeof Versions>;
 
@@ -161,6 +163,7 @@ const KubeNode = z.object({
   version: z.string(),
   /** Those of the type InternalIP. */
   addresses: z.array(z.string()).default([]),
+  allocatable: z.record(z.string(), z.string()).exactOptional(),
   cordoned_by_hlb: z.boolean(),
   labels: z.record(z.string(), z.string()),
   annotations: z.record(z.string(), z.string()),

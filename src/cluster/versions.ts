@@ -39,7 +39,7 @@ export function upgradeProblems(of: {
   const { wanted, cluster, kubeadm, kubelets } = of;
   const to = versionText(wanted);
   const oldest = Math.max(0, wanted.minor - 3);
-  if (compareVersions(wanted, cluster) < 0)
+  if (wanted.minor < cluster.minor)
     return [`the cluster is ${versionText(cluster)} already, and there is no way back to ${to}`];
   return [
     ...(wanted.minor > cluster.minor + 1

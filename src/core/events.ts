@@ -257,6 +257,8 @@ export interface RunEnd {
   readonly exitCode: number;
   /** True if the run ended before hosts that did not fail had done all their tasks. */
   readonly unfinished?: true;
+  /** What the drains of the run have done, in one line. */
+  readonly workloads?: string;
 }
 
 /** Sends an event to the output. The engine reports everything through this function. */

@@ -195,7 +195,7 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
         return apply({ type: safe, severity: safe, at: safe, message: text, place }, event);
       case 'run-end':
         return apply(
-          { type: safe, at: safe, durationMs: safe, hosts: counts, exitCode: safe, unfinished: safe },
+          { type: safe, at: safe, durationMs: safe, hosts: counts, exitCode: safe, unfinished: safe, workloads: text },
           event,
         );
       default:

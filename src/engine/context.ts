@@ -65,7 +65,9 @@ export interface RunContext {
   /**
    * Set when a rollout was stopped, by a guard (`refused`) or by failed hosts (`failed`). No other play begins then.
    */
-  halted: 'refused' | 'failed' | undefined;
+  halted: 'refused' | 'failed' | 'deadline' | undefined;
+  /** What the drains have done so far, in one line. */
+  workloads?: string;
 }
 
 /** Settings of a play that may be templates, evaluated for this run of the play. */

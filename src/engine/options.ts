@@ -135,6 +135,8 @@ export interface RunOptions {
   readonly diff: boolean;
   /** True to end with a separate exit code if changes are due or unknown (`--exit-code`). */
   readonly pendingCode?: boolean;
+  /** No rollout begins a batch after this time, in milliseconds since the epoch. */
+  readonly deadline?: number | undefined;
   /** True to send several tasks to a host together. If false, every task is a group of its own. */
   readonly fuse: boolean;
   readonly tags: { readonly only: readonly string[]; readonly skip: readonly string[] };

@@ -94,7 +94,10 @@ export interface Chosen {
 
 export interface Stage {
   readonly observe: (seen: Seen) => readonly Observation[];
-  readonly plan: (seen: Seen) => Plan;
+  /** `now` is in seconds since the epoch, and `outcomes` are those of the stage before. */
+  readonly plan: (seen: Seen, after?: { readonly now: number; readonly outcomes: readonly ChangeOutcome[] }) => Plan;
+  /** Makes the stage a poll: the run shows this text and pauses first. There may be any number, so keep a deadline. */
+  readonly waitsFor?: string;
 }
 
 /** The parts of a cluster that a plan can disrupt while it runs. Guards add them up. */

@@ -16,6 +16,8 @@ export type Effect =
    * again.
    */
   | { readonly kind: 'begin-step'; readonly version: string }
+  /** Sets the line about workloads at the end of the run. */
+  | { readonly kind: 'recap'; readonly workloads: string }
   /** Waits. With `prompt`, asks the operator. */
   | { readonly kind: 'pause'; readonly ms?: number; readonly prompt?: string; readonly echo: boolean }
   /** Reconnects until the host answers. */

@@ -124,6 +124,8 @@ function endingOf(recap: Recap, failures: readonly FailureGroup[], options: Omit
 function verdictOf({ exitCode, changed, check, durationMs }: Recap, { paint, command }: Omit<LogOptions, 'verbosity'>) {
   const changes = counted(changed, 'change');
   const again = command === undefined ? 'the same command' : `"${command({})}"`;
+  if (exitCode === exitCodes.pending && !check)
+    return [paint('yellow', `Paused after ${changes}. To continue, run the command again with a new deadline.`)];
   if (exitCode === exitCodes.ok || exitCode === exitCodes.pending) {
     if (check)
       return ['The checks have passed, and nothing was changed. A real run may skip listed steps, or need more.'];

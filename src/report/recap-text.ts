@@ -197,10 +197,11 @@ export function marginText({ backends }: Recap): readonly string[] {
   return lowest === undefined ? [] : [lowestMarginText(lowest)];
 }
 
-export function probeText({ requests }: Recap, paint: Paint): readonly string[] {
-  if (requests === undefined) return [];
+export function probeText({ requests, workloads }: Recap, paint: Paint): readonly string[] {
+  const drains = workloads === undefined ? [] : [printable(workloads)];
+  if (requests === undefined) return drains;
   const figure = requestsText(requests);
-  return [...requestDetails(requests), requests.failed === 0 ? figure : paint('red', figure)];
+  return [...requestDetails(requests), requests.failed === 0 ? figure : paint('red', figure), ...drains];
 }
 
 function totals({ check, hosts, tasks, changed, durationMs, roundTrips }: Recap, withRoundTrips: boolean): string {

@@ -9,6 +9,7 @@ export interface Recap {
   readonly exitCode: number;
   /** True if hosts that did not fail have not done all their tasks. */
   readonly unfinished: boolean;
+  readonly workloads?: string | undefined;
   readonly hosts: Readonly<Record<string, HostCounts>>;
   /** The number of tasks that ran on at least one host. */
   readonly tasks: number;
@@ -67,7 +68,7 @@ export function createRecap(): RecapGatherer {
         slowest.set(event.taskId, { task, host: event.host, durationMs: event.durationMs });
       }
     },
-    recap: ({ durationMs, hosts, exitCode, unfinished = false }) => {
+    recap: ({ durationMs, hosts, exitCode, unfinished = false, workloads }) => {
       const sum = (field: keyof HostCounts): number =>
         Object.values(hosts).reduce((total, counts) => total + counts[field], 0);
       return {
@@ -75,6 +76,7 @@ export function createRecap(): RecapGatherer {
         durationMs,
         exitCode,
         unfinished,
+        workloads,
         // As in Ansible, a host that only ran delegated tasks has no row.
         hosts: Object.fromEntries(
           Object.entries(hosts).filter(([name, counts]) => named.has(name) || hasResults(counts)),

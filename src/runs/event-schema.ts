@@ -185,6 +185,7 @@ export const eventSchema: z.ZodType<Event> = z.discriminatedUnion('type', [
     durationMs: number,
     hosts: z.record(text, counts),
     exitCode: number,
+    workloads: text.exactOptional(),
     unfinished: z.literal(true).exactOptional(),
   }),
 ]);

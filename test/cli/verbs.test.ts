@@ -35,7 +35,7 @@ describe('a verb', () => {
   it.each([
     ...verbs.map(({ name, examples, playbooks }) => [
       `${name} ${Object.keys(examples).at(-1)}`.trim(),
-      playbooks[name === 'remove' ? 1 : 0],
+      playbooks[['remove', 'upgrade'].includes(name) ? 1 : 0],
     ]),
     ['remove w1', 'remove-worker.yml'],
     ['play bootstrap.yml -i inventory', 'bootstrap.yml'],

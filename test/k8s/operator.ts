@@ -133,3 +133,10 @@ export async function changesNothing(playbook: string, ...args: readonly string[
   const ran = await succeeds(playbook, ...args);
   expect(ran.changed, endOf(ran)).toBe(0);
 }
+
+/** Runs a command of hlb, confirms it, and expects its exit code. Returns all that it has printed. */
+export async function exits(code: number, words: string): Promise<string> {
+  const ran = await hlb([...words.split(' '), ...(/^(plan|status)/.test(words) ? [] : ['--yes'])]);
+  expect(ran.code, `hlb ${words}\n${(ran.stdout + ran.stderr).slice(-6000)}`).toBe(code);
+  return ran.stdout + ran.stderr;
+}

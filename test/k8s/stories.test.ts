@@ -7,6 +7,7 @@ import type { Hosts } from '../rig/inventory-of.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { selected, selection, skipFor } from '../rig/selection.ts';
 import type { Evidence } from '../runner/record.ts';
+import { withApplications } from './applications.ts';
 import { brokenPromises, type Sample, sampleBalancers } from './balancers.ts';
 import { contactOf, expectCluster, namesOf } from './final-state.ts';
 import { expectNoLoss, expectOutage, figuresOf, linesOf } from './losses.ts';
@@ -107,7 +108,9 @@ describe('on real Kubernetes', skipFor(noKubernetesReason()), () => {
     if (from !== 'new hosts') await noteRuntime(from);
 
     const observed: Observed = { measurements: [], samples: [] };
-    await expectModulesOf(story.playbook, () => story.run(stageFor(cluster, hosts, evidence, observed)));
+    const work = () => expectModulesOf(story.playbook, () => story.run(stageFor(cluster, hosts, evidence, observed)));
+    const hasTime = selection.tier === 'all' || story.playbook === 'drain-node';
+    await (story.drains !== undefined && hasTime ? withApplications(cluster, story.drains, work) : work());
     if (to === 'no cluster') return;
     log('checking the final state');
     await listHosts(cluster.lab, to);

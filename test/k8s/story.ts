@@ -37,6 +37,8 @@ export interface Story {
   readonly isLong?: true;
   /** The control planes whose API server every balancer must see drained and stopped. */
   readonly stops?: readonly string[];
+  /** A node that the story drains. It gets workloads without a budget; in `npm run test:system` only for drain-node.yml. */
+  readonly drains?: string;
   /** Default: no client may lose a request. */
   readonly tolerates?: Tolerance;
   /** For a playbook that stops the API by design. `does` says why. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConnectionError } from './api-client.ts';
 import { criClient } from './cri.ts';
-import { isOn, type Parsed } from './flags.ts';
+import { isOn, option, type Parsed } from './flags.ts';
 import { klogHead } from './go-time.ts';
 import { type Json, listAt, textAt } from './json.ts';
 import { apiOf, fetchConfig, kubeletConfiguration, patiently, storeConfig } from './kubeadm-cluster.ts';
@@ -133,20 +133,21 @@ const minorOf = (version: string): number => Number(/^v1\.(\d+)\./.exec(version)
 /** `kubeadm upgrade plan|apply|node`: what changes the node's static pods and the cluster's version, and what refuses it. */
 export async function upgrade(flags: Parsed, node: NodeConfig): Promise<void> {
   const [, command, given] = flags.rest;
+  const runs = (phase: string): boolean => !option(flags, 'skip-phases')?.split(',').includes(phase);
   const isControlPlane = existsSync(`${manifestDir}/kube-apiserver.yaml`);
   const api = apiOf(existsSync('/etc/kubernetes/admin.conf') ? undefined : '/etc/kubernetes/kubelet.conf');
   if (command === 'node') {
     readConfigLines('upgrade');
     const { cluster, kubelet } = await fetchConfig(api);
     print('[upgrade/preflight] Running pre-flight checks');
-    if (isControlPlane) {
+    if (isControlPlane && runs('control-plane')) {
       print(
         `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${cluster.kubernetesVersion}"...`,
       );
       await upgradeComponents(cluster, node);
       print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
     } else print('[upgrade/control-plane] Skipping phase. Not a control plane node.');
-    return upgradeKubelet(cluster, kubelet, node);
+    return runs('kubelet-config') ? upgradeKubelet(cluster, kubelet, node) : undefined;
   }
   print('[preflight] Running pre-flight checks.');
   readConfigLines('upgrade/config');
@@ -154,7 +155,7 @@ export async function upgrade(flags: Parsed, node: NodeConfig): Promise<void> {
   const target = given ?? doubleVersion();
   print('[upgrade] Running cluster health checks');
   const wanted = { ...cluster, kubernetesVersion: target };
-  await healthChecks(wanted);
+  if (runs('preflight')) await healthChecks(wanted);
   if (command === 'plan') {
     print(
       `[upgrade/versions] Cluster version: ${cluster.kubernetesVersion}\n[upgrade/versions] kubeadm version: ${doubleVersion()}`,
@@ -173,8 +174,8 @@ export async function upgrade(flags: Parsed, node: NodeConfig): Promise<void> {
     );
   }
   if (isOn(flags, 'dry-run')) return print('[upgrade/successful] Finished dryrunning successfully!');
-  await upgradeComponents(wanted, node);
-  await patiently(() => storeConfig(api, wanted, kubelet));
-  upgradeKubelet(wanted, kubelet, node);
+  if (runs('control-plane')) await upgradeComponents(wanted, node);
+  if (runs('upload-config')) await patiently(() => storeConfig(api, wanted, kubelet));
+  if (runs('kubelet-config')) upgradeKubelet(wanted, kubelet, node);
   print(`\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${target}".`);
 }

@@ -161,7 +161,8 @@ function matchesFields(object: Json, selector: string | undefined): boolean {
 
 /** The objects of a kind that a command means: by name, by selectors, or all of them. */
 async function selected(api: ApiClient, flags: Parsed, kind: string): Promise<readonly Json[]> {
-  const items = listAt(await api.get(pathOf(kind, flags)), 'items');
+  const lists = await Promise.all(kind.split(',').map((one) => api.get(pathOf(one, flags))));
+  const items = lists.flatMap((list) => listAt(list, 'items'));
   return items.filter(
     (one) => matchesSelector(one, option(flags, 'selector')) && matchesFields(one, option(flags, 'field-selector')),
   );
@@ -290,7 +291,11 @@ async function change(api: ApiClient, flags: Parsed, what: 'label' | 'annotate')
 /** `key=value:Effect`, `key:Effect-` to remove. */
 async function taint(api: ApiClient, flags: Parsed): Promise<void> {
   const { names } = words(flags.rest.slice(1));
-  const [name = '', ...given] = names;
+  const given = names.filter((one) => one.includes(':'));
+  for (const name of names.filter((one) => !given.includes(one))) await taintNode(api, name, given);
+}
+
+async function taintNode(api: ApiClient, name: string, given: readonly string[]): Promise<void> {
   const path = `/api/v1/nodes/${name}`;
   let taints = listAt(await api.get(path), 'spec', 'taints');
   for (const one of given) {

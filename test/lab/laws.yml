@@ -142,6 +142,8 @@
   law: reads
 - rollout_check: {hosts: []}
   law: reads
+- workloads: {}
+  story: drain-node
 - upgrade_steps: {nodes: []}
   law: reads
 - upgrade_step: {}
@@ -239,6 +241,8 @@
 - kubeadm_certs: {}
   story: renew-certificates
 - kubeadm_upgrade: {}
+  story: upgrade
+- control_plane_upgrade: {}
   story: upgrade
 - kubeadm_reset: {}
   story: reset

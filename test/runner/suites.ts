@@ -46,6 +46,8 @@ export const suites: readonly Suite[] = [
   suite('system', 'stories', 'k8s/stories'),
 
   suite('all', 'worst-day', 'k8s/worst-day'),
+  suite('all', 'workloads', 'k8s/workloads'),
+  suite('all', 'upgrades', 'k8s/upgrades'),
   suite('all', 'restore', 'k8s/restore'),
   suite('all', 'lying-worker', 'k8s/lying-worker'),
   suite('all', 'kinds', 'k8s/kinds'),
@@ -60,6 +62,7 @@ export const suites: readonly Suite[] = [
   suite('all', 'faults', 'lab/faults'),
   suite('all', 'lab', 'lab/lab', 'lab/machines', 'lab/vagrant'),
   suite('all', 'doubles', 'lab/contract-*'),
+  { name: 'benchmarks/lifecycle', tier: 'all', files: ['bench/lifecycle.test.ts'] },
   { name: 'benchmarks', tier: 'all', files: ['bench/*.test.ts'] },
 ];
 

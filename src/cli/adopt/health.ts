@@ -11,7 +11,7 @@ import { serversThrough } from '../../ha/used-endpoint.ts';
 import machineInfo from '../../modules/kubernetes/machine_info.ts';
 import { requestedOf, requestedQuery } from '../../modules/kubernetes/rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from '../../modules/kubernetes/rollout_check/endpoint.ts';
-import { workloadOf, workloadQueries } from '../../modules/kubernetes/rollout_check/workload.ts';
+import { type Ask, queriesOf, readCluster, readWith } from '../../modules/lib/workloads.ts';
 import { survey } from '../gate/survey.ts';
 import { ask, questionsOf } from '../read-only/ask.ts';
 import type { Hosts } from './import.ts';
@@ -80,8 +80,9 @@ export async function healthOf(
     read: (seen) => waysOfHost(cluster, seen),
   });
   const ways = asked.ok ? asked.value : [];
+  const workloads = (from: Ask) => ({ ...readCluster(from, [], now()), afterwards: 'returns', now: now() }) as const;
   const rollout = await ask(contact.shell, {
-    observe: () => [...workloadQueries, ...cluster.api_servers.map(requestedQuery)],
+    observe: (seen) => [...queriesOf(seen, workloads), ...cluster.api_servers.map(requestedQuery)],
     read: (seen) =>
       judgeRollout({
         cluster,
@@ -95,7 +96,7 @@ export async function healthOf(
         api,
         steps: [next],
         hasBegun: false,
-        workload: workloadOf(seen),
+        workload: readWith(seen, workloads),
         requested: new Map(cluster.api_servers.map((server) => [server.name, requestedOf(server, seen)])),
         abrupt: [],
         // The section on failures has these.

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { ApplyOptions } from '../due/show.ts';
+import { addDeadlineOption } from './deadline.ts';
 import type { End } from './end.ts';
 import { addAllowOption, addInputOptions, positiveInteger } from '../option-values.ts';
 import { addReportOptions } from '../play/add-options.ts';
@@ -21,6 +22,7 @@ export function addApply(program: Command, system: System, end: End): void {
     .option('-D, --diff', 'show what changes in files')
     .option('--plan <file>', 'run only if the plan still equals the one that "hlb plan --out" has saved')
     .option('-f, --forks <count>', 'how many hosts to work on at once', positiveInteger, 20);
+  addDeadlineOption(command, system.clock);
   addReportOptions(addReachOptions(command))
     .addHelpText(
       'after',

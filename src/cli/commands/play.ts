@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { addDeadlineOption } from './deadline.ts';
 import type { End } from './end.ts';
 import { addAllowOption, addPlaybookOptions, collectList, integer } from '../option-values.ts';
 import { addForksOptions, addLimitOption, addReportOptions } from '../play/add-options.ts';
@@ -37,6 +38,7 @@ export function addPlay(program: Command, system: System, end: End): void {
       60,
     )
     .option('--no-fuse', 'send each task to the hosts separately; slower, with the same results');
+  addDeadlineOption(command, system.clock);
   addReachOptions(command);
   addReportOptions(command)
     .addHelpText(

@@ -4,6 +4,7 @@ import { addAllowOption, addInputOptions, integer, positiveInteger } from '../op
 import { addLimitOption, addReportOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
 import { flagsOf, type Verb, verbs } from '../verbs/table.ts';
+import { addDeadlineOption } from './deadline.ts';
 import type { End } from './end.ts';
 
 const argumentTexts: Readonly<Record<NonNullable<Verb['argument']>, string>> = {
@@ -29,7 +30,11 @@ export function addVerbs(program: Command, system: System, end: End): void {
       return [name, option.attributeName()] as const;
     });
     if (verb.name === 'remove') command.option('--dead', 'the machines do not answer, and will never come back');
-    if (verb.name === 'upgrade') addLimitOption(command);
+    if (verb.name === 'upgrade')
+      addLimitOption(
+        command.option('--reversible', 'upgrade only the control planes, in a way that --undo takes back'),
+      );
+    if (['upgrade', 'reboot', 'patch'].includes(verb.name)) addDeadlineOption(command, system.clock);
     addAllowOption(command)
       .option('--dry-run', 'run the checks and show the plan; change nothing')
       .option('-y, --yes', 'answer yes to every question')

@@ -1,4 +1,6 @@
+import { z } from 'zod';
 import { changesWhatGuardsCount } from '../../cluster/rules/order.ts';
+import { type Judged } from '../../cluster/rules/plan.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Failure } from '../../core/failure.ts';
@@ -31,6 +33,7 @@ export interface FoundDue {
   readonly warnings: readonly DueWork[];
   /** Changes with the work, the files of the inventory's variables, `-e` and `--allow`. */
   readonly id: string;
+  readonly survey: Judged | undefined;
   readonly passwords: Passwords;
   readonly redactor: Redactor;
 }
@@ -52,36 +55,39 @@ export async function findDue(
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const only = limit && new Set(limit.hosts);
   const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system, redactor };
-  const code = await readOnlyRun(setting, async ({ runOptions: usual, gate, addSurvey, passwords, refuse }) => {
-    const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
-    const collector = createDueCollector(only);
-    const emit: RunOptions['emit'] = (event) => {
-      collector.emit(event);
-      runOptions.emit(event);
-    };
-    const { exitCode } = await run({ ...runOptions, emit }, gate);
-    const isBlocked = blockingIn(collector.work()).length > 0;
-    // In a broken cluster later questions may fail, which must not hide the cause.
-    if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;
-    const work: PreviewedWork[] = [];
-    const warnings = collector.work().filter(({ kind }) => kind === 'warning');
-    for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
-      // The operator types the command of a repair, so its variables may be settings, which an import cannot have.
-      if (one.playbook === undefined || one.kind === 'drift' || isBlocked) {
-        work.push(one);
-        continue;
+  const code = await readOnlyRun(
+    setting,
+    async ({ runOptions: usual, gate, addSurvey, lastSurvey, passwords, refuse }) => {
+      const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
+      const collector = createDueCollector(only);
+      const emit: RunOptions['emit'] = (event) => {
+        collector.emit(event);
+        runOptions.emit(event);
+      };
+      const { exitCode } = await run({ ...runOptions, emit }, gate);
+      const isBlocked = blockingIn(collector.work()).length > 0;
+      // In a broken cluster later questions may fail, which must not hide the cause.
+      if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;
+      const work: PreviewedWork[] = [];
+      const warnings = collector.work().filter(({ kind }) => kind === 'warning');
+      for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
+        // The operator types the command of a repair, so its variables may be settings, which an import cannot have.
+        if (one.playbook === undefined || one.kind === 'drift' || isBlocked) {
+          work.push(one);
+          continue;
+        }
+        const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
+        if (hasErrors(diagnostics)) return refuse(diagnostics);
+        const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
+        // The checks of a later playbook may fail only because an earlier one has not run yet.
+        const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
+        const own = { ...runOptions, playbooks, ...(only && { limit: only }) };
+        work.push(isEarly ? one : { ...one, margin: await preview(own, addSurvey, isNext) });
       }
-      const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
-      if (hasErrors(diagnostics)) return refuse(diagnostics);
-      const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
-      // The checks of a later playbook may fail only because an earlier one has not run yet.
-      const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
-      const own = { ...runOptions, playbooks, ...(only && { limit: only }) };
-      work.push(isEarly ? one : { ...one, margin: await preview(own, addSurvey, isNext) });
-    }
-    found = { work, warnings, id: idOf(work, input, options), passwords, redactor };
-    return exitCodes.ok;
-  });
+      found = { survey: lastSurvey(), work, warnings, id: idOf(work, input, options), passwords, redactor };
+      return exitCodes.ok;
+    },
+  );
   return found ?? code;
 }
 
@@ -90,15 +96,27 @@ function idOf(work: readonly PreviewedWork[], { inventory, extraVars }: Input, {
   const variables = [extraVars, ...owners.flatMap(({ vars }) => vars)].flatMap((layer) => [...layer.values()]);
   const texts = new Set(variables.map(({ term }) => term.at.source.text));
   // Hosts report in any order.
-  const due = work.flatMap(({ kind, playbook, hosts }) =>
-    kind === 'due' ? [playbook, ...hosts.map(({ host, reason }) => `${host} ${reason}`).sort()] : [],
+  const due = work.flatMap(({ kind, playbook, hosts, margin }) =>
+    kind === 'due'
+      ? [
+          playbook,
+          margin?.impact?.filter((line) => line.startsWith('Will be interrupted')),
+          ...hosts.map(({ host, reason }) => `${host} ${reason}`).sort(),
+        ]
+      : [],
   );
   return hashOf('sha256', JSON.stringify([due, [...texts], limit])).slice(0, 16);
 }
 
+const Drains = z.object({ impact: z.array(z.string()) });
+
 /** Without warnings: nothing was done yet, so groups that the playbook makes are still missing. */
 async function preview(options: RunOptions, addSurvey: ReadOnlyRun['addSurvey'], isNext: boolean): Promise<Margin> {
-  const context = createRunContext({ ...options, emit: () => undefined });
+  let impact: readonly string[] | undefined;
+  const emit: RunOptions['emit'] = (event) => {
+    if (event.type === 'host-result') impact ??= Drains.safeParse(event.result).data?.impact;
+  };
+  const context = createRunContext({ ...options, emit });
   try {
     await addSurvey(context);
     const failures: Failure[] = [];
@@ -108,7 +126,9 @@ async function preview(options: RunOptions, addSurvey: ReadOnlyRun['addSurvey'],
         if (stopped?.kind === 'failed' && stopped.failure.reason === 'module-refused') failures.push(stopped.failure);
     });
     if (isNext && failures[0] !== undefined) return { refused: failures[0].message };
-    return rollouts.ok ? marginIn(rollouts.value) : { refused: rollouts.error.message };
+    return rollouts.ok
+      ? { ...marginIn(rollouts.value), ...(impact && { impact }) }
+      : { refused: rollouts.error.message };
   } finally {
     await context.pool.close();
   }

@@ -11,6 +11,7 @@ export function dueJson(one: PreviewedWork, given: string): object {
     keep: keep ?? null,
     lowest: margin?.lowest ?? null,
     refused: margin?.refused ?? null,
+    ...(margin?.impact && { impact: margin.impact }),
     command: commandOf(one, given) ?? null,
     ...(one.advice !== undefined && { advice: one.advice }),
   };

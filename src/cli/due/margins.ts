@@ -5,6 +5,8 @@ const Numbers = z.object({ weakest: z.object({ node: z.string(), keeps: z.array(
 
 /** What the rollouts of a playbook would do to the balancers. */
 export interface Margin {
+  /** What the drains will do to workloads, in lines. */
+  readonly impact?: readonly string[];
   /** The lowest number of live API servers behind a balancer; absent if no batch changes it. */
   readonly lowest?: { readonly node: string; readonly live: number };
   /** Why a guard would refuse a batch, and what helps. */

@@ -91,13 +91,14 @@ function driftLines(drift: readonly DueWork[], options: string, paint: Paint): r
 export function itemLines(one: PreviewedWork, options: string, lead: string, paint: Paint): readonly string[] {
   const indent = ' '.repeat(lead.length);
   const command = commandOf(one, options) ?? one.advice;
-  const { lowest, refused } = one.margin ?? {};
+  const { lowest, refused, impact = [] } = one.margin ?? {};
   const reasons = reasonsOf(one, paint);
   // Changed settings are a list below the name of their playbook.
   const inHeading = one.hosts[0]?.change === undefined ? 1 : 0;
   const text = [
     `${lead}${[one.playbook, ...reasons.slice(0, inHeading)].filter((part) => part !== undefined).join(': ')}`,
     ...reasons.slice(inHeading).map((reason) => `${indent}${reason}`),
+    ...impact.map((line) => indent + printableLine(line)),
     ...(lowest === undefined || refused !== undefined
       ? []
       : [`${indent}lowest margin: ${counted(lowest.live, 'live API server')} behind the balancer of ${lowest.node}`]),

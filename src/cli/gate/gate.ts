@@ -218,9 +218,10 @@ function conclusionOf({ cluster, before, operation, hosts }: Admitted, after: Ju
   const isPending = after.findings.some(
     ({ kind, host }) => ['broken', 'due'].includes(kind) && !(operation.removes && hosts?.has(host)),
   );
+  const running = after.reversible ? `${after.reversible.to}, which emulates ${version.value}` : version.value;
   const next = isPending ? 'plan' : before.joined.length === 0 ? 'kubeconfig --merge' : 'status';
   return {
-    state: `The cluster "${cluster.cluster_name}" runs Kubernetes ${version.value}. ${counts} are ready.`,
+    state: `The cluster "${cluster.cluster_name}" runs Kubernetes ${running}. ${counts} are ready.`,
     next: `hlb ${next}`,
   };
 }

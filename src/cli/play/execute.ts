@@ -101,6 +101,7 @@ export async function execute(
         check: options.check === true,
         diff: options.diff === true,
         pendingCode: options.check === true && options.exitCode === true,
+        deadline: options.deadline,
         fuse: options.fuse,
         tags: { only: options.tags ?? [], skip: options.skipTags ?? [] },
         ...(options.startAtTask === undefined ? {} : { startAtTask: options.startAtTask }),

@@ -11,6 +11,7 @@ export interface PlayOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly forceHandlers?: true;
   readonly allowNoHosts?: true;
   /** Seconds. */
+  readonly deadline?: number;
   readonly lockTimeout?: number;
   readonly resume?: true;
   readonly resumeAnyway?: true;

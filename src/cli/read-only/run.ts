@@ -66,6 +66,7 @@ export interface ReadOnlyRun {
   readonly gate: Gate;
   /** Gives a preview `hlb_survey`: that of the gate if it has run, and otherwise a new one. */
   readonly addSurvey: (preview: RunContext) => Promise<void>;
+  readonly lastSurvey: () => Judged | undefined;
   readonly passwords: Passwords;
   /** Aborted by SIGINT (Ctrl-C), SIGTERM or SIGHUP. */
   readonly signal: AbortSignal;
@@ -133,7 +134,16 @@ export async function readOnlyRun(
   });
   const run = createRunContext(runOptions);
   try {
-    const code = await work({ run, runOptions, gate, addSurvey, passwords: passwords.value, signal, refuse });
+    const code = await work({
+      run,
+      runOptions,
+      gate,
+      addSurvey,
+      lastSurvey: () => latest,
+      passwords: passwords.value,
+      signal,
+      refuse,
+    });
     return signal.aborted ? exitCodes.interrupted : code;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);

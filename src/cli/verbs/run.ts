@@ -2,7 +2,9 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { type Judged } from '../../cluster/rules/plan.ts';
 import { clusterGroups } from '../../cluster/topology.ts';
+import { isOlder, sameVersion } from '../../cluster/versions.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
@@ -20,7 +22,12 @@ import { noInventory, problem } from '../problem.ts';
 import { offerEdit, withoutHosts, withVersion } from './inventory-edits.ts';
 import type { Verb } from './table.ts';
 
-type VerbOptions = Omit<PlayOptions, 'fuse'> & { readonly dryRun?: true; readonly dead?: true };
+const ways = ['reversible', 'undo', 'finish'] as const;
+type Way = (typeof ways)[number];
+
+type VerbOptions = Omit<PlayOptions, 'fuse'> & { readonly dryRun?: true; readonly dead?: true } & Partial<
+    Record<Way, true>
+  >;
 
 /** Runs a verb as `hlb play` would run its playbook. `flags` has the option of each input, by the name of the input. */
 export async function runVerb(
@@ -32,7 +39,7 @@ export async function runVerb(
   const { dryRun, dead, ...given } = command.opts<VerbOptions>();
   const [first] = command.args;
   const hosts = verb.argument?.includes('hosts') ? command.args.flatMap((word) => word.split(',')) : [];
-  const version = verb.argument === '[version]' ? first?.replace(/^v?/, 'v') : undefined;
+  let version = verb.argument === '[version]' ? first?.replace(/^v?/, 'v') : undefined;
   const file = verb.argument === '[file]' ? first : undefined;
   const refuse = (diagnostics: readonly Diagnostic[]): number => {
     writeDiagnostics(diagnostics, { output: system.err, format: given.format, color: given.color && system.err.color });
@@ -44,6 +51,26 @@ export async function runVerb(
       problem('cli/unknown-name', `Expected ${verb.argument} after "hlb ${verb.name}", found an empty argument`),
     ]);
 
+  const [way, otherWay] = ways.filter((one) => given[one]);
+  if (otherWay !== undefined)
+    return refuse([problem('cli/unknown-name', `Expected either --${way} or --${otherWay}, found both`)]);
+  const endsUpgrade = way === 'undo' || way === 'finish';
+  const found = verb.name === 'restore' || endsUpgrade ? await findDue('due.yml', given, system) : undefined;
+  if (typeof found === 'number' && (file === undefined || found !== exitCodes.failed)) return found;
+  if (endsUpgrade && typeof found === 'object') {
+    const target = found.survey && targetOf(way, found.survey);
+    if (target === undefined) {
+      refuse([
+        problem(
+          'cli/no-plan',
+          'Expected an open reversible upgrade, found none',
+          '"hlb plan" shows what is broken or pending',
+        ),
+      ]);
+      return exitCodes.refused;
+    }
+    version ??= target;
+  }
   const values = Object.fromEntries(
     [...flags].map(([name, key]): [string, unknown] => [name, command.getOptionValue(key)]),
   );
@@ -75,9 +102,8 @@ export async function runVerb(
     if (typeof chosen !== 'string') return refuse([chosen]);
     playbook = chosen;
   }
-  const found = verb.name === 'restore' ? await findDue('due.yml', given, system) : undefined;
-  if (typeof found === 'number' && (file === undefined || found !== exitCodes.failed)) return found;
-  const restoration = typeof found === 'object' ? restorationOf(found.work, file) : playbook;
+  if (way === 'reversible' || way === 'undo') playbook = 'reversible-upgrade.yml';
+  const restoration = verb.name === 'restore' && typeof found === 'object' ? restorationOf(found.work, file) : playbook;
   if (restoration === undefined) {
     const help = '"hlb plan" names the repair. To restore a backup anyway, name it: hlb restore FILE';
     refuse([problem('cli/no-plan', 'The cluster is broken, and a repair may lose less data than a restore', help)]);
@@ -90,6 +116,7 @@ export async function runVerb(
     command: (hides) => () => commandTextOf(command, hides)({}),
     ...(typeof found === 'object' && { passwords: found.passwords }),
     afterwards: async () => {
+      if (way === 'reversible') return 'hlb upgrade --finish, or hlb upgrade --undo';
       if (input !== undefined) {
         const edit =
           version === undefined ? withoutHosts(input.inventory, hosts) : withVersion(input.inventory, version);
@@ -129,4 +156,22 @@ export function restorationOf(
   if (remedies.includes('restore-cluster.yml')) return 'restore-cluster.yml';
   if (file !== undefined || remedies.length === 0) return 'etcd-restore.yml';
   return remedies.find((one) => one === 'recover-quorum.yml');
+}
+
+/** Returns the version that an undo or a finish leads to, also after an interrupted one. */
+function targetOf(way: 'undo' | 'finish', { reversible, api, hosts, joined }: Judged): string | undefined {
+  if (reversible !== undefined) return way === 'undo' ? reversible.from : reversible.to;
+  if (!api.version.answered) return undefined;
+  const stored = api.version.value;
+  const all = joined.flatMap((name) => {
+    const versions = hosts[name]?.state?.versions;
+    return versions?.answered ? versions.value : [];
+  });
+  const running = all.flatMap(({ pods }) => Object.values(pods ?? {}));
+  if (way === 'finish') return running.find((one) => isOlder(stored, one)) ?? stored;
+  const hasLeftovers =
+    all.some(({ kubeadm }) => !sameVersion(kubeadm, stored)) || joined.some((name) => hosts[name]?.out_of_service);
+  return hasLeftovers && running.every((one) => one === stored) && all.every((one) => !one.emulated)
+    ? stored
+    : undefined;
 }

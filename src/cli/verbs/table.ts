@@ -22,10 +22,11 @@ export const verbs: readonly Verb[] = [
     name: 'upgrade',
     argument: '[version]',
     summary: 'upgrade Kubernetes, one node after the other',
-    playbooks: ['upgrade.yml'],
+    playbooks: ['upgrade.yml', 'reversible-upgrade.yml'],
     examples: {
       'v1.35.1 --dry-run': 'list everything that would stop it',
       'v1.35.1': 'upgrade, then update the inventory',
+      'v1.35.1 --reversible': 'try the new control plane; then --finish or --undo',
     },
   },
   {

@@ -69,7 +69,9 @@ export function withStored(draft: Draft, { cluster }: Proof): Draft {
     .filter((one) => isLive(one) && !isOfManifests(pathOf(one.field)))
     .flatMap((one) => asSetting('kubeadm-config', one));
   const absent = cluster.comparisons.flatMap(({ target, differences }) =>
-    differences.filter((one) => kindOf(one) === 'add-on').flatMap((one) => asSetting(target, one)),
+    differences
+      .filter((one) => kindOf(one) === 'add-on' || kindOf(one) === 'override')
+      .flatMap((one) => asSetting(target, one)),
   );
   return withUsable(draft, [...stored, ...absent]);
 }

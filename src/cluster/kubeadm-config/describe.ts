@@ -23,7 +23,9 @@ export function fieldName(target: Target, field: string): string {
   if (kind === 'file') return `file ${name}`;
   if (kind === 'certificate') return `name ${rest[1]} in the certificate ${rest[0]}`;
   if (kind === 'flag') return `${target} --${name}`;
-  return [titleOf(target), kind === 'field' ? '' : kind, name].filter((part) => part !== '').join(' ');
+  return [titleOf(target), kind === 'field' || kind === 'override' ? '' : kind, name]
+    .filter((part) => part !== '')
+    .join(' ');
 }
 
 export function valueText(value: Json | undefined, field: string): string {
@@ -38,10 +40,13 @@ export function valueText(value: Json | undefined, field: string): string {
 /** Returns a line such as `kubelet maxPods: 110 -> 200`. */
 export function changeText(target: Target, { field, live, wanted }: Difference<Json>): string {
   const name = fieldName(target, field);
+  if (isCorefile(field)) return `${name}: changed`;
   if (!['file', 'certificate', 'volume', 'add-on'].includes(pathOf(field)[0] ?? '') || isMoved(live, wanted))
     return `${name}: ${valueText(live, field)} -> ${valueText(wanted, field)}`;
   return `${name}: ${live === undefined ? 'added' : wanted === undefined ? 'removed' : 'changed'}`;
 }
+
+const isCorefile = (field: string): boolean => pathOf(field)[1] === 'Corefile';
 
 const isMoved = (...values: readonly (Json | undefined)[]): boolean =>
   values.every((value) => value !== undefined && isJsonObject(value));
@@ -50,7 +55,7 @@ export function editText(target: Target, { field, live, wanted }: Difference<Jso
   const name = fieldName(target, field);
   const [kind] = pathOf(field);
   if (live === undefined) return `${name} was removed by hand`;
-  if (kind === 'file') return `${name} was written by hand`;
+  if (kind === 'file' || isCorefile(field)) return `${name} was written by hand`;
   if (wanted === undefined && (kind === 'certificate' || kind === 'volume')) return `${name} was added by hand`;
   const instead = wanted === undefined ? '' : ` instead of ${valueText(wanted, field)}`;
   return `${name} was set to ${valueText(live, field)} by hand${instead}`;
@@ -98,6 +103,7 @@ export function keeping(target: Target, { field, live }: Difference<Json>, isGiv
       as: 'setting',
       entry: target === 'coredns' ? [['kubeadm_config', 'dns', 'disabled'], true] : [['kube_proxy'], false],
     };
+  if (kind === 'override') return setting('addon_overrides', target, name);
   if (kind === 'flag') return section ? setting(...section, 'extraArgs', name) : setting('kubelet_flags', name);
   if (kind === 'field' && document !== undefined) return setting(document, ...rest);
   if (target === 'coredns') return patch(['template', 'spec', 'containers', '[coredns]', 'image'], value);

@@ -5,7 +5,7 @@ import type { Fields } from '../differences.ts';
 import type { Flag } from '../setting-types.ts';
 
 // Each configuration is compared as a whole, as a list of fields. The name of a field is its path as JSON. Its first part is
-// "flag", "env", "volume", "image", "file", "certificate", "add-on", or "field" for everything else in the document.
+// "flag", "env", "volume", "image", "file", "certificate", "add-on", "override", or "field" for everything else in the document.
 
 export type Path = readonly string[];
 export type Entry = readonly [path: Path, value: Json];

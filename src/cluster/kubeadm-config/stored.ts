@@ -1,9 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
-import type { Json } from '../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import type { Fields } from '../differences.ts';
 import type { ClusterModel } from '../model.ts';
+import { AddOnPods } from '../settings/kubernetes.ts';
+import { amountOf } from '../workloads/state.ts';
 import { type ClusterTarget, type Comparison, compare } from './comparison.ts';
 import { hasAddOn } from './documents.ts';
 import { clusterEntries, documentIn, type Entry, fieldsOf, leaves, Mapping, pathOf } from './fields.ts';
@@ -12,27 +14,56 @@ import { clusterEntries, documentIn, type Entry, fieldsOf, leaves, Mapping, path
 export interface Stored {
   readonly clusterConfiguration: string;
   readonly kubeletConfiguration: string;
-  readonly kubeProxy: { readonly configuration: string; readonly image: string } | undefined;
+  readonly kubeProxy: (AddOn & { readonly configuration: string }) | undefined;
   /** `patches` is a hash of the patches of its Deployment; empty without any. */
-  readonly coreDns: { readonly image: string; readonly patches: string } | undefined;
+  readonly coreDns: (AddOn & { readonly patches: string }) | undefined;
+}
+
+export interface AddOn {
+  readonly image: string;
+  /** The fields that `addon_overrides` can set. */
+  readonly overridable: JsonObject;
 }
 
 export const ConfigMap = z.object({ data: z.record(z.string(), z.string()) });
 export const Workload = z.object({
   spec: z.object({
     template: z.object({
-      spec: z.object({ containers: z.tuple([z.object({ name: z.string(), image: z.string() })], z.unknown()) }),
+      spec: z
+        .object({ containers: z.tuple([z.object({ image: z.string(), resources: Mapping.default({}) })], z.unknown()) })
+        .catchall(z.json()),
     }),
   }),
 });
 
-export const imageOf = (workload: z.output<typeof Workload>): string => workload.spec.template.spec.containers[0].image;
+/** The API rewrites a quantity such as 0.5 or 1024Mi, so the comparison needs one spelling for each amount. */
+function plainQuantities(value: Json): Json {
+  if (isJsonObject(value))
+    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, plainQuantities(one)]));
+  const amount = typeof value === 'object' ? Number.NaN : amountOf(String(value));
+  if (!amount) return value;
+  if (amount % 2 ** 20 === 0) return `${amount / 2 ** 20}Mi`;
+  return Number.isInteger(amount) ? String(amount) : `${Math.round(amount * 1000)}m`;
+}
+
+export function addOnOf({ spec: { template } }: z.output<typeof Workload>, overrides: JsonObject = {}): AddOn {
+  const [{ image, resources }] = template.spec.containers;
+  const ofPods = Object.fromEntries(Object.keys(AddOnPods.shape).map((key) => [key, template.spec[key] ?? null]));
+  return {
+    image,
+    overridable: { ...ofPods, ...overrides, resources: plainQuantities(overrides['resources'] ?? resources) },
+  };
+}
 
 /**
  * Reads the objects that kubeadm prints with `--dry-run` and `--print-manifest`. Its own lines begin with a bracket, and
  * separate objects like "---".
  */
-export function renderedByKubeadm(output: string, patches: string): Stored | undefined {
+export function renderedByKubeadm(
+  output: string,
+  patches: string,
+  overrides: ClusterModel['addon_overrides'] = {},
+): Stored | undefined {
   const objects = output.split(/^(?:---|\[[\w/-]+\] .*)$/m).flatMap((text) => documentIn(text, Mapping) ?? []);
   const find = (kind: string, name: string): unknown =>
     objects.find(
@@ -49,8 +80,9 @@ export function renderedByKubeadm(output: string, patches: string): Stored | und
   return {
     clusterConfiguration,
     kubeletConfiguration,
-    kubeProxy: proxy && configuration !== undefined ? { configuration, image: imageOf(proxy) } : undefined,
-    coreDns: dns && { image: imageOf(dns), patches },
+    kubeProxy:
+      proxy && configuration !== undefined ? { configuration, ...addOnOf(proxy, overrides['kube-proxy']) } : undefined,
+    coreDns: dns && { ...addOnOf(dns, { Corefile: data('coredns', 'Corefile') ?? '', ...overrides.coredns }), patches },
   };
 }
 
@@ -64,8 +96,12 @@ export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, 
   if (cluster === undefined) return err('kubeadm-config');
   if (kubelet === undefined) return err('kubelet-config');
   if (proxy === undefined) return err('kube-proxy');
-  const addOn = (one: { readonly image: string } | undefined, more: readonly Entry[]): Fields<Json> =>
-    fieldsOf(one === undefined ? [] : [[['add-on'], true], [['image'], one.image], ...more]);
+  const overridable = (one: AddOn): readonly Entry[] =>
+    Object.entries(one.overridable).flatMap(([key, value]) =>
+      leaves(value).length === 0 ? [] : [[['override', key], value]],
+    );
+  const addOn = (one: AddOn | undefined, more: readonly Entry[]): Fields<Json> =>
+    fieldsOf(one === undefined ? [] : [[['add-on'], true], [['image'], one.image], ...overridable(one), ...more]);
   return ok(
     new Map([
       ['kube-proxy', addOn(stored.kubeProxy, leaves(proxy))],

@@ -1,4 +1,6 @@
+import { allows } from '../finding-codes.ts';
 import type { Answer, Certificates, ClusterState, Versions } from '../state.ts';
+import { isOlder, seriesOf } from '../versions.ts';
 import { deletedNodeText } from './nodes.ts';
 import { joinObstacle, otherMembersObstacle, replacementObstacle } from './etcd-health.ts';
 import { authoritiesObstacle } from './certificates.ts';
@@ -7,7 +9,7 @@ import type { RuleCluster, RuleNode } from './rule.ts';
 import { kubeadmProblems } from './upgrade-obstacles.ts';
 import { clockObstacle } from './wrong-clock.ts';
 
-export const steps = ['maintenance', 'upgrade', 'kubeadm_upgrade', 'join', 'replacement'] as const;
+export const steps = ['maintenance', 'upgrade', 'join', 'replacement'] as const;
 export type Step = (typeof steps)[number];
 
 /** What is known before a step. A fact that the step does not need is not asked. */
@@ -43,6 +45,14 @@ const otherMembers: Check = ({ node, api }) =>
 const plainVersion: Check = ({ cluster: { kubernetes_version: version } }) =>
   /^v\d+\.\d+\.\d+$/.test(version) ? [] : [`"kubernetes_version" is ${version}, expected a version such as v1.35.1`];
 
+/** An outdated inventory must not downgrade a cluster by accident. */
+const downgrade: Check = ({ cluster: { kubernetes_version: wanted }, node, api }) =>
+  given(api.version, (now) =>
+    isOlder(wanted, now) && seriesOf(wanted) === seriesOf(now) && !allows(node, 'upgrade/downgrade')
+      ? [`The cluster has ${now}. To return to the patch release ${wanted}, add "--allow upgrade/downgrade"`]
+      : [],
+  );
+
 const nodeIsReady: Check = ({ node: { node_name: name }, api }) =>
   given(api.nodes, (nodes) => {
     const found = nodes[name];
@@ -52,15 +62,14 @@ const nodeIsReady: Check = ({ node: { node_name: name }, api }) =>
 
 /** Checks a node on which `kubeadm upgrade` still has to run. */
 const beforeKubeadm =
-  ({ isInstalled }: { readonly isInstalled: boolean }, ...further: readonly Check[]): Check =>
+  (...further: readonly Check[]): Check =>
   (view) =>
     given(view.api.version, (clusterVersion) =>
       given(view.versions, (versions) => {
         const wanted = view.cluster.kubernetes_version;
         if (!needsKubeadm(wanted, clusterVersion, versions)) return [];
-        const kubeadm = isInstalled ? versions.kubeadm : undefined;
         const isControlPlane = versions.pods !== null;
-        const problems = kubeadmProblems({ wanted, clusterVersion, kubeadm, isControlPlane, api: view.api });
+        const problems = kubeadmProblems({ wanted, clusterVersion, kubeadm: undefined, isControlPlane, api: view.api });
         return [
           problems.length === 0 ? undefined : `The upgrade to ${wanted} cannot begin: ${problems.join('; ')}`,
           ...further.flatMap((check) => check(view)),
@@ -71,8 +80,7 @@ const beforeKubeadm =
 const checks: Readonly<Record<Step, readonly Check[]>> = {
   maintenance: [clock, otherMembers, authorities],
   // kubeadm renews the certificates during an upgrade.
-  upgrade: [plainVersion, beforeKubeadm({ isInstalled: false }, nodeIsReady, authorities)],
-  kubeadm_upgrade: [beforeKubeadm({ isInstalled: true })],
+  upgrade: [plainVersion, beforeKubeadm(downgrade, nodeIsReady, authorities)],
   join: [({ cluster, api, joining }) => given(api.etcd, (etcd) => [joinObstacle(cluster, etcd, joining)])],
   replacement: [(view) => given(view.api.etcd, (etcd) => [replacementObstacle(view.cluster, etcd, view)])],
 };

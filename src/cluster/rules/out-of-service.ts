@@ -1,14 +1,18 @@
 import { z } from 'zod';
-import { type ClusterState, NodeState } from '../state.ts';
+import { type ClusterState, type KubeNode, NodeState } from '../state.ts';
+import { pendingTaint } from '../workloads/state.ts';
 import { endpointMoves } from './balancer.ts';
 import type { AskedHost, Rule, RuleCluster } from './rule.ts';
 import { completingPlaybook } from './unfinished-kubeadm.ts';
+
+const isTainted = (node: KubeNode | undefined) => node?.taints.some(({ key }) => key === pendingTaint) === true;
 
 /** Finds what an interrupted run has left out of service. */
 export const outOfService: Rule = (view) => {
   const { cluster, node, state, kubeNode } = view;
   return [
     ...(kubeNode?.cordoned_by_hlb === true ? ['hlb has left it cordoned'] : []),
+    ...(isTainted(kubeNode) ? ['hlb has left it with the taint of a pending drain'] : []),
     ...(cluster.lb_placement === 'kube_vip' && node.is_control_plane && !state.kube_vip && !endpointMoves(view)
       ? ['kube-vip does not run there']
       : []),
@@ -56,7 +60,7 @@ export function surveyedHostsOf(cluster: RuleCluster, hosts: readonly AskedHost[
       !drainedAnywhere.has(name) &&
       !drainedAnywhere.has(null) &&
       (cluster.lb_placement !== 'kube_vip' || state.kube_vip);
-    const servesPods = state.kubelet_healthy && kubeNode?.cordoned_by_hlb === false;
+    const servesPods = state.kubelet_healthy && kubeNode?.cordoned_by_hlb === false && !isTainted(kubeNode);
     return {
       ...common,
       state,

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Fault } from '../finding-codes.ts';
 import { ClusterState, type NodeState } from '../state.ts';
+import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
 import * as controlPlane from './control-plane.ts';
 import * as nodes from './nodes.ts';
 import * as certificates from './certificates.ts';
@@ -91,6 +92,8 @@ export const Judged = z.object({
   /** The control planes whose API server is ready. */
   ready: z.array(z.string()),
   has_api: z.boolean(),
+  /** The upgrade that can still be undone. */
+  reversible: z.object({ from: z.string(), to: z.string() }).exactOptional(),
   /** The workers that claim to be new although their Node exists. No other finding hides them here. */
   reinstalled: z.array(z.string()),
   /** The control plane for requests to the cluster, or the one that creates it. */
@@ -150,7 +153,19 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const workersFirst = lost
     .map((host) => ({ ...common, ...host }))
     .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
-  const { findings, passed } = judgeHosts(views, workersFirst);
+  const { findings: all, passed } = judgeHosts(views, workersFirst);
+  const reversible = reversibleUpgrade(
+    api.version,
+    controlPlanes.map(({ state }) => state),
+  );
+  // Only the operator ends the way back, and never "hlb apply".
+  const findings: readonly Finding[] =
+    reversible === undefined
+      ? all
+      : [
+          ...all.filter(({ playbook }) => playbook !== 'upgrade.yml'),
+          ...waysOn(reversible).map((one) => ({ ...one, host: contact })),
+        ];
   const repairs = new Map<string, Repair[]>();
   for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
   const allowed = new Map(hosts.map(({ node }) => [node.name, node.allow]));
@@ -169,6 +184,7 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     api,
     reinstalled: findingsOf([nodes.reinstalledWorker], views).map(({ host }) => host),
     has_api: ready.length > 0,
+    ...(reversible && { reversible }),
     contact,
     repairs: Object.fromEntries(repairs),
   };

@@ -6,7 +6,9 @@ import { allows } from '../finding-codes.ts';
 import { ClusterModel, NodeModel } from '../model.ts';
 import type { Answer, ClusterState } from '../state.ts';
 import { versionIn } from '../versions.ts';
-import { judgeDrains, type Verdict, type Workload } from './drain.ts';
+import { type DrainView } from '../workloads/impact.ts';
+import { judgeDrains, type Verdict } from '../workloads/obstacles.ts';
+import { type Announced } from '../workloads/state.ts';
 
 /** What is known about a rollout before its first change: what forbids it, and what it will do. */
 
@@ -15,9 +17,11 @@ export const RolloutCluster = z.object(
     accept_downtime: true,
     api_servers: true,
     control_planes: true,
+    drain_surge: true,
     endpoint_fails_over: true,
     external_etcd: true,
     lb_placement: true,
+    maintenance_conditions: true,
     skipped_nodes: true,
     worker_batch: true,
   }).shape,
@@ -27,6 +31,7 @@ export const RolloutHost = z.object({
   node: z.object(
     NodeModel.pick({
       allow: true,
+      drain_timeout: true,
       is_control_plane: true,
       name: true,
       node_name: true,
@@ -70,7 +75,7 @@ export interface RolloutView {
   /** Whether hlb has just drained nodes. */
   readonly hasBegun: boolean;
   /** Asked if a node will be drained. */
-  readonly workload: Answer<Workload>;
+  readonly workload: Answer<Omit<DrainView, 'drained' | 'nodes' | 'surges' | 'hasBegun'>>;
   /** By API server, what clients have requested since its start. Asked before control planes are upgraded. */
   readonly requested: ReadonlyMap<string, Answer<readonly DeprecatedApi[]>>;
   /** The Nodes whose API server runs without a delay of its shutdown. */
@@ -215,7 +220,7 @@ function forClients(view: RolloutView): Verdict {
   return { obstacles: [], notices: notices.filter((line) => line !== false) };
 }
 
-function forDrains(view: RolloutView): Verdict {
+function forDrains(view: RolloutView): Verdict & { readonly announced?: Announced } {
   const { workload, api, hasBegun } = view;
   const drained = drainedHosts(view).map(({ node }) => node);
   if (drained.length === 0) return { obstacles: [], notices: [] };
@@ -225,7 +230,13 @@ function forDrains(view: RolloutView): Verdict {
   });
   if (!workload.answered) return unknown(workload.reason);
   if (!api.nodes.answered) return unknown(api.nodes.reason);
-  return judgeDrains({ ...workload.value, drained, nodes: api.nodes.value, hasBegun });
+  return judgeDrains({
+    ...workload.value,
+    drained,
+    nodes: api.nodes.value,
+    surges: view.cluster.drain_surge,
+    hasBegun,
+  });
 }
 
 function upgradeSummary(view: RolloutView): readonly string[] {
@@ -253,7 +264,7 @@ function maintenanceSummary(view: RolloutView): readonly string[] {
   ];
 }
 
-export function judgeRollout(view: RolloutView): Verdict & { readonly summary: readonly string[] } {
+export function judgeRollout(view: RolloutView) {
   const [drains, clients] = [forDrains(view), forClients(view)];
   const others = [
     ...failedChecks(view),
@@ -270,5 +281,6 @@ export function judgeRollout(view: RolloutView): Verdict & { readonly summary: r
     summary: view.steps.length > 0 ? upgradeSummary(view) : maintenanceSummary(view),
     obstacles: [...(isStuck ? leftStopped(view) : []), ...others],
     notices: [...drains.notices, ...clients.notices],
+    ...(drains.announced && { drains: { announced: drains.announced, impact: drains.notices } }),
   };
 }

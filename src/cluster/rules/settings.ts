@@ -193,6 +193,9 @@ export function settingsWork(compared: Compared): readonly Work[] {
     ...(isBetweenVersions && versions.running === versions.wanted && versions.kubeadm !== versions.wanted
       ? [notCompared]
       : []),
+    ...(compared.of === 'cluster' && isBetweenVersions && new Set(Object.values(versions)).size === 1
+      ? [{ playbook: 'upgrade.yml', reason: `kube-proxy does not have ${versions.wanted} yet` }]
+      : []),
     ...handEdits(
       edits.map(({ target, difference }) => editText(target, difference)),
       linesThatKeep(edits, places),

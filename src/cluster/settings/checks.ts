@@ -13,7 +13,8 @@ export function allowanceOf(entry: string): { readonly code: string; readonly ho
 const allowance = z.string().superRefine((input, context) => {
   const { code, hosts } = allowanceOf(input);
   const expect = (message: string): void => context.addIssue({ code: 'custom', message, input });
-  if (!allowableCodes.includes(code) && !/^change:./.test(code))
+  if (code === 'drain/disruption-budget') expect(`one budget, as ${code}:NAMESPACE/NAME,`);
+  else if (!allowableCodes.includes(code) && !/^change:.|^drain\/(downtime|disruption-budget):[^/]+\/[^/]+$/.test(code))
     expect(`a code that can be allowed, such as ${oneSlipAway(code, allowableCodes) ?? 'api/downtime'},`);
   else if (hosts === undefined ? codesWithHosts.includes(code) : !/^[^*!&~@]+$/.test(hosts.join()))
     expect(`the names of hosts, as ${code}=NAME,`);

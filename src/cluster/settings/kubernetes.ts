@@ -2,6 +2,20 @@ import { z } from 'zod';
 import { bool, clusterConfiguration, flags, passingThrough, text, texts } from '../setting-types.ts';
 import { applied, configured, none, refused, setting, throughApi } from './setting.ts';
 
+const mapping = passingThrough({});
+/** The fields of an add-on's pods that hlb compares and keeps. */
+export const AddOnPods = z.strictObject({
+  resources: mapping.exactOptional(),
+  affinity: mapping.exactOptional(),
+  nodeSelector: mapping.exactOptional(),
+  tolerations: z.array(mapping).exactOptional(),
+  topologySpreadConstraints: z.array(mapping).exactOptional(),
+});
+const addOnOverrides = z.strictObject({
+  coredns: AddOnPods.extend({ Corefile: text.exactOptional() }).exactOptional(),
+  'kube-proxy': AddOnPods.exactOptional(),
+});
+
 export const kubernetes = {
   ofCluster: {
     kubeadm_config: setting(clusterConfiguration.default({}), {
@@ -34,6 +48,12 @@ export const kubernetes = {
       description: 'Fields of a KubeProxyConfiguration.',
       change: applied('configure.yml applies it and restarts kube-proxy.'),
       example: '{mode: nftables}',
+    }),
+    addon_overrides: setting(addOnOverrides.default({}), {
+      topic: 'Kubernetes',
+      description:
+        'For "coredns" and "kube-proxy": the "resources", "affinity", "nodeSelector", "tolerations" and "topologySpreadConstraints" that replace those of kubeadm, and for CoreDNS the "Corefile".',
+      change: applied('configure.yml applies it and restarts the add-on. Upgrades keep it.'),
     }),
     pods_on_control_planes: setting(bool.default(false), {
       topic: 'Kubernetes',

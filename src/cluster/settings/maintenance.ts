@@ -1,5 +1,14 @@
-import { integer, text, textLike } from '../setting-types.ts';
+import { z } from 'zod';
+import { bool, filledText, integer, text, textLike } from '../setting-types.ts';
 import { applied, nextRun, setting } from './setting.ts';
+
+const condition = z.strictObject({
+  resource: textLike(/^[a-zA-Z][\w.-]*$/, 'a resource, such as volumes.longhorn.io'),
+  namespace: text.default(''),
+  selector: text.default(''),
+  jsonpath: textLike(/^\.[^{}]+$/, 'a JSONPath without braces, such as .status.phase'),
+  values: z.array(filledText).min(1),
+});
 
 export const maintenance = {
   ofCluster: {
@@ -12,6 +21,18 @@ export const maintenance = {
         change: nextRun,
       },
     ),
+    drain_surge: setting(bool.default(false), {
+      topic: 'Maintenance',
+      description:
+        'Whether a Deployment with one replica gets its new pod ready before a drain evicts the old one. Its annotation "hlb/surge" overrides this.',
+      change: nextRun,
+    }),
+    maintenance_conditions: setting(z.array(condition).default([]), {
+      topic: 'Maintenance',
+      description:
+        'What must hold before and after each drain. For every object of a "resource", optionally by "namespace" and "selector", the field "jsonpath" must have one of the "values".',
+      change: nextRun,
+    }),
     return_seconds: setting(integer(0).default(300), {
       topic: 'Maintenance',
       description: 'Seconds until a node must be back in service.',
@@ -32,7 +53,7 @@ export const maintenance = {
   ofHost: {
     drain_timeout: setting(integer(1).default(600), {
       topic: 'Maintenance',
-      description: 'Seconds that the pods have to leave a node that maintenance drains.',
+      description: 'Seconds that the pods have to leave a node that maintenance drains, and again to become ready.',
       change: nextRun,
     }),
     before_node: setting(text.default(''), {

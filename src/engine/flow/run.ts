@@ -85,6 +85,7 @@ export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome>
     durationMs: clock.monotonic() - began,
     hosts,
     exitCode,
+    ...(context.workloads !== undefined && { workloads: context.workloads }),
     ...(endedEarly || [...context.states.values()].some(wasAborted) ? { unfinished: true } : {}),
   });
   const outAs = (kind: 'failed' | 'unreachable'): string[] =>

@@ -100,6 +100,11 @@ async function runBatches(
     if (wanted.length === 0) continue;
     const allowed = await watch.before(wanted.slice(0, most), done === 0);
     if (allowed === undefined) return;
+    if (options.deadline !== undefined && options.clock.now() >= options.deadline && !options.check) {
+      const message = `The deadline has passed. Not begun: ${someOf([wanted, ...pending].flat().map((host) => host.name))}`;
+      options.emit({ type: 'warning', at: options.clock.now(), message });
+      return halt('deadline', hosts, batch);
+    }
     const some = wanted.slice(0, allowed.size);
     // If guards allow few of many hosts, predicting all the others again for each batch would take quadratic time.
     most = Math.max(allowed.note === undefined ? Math.min(2 * most, hosts.length) : 2 * allowed.size, smallBatch);

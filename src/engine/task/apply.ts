@@ -163,15 +163,17 @@ async function send(
 
 const betweenWaitReportsMs = 15_000;
 
-function waitReporter(
-  { task, params, hidden }: Call,
-  change: Change,
-  { clock, waits }: Shell,
-): (lastError: string) => void {
+function waitReporter({ task, params, hidden }: Call, change: Change, shell: Shell): (lastError: string) => void {
+  const report = reportingWaits(shell);
+  return (lastError) =>
+    report(hidden ? entryName(task) : (task.module.waitsFor?.(params, lastError) ?? describeChange(change)));
+}
+
+/** Reports a new message at once, and repeats the same one now and then. */
+export function reportingWaits({ clock, waits }: Shell): (message: string) => void {
   const began = clock.monotonic();
   let last = { message: '', at: began };
-  return (lastError) => {
-    const message = hidden ? entryName(task) : (task.module.waitsFor?.(params, lastError) ?? describeChange(change));
+  return (message) => {
     const at = clock.monotonic();
     if (message === last.message && at - last.at < betweenWaitReportsMs) return;
     last = { message, at };

@@ -4,6 +4,7 @@ import { type DataObject, fromData, isDataList } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
 import type { Plan } from '../../module/define.ts';
+import { type Effect } from '../../module/effect.ts';
 import { modeWarnings } from '../../module/mode.ts';
 import { seenIn } from '../../module/seen.ts';
 import { withReported } from './bridged-result.ts';
@@ -25,7 +26,9 @@ export interface Applied {
   readonly unknown?: string;
   /** Of the later stages. */
   readonly warnings?: readonly string[];
-  /** Set if a later stage refused before anything was changed. */
+  /** Of all stages. */
+  readonly effects?: readonly Effect[];
+  /** Set if a poll refused, or a later stage before anything was changed. */
   readonly refusal?: Extract<Plan, { kind: 'refuse' }>;
 }
 
@@ -93,7 +96,7 @@ function resultOf(planned: Planned, applied: Applied, diffs: readonly Diff[]): C
   const open = call.context.check && (unknown !== undefined || isPartial) ? { unknown: dependsOn(call.task) } : {};
   if (unknown !== undefined) return { ...common, ...open, outcome: 'unknown', effects: plan.effects, note: unknown };
   const why = plan.why === undefined ? {} : { note: plan.why };
-  return { ...common, ...open, outcome: changed ? 'changed' : 'ok', effects: plan.effects, ...why };
+  return { ...common, ...open, outcome: changed ? 'changed' : 'ok', effects: applied.effects ?? plan.effects, ...why };
 }
 
 function messageOf({ msg }: DataObject): string {

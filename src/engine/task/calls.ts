@@ -1,12 +1,13 @@
 import type { Diff } from '../../core/events.ts';
 import type { Failure } from '../../core/failure.ts';
-import { ok, type Result } from '../../core/result.ts';
+import { err, ok, type Result } from '../../core/result.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { changeOfAsked } from '../../host/assume.ts';
 import { describeChange } from '../../host/describe.ts';
 import { seenIn } from '../../module/seen.ts';
 import type { Shell } from '../connection/shell.ts';
-import { applyChanges } from './apply.ts';
+import { sleepUnlessAborted, stopped } from '../connection/sleep.ts';
+import { applyChanges, reportingWaits } from './apply.ts';
 import { anything, mayBring, onlyReads } from './assumptions.ts';
 import { settleJob } from './background.ts';
 import { checkOnHost, checksOnHost } from './bridged-check.ts';
@@ -24,6 +25,7 @@ import { dependsOn, unknownCall } from './unknown.ts';
 const maximumReplans = 100;
 /** The maximum number of stages in one plan. A module that exceeds it has a bug. */
 const maximumStages = 8;
+const pollMs = 1000;
 
 /** The result of a call. `lost` ends the stream: the state of the changes in the last intent is then unknown. */
 export type Executed =
@@ -156,8 +158,15 @@ async function runStages(
     outcomes.push({ status: 'failed', code: 1, stdout: '', stderr: reason, durationMs: 0, reason: 'verify' });
     changes.push(...planned.plan.changes.slice(-1));
   };
-  for (let count = 0; stage !== undefined && count < maximumStages; count += 1) {
-    if (!allDone(outcomes)) break;
+  const { clock } = shell;
+  const report = reportingWaits(shell);
+  let [last, effects] = [first, planned.plan.effects];
+  for (let count = 0; stage !== undefined && count < maximumStages && allDone(last); ) {
+    if (stage.waitsFor === undefined) count += 1;
+    else {
+      report(stage.waitsFor);
+      if (!(await sleepUnlessAborted(clock, pollMs, shell.signal))) return err(stopped);
+    }
     const observed = await observeStage(stage, facts, shell, planned.call.environment);
     if (!observed.ok) return observed;
     facts = observed.value.facts;
@@ -166,21 +175,26 @@ async function runStages(
       fail(problem.message);
       break;
     }
-    const next = stage.plan(seenIn(facts));
+    const next = stage.plan(seenIn(facts), { now: clock.now() / 1000, outcomes: last });
     if (next.kind === 'refuse') {
       // Nothing was applied that could have failed, such as after an update of the package index.
-      if (changes.every(({ quiet }) => quiet === true)) return ok({ changes, outcomes, facts, refusal: next });
+      if (stage.waitsFor !== undefined || changes.every(({ quiet }) => quiet === true))
+        return ok({ changes, outcomes, facts, refusal: next });
       fail([next.reason, next.help ?? []].flat().join('. '));
       break;
     }
-    warnings.push(...next.warnings);
+    // A poll warns of what it is about to do, which must not wait for the end of the task.
+    if (next.then?.waitsFor === undefined) warnings.push(...next.warnings);
+    else for (const warning of next.warnings) shell.warn(warning);
     const applied = await applyChanges([{ call: planned.call, changes: next.changes }], shell);
     if (!applied.ok) return applied;
     changes.push(...next.changes);
-    outcomes.push(...(applied.value[0] ?? []));
+    [last = []] = applied.value;
+    outcomes.push(...last);
+    effects = [...effects, ...next.effects];
     stage = next.then;
   }
-  return ok({ changes, outcomes, facts, warnings });
+  return ok({ changes, outcomes, facts, warnings, effects });
 }
 
 function allDone(outcomes: readonly ChangeOutcome[]): boolean {

@@ -49,6 +49,9 @@ export async function carryOut(
       return changeInventory(run, (inventory) => addToGroup(inventory, host.name, effect.key, effect.parents));
     case 'begin-step':
       return beginStep(run, effect.version, batch.play.play.at.source.path);
+    case 'recap':
+      run.workloads = effect.workloads;
+      return ok({});
     case 'pause':
       if (effect.prompt !== undefined) {
         const answer = await controller.prompt(effect.prompt, effect.echo);

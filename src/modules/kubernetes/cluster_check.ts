@@ -12,7 +12,7 @@ import { defineStep } from '../lib/step.ts';
 const params = z.strictObject({
   before: required(
     choice(steps),
-    '`maintenance`: the clock is right, the other members of etcd vote and no CA has expired. `upgrade`: version skew, etcd, the Node and the CAs allow an upgrade. `kubeadm_upgrade`: version skew, etcd and the installed kubeadm do. `join`: etcd can take a new member. `replacement`: a control plane takes the place of the leaving one',
+    '`maintenance`: the clock is right, the other members of etcd vote and no CA has expired. `upgrade`: version skew, etcd, the Node and the CAs allow an upgrade. `join`: etcd can take a new member. `replacement`: a control plane takes the place of the leaving one',
   ),
   api: apiParam('The result of `cluster_info`'),
   joining: withDefault(list(filledText()), [], 'For `join` and `replacement`: the control planes that will join'),
@@ -23,7 +23,7 @@ const params = z.strictObject({
 type Params = z.output<typeof params>;
 
 const readsClock = ({ before }: Params): boolean => before === 'maintenance';
-const readsVersions = ({ before }: Params): boolean => before === 'upgrade' || before === 'kubeadm_upgrade';
+const readsVersions = ({ before }: Params): boolean => before === 'upgrade';
 const readsCertificates = ({ before, node }: Params): boolean =>
   node.is_control_plane && (before === 'maintenance' || before === 'upgrade');
 

@@ -9,9 +9,9 @@ import { documentIn, recordIn, recordText } from '../../cluster/kubeadm-config/f
 import { keysPathOfManifest } from '../../cluster/kubeadm-config/keys-path.ts';
 import { filesOfOperator } from '../../cluster/kubeadm-config/needed-files.ts';
 import {
-  ConfigMap,
+  addOnOf,
   compareStored,
-  imageOf,
+  ConfigMap,
   renderedByKubeadm,
   type Stored,
   storedFields,
@@ -20,7 +20,7 @@ import {
 import { findingsOf } from '../../cluster/rules/finding.ts';
 import { adminBinding, kubeadmObjects } from '../../cluster/rules/kubeadm-objects.ts';
 import { type Compared, settingsObstacles, unstoredKeys } from '../../cluster/rules/settings.ts';
-import { versionIn, versionText } from '../../cluster/versions.ts';
+import { sameVersion, versionIn, versionText } from '../../cluster/versions.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
@@ -31,7 +31,7 @@ import type { Plan, Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { choice, required } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { missingObjectsOf, objectsQuery } from '../lib/cluster-state.ts';
+import { kubeNodesOf, kubeNodesQuery, missingObjectsOf, objectsQuery } from '../lib/cluster-state.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../lib/control-plane.ts';
 import {
   comparedPlan,
@@ -52,14 +52,14 @@ import {
   withKubeadmInput,
 } from '../lib/kubeadm-render.ts';
 import { inSystem, kubeProxyPods, readyProxyNodes } from '../lib/kube-proxy.ts';
-import { kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
+import { kubectlObject, kubectlQuery, storeRecord } from '../lib/kubectl.ts';
 import { defineStep } from '../lib/step.ts';
-import { coreDnsReconfigured, kubeProxyReconfigured } from './cluster_config/add-ons.ts';
+import { coreDnsReconfigured, kubeProxyReconfigured, overridden } from './cluster_config/add-ons.ts';
 
 const params = z.strictObject({
   state: required(
-    choice(['compared', 'applied', 'recorded', 'completed']),
-    '`compared` only reports. `applied` changes what differs. `recorded` notes what kubeadm has just written, so that it is no hand edit. `completed` creates the objects of kubeadm that were deleted',
+    choice(['compared', 'applied', 'upgraded', 'recorded', 'completed']),
+    '`compared` only reports. `applied` changes what differs. `upgraded` gives the add-ons the version of the control planes, once all have it. `recorded` notes what kubeadm has just written, so that it is no hand edit. `completed` creates the objects of kubeadm that were deleted',
   ),
   ...settingsParams,
 });
@@ -70,7 +70,9 @@ const recordName = 'hlb-applied';
 
 const get = (kind: string, name: string) =>
   kubectlQuery(adminKubeconfig, [...inSystem, 'get', kind, name, '--ignore-not-found', '-o', 'json']);
-const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', recordName].map((name) => get('configmap', name));
+const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', recordName].map((name) =>
+  get('configmap', name),
+);
 const workloadOf = (addOn: 'kube-proxy' | 'coredns') => get(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
 const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
 const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')];
@@ -90,22 +92,26 @@ function liveOf(p: Params, seen: Seen): Result<Live, string> {
   const workloads = new Map(addOnsOf(p).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
   const failed = [...answers, ...workloads.values()].find((one) => !one.ok);
   if (failed?.ok === false) return err(`kubectl did not read the configuration of the cluster: ${failed.error}`);
-  const [cluster, kubelet, proxy, record = {}] = answers.map((one) => (one.ok ? one.value?.data : undefined));
-  const image = (addOn: 'kube-proxy' | 'coredns'): string | undefined => {
+  const [cluster, kubelet, proxy, dns, record = {}] = answers.map((one) => (one.ok ? one.value?.data : undefined));
+  const read = (addOn: 'kube-proxy' | 'coredns', more = {}) => {
     const found = workloads.get(addOn);
-    return found?.ok === true && found.value !== undefined ? imageOf(found.value) : undefined;
+    return found?.ok === true && found.value !== undefined ? addOnOf(found.value, more) : undefined;
   };
   const clusterConfiguration = cluster?.['ClusterConfiguration'] ?? '';
   const running = documentIn(clusterConfiguration, Running);
   if (running === undefined)
     return err('Expected a ClusterConfiguration with a version in the ConfigMap kubeadm-config');
-  const [ofProxy, ofDns, configuration] = [image('kube-proxy'), image('coredns'), proxy?.['config.conf']];
+  const [ofProxy, ofDns, configuration] = [
+    read('kube-proxy'),
+    read('coredns', { Corefile: dns?.['Corefile'] ?? '' }),
+    proxy?.['config.conf'],
+  ];
   const stored = {
     clusterConfiguration,
     kubeletConfiguration: kubelet?.['kubelet'] ?? '',
-    kubeProxy: ofProxy === undefined || configuration === undefined ? undefined : { configuration, image: ofProxy },
+    kubeProxy: ofProxy === undefined || configuration === undefined ? undefined : { configuration, ...ofProxy },
     // A Deployment does not tell which patches made it.
-    coreDns: ofDns === undefined ? undefined : { image: ofDns, patches: record['coredns-patches'] ?? '' },
+    coreDns: ofDns === undefined ? undefined : { ...ofDns, patches: record['coredns-patches'] ?? '' },
   };
   return ok({ stored, running, record, proxyEndpoint: endpointInKubeconfig(proxy?.['kubeconfig.conf'] ?? '') });
 }
@@ -148,6 +154,7 @@ export function queries(p: Params, sources: Sources, seen: Seen): readonly Obser
     ...maps,
     ...addOnsOf(p).map(workloadOf),
     ...pods,
+    ...(p.state === 'upgraded' ? [kubeNodesQuery(undefined)] : []),
   ];
   if (p.state === 'recorded' || first.some((one) => seen.maybe(one) === undefined)) return first;
   const live = liveOf(p, seen);
@@ -170,7 +177,7 @@ export function compared(p: Params, sources: Sources, seen: Seen): ComparedClust
   const places = { ...p.cluster.places, ...p.node.places };
   const { code, stdout, stderr } = seen(renderQueryOf(p, sources, seen, live.value));
   if (code === rejected) return rejection(stderr, places);
-  const wanted = renderedByKubeadm(stdout, patchesHash(sources));
+  const wanted = renderedByKubeadm(stdout, patchesHash(sources), p.cluster.addon_overrides);
   if (wanted === undefined)
     return 'Expected the ConfigMaps kubeadm-config and kubelet-config in the dry run of kubeadm';
   const [ofLive, ofWanted] = [storedFields(live.value.stored), storedFields(wanted)];
@@ -217,11 +224,7 @@ function unmovedProxy(p: Params, seen: Seen): string | undefined {
 
 function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
   if (entries.every(([key, text]) => (live.record[key] ?? '') === text)) return [];
-  const data = { ...live.record, ...Object.fromEntries(entries) };
-  const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: recordName, namespace: 'kube-system' }, data };
-  const words = ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true', '--filename=-'];
-  const summary = `record the settings in the ConfigMap ${recordName}`;
-  return [kubectlRun(adminKubeconfig, words, { stdin: JSON.stringify(map), summary, quiet: true })];
+  return [storeRecord(recordName, { ...live.record, ...Object.fromEntries(entries) })];
 }
 
 function recording(p: Params, sources: Sources, seen: Seen): Plan {
@@ -259,9 +262,15 @@ function changing(
   const seconds = p.cluster.return_seconds;
   if (target === 'kubeadm-config') return phase('upload-config kubeadm');
   if (target === 'kubelet-config') return phase('upload-config kubelet');
-  if (target === 'coredns')
-    return coreDns ? coreDnsReconfigured(phase('addon coredns'), seconds) : phase('addon coredns');
-  if (former === undefined || next === undefined) return phase('addon kube-proxy');
+  // In an upgrade, kubeadm migrates a Corefile that the inventory does not state.
+  const keeps =
+    p.state !== 'upgraded' && target === 'coredns'
+      ? cluster.wanted.coreDns?.overridable
+      : p.cluster.addon_overrides[target];
+  const install = [phase(`addon ${target}`), ...overridden(target, keeps ?? {})];
+  if (target === 'coredns' && coreDns && keeps !== undefined) return coreDnsReconfigured(install, coreDns, seconds);
+  if (target === 'coredns' || former === undefined || next === undefined || p.state === 'upgraded')
+    return { kind: 'transaction', summary: `install ${titleOf(target)}`, do: install, verify: [], undo: [] };
   const nodes = readyProxyNodes(seen(kubeProxyPods));
   return nodes.ok ? kubeProxyReconfigured({ former, next, nodes: nodes.value, seconds }) : nodes.error;
 }
@@ -286,6 +295,26 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   ]);
   const all = [...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)];
   return plan(all, all.length === 0 ? { why: 'no setting of the cluster is due' } : {});
+}
+
+/** "kubeadm upgrade" would skip this without a word while a mirror pod is out of date. Its code is that of "kubeadm init". */
+function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
+  const nodes = kubeNodesOf(seen(kubeNodesQuery(undefined)), undefined);
+  if (!nodes.answered) return refuse(nodes.reason);
+  const wanted = p.cluster.kubernetes_version;
+  if (
+    !p.cluster.control_planes.every(({ node_name: name }) => sameVersion(nodes.value[name]?.version ?? wanted, wanted))
+  )
+    return plan([], { why: 'the add-ons follow the last control plane' });
+  const cluster = compared(p, sources, seen);
+  if (typeof cluster === 'string') return refuse(cluster);
+  const images = ({ kubeProxy, coreDns }: Stored): string => [kubeProxy?.image, coreDns?.image].join();
+  if (images(cluster.live.stored) === images(cluster.wanted)) return plan([], { why: 'the add-ons are upgraded' });
+  const changes = addOnsOf(p)
+    .map((one) => changing(p, sources, seen, cluster, one))
+    .filter((one) => typeof one !== 'string');
+  const observe = (now: Seen) => queries({ ...p, state: 'recorded' }, sources, now);
+  return plan(changes, { then: { observe, plan: (now) => recording(p, sources, now) } });
 }
 
 function completing(p: Params, sources: Sources, seen: Seen): Plan {
@@ -334,6 +363,7 @@ export default defineStep({
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
     if (p.state === 'completed') return completing(p, sources, seen);
+    if (p.state === 'upgraded') return upgrading(p, sources, seen);
     const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
     if (unmoved !== undefined)
       return refuse(`The certificates would lose a name that nodes may use: ${unmoved}`, {
@@ -364,7 +394,8 @@ export default defineStep({
     }
     const at = done.findIndex(({ status }) => status === 'failed');
     const [change, outcome] = [made.kind === 'plan' ? made.changes[at] : undefined, done[at]];
-    if (change?.kind !== 'transaction' || outcome?.status !== 'failed') return { findings: [] };
+    if (change?.kind !== 'transaction' || change.undo.length === 0 || outcome?.status !== 'failed')
+      return { findings: [] };
     const cluster = compared(p, sourcesOf(p, inputs), seen);
     const addOn = typeof cluster === 'string' ? undefined : dueOf(p, cluster)[at];
     if (addOn === undefined) return { findings: [] };

@@ -18,10 +18,10 @@ import {
 } from '../lib/cluster-state.ts';
 import { storageOf, storageQuery } from '../lib/etcd-storage.ts';
 import { defineStep } from '../lib/step.ts';
-import { backendsQueries, deadWebhooksOf, webhooksQuery } from './cluster_info/webhooks.ts';
+import { queriesOf, readWith, requiredWebhooks, type Ask } from '../lib/workloads.ts';
 
 const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'missing'] as const;
-type Part = (typeof parts)[number];
+type Part = Exclude<(typeof parts)[number], 'webhooks'>;
 
 const params = z.strictObject({
   gather: withDefault(
@@ -41,10 +41,11 @@ const queryOf = (p: Params, part: Part) =>
       etcd: etcdQuery,
       storage: storageQuery,
       leaders: leasesQuery,
-      webhooks: webhooksQuery,
       missing: objectsQuery,
     }[part],
   );
+
+const deadWebhooks = (ask: Ask) => requiredWebhooks(ask).flatMap(({ pods, ...one }) => (pods.length === 0 ? one : []));
 
 /** Does not fail if the API or etcd is silent: the rules that need the answer decide what that means. */
 export default defineStep({
@@ -52,7 +53,8 @@ export default defineStep({
   summary: 'Reports the version, the Nodes and the members of etcd of a cluster, as this control plane sees them',
   params,
   returns: ClusterState,
-  observe: (p, seen) => [...p.gather.map((part) => queryOf(p, part)), ...backendsQueries(seen)],
+  observe: (p, seen) =>
+    p.gather.flatMap((part) => (part === 'webhooks' ? queriesOf(seen, deadWebhooks) : queryOf(p, part))),
   result: (p, seen, _plan, _done, _inputs, { now }): ClusterState => {
     const read = <T>(part: Part, decode: (fact: CommandFact) => Answer<T>): Answer<T> => {
       if (!p.gather.includes(part)) return notAsked;
@@ -64,7 +66,7 @@ export default defineStep({
       nodes: read('nodes', (fact) => kubeNodesOf(fact, p.node_name)),
       etcd: read('etcd', etcdOf),
       ...(p.gather.includes('storage') && { storage: read('storage', storageOf) }),
-      ...(p.gather.includes('webhooks') && { webhooks: read('webhooks', (fact) => deadWebhooksOf(fact, seen)) }),
+      ...(p.gather.includes('webhooks') && { webhooks: readWith(seen, deadWebhooks) }),
       ...(p.gather.includes('missing') && { missing: read('missing', missingObjectsOf) }),
       ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
     };

@@ -60,12 +60,7 @@ const params = z.strictObject({
     'Delete pods instead of evicting them, which bypasses disruption budgets',
   ),
   grace_period: optional(int({ min: 0 }), 'Seconds that each pod has to end; by default the value of the pod'),
-  skip_wait_after: optional(
-    int({ min: 1 }),
-    'Seconds after its grace period until a pod counts as gone, although its kubelet has not reported that',
-  ),
   pod_selector: optional(filledText(), 'Labels of the pods to evict; all of them when left out'),
-  wait: withDefault(bool(), true, 'With `drained`: false only requests the evictions that budgets allow now'),
   timeout: withDefault(int({ min: 1 }), 300, 'Seconds until a drain fails; the node stays cordoned then'),
   kubeconfig: kubeconfigParam,
 });
@@ -133,9 +128,6 @@ function uncordon(p: Params, node: Node): readonly Change[] {
 /** https://github.com/kubernetes/kubectl/blob/v0.34.0/pkg/drain/drain.go */
 const heldByBudget = /^error when evicting pods\/"([^"]+)" -n "([^"]+)".*disruption budget/;
 
-/** kubectl has no option not to wait for the pods, so it gets only the time to send its requests. */
-const requestSeconds = 2;
-
 /** Runs detached, so that the drain continues if the connection is lost. */
 function drain(p: Params): Change {
   const flags = [
@@ -144,15 +136,9 @@ function drain(p: Params): Change {
     `--force=${p.force}`,
     `--disable-eviction=${p.disable_eviction}`,
     ...(p.grace_period === undefined ? [] : [`--grace-period=${p.grace_period}`]),
-    ...(p.skip_wait_after === undefined ? [] : [`--skip-wait-for-delete-timeout=${p.skip_wait_after}`]),
     ...(p.pod_selector === undefined ? [] : [`--pod-selector=${p.pod_selector}`]),
-    `--timeout=${p.wait ? p.timeout : requestSeconds}s`,
+    `--timeout=${p.timeout}s`,
   ];
-  if (!p.wait)
-    return kubectlRun(p.kubeconfig, ['drain', p.name, ...flags], {
-      allowed: 'any',
-      summary: `begin to drain node ${p.name}`,
-    });
   return kubectlRun(p.kubeconfig, ['drain', p.name, ...flags], {
     detach: true,
     timeoutMs: (p.timeout + 30) * 1000,
@@ -183,7 +169,7 @@ function planFor(p: Params, node: Node, seen: Seen): Plan {
   const { evicted, blocked } = drained(p, seen);
   if (blocked.length > 0) {
     return refuse(`kubectl would refuse to drain node "${p.name}": ${blocked.join(', ')}`, {
-      help: 'Move these pods, or allow it with the parameter in brackets. hlb\'s playbooks take "--allow drain/emptydir-data" and "--allow drain/unmanaged-pods"',
+      help: 'Move these pods, or allow it with the parameter in brackets',
     });
   }
   const leaving = evicted.length === 0 ? [] : [drain(p)];

@@ -11,9 +11,7 @@ import {
   nodeFields,
   recordPath,
 } from '../../cluster/kubeadm-config/node.ts';
-import { fixedSetting } from '../../cluster/rules/fixed-settings.ts';
 import { overriddenFields, settingsObstacles } from '../../cluster/rules/settings.ts';
-import { isOlder } from '../../cluster/versions.ts';
 import { containers, file, wait } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
@@ -58,8 +56,8 @@ import * as reconfigure from './kubeadm_config/reconfigure.ts';
 const params = z
   .strictObject({
     state: required(
-      choice(['compared', 'staged', 'applied', 'upgraded', 'recorded', 'recovered', 'rewritten', 'restricted']),
-      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `upgraded` gives etcd the version and the flags of the installed kubeadm. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600, and /var/lib/etcd 0700',
+      choice(['compared', 'staged', 'applied', 'recorded', 'recovered', 'rewritten', 'restricted']),
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600, and /var/lib/etcd 0700',
     ),
     part: optional(
       choice([...components, 'kubelet', 'files']),
@@ -72,12 +70,8 @@ const params = z
     ),
     ...settingsParams,
   })
-  .refine((p) => (p.part !== undefined) === ['applied', 'upgraded', 'recovered', 'rewritten'].includes(p.state), {
-    error: 'The states "applied", "upgraded", "recovered" and "rewritten" need "part", and the others take none',
-    path: ['part'],
-  })
-  .refine((p) => p.state !== 'upgraded' || p.part === 'etcd', {
-    error: 'kubeadm upgrades all other parts, so the state "upgraded" needs "part: etcd"',
+  .refine((p) => (p.part !== undefined) === ['applied', 'recovered', 'rewritten'].includes(p.state), {
+    error: 'The states "applied", "recovered" and "rewritten" need "part", and the others take none',
     path: ['part'],
   });
 type Params = z.output<typeof params>;
@@ -240,25 +234,6 @@ function recordOfUnchanged(own: Comparison<NodeTarget>, seen: Seen): readonly Ch
   return isWhole && editsOf(own).length === 0 ? record(own.target, own.wanted, seen) : [];
 }
 
-/** Does what `kubeadm upgrade` does to etcd, except that no API server runs meanwhile. */
-function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
-  const node = compared(p, sources, seen);
-  if (typeof node === 'string') return refuse(node);
-  const own = node?.comparisons.find(({ target }) => target === 'etcd');
-  if (node === undefined || own === undefined) return plan([], { why: 'the host has no etcd' });
-  const [running, next] = [manifestText('etcd', seen), node.wanted.manifests.get('etcd')].map(
-    (manifest) =>
-      imageIn(manifest ?? '')
-        ?.split(':')
-        .at(-1) ?? '',
-  );
-  if (isOlder(next ?? '', running ?? '')) return plan([], { why: `etcd ${running} is newer than kubeadm's ${next}` });
-  const obstacles = changesOf(own, erasesEdits(p)).flatMap((change) => fixedSetting('etcd', change) ?? []);
-  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
-  if (changesOf(own, erasesEdits(p)).length === 0) return plan([], { why: 'etcd is upgraded' });
-  return plan([...changing(p, sources, seen, node, own), ...record('etcd', own.wanted, seen)]);
-}
-
 /** Compares nothing, since the manifest may be unreadable. The old one is kept, as it may have hand edits. */
 function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
   const { part } = p;
@@ -322,9 +297,7 @@ export default defineStep({
     if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
     if (p.state === 'restricted') return plan(observed.openFiles(p, seen).map(restricted));
     if (p.state === 'recovered') return recovering(p, seen);
-    return { staged: staging, recorded: recording, applied: applying, upgraded: upgrading, rewritten: rewriting }[
-      p.state
-    ](p, sources, seen);
+    return { staged: staging, recorded: recording, applied: applying, rewritten: rewriting }[p.state](p, sources, seen);
   },
   result: (p, seen, made, done, inputs) => {
     const found = p.state === 'compared' ? compared(p, sourcesOf(p, inputs), seen) : undefined;

@@ -40,6 +40,7 @@ const params = z
       [],
       'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
     ),
+    skip_phases: withDefault(list(filledText()), [], 'Phases that kubeadm skips, such as `addon`'),
     timeout: withDefault(int({ min: 1 }), 900, 'Time limit for kubeadm in seconds'),
   })
   .refine((p) => !p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all'), {
@@ -111,6 +112,7 @@ function upgrade(p: Params, seen: Seen): readonly Change[] {
     `--certificate-renewal=${p.certificate_renewal}`,
     // Without it, kubeadm writes manifests and kubelet's file without the patches.
     ...(seen(patches).exists ? [`--patches=${patchesDirectory}`] : []),
+    ...(p.skip_phases.length === 0 ? [] : [`--skip-phases=${p.skip_phases.join()}`]),
     ...preflightFlag(p.ignore_preflight_errors),
   ];
   const words = p.command === 'apply' ? ['apply', version, '--yes'] : ['node'];
@@ -120,7 +122,7 @@ function upgrade(p: Params, seen: Seen): readonly Change[] {
     summary: `kubeadm upgrade ${words.slice(0, 2).join(' ')}`,
   });
   const fact = seen(apiServer);
-  if (!fact.exists) return [change];
+  if (!fact.exists || p.skip_phases.includes('control-plane')) return [change];
   const healthy = healthOf('kube-apiserver', new TextDecoder().decode(fact.content));
   return [
     change,
@@ -136,6 +138,7 @@ function upgrade(p: Params, seen: Seen): readonly Change[] {
 }
 
 function disrupted(p: Params): readonly Disrupts[] {
+  if (p.skip_phases.includes('control-plane')) return ['nothing'];
   return componentDisrupts(p.etcd_upgrade ? 'etcd' : 'kube-apiserver');
 }
 

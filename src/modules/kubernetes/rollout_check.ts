@@ -1,14 +1,16 @@
 import { z } from 'zod';
 import { drainedHosts, judgeRollout, RolloutCluster, RolloutHost, stoppedHosts } from '../../cluster/rules/rollout.ts';
 import { notAsked } from '../../cluster/state.ts';
+import { afterDrain } from '../../cluster/workloads/impact.ts';
+import { Announced } from '../../cluster/workloads/state.ts';
 import type { Seen } from '../../module/define.ts';
-import { bool, filledText, list, required, withDefault } from '../../module/params.ts';
+import { bool, choice, filledText, list, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
 import { defineStep } from '../lib/step.ts';
+import { type Ask, queriesOf, readCluster, readWith } from '../lib/workloads.ts';
 import { abruptServers, requestedOf, requestedQuery, serverPodsQuery } from './rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from './rollout_check/endpoint.ts';
-import { workloadOf, workloadQueries } from './rollout_check/workload.ts';
 
 const params = z.strictObject({
   hosts: required(
@@ -22,6 +24,7 @@ const params = z.strictObject({
     false,
     'Whether hlb has just drained nodes. A budget whose pods are not all ready is no obstacle then',
   ),
+  afterwards: withDefault(choice(afterDrain), 'returns', 'What becomes of the drained nodes'),
   api: apiParam('The result of `cluster_info`, with the version and all Nodes'),
   cluster: clusterParam(RolloutCluster),
 });
@@ -33,17 +36,21 @@ const asksEndpoint = (p: Params): boolean =>
   stops(p) && p.cluster.lb_placement === 'none' && p.cluster.api_servers.length > 1;
 const askedServers = (p: Params) => (p.steps.length > 0 && stops(p) ? p.cluster.api_servers : []);
 
-const judge = (p: Params, seen: Seen) =>
+const reader =
+  ({ cluster, afterwards }: Params, now: number) =>
+  (ask: Ask) => ({ ...readCluster(ask, cluster.maintenance_conditions, now), afterwards, now });
+
+const judge = (p: Params, seen: Seen, now: number) =>
   judgeRollout({
     ...p,
     hasBegun: p.begun,
-    workload: drains(p) ? workloadOf(seen) : notAsked,
+    workload: drains(p) ? readWith(seen, reader(p, now)) : notAsked,
     requested: new Map(askedServers(p).map((server) => [server.name, requestedOf(server, seen)])),
     abrupt: stops(p) ? abruptServers(seen) : [],
     ways: asksEndpoint(p) ? waysOfHost(p.cluster, seen) : [],
   });
 
-/** Run it once, on a control plane. It takes one round trip whatever the size of the cluster, and none if no work is due. */
+/** Run it once, on a control plane. It takes at most two round trips whatever the size of the cluster, and none if no work is due. */
 export default defineStep({
   name: 'rollout_check',
   summary:
@@ -53,16 +60,17 @@ export default defineStep({
     report: z
       .array(z.string())
       .meta({ description: 'What the rollout will do, lose and let clients notice, in lines' }),
+    impact: z.array(z.string()).optional().meta({ description: 'The lines about workloads' }),
+    announced: Announced.optional().meta({ description: 'The same for the module `workloads`' }),
   }),
-  convergence: () => 'reads',
-  observe: (p, seen) => [
+  observe: (p, seen, _inputs, { now }) => [
     ...(asksEndpoint(p) ? endpointQueries(p.cluster, seen) : []),
-    ...(drains(p) ? workloadQueries : []),
+    ...(drains(p) ? queriesOf(seen, reader(p, now)) : []),
     ...askedServers(p).map(requestedQuery),
     ...(stops(p) ? [serverPodsQuery] : []),
   ],
-  plan: (p, seen) => {
-    const { summary, obstacles, notices } = judge(p, seen);
+  plan: (p, seen, _inputs, { now }) => {
+    const { summary, obstacles, notices } = judge(p, seen, now);
     const all = [...p.obstacles, ...obstacles];
     if (all.length === 0) return plan([], { why: 'nothing forbids the rollout' });
     const lines = [
@@ -73,9 +81,9 @@ export default defineStep({
     ];
     return refuse(lines.join('\n'));
   },
-  result: (p, seen) => {
-    const { summary, notices } = judge(p, seen);
-    return { report: [...summary, ...notices] };
+  result: (p, seen, _plan, _done, _inputs, { now }) => {
+    const { summary, notices, drains: found } = judge(p, seen, now);
+    return { report: [...summary, ...notices], ...found };
   },
   mayDisrupt: () => ['nothing'],
 });

@@ -4,9 +4,9 @@ import { imageConfiguration } from '../../cluster/offline/kubeadm.ts';
 import { kubernetesRepository, type Offer } from '../../cluster/package-repository.ts';
 import { imagesOfSteps, minorsBetween, upgradeRoute } from '../../cluster/rules/upgrade-steps.ts';
 import type { Answer } from '../../cluster/state.ts';
+import { directionObstacle, directions } from '../../cluster/upgrade/reversible.ts';
 import type { Seen } from '../../module/define.ts';
-import { required } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { choice, optional, required, withDefault } from '../../module/params.ts';
 import { apiParam, clusterParam, computed } from '../lib/cluster-params.ts';
 import { askManager, managerOf, PackageAccess } from '../lib/package-manager/detect.ts';
 import type { PackageManager } from '../lib/package-manager/manager.ts';
@@ -17,6 +17,8 @@ const params = z.strictObject({
     computed(z.array(z.object(NodeModel.pick({ node_name: true, is_control_plane: true }).shape))),
     'The `hlb_node` of each node that the run may change',
   ),
+  direction: withDefault(choice(directions), 'upgrade', 'What the operator has asked for'),
+  open: optional(z.object({ from: z.string(), to: z.string() }), 'The `reversible` upgrade of the survey'),
   api: apiParam('The result of `cluster_info`, with the version and all Nodes'),
   cluster: clusterParam(
     z.object({
@@ -73,19 +75,24 @@ export default defineStep({
       .meta({ description: 'The configuration for `kubeadm config images list` in the first step' }),
   }),
   downloads: true,
-  convergence: () => 'reads',
   observe: (p, seen) =>
     asksRepositories(p)
       ? askManager(p.cluster, seen, (manager) => readingsOf(p, manager).flatMap(({ ask }) => ask))
       : [],
-  plan: () => plan([], { why: 'choosing changes nothing' }),
   result: (p, seen) => {
     const { steps, obstacles } = upgradeRoute(p, offered(p, seen));
     const { control_plane, worker } = imagesOfSteps(p.cluster, steps);
     const first = { ...p.cluster, kubernetes_version: steps[0] ?? p.cluster.kubernetes_version };
+    const wanted = p.cluster.kubernetes_version;
+    const wrongWay = directionObstacle({
+      direction: p.direction,
+      open: p.open,
+      wanted,
+      stored: p.api.version.answered ? p.api.version.value : wanted,
+    });
     return {
       steps,
-      obstacles,
+      obstacles: wrongWay === undefined ? obstacles : [wrongWay],
       image_config: imageConfiguration(first),
       control_plane_images: control_plane,
       worker_images: worker,

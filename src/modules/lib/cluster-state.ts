@@ -54,6 +54,7 @@ function stateOf(node: NodeObject): KubeNode {
     version: node.status.nodeInfo.kubeletVersion,
     addresses: internalAddresses(node),
     cordoned_by_hlb: labels[cordonMark] !== undefined,
+    ...(node.status.allocatable && { allocatable: node.status.allocatable }),
     labels,
     annotations,
     taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),

@@ -60,3 +60,14 @@ export function complaintOf({ code, stderr }: CommandFact): string {
   const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !noise.test(line));
   return lines.at(-1)?.trim() ?? `exit code ${code} without a word`;
 }
+
+/** Writes one of hlb's ConfigMaps in kube-system. */
+export function storeRecord(name: string, data: Readonly<Record<string, string>>): Run {
+  const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: 'kube-system' }, data };
+  const words = ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true', '--filename=-'];
+  return kubectlRun(adminKubeconfig, words, {
+    stdin: JSON.stringify(map),
+    summary: `write the ConfigMap ${name}`,
+    quiet: true,
+  });
+}

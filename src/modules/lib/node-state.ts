@@ -9,6 +9,7 @@ import {
   unanswered,
   type Versions,
 } from '../../cluster/state.ts';
+import { emulationFlag } from '../../cluster/upgrade/reversible.ts';
 import { versionIn, versionText } from '../../cluster/versions.ts';
 import { endpointText } from '../../core/address.ts';
 import { ofThisCluster } from '../../ha/certificate.ts';
@@ -17,7 +18,7 @@ import type { CommandFact, Observation } from '../../host/observation.ts';
 import type { Seen } from '../../module/define.ts';
 import { kubeletConfig, manifestsDirectory } from '../../module/kubernetes.ts';
 import { daysLeft, expirationOf, expirationQuery, places } from './certificates.ts';
-import { imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
+import { flagIn, imageIn, manifestQueryOf, stoppedQueryOf } from './control-plane.ts';
 import { complaintOf } from './kubectl.ts';
 import { textOf, textQuery } from './probe.ts';
 
@@ -143,10 +144,12 @@ export function versionsOf(seen: Seen): Answer<Versions> {
     const version = fact.exists ? versionIn(imageIn(new TextDecoder().decode(fact.content)) ?? '') : undefined;
     return version === undefined ? [] : [[name, versionText(version)]];
   });
-  const hasApiServer = seen(manifestQueryOf('kube-apiserver')).exists;
+  const server = seen(manifestQueryOf('kube-apiserver'));
+  const emulated = server.exists && flagIn(new TextDecoder().decode(server.content), emulationFlag);
   return answered({
     kubeadm: kubeadm.value,
     kubelet: kubelet.value,
-    pods: hasApiServer ? Object.fromEntries(pods) : null,
+    ...(emulated && { emulated }),
+    pods: server.exists ? Object.fromEntries(pods) : null,
   });
 }

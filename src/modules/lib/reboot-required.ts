@@ -7,7 +7,7 @@ export const needrestartFile = '/etc/needrestart/conf.d/zz-hlb.conf';
 
 /**
  * A node needs a reboot if
- * - a package has left /run/reboot-required;
+ * - a package has left /run/reboot-required, or an unfinished run of reboot-nodes.yml its mark;
  * - a kernel was installed since the boot. Debian leaves that file only if it has unattended-upgrades;
  * - containerd or the balancer uses a program or library that was replaced, since nothing else restarts them;
  * - `dnf needs-restarting` says so. It also exits with 1 if its plugin is missing, but prints nothing to stdout then; the
@@ -15,7 +15,7 @@ export const needrestartFile = '/etc/needrestart/conf.d/zz-hlb.conf';
  */
 const script = `due() { echo required; exit 0; }
 since() { while read -r time; do [ "$time" -le "$boot" ] 2>/dev/null || return 0; done; return 1; }
-[ ! -e /run/reboot-required ] || due
+for mark in /run/reboot-required /run/hlb-reboot-*; do [ ! -e "$mark" ] || due; done
 boot=$(awk '$1 == "btime" { print $2 }' /proc/stat)
 ! stat -c %Z /boot/vmlinuz-* 2>/dev/null | since || due
 for pid in $(systemctl show --property=MainPID --value containerd haproxy-apiserver-lb 2>/dev/null); do

@@ -62,6 +62,7 @@ function readOperation(loading: Loading, node: YamlNode, path: string): Declared
     surveys: word('surveys', surveyScopes) ?? 'all',
     needsStackedEtcd: read('needs_stacked_etcd', literalBoolean) ?? false,
     joins: word('joins', joiningHosts),
+    duringUpgrade: read('during_upgrade', literalBoolean) ?? false,
     needsOneCa: read('needs_one_ca', literalBoolean) ?? false,
     repairs: read('repairs', readCodes) ?? [],
     despite: read('despite', readCodes) ?? [],

@@ -59,6 +59,7 @@ export const operationKeys: readonly Key[] = [
   key('despite', 'list', 'The faults that do not block it: all, codes, or parts such as etcd. ! marks an exception.'),
   key('surveys', 'literal-text', 'With control_plane, the gate reads no worker, and no survey follows.', surveyScopes),
   key('joins', 'literal-text', 'The hosts that join. The gate refuses if a second cluster could result.', joiningHosts),
+  key('during_upgrade', 'literal-boolean', 'Whether it may change the cluster while a reversible upgrade is open.'),
   key('needs_one_ca', 'literal-boolean', 'Whether it is refused during a rotation of the CA.'),
   key('needs_stacked_etcd', 'literal-boolean', 'Whether a cluster with an external etcd is refused.'),
 ];

@@ -131,7 +131,8 @@ chmod 600 /root/edited.yaml; mv /root/edited.yaml /etc/kubernetes/manifests/kube
     );
 }
 
-async function make(cluster: Cluster, kind: Kind, hosts: Hosts, driver: string): Promise<void> {
+/** Installs the packages, runs "kubeadm init" and "kubeadm join", and connects the pods. */
+export async function create(cluster: Cluster, kind: Kind, hosts: Hosts, driver: string): Promise<void> {
   const nodes = [...hosts.control, ...hosts.workers];
   await Promise.all(nodes.map((host) => cluster.ok(host, installation(driver))));
   for (const host of hosts.control) await cluster.write(host, policy.path, stringify(auditPolicy));
@@ -145,6 +146,10 @@ async function make(cluster: Cluster, kind: Kind, hosts: Hosts, driver: string):
     expect(joined.code, `${host}: ${joined.stdout}${joined.stderr}`).toBe(0);
   }
   await connectPods(cluster, nodes);
+}
+
+async function make(cluster: Cluster, kind: Kind, hosts: Hosts, driver: string): Promise<void> {
+  await create(cluster, kind, hosts, driver);
   await editByHand(cluster, hosts);
   await kind.afterJoins?.(cluster, hosts);
   await kubectl(cluster, 'cp1', 'wait --for=condition=Ready --timeout=55s nodes --all');

@@ -23,6 +23,7 @@ import {
   succeeds,
 } from '../operator.ts';
 import { type Story, standard, versions } from '../story.ts';
+import { reversible } from './reversible.ts';
 
 /** The fewest live API servers that the guards have seen behind the balancer of any node. */
 const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
@@ -108,6 +109,7 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
 
 export const upgrade: Story = {
   playbook: 'upgrade',
+  drains: 'w1',
   does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version',
   upgrades: true,
   stops: standard.control,
@@ -181,4 +183,4 @@ const restore: Story = {
 };
 
 /** The life of a cluster in short. */
-export const essentials: readonly Story[] = [bootstrap, updateBackends, upgrade, snapshot, restore];
+export const essentials: readonly Story[] = [bootstrap, updateBackends, reversible, upgrade, snapshot, restore];

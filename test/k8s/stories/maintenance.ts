@@ -90,14 +90,12 @@ const takeBack: Story = {
 
 const drain: Story = {
   playbook: 'drain-node',
+  drains: 'w1',
   does: 'drains a node and uncordons it, while cp1 refuses SSH',
   run: async ({ cluster, measured }) => {
     const evictable = async (): Promise<readonly (string | undefined)[]> =>
       (await podsOf(cluster, 'cp2')).filter(({ owner }) => owner === 'ReplicaSet').map(({ node }) => node);
-    // An earlier story may have moved all pods away from the worker.
-    const occupied = await evictable();
-    const node = ['w1', 'cp3', 'cp2'].find((name) => occupied.includes(name));
-    if (node === undefined) throw new Error('Expected a pod of a Deployment on another node than cp1, found none');
+    const node = 'w1';
     await cluster.ok('cp1', 'systemctl stop ssh');
     try {
       await measured(async () => {
@@ -248,6 +246,7 @@ const migrate: Story = {
 
 const reboot: Story = {
   playbook: 'reboot-nodes',
+  drains: 'w1',
   does: 'reboots cp1 and the worker',
   isLong: true,
   stops: ['cp1'],
@@ -264,6 +263,7 @@ const reboot: Story = {
 
 const patch: Story = {
   playbook: 'patch-nodes',
+  drains: 'w1',
   does: 'updates a package on cp1, and one that requires a reboot on the worker',
   isLong: true,
   tolerates: leaderElection,

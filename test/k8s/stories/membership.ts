@@ -31,6 +31,7 @@ const addWorker: Story = {
 
 const removeWorker: Story = {
   playbook: 'remove-worker',
+  drains: 'w2',
   does: 'removes the second worker',
   from: withTwoWorkers,
   run: async ({ cluster, measured }) => {
@@ -42,6 +43,7 @@ const removeWorker: Story = {
 
 const removeControlPlane: Story = {
   playbook: 'remove-control-plane',
+  drains: 'cp1',
   does: 'removes cp1',
   to: withoutFirst,
   tolerates: leaderElection,

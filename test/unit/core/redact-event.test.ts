@@ -121,6 +121,7 @@ const samples: Samples = {
     type: 'run-end',
     at: 0,
     unfinished: true,
+    workloads: 'before hunter2-Swordfish after',
     durationMs: 1,
     hosts: {
       [said]: {

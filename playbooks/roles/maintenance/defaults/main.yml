@@ -10,3 +10,5 @@ maintenance_evicts: false
 maintenance_guarded: true
 # Whether the operation stops the node or its etcd. If so, another member of etcd leads meanwhile.
 maintenance_stops_etcd: true
+# For evict.yml and settle.yml: whether the drained node "returns", stays "cordoned" or is "removed".
+maintenance_afterwards: returns

@@ -1,10 +1,27 @@
-- name: Drain the node
-  kube_node:
-    name: "{{ hlb_node.node_name }}"
-    state: drained
-    timeout: "{{ hlb_node.drain_timeout }}"
-    delete_emptydir_data: "{{ 'drain/emptydir-data' in hlb_node.allow }}"
-    force: "{{ 'drain/unmanaged-pods' in hlb_node.allow }}"
-    disable_eviction: "{{ 'drain/disruption-budget' in hlb_node.allow }}"
+# One task drains all nodes of the batch, since the replicas of a workload may be on several of them.
+- name: Record that the node is drained
+  set_fact:
+    maintenance_drained: "{{ hlb_node }}"
+
+- name: Drain the nodes of the batch
   delegate_to: "{{ maintenance_contact }}"
-  register: maintenance_evicted
+  block:
+    - name: Check that the cluster admits new pods
+      workloads:
+        state: admitted
+        nodes: "{{ maintenance_batch }}"
+      run_once: true
+
+    - name: Cordon the node
+      kube_node:
+        name: "{{ hlb_node.node_name }}"
+        state: cordoned
+      register: maintenance_evicted
+
+    - name: Move the pods to other nodes
+      workloads:
+        state: drained
+        nodes: "{{ maintenance_batch }}"
+        announced: "{{ rollout_check_found.announced | default(omit) }}"
+        afterwards: "{{ maintenance_afterwards }}"
+      run_once: true

@@ -48,14 +48,14 @@
 
 - name: Stop the rollout
   fail:
-    msg: "{{ maintenance_sentences | selectattr('applies') | map(attribute='text') | join(' ') }}"
+    msg: "{{ maintenance_sentences | selectattr('applies') | map(attribute='text') | join('\n') }}"
   vars:
     maintenance_last_error: "{{ maintenance_failure.stderr_lines | default([]) | last | default('') }}"
     maintenance_sentences:
+      - text: "{{ maintenance_failure.msg | default('') }}"
+        applies: "{{ maintenance_failure.msg is defined }}"
       - text: The task "{{ maintenance_failed_task }}" failed on {{ hlb_node.name }}.
         applies: true
-      - text: Its message was "{{ maintenance_failure.msg | default('') }}".
-        applies: "{{ maintenance_failure.msg is defined }}"
       - text: The last line of its error output was "{{ maintenance_last_error }}".
         applies: "{{ maintenance_last_error | length > 0 }}"
       - text: The API server of {{ hlb_node.name }} is ready, and back in service.
@@ -70,7 +70,5 @@
         applies: "{{ maintenance_node_after.own | default(false) }}"
       - text: The node may still be cordoned, because the API gave no answer about it.
         applies: "{{ maintenance_evicts and maintenance_node_after is failed }}"
-      - text: If a budget waits for a pod that can run only on the nodes of this batch, add "-e worker_batch=1".
-        applies: "{{ maintenance_failed_task is search('Drain the node') and ansible_play_batch | length > 1 }}"
       - text: Fix the cause and run the playbook again, which continues with this node.
         applies: true

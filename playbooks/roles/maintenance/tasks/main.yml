@@ -5,6 +5,7 @@
 - name: Record whether the operation is due
   set_fact:
     maintenance_is_due: "{{ maintenance_due | bool }}"
+    maintenance_drained: false
 
 - name: Check the Node of the host
   node_identity: {}
@@ -29,3 +30,7 @@
 - name: Run the tasks of "after_node"
   include_tasks: "{{ hlb_node.after_node }}"
   when: [maintenance_is_due, hlb_node.after_node | length > 0]
+
+- name: Wait for the workloads of the batch
+  include_tasks: settle.yml
+  when: [maintenance_is_due, maintenance_evicts]

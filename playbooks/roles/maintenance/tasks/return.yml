@@ -45,6 +45,13 @@
   register: maintenance_prerequisites
   ignore_errors: "{{ maintenance_guarded and not maintenance_evicts }}"
 
+- name: Remove the marks of a drain from the node and its pods
+  workloads:
+    state: released
+    nodes: ["{{ hlb_node }}"]
+  delegate_to: "{{ maintenance_contact }}"
+  when: maintenance_evicts or not maintenance_is_due
+
 - name: Uncordon the node if hlb cordoned it
   kube_node:
     name: "{{ hlb_node.node_name }}"

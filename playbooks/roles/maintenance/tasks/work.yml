@@ -6,6 +6,10 @@
   include_tasks: "{{ maintenance_preparation }}"
   when: maintenance_preparation | length > 0
 
+- name: Evict the pods of the node
+  include_tasks: evict.yml
+  when: maintenance_evicts
+
 - name: Move the leadership of etcd to another member
   import_tasks: move-leadership.yml
   when: maintenance_stops_etcd
@@ -22,29 +26,6 @@
         name: kube_vip
         tasks_from: yield
       when: hlb_cluster.lb_placement == 'kube_vip'
-
-- name: Begin with all workers of the batch
-  when: maintenance_evicts and not hlb_node.is_control_plane
-  delegate_to: "{{ maintenance_contact }}"
-  block:
-    - name: Cordon the node before any pod of the batch moves
-      kube_node:
-        name: "{{ hlb_node.node_name }}"
-        state: cordoned
-
-    # The drains take turns on one control plane, so each would otherwise wait for the pods of all nodes before it.
-    - name: Request the evictions
-      kube_node:
-        name: "{{ hlb_node.node_name }}"
-        state: drained
-        wait: false
-        delete_emptydir_data: "{{ 'drain/emptydir-data' in hlb_node.allow }}"
-        force: "{{ 'drain/unmanaged-pods' in hlb_node.allow }}"
-        disable_eviction: "{{ 'drain/disruption-budget' in hlb_node.allow }}"
-
-- name: Evict the pods of the node
-  import_tasks: evict.yml
-  when: maintenance_evicts
 
 - name: Run the operation
   include_tasks: "{{ maintenance_operation }}"

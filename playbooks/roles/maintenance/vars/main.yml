@@ -12,3 +12,4 @@ maintenance_balancers: "{{ hlb_cluster.balancer_hosts if maintenance_serves_api 
 maintenance_previous_member: "{{ hlb_cluster.control_planes[maintenance_position - 1].node_name }}"
 maintenance_position: "{{ (hlb_cluster.control_planes | map(attribute='name') | list).index(hlb_node.name) }}"
 maintenance_components: "{{ (['etcd'] if hlb_node.runs_etcd else []) + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
+maintenance_batch: "{{ ansible_play_batch | map('extract', hostvars) | map(attribute='maintenance_drained', default=false) | select | list }}"

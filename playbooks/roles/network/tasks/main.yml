@@ -18,6 +18,32 @@
   run_once: true
   when: network_choice.install != 'none' and hlb_cluster.network_proof_image | length > 0
 
+- name: Give the add-ons of a new cluster the overrides of the inventory
+  cluster_config:
+    state: applied
+    node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
+  delegate_to: "{{ hlb_survey.contact }}"
+  run_once: true
+  when: [not ansible_check_mode, network_choice.install != 'none', not hlb_survey.has_api, hlb_cluster.addon_overrides | length > 0]
+
+# Both pods start on the first node that is ready. Their anti-affinity sends the replacement to a different one.
+- name: Spread the pods of CoreDNS over two nodes
+  shell: |
+    k() { kubectl --kubeconfig=/etc/kubernetes/admin.conf --namespace=kube-system "$@"; }
+    k get pods --selector=k8s-app=kube-dns --output='jsonpath={range .items[*]}{.spec.nodeName} {.metadata.name} {end}' | {
+      read -r first _ second pod others
+      [ -n "$pod" ] && [ -z "$others" ] && [ "$first" = "$second" ] || exit 0
+      k rollout status deployment/coredns --timeout=60s || exit 0
+      k delete pod "$pod" --wait=false
+    }
+  delegate_to: "{{ hlb_survey.contact }}"
+  run_once: true
+  environment: {NO_PROXY: "*"}
+  register: network_dns
+  changed_when: "'deleted' in network_dns.stdout"
+  disrupts: nothing
+  when: [not ansible_check_mode, network_choice.install != 'none', "hlb_survey.api.nodes.value | default({}) | length < 2", hlb_survey.hosts | length > 1]
+
 - name: Check whether the node is ready
   kube_node:
     name: "{{ hlb_node.node_name }}"

@@ -6,13 +6,12 @@
   delegate_to: "{{ hlb_survey.contact }}"
 
 - name: Check that the node can be drained
-  rollout_check:
-    hosts:
-      - node: "{{ hlb_node | combine({'allow': hlb_node.allow + ['drain/emptydir-data']}) }}"
-        drains: true
-    api: "{{ hlb_survey.api }}"
-  delegate_to: "{{ hlb_survey.contact }}"
-  when: not remove_node_is_gone
+  import_role:
+    name: rollout_check
+    tasks_from: judge
+  vars:
+    rollout_check_drains: "{{ not remove_node_is_gone }}"
+    maintenance_afterwards: removed
 
 - name: Check that the cluster keeps the encryption keys of a control plane
   import_role:

@@ -9,18 +9,19 @@
   register: remove_node_object
 
 - name: Drain the node
-  kube_node:
-    name: "{{ hlb_node.node_name }}"
-    state: drained
-    timeout: "{{ hlb_node.drain_timeout }}"
-    # The reset of the host would delete that data anyway.
-    delete_emptydir_data: true
-    # A kubelet whose own API server is down ends no pod. The reset does.
-    skip_wait_after: 10
-    force: "{{ 'drain/unmanaged-pods' in hlb_node.allow }}"
-    disable_eviction: "{{ 'drain/disruption-budget' in hlb_node.allow }}"
-  delegate_to: "{{ hlb_survey.contact }}"
   when: remove_node_object.exists and not remove_node_is_gone
+  vars:
+    maintenance_afterwards: removed
+  block:
+    - name: Evict the pods
+      import_role:
+        name: maintenance
+        tasks_from: evict
+
+    - name: Wait for their replacements
+      import_role:
+        name: maintenance
+        tasks_from: settle
 
 # The address must move before the API server of the host stops.
 - name: Move the shared address to another control plane

@@ -4,6 +4,8 @@
   upgrade_steps:
     nodes: "{{ ansible_play_hosts | map('extract', hostvars, 'hlb_node') | list }}"
     api: "{{ hlb_survey.api }}"
+    direction: "{{ upgrade_direction }}"
+    open: "{{ hlb_survey.reversible | default(omit) }}"
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: upgrade_route
@@ -37,6 +39,13 @@
       failed_when: false
       register: upgrade_settings
 
+    - name: Look for alpha features, which rule out a reversible upgrade
+      control_plane_upgrade:
+        state: checked
+      failed_when: false
+      register: upgrade_alpha
+      when: upgrade_direction == 'reversible'
+
     - name: Check that the repository has the packages of each step
       kube_packages:
         state: available
@@ -60,7 +69,7 @@
     rollout_check_machines: upgrade
     rollout_check_drains: "{{ survey_plan.due | default(false) }}"
     rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
-    rollout_check_steps: "{{ upgrade_route.steps }}"
+    rollout_check_steps: "{{ upgrade_route.steps if upgrade_direction in ['upgrade', 'finish'] else [] }}"
     rollout_check_continues: "{{ upgrade_has_stepped | default(false) }}"
     rollout_check_obstacles: "{{ upgrade_route.obstacles + ([upgrade_stored.msg] if 'msg' in upgrade_stored else []) }}"
-    rollout_check_results: "{{ [upgrade_skew, upgrade_settings, upgrade_registry] + upgrade_packages.results | default([]) }}"
+    rollout_check_results: "{{ [upgrade_skew, upgrade_settings, upgrade_alpha, upgrade_registry] + upgrade_packages.results | default([]) }}"

@@ -21,5 +21,3 @@
     maintenance_preparation: ../upgrade/tasks/preparation.yml
     maintenance_operation: ../upgrade/tasks/operation.yml
     maintenance_evicts: true
-    # etcd.yml moves the leadership at the last moment.
-    maintenance_stops_etcd: false

@@ -1,13 +1,41 @@
-- name: Upgrade the node with kubeadm
+# The installation restarts nothing.
+- name: Install kubelet and kubectl
+  import_role:
+    name: packages
+  vars:
+    packages_names: [kubelet, kubectl]
+
+# A kubelet of another minor version replaces every static pod of its node, unless the manifest has a UID.
+- name: Keep the balancer and its connections
+  static_pod:
+    name: haproxy-apiserver-lb
+    state: pinned
+  when: hlb_cluster.lb_placement == 'static_pod'
+
+- name: Upgrade the control plane
+  when: hlb_node.is_control_plane
+  block:
+    - name: Renew the certificates, as kubeadm does
+      kubeadm_certs:
+        force: true
+
+    - name: Restart the control plane and kubelet with the new version
+      control_plane_upgrade:
+        state: upgraded
+        stored_version: "{{ upgrade_plan.cluster_version }}"
+      diff: false
+  rescue:
+    - name: Bring back the old kubelet, and stop
+      include_tasks: rollback.yml
+
+- name: Run the other phases of kubeadm
   kubeadm_upgrade:
     # "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: "{{ upgrade_plan.command }}"
     version: "{{ hlb_cluster.kubernetes_version }}"
-    # kubeadm would replace etcd under the running API server, whose requests then hang.
-    etcd_upgrade: false
-    # Nothing on the node shows whether an earlier kubeadm has reached its last phases, such as the add-ons.
     force: true
-    ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"
+    skip_phases: [preflight, control-plane, addon]
+  when: upgrade_plan.command == 'apply' or not hlb_node.is_control_plane
 
 - name: Record the settings as the new kubeadm has written them
   import_role:
@@ -15,20 +43,13 @@
     tasks_from: record
   when: not ansible_check_mode
 
-# While the API server still runs, so that a slow mirror does not keep it down. The installation restarts nothing.
-- name: Install kubelet and kubectl
-  import_role:
-    name: packages
-  vars:
-    packages_names: [kubelet, kubectl]
-
 - name: Let only root read the files of kubelet and etcd
   kubeadm_config:
     state: restricted
 
-- name: Upgrade etcd
-  import_tasks: etcd.yml
-  when: hlb_node.runs_etcd
-
-- name: Start the new kubelet
-  import_tasks: kubelet.yml
+- name: Restart the kubelet of a worker
+  systemd:
+    name: kubelet
+    state: restarted
+    daemon_reload: true
+  when: not hlb_node.is_control_plane

@@ -187,7 +187,8 @@ export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
   const imageTag = p.state === 'upgraded' ? undefined : /:([^:/]+)$/.exec(pod?.spec.containers[0].image ?? '')?.[1];
   const situation = {
     ...newSituation(p, sources, seen),
-    version: isBetweenVersions ? versions.kubeadm : versions.running,
+    version:
+      p.state === 'upgraded' ? p.cluster.kubernetes_version : isBetweenVersions ? versions.kubeadm : versions.running,
     keepsProfiling: keepsProfiling(p, seen),
     ...(p.node.is_control_plane ? {} : { certificatesDir: noCertificates }),
     ...(pod === undefined ? {} : { etcd: { imageTag, flags: flagsOfPod(pod).filter(isFlagOfJoin) } }),

@@ -6,12 +6,14 @@ import { contentOf } from '../../../host/content.ts';
 import { crictl } from '../../../host/crictl.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
+import { kubeletConfig, kubeletFlagsFile } from '../../../module/kubernetes.ts';
 import {
   cleanedUp,
   fatalLine,
   healthOf,
   healthy,
   manifestQueryOf,
+  puttingBack,
   starting,
   stoppedQueryOf,
   stopping,
@@ -21,7 +23,7 @@ import { reported } from '../../lib/kubeadm-render.ts';
 // Each program gets its new configuration in one script on the host, which goes on if the connection is lost. The script first
 // saves the files that it replaces. They stay until the program works, so that a later run can restore them too.
 
-export type Program = Component | 'kubelet';
+export type Program = Component | 'kubelet' | 'control-plane';
 
 export const savedPath = (program: Program): string => `${hlbDirectory}/previous/${program}`;
 
@@ -103,6 +105,28 @@ export function componentRestored(
   ];
 }
 
+function componentWorks(
+  component: Component,
+  next: { readonly manifest: string; readonly containers: readonly string[]; readonly seconds: number },
+): readonly Change[] {
+  const newest = (filter: string): string =>
+    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
+  // kubelet restarts a crashed container at once, so the newest one may be running again. It keeps the one before.
+  const exited = `${newest('--state exited')}; [ -n "$id" ]`;
+  const scripts = {
+    exited,
+    // Without a container, only kubelet knows the reason, such as a missing volume.
+    error: `${exited} || { ${newest('-a')}; }
+{ if [ -n "$id" ]; then ${crictl} logs --tail 1 "$id"; ${crictl} logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
+else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '^E'; fi; } 2>&1 | tail -n 1`,
+  };
+  const answers = healthy(component, next.manifest, next.seconds);
+  // With new settings, a component may answer and crash a moment later.
+  const stays = { kind: 'container', pod: component, container: component, stableMs: 1000 } as const;
+  const lasting: WaitUntil = { ...answers, until: { kind: 'all', of: [stays, answers.until] } };
+  return started(lasting, healthOf(component, next.manifest), scripts);
+}
+
 export function componentReconfigured(
   component: Component,
   next: {
@@ -119,21 +143,6 @@ export function componentReconfigured(
 ): Transaction {
   const [path, away] = [manifestQueryOf(component).path, stoppedQueryOf(component).path];
   const keys = next.certificates.bases.flatMap((base) => [`${base}.crt`, `${base}.key`]);
-  const newest = (filter: string): string =>
-    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
-  // kubelet restarts a crashed container at once, so the newest one may be running again. It keeps the one before.
-  const exited = `${newest('--state exited')}; [ -n "$id" ]`;
-  const scripts = {
-    exited,
-    // Without a container, only kubelet knows the reason, such as a missing volume.
-    error: `${exited} || { ${newest('-a')}; }
-{ if [ -n "$id" ]; then ${crictl} logs --tail 1 "$id"; ${crictl} logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
-else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '^E'; fi; } 2>&1 | tail -n 1`,
-  };
-  const answers = healthy(component, next.manifest, next.seconds);
-  // With new settings, a component may answer and crash a moment later.
-  const stays = { kind: 'container', pod: component, container: component, stableMs: 1000 } as const;
-  const lasting: WaitUntil = { ...answers, until: { kind: 'all', of: [stays, answers.until] } };
   return withSaved(component, {
     do: [
       save(component, [...next.files.keys(), ...keys, path]),
@@ -143,7 +152,7 @@ else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '
       cleanedUp(component),
       writeFile(path, contentOf(next.manifest), { mode: 0o600 }),
       removePath(away),
-      ...started(lasting, healthOf(component, next.manifest), scripts),
+      ...componentWorks(component, next),
       ...starting(next.dependents, next.seconds),
     ],
     undo: componentRestored(component, next),
@@ -193,4 +202,60 @@ export function kubeletReconfigured(next: {
     ],
     undo: kubeletRestored(next.health.former, next.seconds),
   });
+}
+
+const keepEtcd = runShell(`sed -i /etcd.yaml/d ${savedPath('control-plane')}/paths`, {
+  summary: 'keep the new etcd',
+});
+
+function controlPlaneRestored(former: Dependents, seconds: number): readonly Change[] {
+  const all = [...former.keys()];
+  return [
+    ...stopping(all, seconds),
+    restore('control-plane'),
+    ...starting(former, seconds),
+    ...[...all.map((one) => stoppedQueryOf(one).path), savedPath('control-plane')].map(removePath),
+  ];
+}
+
+/** Ends a replacement that a loss of power has interrupted. All members may have run the new etcd by then. */
+export const controlPlaneRecovered = (manifests: Dependents, seconds: number): Transaction =>
+  withSaved('control-plane', {
+    do: [keepEtcd, ...starting(manifests, seconds)],
+    undo: controlPlaneRestored(manifests, seconds),
+  });
+
+/** Stops a control plane in order, and starts it once with new manifests. If it does not come up, it gets the old ones back. */
+export function controlPlaneReplaced(next: {
+  readonly former: Dependents;
+  readonly manifests: Dependents;
+  /** Undefined if kubelet keeps running. Otherwise it writes kubelet's files for the new version. */
+  readonly configureKubelet: Change | undefined;
+  /** Whether etcd may return to its old version after the new one has worked. */
+  readonly restoresEtcd: boolean;
+  readonly records: readonly Change[];
+  readonly seconds: number;
+}): Transaction {
+  const { former, manifests, configureKubelet, seconds } = next;
+  const all = [...manifests.keys()];
+  const start = (some: readonly Component[]): readonly Change[] => [
+    puttingBack(some),
+    ...some.flatMap((one) => componentWorks(one, { manifest: manifests.get(one) ?? '', containers: [], seconds })),
+  ];
+  const transaction = withSaved('control-plane', {
+    do: [
+      save('control-plane', [kubeletConfig, kubeletFlagsFile, ...all.map((one) => manifestQueryOf(one).path)]),
+      ...(configureKubelet === undefined ? [] : [configureKubelet]),
+      ...stopping(all, seconds),
+      ...[...manifests].map(([one, text]) => writeFile(stoppedQueryOf(one).path, contentOf(text), { mode: 0o600 })),
+      ...all.map(cleanedUp),
+      // A kubelet of another minor version replaces every static pod of its node, so it starts while they are stopped.
+      ...(configureKubelet === undefined ? [] : [runShell('systemctl daemon-reload'), restartKubelet]),
+      ...(manifests.has('etcd') ? [...start(['etcd']), ...(next.restoresEtcd ? [] : [keepEtcd])] : []),
+      ...start(all.filter((one) => one !== 'etcd')),
+      ...next.records,
+    ],
+    undo: controlPlaneRestored(former, seconds),
+  });
+  return { ...transaction, summary: 'restart the control plane with the new version' };
 }

@@ -6,18 +6,20 @@ host:
   - ask: { kind: command, argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, --raw=/apis/policy/v1/poddisruptionbudgets] }
     fact:
       stdout: '{"items": [{"metadata": {"namespace": "shop", "name": "db"}, "spec": {"selector": {"matchLabels": {"app": "db"}}}, "status": {"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1}}]}'
+  - ask: { kind: command, argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, "deployments,statefulsets", --all-namespaces, --output=json] }
+    fact: { stdout: '{"items": []}' }
+  - ask: { kind: command, argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, "validatingwebhookconfigurations,mutatingwebhookconfigurations", --output=json] }
+    fact: { stdout: '{"items": []}' }
+  - ask: { kind: command, argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, configmap, hlb-drain, --namespace=kube-system, --ignore-not-found, --output=json] }
+    fact: { stdout: '' }
   - ask: { kind: command }
     fact:
-      stdout: |
-        kube-system|haproxy-w1|w1||Node|4f2a||True|Running||||Exists
-        shop|bare|w1|||||True|Running||||
-        shop|db-0|w1|{"app":"db"}|StatefulSet||{}|True|Running||||
+      stdout: "kube-system\thaproxy-w1\thaproxy-w1\tw1\t\t\t4f2a\t\t{\"type\":\"PodScheduled\",\"status\":\"True\"} {\"type\":\"Ready\",\"status\":\"True\"}\t\t\t\t30\t\t{\"cpu\":\"100m\"}\t\t\t\t0\tAlways\tRunning\nshop\tbare\tbare\tw1\t\t\t\t\t{\"type\":\"PodScheduled\",\"status\":\"True\"} {\"type\":\"Ready\",\"status\":\"True\"}\t\t\t\t30\t\t{\"cpu\":\"100m\"}\t\t\t\t0\tAlways\tRunning\nshop\tdb-0\tdb-0\tw1\t{\"app\":\"db\"}\t{\"kind\":\"StatefulSet\",\"name\":\"db\",\"controller\":true}\t\t{}\t{\"type\":\"PodScheduled\",\"status\":\"True\"} {\"type\":\"Ready\",\"status\":\"True\"}\t\t\t\t30\t\t{\"cpu\":\"100m\"}\t\t\t\t0\tAlways\tRunning\n"
 refuse: |-
-  The playbook cannot begin, because of these 3 obstacles:
+  The playbook cannot begin, because of these 2 obstacles:
   1. A drain deletes pods without a controller for good: shop/bare on w1
      Delete them yourself. To let hlb delete them, add "--allow drain/unmanaged-pods"
   2. A drain deletes the data of pods with an emptyDir: shop/db-0 on w1
      If they can do without that data, add "--allow drain/emptydir-data"
-  3. The disruption budget shop/db allows no eviction, because it needs 1 of 1 pods. It holds shop/db-0 on w1
-     Add a replica, or loosen the budget: kubectl -n shop edit pdb db
-     To delete the pods regardless of their budgets, add "--allow drain/disruption-budget"
+  Will be interrupted, because no other node matches its selectors and tolerations: shop/db
+  The disruption budget shop/db allows no eviction, because it needs 1 of 1 pods. It holds shop/db-0 on w1

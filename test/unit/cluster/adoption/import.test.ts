@@ -145,7 +145,7 @@ describe('The import', () => {
   ])('pins CoreDNS %s only if an upgrade would take it back', (tag, config) => {
     const stored = (plain: Stored) => ({
       ...plain,
-      coreDns: { image: `registry.k8s.io/coredns/coredns:${tag}`, patches: '' },
+      coreDns: { overridable: {}, ...plain.coreDns, image: `registry.k8s.io/coredns/coredns:${tag}`, patches: '' },
     });
     expect(step(withRunning, controlPlanes([]), { stored }).config).toEqual(config);
   });

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
-import { renderedByKubeadm, type Stored } from '../../../../src/cluster/kubeadm-config/stored.ts';
+import { type AddOn, renderedByKubeadm, type Stored } from '../../../../src/cluster/kubeadm-config/stored.ts';
 import { Finding } from '../../../../src/cluster/rules/finding.ts';
 import type { JsonObject } from '../../../../src/core/value.ts';
 import type { Module } from '../../../../src/module/define.ts';
@@ -60,7 +60,7 @@ function edited(name: string, text: string, edit: Situation['edit']): string {
 const Ran = z.object({
   changes: z.array(z.record(z.string(), z.unknown())).default([]),
   disrupts: z.array(z.string()).default([]),
-  result: z.looseObject({ findings: z.array(Finding) }).default({ findings: [] }),
+  result: z.looseObject({ findings: z.array(Finding).default([]) }).default({ findings: [] }),
 });
 
 async function ran(module: Module, settings: Accepted, situation: Situation, params: object, host: readonly object[]) {
@@ -116,13 +116,13 @@ function nodeFacts({ version, made = 'plain', wanted = made, edit }: Situation):
 }
 
 /** Runs `kubeadm_config` on a control plane whose settings the module itself has recorded. */
-export async function onNode(situation: Situation, params: object) {
+export async function onNode(situation: Situation, params: object, module = kubeadmConfig) {
   const { version, made = 'plain', wanted = made, host = [] } = situation;
   const first = await ran(kubeadmConfig, made, { version }, { state: 'recorded' }, nodeFacts({ version, made }));
   const records = first.changes.flatMap(({ path, content }) =>
     typeof path === 'string' && typeof content === 'string' ? [fileFact(path, content)] : [],
   );
-  return ran(kubeadmConfig, wanted, situation, params, [...host, ...records, ...nodeFacts(situation)]);
+  return ran(module, wanted, situation, params, [...host, ...records, ...nodeFacts(situation)]);
 }
 
 const kubectl = [
@@ -148,14 +148,18 @@ function clusterFacts({ version, made = 'plain', wanted = made, edit }: Situatio
   const stored = storedFor(version, made);
   const map = (name: string, key: string, text = '') =>
     got('configmap', name, { data: { [key]: edited(name, text, edit) } });
-  const workload = (kind: string, name: string, image = '') =>
-    got(kind, name, { spec: { template: { spec: { containers: [{ name, image: edited(kind, image, edit) }] } } } });
+  const workload = (kind: string, name: string, addOn: AddOn | undefined) => {
+    const { resources, ...pods } = addOn?.overridable ?? {};
+    const spec = { ...pods, containers: [{ name, image: addOn?.image, resources }] };
+    return got(kind, name, JSON.parse(edited(kind, JSON.stringify({ spec: { template: { spec } } }), edit)));
+  };
   return [
     map('kubeadm-config', 'ClusterConfiguration', stored.clusterConfiguration),
     map('kubelet-config', 'kubelet', stored.kubeletConfiguration),
     map('kube-proxy', 'config.conf', stored.kubeProxy?.configuration),
-    workload('daemonset', 'kube-proxy', stored.kubeProxy?.image),
-    workload('deployment', 'coredns', stored.coreDns?.image),
+    workload('daemonset', 'kube-proxy', stored.kubeProxy),
+    workload('deployment', 'coredns', stored.coreDns),
+    map('coredns', 'Corefile', z.string().parse(stored.coreDns?.overridable['Corefile'])),
     got('configmap', 'hlb-applied'),
     proxyPods({ cp1: true, w1: true }),
     kubeadmIs(version),

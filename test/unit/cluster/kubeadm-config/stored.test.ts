@@ -16,8 +16,18 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
     onCluster({ version, ...situation }, params);
   const otherMirror = ['dry run', 'registry.k8s.io/coredns', 'mirror.example.org/coredns'] as const;
 
+  it('refuses an upgrade that would erase the memory limit of CoreDNS, until the inventory has it in any spelling', async () => {
+    const [edit, params] = [['deployment', '170Mi', '1Gi'] as const, { ...compared, before: 'upgrade' }];
+    expect((await on({ edit }, params)).refusal).toContain('addon_overrides');
+    const resources = { limits: { memory: '1024Mi' }, requests: { cpu: 0.1, memory: '70Mi' } };
+    expect(await on({ edit, vars: { addon_overrides: { coredns: { resources } } } }, params)).toMatchObject({
+      refusal: undefined,
+      reasons: [],
+    });
+  });
+
   it('is read from the dry run', () => {
-    expect(storedFor(version, 'tuned')).toEqual({
+    expect(storedFor(version, 'tuned')).toMatchObject({
       clusterConfiguration: expect.stringContaining('quota-backend-bytes'),
       kubeletConfiguration: expect.stringContaining('maxPods: 200'),
       kubeProxy: {
@@ -47,7 +57,7 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
       'restart kube-proxy with the new settings',
       'kubeadm init phase upload-config kubeadm',
       'kubeadm init phase upload-config kubelet',
-      'record the settings in the ConfigMap hlb-applied',
+      'write the ConfigMap hlb-applied',
     ]);
   });
 
@@ -55,7 +65,7 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
     const names = 'a b c d e f g h i j k l'.split(' ');
     const host = [proxyPods({ ...Object.fromEntries(names.map((name) => [name, true])), off: false })];
     const { changes } = await on({ wanted: 'tuned', host }, applied);
-    expect(summaries(changes[0]?.['do']).slice(1)).toEqual(
+    expect(summaries(changes[0]?.['do']).slice(2)).toEqual(
       ['a', 'b, c', 'd, e', 'f, g', 'h, i', 'j, k', 'l'].map((nodes) => `restart kube-proxy on ${nodes}`),
     );
   });

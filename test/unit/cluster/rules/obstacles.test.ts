@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/rules/obstacles.ts';
 import { answered, type ClusterState, unanswered } from '../../../../src/cluster/state.ts';
-import { api, certificates, etcd, healthy, inventory, nodes, versions } from './states.ts';
+import { api, certificates, etcd, healthy, inventory, nodes } from './states.ts';
 
 type Changes = Partial<Omit<StepView, 'api'>> & {
   readonly host?: string;
@@ -48,7 +48,7 @@ describe('what forbids', () => {
 
   it.each<readonly [string, Changes, string]>([
     ['a skipped minor version', { wanted: 'v1.36.0' }, 'v1.35 comes before v1.36.0'],
-    ['an older version', { wanted: 'v1.34.1' }, 'no way back to v1.34.1'],
+    ['an older version', { wanted: 'v1.33.1' }, 'no way back to v1.33.1'],
     ['a suffix', { wanted: 'v1.35.1-rc.1' }, 'expected a version such as'],
     ['an old kubelet', { api: { nodes: nodes({ w1: { version: 'v1.31.0' } }) } }, 'the kubelet of w1 is v1.31.0'],
     ['its own member of etcd', { api: { etcd: etcd([1, 2, 3], [1]) } }, 'the etcd member cp1 does not vote'],
@@ -62,11 +62,8 @@ describe('what forbids', () => {
     expect(await before('upgrade', { certificates: expired, api: { etcd: etcd([1, 2, 3], [3]) } })).toEqual([]);
   });
 
-  it('kubeadm to run is an old kubeadm, which does not forbid the upgrade to begin', async () => {
-    const wanted = 'v1.35.1';
-    expect(await before('upgrade', { wanted })).toEqual([]);
-    expect(await before('kubeadm_upgrade', { wanted })).toEqual(saying('kubeadm is v1.34.9: install v1.35.1'));
-    expect(await before('kubeadm_upgrade', { wanted, versions: versions(wanted, 'v1.34.9') })).toEqual([]);
+  it('a return to an earlier patch release is the missing consent', async () => {
+    expect(await before('upgrade', { wanted: 'v1.34.1' })).toEqual(saying('--allow upgrade/downgrade'));
   });
 
   it('a join is a member that is down, unless it is the former one of the host that joins', async () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { judgeRollout, RolloutHost, type RolloutView } from '../../../../src/cluster/rules/rollout.ts';
 import { type RouteView, upgradeRoute } from '../../../../src/cluster/rules/upgrade-steps.ts';
 import { answered, type KubeNode, notAsked, unanswered } from '../../../../src/cluster/state.ts';
+import { idle } from '../workloads/fixtures.ts';
 
 const saying = (...texts: readonly string[]) => texts.map((text) => expect.stringContaining(text));
 const controlPlanes = (count: number) =>
@@ -34,6 +35,8 @@ function judged(count: number, view: Partial<RolloutView>, cluster: Partial<Roll
   return judgeRollout({
     cluster: {
       accept_downtime: false,
+      drain_surge: false,
+      maintenance_conditions: [],
       endpoint_fails_over: false,
       external_etcd: null,
       lb_placement: 'service',
@@ -121,7 +124,7 @@ describe('before a rollout', () => {
       hosts: [host('w1', { drains: true })],
       steps: ['v1.35.1'],
       api: { version: answered('v1.34.9'), nodes, etcd: notAsked },
-      workload: answered({ pods: [], budgets: [] }),
+      workload: answered(idle),
     };
     expect(judged(3, view).obstacles).toEqual(saying('not ready: w2\n'));
     expect(judged(3, view, { worker_batch: 2 }).obstacles).toEqual([]);

@@ -1,0 +1,16 @@
+- name: Wait until the workloads are ready again
+  workloads:
+    state: settled
+    nodes: "{{ maintenance_batch }}"
+    announced: "{{ rollout_check_found.announced | default(omit) }}"
+    afterwards: "{{ maintenance_afterwards }}"
+  delegate_to: "{{ maintenance_contact }}"
+  run_once: true
+  register: maintenance_settled
+
+- name: Remove the record of the drains
+  workloads:
+    state: released
+  delegate_to: "{{ maintenance_contact }}"
+  run_once: true
+  when: maintenance_settled.is_last

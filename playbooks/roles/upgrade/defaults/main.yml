@@ -1,0 +1,2 @@
+# "upgrade", "reversible", "undo" or "finish".
+upgrade_direction: upgrade

@@ -1,0 +1,82 @@
+import type { Flag } from '../setting-types.ts';
+import type { Answer, NodeState } from '../state.ts';
+import { versionIn } from '../versions.ts';
+
+// In a reversible upgrade, the control planes run the new programs with the APIs, the features and the storage versions of the
+// old ones: https://kep.k8s.io/4330. Its state is nothing but their manifests beside kubeadm's ConfigMap.
+
+export const emulationFlag = 'emulated-version';
+
+export interface Reversible {
+  readonly from: string;
+  readonly to: string;
+}
+
+const minorOf = (version: string): number => versionIn(version)?.minor ?? Number.NaN;
+
+/** Returns the upgrade that can still be undone. The first control plane without the emulation ends that. */
+export function reversibleUpgrade(
+  stored: Answer<string>,
+  controlPlanes: readonly Pick<NodeState, 'versions'>[],
+): Reversible | undefined {
+  if (!stored.answered) return undefined;
+  const ahead = controlPlanes.flatMap(({ versions }) => {
+    const to = versions.answered ? versions.value.pods?.['kube-apiserver'] : undefined;
+    return versions.answered && to !== undefined && minorOf(to) > minorOf(stored.value)
+      ? { to, ...versions.value }
+      : [];
+  });
+  const [first] = ahead;
+  return first && ahead.every(({ emulated }) => emulated === `1.${minorOf(stored.value)}`)
+    ? { from: stored.value, to: first.to }
+    : undefined;
+}
+
+export const waysOn = ({ from, to }: Reversible) =>
+  [
+    {
+      kind: 'optional',
+      reason: `the reversible upgrade from ${from} to ${to} is open. To finish it, which ends the way back`,
+      command: 'hlb upgrade --finish',
+    },
+    { kind: 'optional', reason: `to return to ${from}, keeping every write`, command: 'hlb upgrade --undo' },
+  ] as const;
+
+export const directions = ['upgrade', 'reversible', 'undo', 'finish'] as const;
+
+/** Returns why a run cannot take the cluster from the version that it `stored` to the `wanted` one in this direction. */
+export function directionObstacle(of: {
+  readonly direction: (typeof directions)[number];
+  readonly stored: string;
+  readonly wanted: string;
+  readonly open: Reversible | undefined;
+}): string | undefined {
+  const { direction, stored, wanted, open } = of;
+  if (direction === 'undo') return wanted === stored ? undefined : `An undo returns to ${stored}, and not to ${wanted}`;
+  if (open !== undefined && (direction === 'upgrade' || wanted !== open.to))
+    return `The reversible upgrade to ${open.to} is open\n  Run "hlb upgrade --finish", which ends the way back, or "hlb upgrade --undo"`;
+  if (direction !== 'reversible') return undefined;
+  if (minorOf(wanted) !== minorOf(stored) + 1)
+    return `A reversible upgrade goes from ${stored} to v1.${minorOf(stored) + 1}, and not to ${wanted}\n  A patch release needs none, since "hlb upgrade" can return to the earlier one`;
+  return minorOf(stored) < 31 ? `Kubernetes can emulate v1.31 and later, and the cluster has ${stored}` : undefined;
+}
+
+/** Returns the flags of a component that rule out an emulation. `alpha` are the names of the alpha feature gates. */
+export const unemulatedFlags = (flags: readonly Flag[], alpha: readonly string[]): readonly string[] =>
+  flags.flatMap(({ name, value }) => {
+    const isRuledOut = (entry: string): boolean => {
+      const [key = '', state = 'true'] = entry
+        .trim()
+        .replace(/^kube:/, '')
+        .split('=');
+      const isAlpha =
+        name === 'feature-gates'
+          ? [...alpha, 'AllAlpha'].includes(key)
+          : name === 'runtime-config' && /alpha|^api\/all$/.test(key);
+      return name === emulationFlag || (isAlpha && /^(t|true|1)$/i.test(state));
+    };
+    return value
+      .split(',')
+      .filter(isRuledOut)
+      .map((entry) => `--${name}=${entry}`);
+  });

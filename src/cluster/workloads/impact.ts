@@ -1,0 +1,206 @@
+import { addTo } from '../../core/lists-by-key.ts';
+import { someOf } from '../../core/some-of.ts';
+import { allows } from '../finding-codes.ts';
+import type { NodeModel } from '../model.ts';
+import type { KubeNode } from '../state.ts';
+import {
+  amountOf,
+  halfOf,
+  idOf,
+  isEvictable,
+  type NodeTerms,
+  type Pod,
+  selects,
+  surgeAnnotation,
+  titleOf,
+  type Volume,
+  type Workload,
+  workloadsIn,
+  type WorkloadState,
+} from './state.ts';
+
+// Predicts which workloads the drains of a run interrupt. It ignores affinities between pods, and so errs on the side of
+// "it fits". A drain then stops instead of interrupting a workload of several replicas.
+
+export type DrainedNode = Pick<NodeModel, 'name' | 'node_name' | 'allow' | 'drain_timeout'>;
+
+export interface DrainView extends WorkloadState {
+  readonly drained: readonly DrainedNode[];
+  readonly nodes: Readonly<Record<string, KubeNode>>;
+  readonly volumes: readonly Volume[];
+  readonly afterwards: Afterwards;
+  /** The setting `drain_surge`. */
+  readonly surges: boolean;
+  /** Whether hlb has just drained nodes, whose pods may still be starting. */
+  readonly hasBegun: boolean;
+  /** In seconds since the epoch. */
+  readonly now: number;
+}
+
+/** What becomes of a node after its drain. */
+export const afterDrain = ['returns', 'cordoned', 'removed'] as const;
+export type Afterwards = (typeof afterDrain)[number];
+
+export const acceptsDowntime = (node: Pick<NodeModel, 'allow'>, { title }: Workload): boolean =>
+  allows(node, 'drain/downtime') || allows(node, `drain/downtime:${title}`);
+
+const tolerates = ({ tolerations }: Pod, { key, value, effect }: KubeNode['taints'][number]): boolean =>
+  effect === 'PreferNoSchedule' ||
+  tolerations.some(
+    (one) =>
+      [key, ''].includes(one.key) &&
+      [effect, ''].includes(one.effect) &&
+      (one.operator === 'Exists' || one.value === value),
+  );
+
+const cordon = { key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' };
+
+const meets = (terms: NodeTerms, name: string, { labels }: KubeNode): boolean =>
+  terms.length === 0 ||
+  terms.some(
+    (term) => selects(term, labels) && selects({ matchExpressions: term.matchFields }, { 'metadata.name': name }),
+  );
+
+/** hlb uncordons the nodes that it has cordoned. */
+const mayRunOn = (pod: Pod, name: string, node: KubeNode): boolean =>
+  selects({ matchLabels: pod.nodeSelector }, node.labels) &&
+  meets(pod.nodeTerms, name, node) &&
+  node.taints.every(
+    (one) => tolerates(pod, one) || (node.cordoned_by_hlb && one.key.startsWith('node.kubernetes.io/')),
+  );
+
+/** The requests on each node, by "node resource". */
+type Usage = Map<string, number>;
+
+function addUsage(usage: Usage, node: string, { requests }: Pod): void {
+  for (const [name, amount] of Object.entries(requests))
+    usage.set(`${node} ${name}`, (usage.get(`${node} ${name}`) ?? 0) + amount);
+}
+
+export const noRoom = 'no other node has room for its requests';
+
+type VolumesOf = (pod: Pod) => readonly Volume[];
+
+/** Nodes that return are drained in turn, and all others are gone together. */
+const turnOf = ({ afterwards }: DrainView, { node }: Pod): string => (afterwards === 'returns' ? node : '');
+
+/** Returns the pods that no other node can take, each with the reason. */
+function strandedPods(view: DrainView, evicted: readonly Pod[], volumesOf: VolumesOf): ReadonlyMap<Pod, string> {
+  const gone = new Set(view.afterwards === 'returns' ? [] : view.drained.map((one) => one.node_name));
+  const nodes = Object.entries(view.nodes).filter(([name]) => !gone.has(name));
+  const [used, turns, stranded] = [new Map<string, number>(), new Map<string, Pod[]>(), new Map<Pod, string>()];
+  for (const pod of view.pods) addUsage(used, pod.node, pod);
+  for (const pod of evicted) addTo(turns, turnOf(view, pod), pod);
+  for (const pods of turns.values()) {
+    const added: Usage = new Map();
+    for (const pod of pods) {
+      type Test = (entry: readonly [string, KubeNode]) => boolean;
+      const matches: Test = ([name, node]) => name !== pod.node && mayRunOn(pod, name, node);
+      const mounts: Test = (one) => matches(one) && volumesOf(pod).every(({ nodeTerms }) => meets(nodeTerms, ...one));
+      const hasRoom: Test = ([name, { allocatable = {} }]) =>
+        Object.entries(pod.requests).every(([resource, amount]) => {
+          const key = `${name} ${resource}`;
+          return amount + (used.get(key) ?? 0) + (added.get(key) ?? 0) <= amountOf(allocatable[resource] ?? '0');
+        });
+      const [target] = nodes.find((one) => mounts(one) && hasRoom(one)) ?? [];
+      if (tolerates(pod, cordon)) stranded.set(pod, 'its replacement may start on the cordoned node');
+      else if (target !== undefined) addUsage(added, target, pod);
+      else if (nodes.some(mounts)) stranded.set(pod, noRoom);
+      else if (nodes.some(matches)) stranded.set(pod, 'its volume is local');
+      else stranded.set(pod, 'no other node matches its selectors and tolerations');
+    }
+  }
+  return stranded;
+}
+
+function whyNoSurge({ id, controller, pods }: Workload, volumesOf: VolumesOf): string | undefined {
+  if (!id.startsWith('Deployment/') || controller === undefined) return 'it is not a Deployment';
+  if (controller.recreates) return 'its strategy is Recreate';
+  return pods.flatMap(volumesOf).some(({ isShared }) => !isShared) ? 'only one node can mount its volume' : undefined;
+}
+
+export const surgeCommand = ({ title }: Workload): string =>
+  `kubectl -n ${title.replace('/', ' annotate deployment ')} ${surgeAnnotation}=true`;
+
+export interface Fate {
+  readonly workload: Workload;
+  readonly kind: 'moves' | 'surges' | 'reduced' | 'interrupted' | 'unavailable';
+  /** Why it is reduced or interrupted, and how many ready pods it keeps. */
+  readonly reason?: string;
+  readonly keeps?: number;
+  readonly maySurge: boolean;
+  readonly isAccepted: boolean;
+  /** Why its replacement cannot start first. */
+  readonly noSurge: string | undefined;
+}
+
+export interface Impact {
+  readonly fates: readonly Fate[];
+  readonly stranded: ReadonlyMap<Pod, string>;
+}
+
+export function impactOf(view: DrainView): Impact {
+  const drained = new Map(view.drained.map((node) => [node.node_name, node]));
+  const volumes = new Map(view.volumes.map((one) => [one.claim, one]));
+  const volumesOf: VolumesOf = ({ namespace, claims }) =>
+    claims.flatMap((name) => volumes.get(titleOf({ namespace, name })) ?? []);
+  const evicted = view.pods.filter((pod) => drained.has(pod.node) && isEvictable(pod) && pod.endsAt === undefined);
+  const stranded = strandedPods(view, evicted, volumesOf);
+  const fateOf = (workload: Workload): Fate => {
+    const { id, ready, replicas, controller } = workload;
+    const isAccepted = view.drained.some((node) => acceptsDowntime(node, workload));
+    const noSurge = whyNoSurge(workload, volumesOf);
+    const wantsSurge = replicas === 1 && (controller?.surge ?? String(view.surges)) === 'true';
+    const maySurge = wantsSurge && noSurge === undefined && !workload.pods.some((pod) => stranded.has(pod));
+    const common = { workload, isAccepted, noSurge, maySurge };
+    const interrupted = (reason: string): Fate => ({ ...common, kind: 'interrupted', reason, keeps: 0 });
+    const expected = Math.min(replicas, Math.max(ready.length, view.progress.owed[id] ?? 0));
+    if (expected === 0) return { ...common, kind: 'unavailable' };
+    if (isAccepted) return interrupted('drain/downtime is allowed');
+    const serving = ready.length > 0 ? ready : workload.pods;
+    const byTurn = new Map<string, string[]>();
+    for (const pod of serving.filter((one) => stranded.has(one)))
+      addTo(byTurn, turnOf(view, pod), stranded.get(pod) ?? '');
+    const [lost = []] = [...byTurn.values()].sort((one, other) => other.length - one.length);
+    const [keeps, reason] = [serving.length - lost.length, lost[0]];
+    if (reason !== undefined) return keeps === 0 ? interrupted(reason) : { ...common, kind: 'reduced', reason, keeps };
+    if (expected > 1 || serving.some((pod) => !drained.has(pod.node))) return { ...common, kind: 'moves' };
+    if (replicas > 1) return interrupted('only one of its replicas is ready');
+    return maySurge ? { ...common, kind: 'surges' } : interrupted((wantsSurge && noSurge) || 'it has one replica');
+  };
+  const affected = new Set(evicted.map(idOf));
+  return { stranded, fates: [...workloadsIn(view).values()].filter(({ id }) => affected.has(id)).map(fateOf) };
+}
+
+/** Names every interrupted workload, however many there are, since the operator confirms them. */
+export function impactLines({ fates }: Impact): readonly string[] {
+  const byReason = new Map<string, string[]>();
+  for (const { reason, keeps, workload } of fates) {
+    const effect =
+      keeps === 0 ? 'Will be interrupted' : `Will have ${keeps} of ${workload.replicas} replicas without its nodes`;
+    if (reason !== undefined) addTo(byReason, `${effect}, because ${reason}`, workload.title);
+  }
+  const line = (heading: string, wanted: Fate['kind']): readonly string[] => {
+    const titles = fates
+      .filter(({ kind }) => kind === wanted)
+      .map(({ workload: { title, ready, replicas } }) =>
+        ready.length < replicas && wanted === 'moves' ? `${title} (only ${ready.length} of ${replicas} ready)` : title,
+      );
+    return titles.length === 0 ? [] : [`${heading}: ${someOf(titles)}`];
+  };
+  const avoidable = fates.find(({ reason, noSurge }) => reason === 'it has one replica' && noSurge === undefined);
+  return [
+    ...[...byReason].map(([heading, titles]) => `${heading}: ${titles.join(', ')}`),
+    ...(avoidable === undefined ? [] : [`To start the replacement first: ${surgeCommand(avoidable.workload)}`]),
+    ...line('Will move after its replacement is ready', 'surges'),
+    ...line('Will move without an interruption', 'moves'),
+    ...line('Unavailable already, and not waited for', 'unavailable'),
+  ];
+}
+
+/** Returns the nodes whose pods cannot move, of the workloads that would lose more than half of them in one batch. */
+export const nodesApart = ({ fates, stranded }: Impact): readonly string[] =>
+  fates.flatMap(({ kind, workload: { ready } }) => {
+    const nodes = ready.filter((pod) => stranded.has(pod)).map(({ node }) => node);
+    return kind === 'reduced' && ready.length - nodes.length < halfOf(ready.length) ? nodes : [];
+  });

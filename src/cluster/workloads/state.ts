@@ -1,0 +1,192 @@
+import { z } from 'zod';
+import { addTo } from '../../core/lists-by-key.ts';
+import { recordPrefix } from '../labels-and-taints.ts';
+
+/** Repels pods from the nodes that a run has yet to drain. */
+export const pendingTaint = `${recordPrefix}pending-drain`;
+/** Holds the `pod-template-hash` of a pod that serves until its replacement is ready. */
+export const surgeLabel = `${recordPrefix}surge`;
+/** "true" or "false" on a Deployment overrides the setting `drain_surge`. */
+export const surgeAnnotation = 'hlb/surge';
+
+export const Labels = z.record(z.string(), z.string());
+type Labels = Readonly<z.output<typeof Labels>>;
+
+const Expressions = z
+  .array(z.object({ key: z.string(), operator: z.string(), values: z.array(z.string()).default([]) }))
+  .default([]);
+export const Selector = z.object({ matchLabels: Labels.default({}), matchExpressions: Expressions });
+export type Selector = z.output<typeof Selector>;
+
+/** A node must match one of the terms, if there are any. */
+export const NodeTerms = z.array(z.object({ matchExpressions: Expressions, matchFields: Expressions })).default([]);
+export type NodeTerms = z.output<typeof NodeTerms>;
+
+/** A pod that has not ended, or whose deletion has not. */
+export interface Pod {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+  /** Empty until it is scheduled. */
+  readonly node: string;
+  readonly labels: Labels;
+  /** Its Deployment, or else its controller. That of a static pod is its Node. */
+  readonly owner: { readonly kind: string; readonly name: string } | undefined;
+  /** Whether it runs to completion, as the pod of a Job or of a workflow. */
+  readonly isBatch: boolean;
+  readonly priority: number;
+  readonly hasEmptyDir: boolean;
+  readonly claims: readonly string[];
+  /** In seconds since the epoch; undefined if it is not ready, or is being deleted. */
+  readonly readySince: number | undefined;
+  /** The end of the grace period of a deleted pod. */
+  readonly endsAt: number | undefined;
+  readonly graceSeconds: number;
+  readonly finalizers: readonly string[];
+  readonly isPending: boolean;
+  readonly isUnschedulable: boolean;
+  /** Why it is not ready. */
+  readonly problem: string;
+  readonly requests: Readonly<Record<string, number>>;
+  readonly nodeSelector: Labels;
+  readonly nodeTerms: NodeTerms;
+  readonly tolerations: readonly Readonly<Record<'key' | 'operator' | 'value' | 'effect', string>>[];
+}
+
+export interface Budget {
+  readonly namespace: string;
+  readonly name: string;
+  /** Null selects no pod, and an empty selector all pods of the namespace. */
+  readonly selector: Selector | null;
+  readonly evictsUnhealthy: boolean;
+  readonly allowed: number;
+  readonly healthy: number;
+  readonly needed: number;
+  readonly expected: number;
+}
+
+/** A Deployment, a ReplicaSet or a StatefulSet. */
+export interface Controller {
+  readonly id: string;
+  readonly uid: string;
+  readonly replicas: number;
+  readonly matchLabels: Labels;
+  readonly recreates: boolean;
+  /** Whether it creates a pod only when those with lower ordinals are ready. */
+  readonly isOrdered: boolean;
+  readonly surge: string | undefined;
+}
+
+export interface Volume {
+  /** As namespace/name. */
+  readonly claim: string;
+  readonly isShared: boolean;
+  readonly nodeTerms: NodeTerms;
+}
+
+/** What the plan of a run has announced. Workloads are named as by `idOf`. */
+export const Announced = z.object({
+  /** Identifies the plan by its time, in seconds since the epoch. */
+  at: z.number().default(0),
+  nodes: z.array(z.string()).default([]),
+  /** The workloads that lose ready pods, with the number that they keep. 0 is an interruption. */
+  keeps: z.record(z.string(), z.int()).default({}),
+  /** No two of these nodes may be in one batch. */
+  apart: z.array(z.string()).default([]),
+  surged: z.array(z.string()).default([]),
+});
+export type Announced = z.output<typeof Announced>;
+
+/** The cluster stores this during a run, so that the next run does not take a starting workload for a broken one. */
+export const Progress = z.object({
+  plan: z.number().default(0),
+  /** The nodes that have `pendingTaint`. */
+  pending: z.array(z.string()).default([]),
+  /** By workload, the number of pods that must be ready again. */
+  owed: z.record(z.string(), z.int()).default({}),
+  moved: z.array(z.string()).default([]),
+  downSince: z.record(z.string(), z.number()).default({}),
+  downSeconds: z.record(z.string(), z.number()).default({}),
+});
+export type Progress = z.output<typeof Progress>;
+
+export interface WorkloadState {
+  readonly pods: readonly Pod[];
+  readonly controllers: readonly Controller[];
+  readonly budgets: readonly Budget[];
+  /** The webhooks without which no pod is admitted, with their ready pods as namespace/name. */
+  readonly webhooks: readonly { readonly name: string; readonly pods: readonly string[] }[];
+  /** The entries of `maintenance_conditions` that do not hold, one sentence each. */
+  readonly unmet: readonly string[];
+  readonly progress: Progress;
+}
+
+export interface Workload {
+  readonly id: string;
+  /** As namespace/name. */
+  readonly title: string;
+  readonly controller: Controller | undefined;
+  readonly replicas: number;
+  readonly pods: readonly Pod[];
+  readonly ready: readonly Pod[];
+}
+
+export const titleOf = ({ namespace, name }: Pick<Pod, 'namespace' | 'name'>): string => `${namespace}/${name}`;
+export const titleOfId = (id: string): string => id.slice(id.indexOf('/') + 1);
+export const isReady = (pod: Pod): boolean => pod.readySince !== undefined;
+export const isSurging = (pod: Pod): boolean => surgeLabel in pod.labels;
+export const isEvictable = ({ owner }: Pod): boolean => owner?.kind !== 'Node' && owner?.kind !== 'DaemonSet';
+
+/** Returns the workload of a pod as Kind/namespace/name; undefined if nothing has to replace the pod. */
+export function idOf(pod: Pod): string | undefined {
+  const { owner, namespace } = pod;
+  return owner && isEvictable(pod) && !pod.isBatch ? `${owner.kind}/${namespace}/${owner.name}` : undefined;
+}
+
+export function workloadsIn({ pods, controllers, progress }: WorkloadState): ReadonlyMap<string, Workload> {
+  const known = new Map(controllers.map((one) => [one.id, one]));
+  const byId = new Map<string, Pod[]>(controllers.map(({ id }) => [id, []]));
+  for (const pod of pods) {
+    const id = idOf(pod);
+    if (id !== undefined) addTo(byId, id, pod);
+  }
+  return new Map(
+    [...byId].map(([id, own]) => {
+      const controller = known.get(id);
+      // Only a custom controller itself knows how many pods it wants.
+      const replicas = controller?.replicas ?? Math.max(own.length, progress.owed[id] ?? 0);
+      return [id, { id, title: titleOfId(id), controller, replicas, pods: own, ready: own.filter(isReady) }];
+    }),
+  );
+}
+
+/** The pods that a drain keeps ready. They hold a quorum of three or five, and bound the load on each. */
+export const halfOf = (ready: number): number => Math.ceil(ready / 2);
+
+export function selects({ matchLabels = {}, matchExpressions = [] }: Partial<Selector>, labels: Labels): boolean {
+  return (
+    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
+    matchExpressions.every(({ key, operator, values }) => {
+      const value = Object.hasOwn(labels, key) ? labels[key] : undefined;
+      const isListed = value !== undefined && values.includes(value);
+      return {
+        In: isListed,
+        NotIn: !isListed,
+        Exists: value !== undefined,
+        DoesNotExist: value === undefined,
+        Gt: Number(value) > Number(values[0]),
+        Lt: Number(value) < Number(values[0]),
+      }[operator];
+    })
+  );
+}
+
+export const budgetsOf = (pod: Pod, budgets: readonly Budget[]): readonly Budget[] =>
+  budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selector && selects(selector, pod.labels));
+
+/** https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/ */
+export function amountOf(quantity: string): number {
+  const [, digits, prefix = '', binary] = /^(.*\d\.?)([numkKMGTPE])(i)?$/.exec(quantity) ?? [];
+  if (digits === undefined) return Number(quantity);
+  return Number(digits) * (binary ? 1024 : 1000) ** ('num kMGTPE'.indexOf(prefix.replace('K', 'k')) - 3);
+}

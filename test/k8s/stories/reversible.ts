@@ -1,0 +1,54 @@
+import { expect } from 'vitest';
+import type { Cluster } from '../../rig/cluster.ts';
+import { kubectl, nodesOf } from '../objects.ts';
+import { exits, killedAt } from '../operator.ts';
+import { type Story, standard, versions } from '../story.ts';
+
+const { older, newer } = versions;
+
+export async function expectServers(cluster: Cluster, version: string, emulated: string): Promise<void> {
+  for (const host of standard.control) {
+    const answer = await kubectl(cluster, host, `--server=https://${cluster.address(host)}:6443 get --raw=/version`);
+    expect(JSON.parse(answer), host).toMatchObject({
+      gitVersion: expect.stringContaining(version),
+      emulationMinor: emulated.split('.')[1],
+    });
+  }
+  expect(await kubectl(cluster, 'cp1', '-n kube-system get configmap kubeadm-config -o yaml')).toContain(
+    `kubernetesVersion: ${emulated}`,
+  );
+  expect(new Set((await nodesOf(cluster, 'cp1')).map((node) => node.version))).toEqual(new Set([emulated]));
+}
+
+/** Kills hlb while the first control plane is stopped. */
+export const killed = (playbook: string, version: string, ...inputs: readonly string[]) =>
+  killedAt(
+    { task: ': Restart the co', afterMs: 8000 },
+    playbook,
+    '-e',
+    [`kubernetes_version=${version}`, ...inputs].join(' '),
+  );
+
+export const reversible: Story = {
+  playbook: 'reversible-upgrade',
+  does: 'upgrades the control planes and undoes that, keeping every write; both runs are killed once',
+  upgrades: true,
+  isLong: true,
+  stops: standard.control,
+  run: ({ cluster, measured }) =>
+    measured(async () => {
+      await killed('reversible-upgrade.yml', newer);
+      await exits(0, `upgrade ${newer} --reversible`);
+      await expectServers(cluster, newer, older);
+      for (const words of ['plan', 'status'])
+        expect.soft(await exits(0, words)).toMatch(/hlb upgrade --finish.*hlb upgrade --undo/s);
+      for (const words of ['rotate ca', `upgrade ${newer}`])
+        expect.soft(await exits(3, words)).toContain('reversible upgrade');
+      await kubectl(cluster, 'cp1', 'create secret generic meanwhile --from-literal=word=kept');
+      await killed('reversible-upgrade.yml', older, 'undo=true');
+      await exits(0, 'upgrade --undo');
+      await expectServers(cluster, older, older);
+      expect(atob(await kubectl(cluster, 'cp1', 'get secret meanwhile --output=jsonpath={.data.word}'))).toBe('kept');
+      expect(await exits(0, 'plan')).toMatch(/^No pending changes.\n(?!\n)/);
+    }),
+};

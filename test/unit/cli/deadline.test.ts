@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { deadlineOf } from '../../../src/cli/commands/deadline.ts';
+
+it('a deadline is a duration or a time', () => {
+  expect(deadlineOf('1h30m', 1000)).toBe(5_401_000);
+  expect(deadlineOf('1970-01-01T00:01Z', 1000)).toBe(60_000);
+});
+
+it.each(['', '90', '04:00', '1970-01-01T00:00Z'])('"%s" is no deadline', (text) => {
+  expect(() => deadlineOf(text, 1000)).toThrow('Expected');
+});

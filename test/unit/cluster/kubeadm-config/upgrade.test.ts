@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import upgrade from '../../../../src/modules/kubernetes/kubeadm_config/upgrade.ts';
+import { onNode, printed, recorded } from './recorded.ts';
+
+const version = 'v1.34.3';
+const running = /image: (\S+)/.exec(recorded(version, 'plain', 'etcd.yaml'))?.[1];
+const words =
+  'kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s --namespace=kube-system get pods --selector=component=etcd';
+const query = [...words.split(' '), '--output=jsonpath={.items[*].spec.containers[0].image}'];
+
+async function scriptOf(state: string, images = ''): Promise<string> {
+  const { changes } = await onNode(
+    { version, host: [printed(query, images)] },
+    { state, stored_version: 'v1.33.4' },
+    upgrade,
+  );
+  return JSON.stringify(changes);
+}
+
+it('a rollback keeps the new etcd unless another member is known to have the old one', async () => {
+  expect(await scriptOf('upgraded', `${running} ${running} etcd:9.0.0`)).not.toContain('keep the new etcd');
+  for (const images of [`${running} etcd:9.0.0 etcd:9.0.0`, ''])
+    expect(await scriptOf('upgraded', images)).toContain('keep the new etcd');
+});
+
+it('a reversible upgrade restarts neither etcd nor kubelet', async () => {
+  expect(await scriptOf('emulating')).toContain('stop kube-apiserver');
+  expect(await scriptOf('emulating')).not.toMatch(/stop etcd|kubelet.service/);
+});

@@ -1,0 +1,204 @@
+import { describe, expect, it } from 'vitest';
+import type { KubeNode } from '../../../../src/cluster/state.ts';
+import { type DrainedNode, type DrainView } from '../../../../src/cluster/workloads/impact.ts';
+import { judgeDrains } from '../../../../src/cluster/workloads/obstacles.ts';
+import { type Budget, type Pod, Progress } from '../../../../src/cluster/workloads/state.ts';
+import { budget, deployment, drained, idle, pod, web } from './fixtures.ts';
+
+const sick = budget({ allowed: 0, healthy: 1 });
+const kubeNode = (changes: Partial<KubeNode> = {}): KubeNode => ({
+  ready: true,
+  version: 'v1.34.9',
+  addresses: [],
+  cordoned_by_hlb: false,
+  labels: {},
+  annotations: {},
+  taints: [],
+  ...changes,
+});
+
+function judged(view: Partial<DrainView>, settings: Partial<DrainedNode> = {}) {
+  return judgeDrains({
+    ...idle,
+    surges: false,
+    pods: [pod()],
+    drained: [{ ...drained(1), ...settings }],
+    nodes: { n1: kubeNode(), n2: kubeNode() },
+    hasBegun: false,
+    ...view,
+  });
+}
+const saying = (...texts: readonly string[]) => texts.map((text) => expect.stringContaining(text));
+
+describe('a drain', () => {
+  const pods = [pod(), pod({ name: 'bare', labels: {}, owner: undefined }), pod({ name: 'tmp', hasEmptyDir: true })];
+
+  it('is refused with every kind of blocking pod, each with its setting', () => {
+    const { obstacles } = judged({ pods, budgets: [sick] });
+    expect(obstacles).toEqual(saying('shop/bare on w1', 'shop/tmp on w1', 'shop/web allows no eviction'));
+    expect(obstacles).toEqual(
+      saying('drain/unmanaged-pods', 'drain/emptydir-data', 'drain/disruption-budget:shop/web'),
+    );
+  });
+
+  it('passes with these settings, and announces the losses', () => {
+    const settings = { allow: ['drain/unmanaged-pods', 'drain/emptydir-data', 'drain/disruption-budget:shop/web'] };
+    expect(judged({ pods, budgets: [sick] }, settings)).toMatchObject({
+      obstacles: [],
+      notices: saying('Will move', 'shop/bare', 'shop/tmp'),
+    });
+  });
+
+  it.each<[string, Partial<Pod>]>([
+    ['a static pod', { owner: { kind: 'Node', name: 'n1' } }],
+    ['a pod of a daemon set', { owner: { kind: 'DaemonSet', name: 'agent' } }],
+    ['a pod on another node', { node: 'n2' }],
+  ])('leaves %s alone', (_, changes) => {
+    expect(judged({ pods: [pod({ hasEmptyDir: true, ...changes })], budgets: [sick] }).obstacles).toEqual([]);
+  });
+
+  it('names at most 20 of many pods', () => {
+    const many = Array.from({ length: 5000 }, (_, index) => pod({ name: `p${index}`, hasEmptyDir: true }));
+    expect(judged({ pods: many }).obstacles).toEqual(saying('shop/p19 on w1, and 4980 more'));
+  });
+});
+
+describe('a disruption budget', () => {
+  const selecting = (operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist'): Budget => ({
+    ...sick,
+    selector: { matchLabels: {}, matchExpressions: [{ key: 'app', operator, values: ['web'] }] },
+  });
+  const unready = [pod({ readySince: undefined })];
+
+  it.each<[string, Partial<DrainView>, string]>([
+    [
+      'has an empty selector',
+      { budgets: [{ ...sick, selector: { matchLabels: {}, matchExpressions: [] } }] },
+      '1 of its 2',
+    ],
+    ['selects with In', { budgets: [selecting('In')] }, '1 of its 2'],
+    ['selects with Exists', { budgets: [selecting('Exists')] }, '1 of its 2'],
+    ['is used up by a pod that is not ready', { budgets: [sick] }, '1 of its 2 pods are healthy'],
+    ['has no healthy pod', { pods: unready, budgets: [{ ...sick, healthy: 0 }] }, '0 of its 2 pods'],
+    ['shares a pod with another', { budgets: [budget(), budget({ name: 'all' })] }, 'shop/web and shop/all'],
+  ])('blocks if it %s', (_, view, text) => {
+    expect(judged(view).obstacles).toEqual(saying(text));
+  });
+
+  it.each<[string, Partial<DrainView>]>([
+    ['allows an eviction', { budgets: [budget()] }],
+    ['has no selector', { budgets: [{ ...sick, selector: null }] }],
+    ['is in another namespace', { budgets: [{ ...sick, namespace: 'other' }] }],
+    ['excludes the pod', { budgets: [selecting('NotIn'), selecting('DoesNotExist')] }],
+    ['selects a pending pod', { pods: [pod({ isPending: true })], budgets: [sick, sick] }],
+    ['has enough healthy pods beside the unhealthy one', { pods: unready, budgets: [sick] }],
+    ['lets unhealthy pods go', { pods: unready, budgets: [{ ...sick, healthy: 0, evictsUnhealthy: true }] }],
+    ['recovers from the drain before', { budgets: [sick], hasBegun: true }],
+  ])('does not block if it %s', (_, view) => {
+    expect(judged(view).obstacles).toEqual([]);
+  });
+
+  it('blocks if its last pods have no other node', () => {
+    const tainted = kubeNode({ taints: [{ key: 'control-plane', value: '', effect: 'NoSchedule' }] });
+    const two = (changes: Partial<Pod>) => ({ pods: [pod(changes), pod(changes)], budgets: [budget()] });
+    const nodes = { n1: kubeNode(), n2: tainted };
+    expect(judged({ ...two({}), nodes }).obstacles).toEqual(saying('no other node can take them'));
+    expect(judged(two({ nodeSelector: { disk: 'ssd' } })).obstacles).toEqual(saying('no other node can take them'));
+    expect(
+      judged({ ...two({ tolerations: [{ key: 'control-plane', operator: 'Exists', value: '', effect: '' }] }), nodes })
+        .obstacles,
+    ).toEqual([]);
+    expect(judged({ budgets: [budget()], nodes }).obstacles).toEqual([]);
+  });
+});
+
+describe('the plan', () => {
+  const two = (changes: Partial<Pod> = {}) => ({
+    pods: [pod(changes), pod({ name: 'web-2', ...changes })],
+    controllers: [deployment(2)],
+  });
+  const one = (changes = {}) => ({ controllers: [deployment(1, changes)] });
+  const onFirst = [{ matchExpressions: [], matchFields: [{ key: 'metadata.name', operator: 'In', values: ['n1'] }] }];
+  const volumes = [{ claim: 'shop/data', isShared: false, nodeTerms: [] }];
+  const small = { n1: kubeNode(), n2: kubeNode({ allocatable: { cpu: '1500m' } }) };
+  const degraded = { ...two(), pods: [pod(), pod({ node: 'n2', readySince: undefined })] };
+  const strict = budget({ allowed: 0, healthy: 1, expected: 1 });
+
+  it.each<[string, Partial<DrainView>]>([
+    ['it has one replica', one()],
+    ['it has one replica', { ...one({ surge: 'false' }), surges: true }],
+    ['its strategy is Recreate', { ...one({ recreates: true }), surges: true }],
+    ['only one node can mount its volume', { ...one(), pods: [pod({ claims: ['data'] })], volumes, surges: true }],
+    [
+      'its volume is local',
+      { ...two({ claims: ['data'] }), volumes: volumes.map((it) => ({ ...it, nodeTerms: onFirst })) },
+    ],
+    ['no other node has room for its requests', { ...two({ requests: { cpu: 2 } }), nodes: small }],
+    ['no other node matches its selectors and tolerations', two({ nodeTerms: onFirst })],
+    [
+      'no other node matches its selectors and tolerations',
+      { ...two(), drained: [drained(1), drained(2)], afterwards: 'cordoned' },
+    ],
+    ['only one of its replicas is ready', degraded],
+  ])('announces an interruption, because %s', (reason, view) => {
+    expect(judged(view)).toMatchObject({ obstacles: [], announced: { keeps: { [web]: 0 } } });
+    expect(judged(view).notices).toContain(`Will be interrupted, because ${reason}: shop/web`);
+  });
+
+  it.each<[string, Partial<DrainView>, string]>([
+    ['two replicas on one node', two(), 'Will move without an interruption'],
+    [
+      'two replicas of which one fits elsewhere',
+      { ...two({ requests: { cpu: 1 } }), nodes: small },
+      'Will have 1 of 2 replicas without its nodes, because no other node has room for its requests',
+    ],
+    [
+      'a workload that recovers from a killed run',
+      { ...degraded, progress: Progress.parse({ owed: { [web]: 2 } }) },
+      'Will move without an interruption',
+    ],
+    [
+      'one replica with the annotation and a budget',
+      { ...one({ surge: 'true' }), budgets: [strict] },
+      'Will move after its replacement is ready',
+    ],
+    ['a broken workload', two({ readySince: undefined }), 'Unavailable already, and not waited for'],
+  ])('names %s, and interrupts nothing', (_, view, line) => {
+    expect(judged(view)).toMatchObject({ obstacles: [], notices: saying(`${line}: shop/web`) });
+    expect(judged(view).announced.keeps[web]).not.toBe(0);
+  });
+
+  it.each<[string, Partial<DrainView>]>([
+    ['two of its pods must not run at once', one({ surge: 'true', recreates: true })],
+    [
+      'would not replace its evicted pods',
+      {
+        controllers: [deployment(2, { isOrdered: true })],
+        pods: [pod(), pod({ name: 'web-0', readySince: undefined })],
+      },
+    ],
+    ['found "yes"', one({ surge: 'yes' })],
+    ['serves the admission webhook policy', { ...one(), webhooks: [{ name: 'policy', pods: ['shop/web-1'] }] }],
+    ['Finalizers hold deleted pods', { pods: [pod({ endsAt: 1, finalizers: ['example.org/never'] })] }],
+    ['maintenance_conditions', { unmet: ['Expected HEALTH_OK'] }],
+  ])('refuses: %s', (text, view) => {
+    expect(judged(view).obstacles).toEqual(saying(text));
+  });
+
+  it('keeps nodes with replicas that cannot move out of one batch, or announces what is left', () => {
+    const pods = ['n1', 'n2', 'n3'].map((node) => pod({ node, nodeSelector: { only: node } }));
+    const view = { pods, drained: [drained(1), drained(2)] };
+    expect(judged(view).announced).toMatchObject({ apart: ['n1', 'n2'], keeps: { [web]: 2 } });
+    expect(judged({ ...view, afterwards: 'removed' }).notices).toEqual(saying('Will have 1 of 3 replicas'));
+  });
+
+  it('waits for a budget that an operator may lift, and advises what causes no outage', () => {
+    const { obstacles, notices } = judged({ ...one(), budgets: [strict] });
+    expect(obstacles).toEqual([]);
+    expect(notices.at(-1)).toMatch(/waits up to 600 s.*annotate deployment web hlb.surge=true$/);
+  });
+
+  it('does not apply the override of one budget to another', () => {
+    expect(judged({ budgets: [sick] }, { allow: ['drain/disruption-budget:shop/db'] }).obstacles).toHaveLength(1);
+  });
+});
