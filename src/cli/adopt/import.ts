@@ -42,7 +42,8 @@ function sourcesOf(draft: Draft, { cluster }: Models, node: NodeModel): Sources 
 
 /** The comparisons of `hlb plan`, for a draft instead of an inventory. A string says why there is none. */
 function comparisons(draft: Draft, models: Models, node: NodeModel) {
-  const p = { state: 'compared', before: undefined, overwrite_edits: false, cluster: models.cluster, node } as const;
+  // With "before", the rendering is not cached on the host, where adopt must leave no file.
+  const p = { state: 'compared', before: 'configure', overwrite_edits: false, cluster: models.cluster, node } as const;
   const sources = sourcesOf(draft, models, node);
   const ofNode: Questions<Compared | string> = {
     observe: (seen) => {
