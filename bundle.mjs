@@ -59,7 +59,7 @@ const lists = ['dist/guards/registry.js', ...groups.map((name) => `dist/modules/
 const builtIn = [];
 for (const path of lists) {
   const [folder, list] = [dirname(path), await readFile(path, 'utf8')];
-  for (const [, file] of list.matchAll(/from ['"]\.\/([\w/]+\.js)['"]/g)) builtIn.push(`${folder}/${file}`);
+  for (const [, file] of list.matchAll(/from ['"](\.[\w/.-]+\.js)['"]/g)) builtIn.push(relative('.', resolve(folder, file)));
 }
 
 /**
@@ -69,7 +69,7 @@ for (const path of lists) {
 const deferred = {
   name: 'deferred',
   setup(on) {
-    on.onResolve({ filter: /^\.\/[\w/]+\.js$/ }, ({ importer, path, resolveDir }) =>
+    on.onResolve({ filter: /^\.[\w/.-]+\.js$/ }, ({ importer, path, resolveDir }) =>
       lists.includes(relative('.', importer))
         ? { path: resolve(resolveDir, path), namespace: 'deferred' }
         : undefined,

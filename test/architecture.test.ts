@@ -64,7 +64,9 @@ function importsOf(file: string, what: 'all' | 'values' = 'all'): string[] {
   );
 }
 
-const layerOf = (file: string): string => file.split('/')[0] ?? '';
+/** The steps of a subject, and their questions to a host, lie beside its rules but belong to the modules. */
+const layerOf = (file: string): string =>
+  /^cluster\/[^/]+\/(steps|host)\//.test(file) ? 'modules' : (file.split('/')[0] ?? '');
 
 describe('the layers', () => {
   it('import only downwards', () => {
@@ -92,7 +94,7 @@ describe('the layers', () => {
   });
 
   it('keep modules and guards apart from each other', () => {
-    const entry = /^(modules\/(?!lib\/)[^/]+|guards)\/[^/]+\.ts$/;
+    const entry = /^(modules\/(?!lib\/)[^/]+|cluster\/[^/]+\/steps|guards)\/[^/]+\.ts$/;
     const wrong = files
       .filter((file) => entry.test(file) && !file.endsWith('/registry.ts'))
       .flatMap((file) =>
@@ -101,6 +103,12 @@ describe('the layers', () => {
           .map((imported) => `${file} imports ${imported}`),
       );
     expect(wrong).toEqual([]);
+  });
+
+  it('keep every file of the cluster in a room that ARCHITECTURE.md lists', () => {
+    const text = readFileSync(join(root, '..', 'ARCHITECTURE.md'), 'utf8');
+    const ofCluster = files.filter((file) => file.startsWith('cluster/'));
+    expect(ofCluster.filter((file) => !text.includes(`| \`${file.split('/')[1]}\` |`))).toEqual([]);
   });
 
   it('have no cycles', () => {

@@ -7,7 +7,7 @@ import { components, patchesOf } from '../src/cluster/kubeadm-config/files.ts';
 import type { JsonObject } from '../src/core/value.ts';
 import { readCluster } from '../src/inventory/cluster/read-cluster.ts';
 import { loadInventory } from '../src/inventory/load.ts';
-import { withKubeadmInput } from '../src/modules/lib/kubeadm-render.ts';
+import { withKubeadmInput } from '../src/cluster/kubeadm-config/host/kubeadm-render.ts';
 import { accepted, inventoryWith, rejected, versions } from '../test/unit/cluster/kubeadm-config/inventories.ts';
 
 // Writes test/fixtures/kubeadm/VERSION. As root: npm run record:kubeadm -- DIRECTORY_OF_KUBEADM

@@ -1,7 +1,7 @@
 import type { CodeEntry } from '../core/diagnostic.ts';
 import { codes as exprCodes } from '../expr/codes.ts';
 import { haCodes } from '../ha/codes.ts';
-import { clusterCodes } from '../cluster/codes.ts';
+import { clusterCodes } from '../cluster/settings/codes.ts';
 import { collectCodes } from '../collect/codes.ts';
 import { inventoryCodes } from '../inventory/codes.ts';
 import { labCodes } from '../lab/codes.ts';

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { arch, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fullImageName } from '../cluster/image-name.ts';
-import type { ClusterModel } from '../cluster/model.ts';
+import { fullImageName } from '../cluster/containerd/image-name.ts';
+import type { ClusterModel } from '../cluster/settings/model.ts';
 import { storedFiles } from '../cluster/offline/contents.ts';
 import { imageConfiguration } from '../cluster/offline/kubeadm.ts';
 import { kubeadmList, needsOf } from '../cluster/offline/needs.ts';

@@ -1,4 +1,4 @@
-import type { ClusterModel, NodeModel } from '../cluster/model.ts';
+import type { ClusterModel, NodeModel } from '../cluster/settings/model.ts';
 import type { TargetSystem } from '../cluster/offline/system.ts';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { apt } from './apt.ts';

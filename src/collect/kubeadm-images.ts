@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fullImageName } from '../cluster/image-name.ts';
+import { fullImageName } from '../cluster/containerd/image-name.ts';
 import { must, newDirectory, type Tools } from './tools.ts';
 
 /** Asks a kubeadm for the images of a configuration. */

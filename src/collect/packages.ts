@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterModel } from '../cluster/model.ts';
+import type { ClusterModel } from '../cluster/settings/model.ts';
 import { setOf } from '../cluster/offline/select.ts';
 import { parseTarget } from '../cluster/offline/system.ts';
-import { heldPackages, kubernetesRepository } from '../cluster/package-repository.ts';
+import { heldPackages, kubernetesRepository } from '../cluster/machine/package-repository.ts';
 import { armored, publicKeysIn } from '../modules/lib/openpgp.ts';
 import type { Folder } from './folder.ts';
 import { type Target, toolOf } from './job.ts';

@@ -1,8 +1,8 @@
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { fullImageName, isImageName } from '../cluster/image-name.ts';
-import type { ClusterModel } from '../cluster/model.ts';
+import { fullImageName, isImageName } from '../cluster/containerd/image-name.ts';
+import type { ClusterModel } from '../cluster/settings/model.ts';
 import { type Chart, chartReference, helmDownload, isUrl, pluginSource } from '../cluster/network/source.ts';
 import { chartArchive, pulledCharts } from '../cluster/offline/plugin.ts';
 import { collectDownload } from './downloads.ts';

@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import { clusterGroups } from '../cluster/topology.ts';
+import { clusterGroups } from '../cluster/settings/topology.ts';
 import { type Diagnostic, strictly } from '../core/diagnostic.ts';
 import type { Location } from '../core/source.ts';
 import type { Decrypt } from '../vars/vault.ts';

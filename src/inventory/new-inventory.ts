@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { defaultRelease } from '../cluster/containerd/release.ts';
-import { settings } from '../cluster/settings.ts';
-import { versionOfNewClusters } from '../cluster/versions.ts';
+import { settings } from '../cluster/settings/all.ts';
+import { versionOfNewClusters } from '../cluster/upgrade/versions.ts';
 
 /** A host of the new project. */
 export interface NewHost {

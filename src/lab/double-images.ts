@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { kubeVipImage } from '../cluster/image-name.ts';
+import { kubeVipImage } from '../cluster/containerd/image-name.ts';
 import { doubleLabel, imageVersions, runtimeDir, versionVariable } from './double-names.ts';
 import { copyProgram, loaderOf } from './libraries.ts';
 import type { ImageSpec } from './oci.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type Setting, topics } from '../cluster/settings/setting.ts';
-import { settings } from '../cluster/settings.ts';
+import { settings } from '../cluster/settings/all.ts';
 import { type JsonSchema, parametersOf } from '../module/params-schema.ts';
 import type { Page } from './page.ts';
 

@@ -2,7 +2,7 @@ import { assert, property, shuffledSubarray } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Component, components } from '../../src/cluster/kubeadm-config/files.ts';
 import type { Change } from '../../src/host/change.ts';
-import { starting, stopping } from '../../src/modules/lib/control-plane.ts';
+import { starting, stopping } from '../../src/cluster/control-plane/host/control-plane.ts';
 
 const summariesOf = (changes: readonly Change[]): readonly string[] =>
   changes.flatMap((change) => ('summary' in change ? (change.summary ?? []) : []));

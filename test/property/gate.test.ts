@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shippedFolder, shippedPlaybooks } from '../../src/cli/shipped-playbooks.ts';
-import { faults } from '../../src/cluster/finding-codes.ts';
-import { blockingFaults, type Request, unfinished } from '../../src/cluster/gate.ts';
-import { answered, unanswered } from '../../src/cluster/state.ts';
+import { faults } from '../../src/cluster/judge/finding-codes.ts';
+import { blockingFaults, type Request, unfinished } from '../../src/cluster/operations/gate.ts';
+import { answered, unanswered } from '../../src/cluster/survey/state.ts';
 import { createModules } from '../../src/cli/input/modules.ts';
 import { createLoading } from '../../src/playbook/loading.ts';
 import { readPlaybook } from '../../src/playbook/read/playbook.ts';

@@ -1,4 +1,4 @@
-import { allowableCodes, faults, risks } from '../../src/cluster/finding-codes.ts';
+import { allowableCodes, faults, risks } from '../../src/cluster/judge/finding-codes.ts';
 import { exitCodes } from '../../src/core/exit-codes.ts';
 import { filters } from '../../src/expr/filters/registry.ts';
 import { functions } from '../../src/expr/globals.ts';

@@ -1,6 +1,6 @@
 import { basename, join, relative, resolve } from 'node:path';
 import { reasonsAgainst } from '../../cluster/adoption/recognize.ts';
-import { settings } from '../../cluster/settings.ts';
+import { settings } from '../../cluster/settings/all.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { ApiNode, type Installation, StoredCluster, traces } from '../../cluster/adoption/found.ts';
-import { endpointInKubeconfig } from '../../cluster/endpoint/configmaps.ts';
+import { endpointInKubeconfig } from '../../cluster/balancer/endpoint/configmaps.ts';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { runningKubeletFlags } from '../../cluster/kubeadm-config/node.ts';
 import { ConfigMap } from '../../cluster/kubeadm-config/stored.ts';
@@ -15,11 +15,11 @@ import { kubeVipAddresses } from '../../ha/used-endpoint.ts';
 import { attempt, command, file, glob, swap } from '../../host/ask.ts';
 import type { Seen } from '../../module/define.ts';
 import { adminKubeconfig, kubeletConfig, kubeletKubeconfig, manifestsDirectory } from '../../module/kubernetes.ts';
-import { kubeletCommandLine } from '../../modules/kubernetes/kubeadm_config/observed.ts';
-import { clusterVersionQuery, etcdOf } from '../../modules/lib/cluster-state.ts';
-import { addressQueries, hostAddresses, resolvedAddresses } from '../../modules/lib/host-addresses.ts';
+import { kubeletCommandLine } from '../../cluster/kubeadm-config/steps/kubeadm_config/observed.ts';
+import { clusterVersionQuery, etcdOf } from '../../cluster/survey/host/cluster-state.ts';
+import { addressQueries, hostAddresses, resolvedAddresses } from '../../cluster/network/host/host-addresses.ts';
 import { kubectlObject, kubectlQuery } from '../../modules/lib/kubectl.ts';
-import { nodeNameOf, nodeNameQueries } from '../../modules/lib/node-name.ts';
+import { nodeNameOf, nodeNameQueries } from '../../cluster/kubelet/host/node-name.ts';
 import type { Questions } from '../read-only/ask.ts';
 
 // The questions of "hlb adopt" that need no inventory.

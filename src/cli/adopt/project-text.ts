@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Document, isMap, Scalar } from 'yaml';
 import { type Draft, valuesOf } from '../../cluster/adoption/draft.ts';
-import { asData, yamlText } from '../../cluster/inventory-data.ts';
+import { asData, yamlText } from '../../cluster/settings/inventory-data.ts';
 import { withoutSecrets } from '../../cluster/kubeadm-config/secrets.ts';
-import type { ClusterModel } from '../../cluster/model.ts';
-import { settings } from '../../cluster/settings.ts';
+import type { ClusterModel } from '../../cluster/settings/model.ts';
+import { settings } from '../../cluster/settings/all.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 
 export interface NewInventory {

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import type { ClusterModel } from '../../cluster/model.ts';
+import type { ClusterModel } from '../../cluster/settings/model.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { pathIn } from '../../core/path-in.ts';

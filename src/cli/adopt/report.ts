@@ -9,8 +9,8 @@ import {
   reachedOf,
 } from '../../cluster/adoption/found.ts';
 import { unequalControlPlanes } from '../../cluster/adoption/unequal.ts';
-import { rivalManifests, rivalsText } from '../../cluster/rules/control-plane.ts';
-import { releaseOf, sameVersion, versionIn } from '../../cluster/versions.ts';
+import { rivalManifests, rivalsText } from '../../cluster/control-plane/rules.ts';
+import { releaseOf, sameVersion, versionIn } from '../../cluster/upgrade/versions.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import { isMemberAt } from '../../ha/etcd-status.ts';
 import { majorityOf } from '../../ha/quorum.ts';

@@ -10,7 +10,7 @@ import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { observe } from '../../engine/task/observe.ts';
 import { seenIn } from '../../module/seen.ts';
-import { facts as systemQuery, identityOf } from '../../modules/kubernetes/machine_info/system.ts';
+import { facts as systemQuery, identityOf } from '../../cluster/machine/steps/machine_info/system.ts';
 import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
 import { problem as cliProblem } from '../problem.ts';

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { isImageName } from '../../cluster/image-name.ts';
+import { isImageName } from '../../cluster/containerd/image-name.ts';
 import type { System } from '../../system/system.ts';
 import type { CollectOptions } from '../collect/options.ts';
 import { addInputOptions, addOutputOptions, collect, collectList } from '../option-values.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { Finding } from '../../cluster/rules/finding.ts';
-import { inOrderOfWork } from '../../cluster/rules/order.ts';
+import { Finding } from '../../cluster/judge/finding.ts';
+import { inOrderOfWork } from '../../cluster/judge/order.ts';
 import type { Event } from '../../core/events.ts';
 import { getOrAdd } from '../../core/memo.ts';
 import type { JsonObject } from '../../core/value.ts';

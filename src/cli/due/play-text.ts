@@ -1,4 +1,4 @@
-import { dataLines } from '../../cluster/inventory-data.ts';
+import { dataLines } from '../../cluster/settings/inventory-data.ts';
 import type { DueWork } from './collect.ts';
 
 /** The path of the generated playbook in diagnostics. */

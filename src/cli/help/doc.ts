@@ -1,5 +1,5 @@
-import { removedInputs, removedSettings } from '../../cluster/setting-names.ts';
-import { settings } from '../../cluster/settings.ts';
+import { removedInputs, removedSettings } from '../../cluster/settings/names.ts';
+import { settings } from '../../cluster/settings/all.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { filters } from '../../expr/filters/registry.ts';

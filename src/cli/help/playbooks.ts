@@ -1,6 +1,6 @@
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { playbookOrder } from '../../cluster/rules/order.ts';
+import { playbookOrder } from '../../cluster/judge/order.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { closestFile } from '../../core/suggest.ts';
 import type { Page, Part } from '../../reference/page.ts';

@@ -1,4 +1,4 @@
-import type { Operation } from '../../cluster/operation.ts';
+import type { Operation } from '../../cluster/operations/operation.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { hostsOf } from '../../inventory/relations.ts';
 import type { Input } from './load.ts';

@@ -1,5 +1,5 @@
 import { Command, type Option } from 'commander';
-import { settings } from '../../cluster/settings.ts';
+import { settings } from '../../cluster/settings/all.ts';
 import { toJson } from '../../core/value.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { addAllowOption, addInputOptions, type InputOptions } from '../option-values.ts';

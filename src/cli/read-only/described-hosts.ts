@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../../cluster/model.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
+import { ClusterModel, NodeModel } from '../../cluster/settings/model.ts';
+import { clusterGroups } from '../../cluster/settings/topology.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { type Json, toJson } from '../../core/value.ts';
 import { hostShell } from '../../engine/connection/open-shell.ts';

@@ -1,4 +1,4 @@
-import type { Judged } from '../../cluster/rules/plan.ts';
+import type { Judged } from '../../cluster/judge/plan.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Judged } from '../../cluster/rules/plan.ts';
-import { LastBackup } from '../../cluster/rules/scheduled-backups.ts';
+import type { Judged } from '../../cluster/judge/plan.ts';
+import { LastBackup } from '../../cluster/backup/schedule.ts';
 import type { Event } from '../../core/events.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { runPlay } from '../../engine/flow/play.ts';

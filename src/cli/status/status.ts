@@ -1,4 +1,4 @@
-import { clusterOf } from '../../cluster/api-cluster.ts';
+import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { type ObservedCluster, observeCluster } from '../../engine/rollout/observe-cluster.ts';
 import { observedCluster } from '../../guards/cluster/observed.ts';

@@ -1,4 +1,4 @@
-import { ageText, type LastBackup } from '../../cluster/rules/scheduled-backups.ts';
+import { ageText, type LastBackup } from '../../cluster/backup/schedule.ts';
 import { type Paint, painter } from '../../core/paint.ts';
 import { printableLine } from '../../core/printable.ts';
 import { someOf } from '../../core/some-of.ts';

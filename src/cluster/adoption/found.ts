@@ -2,9 +2,9 @@ import { isIP } from 'node:net';
 import { z } from 'zod';
 import { perObject } from '../../core/memo.ts';
 import { documentIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
-import { kubesprayTrace } from '../rules/kubespray.ts';
-import { validName } from '../rules/nodes.ts';
-import { externalEtcd, type Flag } from '../setting-types.ts';
+import { kubesprayTrace } from './kubespray.ts';
+import { validName } from '../kubelet/rules.ts';
+import { externalEtcd, type Flag } from '../settings/types.ts';
 
 // What "hlb adopt" reads of a cluster that no inventory describes yet.
 

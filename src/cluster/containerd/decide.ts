@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { socketPath } from '../../host/crictl.ts';
 import type { Intrusion } from '../machine/intrusion.ts';
-import { architectures } from '../systems.ts';
-import { isOlder } from '../versions.ts';
+import { architectures } from '../machine/systems.ts';
+import { isOlder } from '../upgrade/versions.ts';
 import {
   type Config,
   criNames,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../model.ts';
+import { ClusterModel, NodeModel } from '../settings/model.ts';
 
 /** The fields of `hlb_cluster` that decide about containerd. */
 export const ContainerdCluster = z.object(

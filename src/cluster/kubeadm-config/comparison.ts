@@ -1,5 +1,5 @@
 import type { Json } from '../../core/value.ts';
-import { type Difference, differences, type Fields } from '../differences.ts';
+import { type Difference, differences, type Fields } from './differences.ts';
 import type { Component } from './files.ts';
 
 /** The configurations of one node. "files" are its patches, and the shipped files that no component reads. */

@@ -1,7 +1,7 @@
 import { hostOfEndpoint } from '../../core/address.ts';
-import { wantedTaints } from '../labels-and-taints.ts';
-import type { ClusterModel, NodeModel } from '../model.ts';
-import type { Flag } from '../setting-types.ts';
+import { wantedTaints } from '../kubelet/labels-and-taints.ts';
+import type { ClusterModel, NodeModel } from '../settings/model.ts';
+import type { Flag } from '../settings/types.ts';
 import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
 import { gracefulShutdownFlags } from './graceful-shutdown.ts';
 import { withoutProfiling } from './hardening.ts';

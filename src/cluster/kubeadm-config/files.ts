@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { ClusterModel, NodeModel } from '../model.ts';
+import type { ClusterModel, NodeModel } from '../settings/model.ts';
 import { gracePeriodSeconds } from './graceful-shutdown.ts';
 
 /** The static pods that kubeadm creates on a control plane, in the order in which it upgrades them. */

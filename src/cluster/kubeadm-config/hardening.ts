@@ -1,6 +1,6 @@
 import type { Json } from '../../core/value.ts';
-import type { Difference } from '../differences.ts';
-import type { Flag } from '../setting-types.ts';
+import type { Difference } from './differences.ts';
+import type { Flag } from '../settings/types.ts';
 import { pathOf } from './fields.ts';
 
 // What the CIS benchmark requires beyond kubeadm's defaults, and costs nothing: https://www.cisecurity.org/benchmark/kubernetes

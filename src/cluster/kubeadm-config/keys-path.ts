@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Json } from '../../core/value.ts';
-import { pathOnHost } from '../backup.ts';
-import type { Fields } from '../differences.ts';
+import { pathOnHost } from '../backup/contents.ts';
+import type { Fields } from './differences.ts';
 import { fieldsOf, pathOf, podEntries, podIn } from './fields.ts';
 
 // The encryption keys are state of the cluster. A project names their file, and never has its content.

@@ -2,9 +2,9 @@ import { BlockList, isIP } from 'node:net';
 import { plainAddress } from '../../core/address.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Json } from '../../core/value.ts';
-import type { Fields } from '../differences.ts';
-import type { ClusterModel, NodeModel } from '../model.ts';
-import type { Flag } from '../setting-types.ts';
+import type { Fields } from './differences.ts';
+import type { ClusterModel, NodeModel } from '../settings/model.ts';
+import type { Flag } from '../settings/types.ts';
 import { type Comparison, compare, type NodeTarget } from './comparison.ts';
 import { apiServerNames } from './documents.ts';
 import {

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { ClusterModel, NodeModel } from '../model.ts';
-import { commaSeparated } from '../setting-types.ts';
+import { ClusterModel, NodeModel } from '../settings/model.ts';
+import { commaSeparated } from '../settings/types.ts';
 
 /** What the questions and the rules of machines know besides the answers of the hosts. */
 

@@ -2,8 +2,8 @@ import { BlockList, isIP } from 'node:net';
 import { z } from 'zod';
 import { sameAddress } from '../../core/address.ts';
 import { Selection } from '../offline/selection.ts';
-import { InEffect } from '../prerequisites.ts';
-import { clockOffset, count, flag, text, unfinished } from '../state.ts';
+import { InEffect } from './prerequisites.ts';
+import { clockOffset, count, flag, text, unfinished } from '../survey/state.ts';
 import { Intrusion } from './intrusion.ts';
 
 /** The clock, size, disks and name of a machine. */

@@ -1,8 +1,8 @@
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
-import { type Difference, differences } from '../differences.ts';
-import { dataLines } from '../inventory-data.ts';
+import { type Difference, differences } from '../kubeadm-config/differences.ts';
+import { dataLines } from '../settings/inventory-data.ts';
 import { type Entry, fieldsOf, pathOf } from '../kubeadm-config/fields.ts';
-import type { Work } from '../rules/finding.ts';
+import type { Work } from '../judge/finding.ts';
 import { type Chart, minorOf } from './source.ts';
 
 /** Compares the chart of a running network plugin with the inventory. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { endpointText, hostOfEndpoint } from '../../core/address.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
-import { ClusterModel } from '../model.ts';
+import { ClusterModel } from '../settings/model.ts';
 import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
 
 /** What `network_plugin` and the settings beside it ask for. */

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { hashOf } from '../../host/content.ts';
 import { containerdDownloads, distributionPackage } from '../containerd/release.ts';
-import { fullImageName } from '../image-name.ts';
+import { fullImageName } from '../containerd/image-name.ts';
 import { MachineCluster, type MachineNode } from '../machine/inputs.ts';
-import { systemPackages } from '../systems.ts';
-import { releaseOf } from '../versions.ts';
+import { systemPackages } from '../machine/systems.ts';
+import { releaseOf } from '../upgrade/versions.ts';
 import { imageConfiguration, isOfControlPlane } from './kubeadm.ts';
 import type { NeededFile, ImageList } from './parts.ts';
 import { pluginFiles, pluginList } from './plugin.ts';

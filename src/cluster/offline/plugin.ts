@@ -1,6 +1,6 @@
 import { hashOf } from '../../host/content.ts';
 import { type Chart, isUrl, type NetworkCluster, pluginDownloads, pluginSource } from '../network/source.ts';
-import type { ClusterModel } from '../model.ts';
+import type { ClusterModel } from '../settings/model.ts';
 import type { NeededFile, ImageList } from './parts.ts';
 
 export type PluginCluster = NetworkCluster & Pick<ClusterModel, 'network_plugin_images'>;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
-import { haproxyTag, kubeVipImage } from '../image-name.ts';
-import { bool, filledText, port, text, textLike } from '../setting-types.ts';
+import { haproxyTag, kubeVipImage } from '../containerd/image-name.ts';
+import { bool, filledText, port, text, textLike } from './types.ts';
 import { applied, nextRun, refused, setting } from './setting.ts';
 
 const movesEndpoint = applied('move-endpoint.yml moves the nodes to the new endpoint while the old one still serves.');

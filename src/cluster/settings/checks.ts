@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { oneSlipAway } from '../../core/near.ts';
-import { allowableCodes, codesWithHosts } from '../finding-codes.ts';
-import { commaSeparated, integer } from '../setting-types.ts';
+import { allowableCodes, codesWithHosts } from '../judge/finding-codes.ts';
+import { commaSeparated, integer } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
 /** Splits `CODE` or `CODE=HOST,HOST`. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { officialFingerprint, officialRepository } from '../package-repository.ts';
-import { bool, filledText, integer, text, textLike, texts } from '../setting-types.ts';
-import { defaultVersion } from '../versions.ts';
+import { officialFingerprint, officialRepository } from '../machine/package-repository.ts';
+import { bool, filledText, integer, text, textLike, texts } from './types.ts';
+import { defaultVersion } from '../upgrade/versions.ts';
 import { applied, nextRun, none, refused, setting } from './setting.ts';
 
 /** A login would be in a file that every user of a host can read. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { filledText, textLike, texts } from '../setting-types.ts';
+import { filledText, textLike, texts } from './types.ts';
 import { applied, nextRun, setting } from './setting.ts';
 
 const replaced = applied('configure.yml drains one node at a time, and replaces its programs.');

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { bool, clusterConfiguration, flags, passingThrough, text, texts } from '../setting-types.ts';
+import { bool, clusterConfiguration, flags, passingThrough, text, texts } from './types.ts';
 import { applied, configured, none, refused, setting, throughApi } from './setting.ts';
 
 const mapping = passingThrough({});

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { bool, filledText, integer, text, textLike } from '../setting-types.ts';
+import { bool, filledText, integer, text, textLike } from './types.ts';
 import { applied, nextRun, setting } from './setting.ts';
 
 const condition = z.strictObject({

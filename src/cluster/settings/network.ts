@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from '../setting-types.ts';
+import { passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from './types.ts';
 import { applied, nextRun, onBootstrap, refused, setting } from './setting.ts';
 
 const inUse = refused('Running pods and services have addresses of the old range; another one needs a new cluster.');

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { filledText, labels, taint, text, textLike, texts } from '../setting-types.ts';
+import { filledText, labels, taint, text, textLike, texts } from './types.ts';
 import { applied, onBootstrap, refused, setting, throughApi } from './setting.ts';
 
 export const nodes = {

@@ -1,4 +1,4 @@
-import { clusterOf } from '../../cluster/api-cluster.ts';
+import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
 import type { Assumption } from '../../core/assumption.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';

@@ -1,6 +1,6 @@
-import { type ApiService, apiService } from '../../cluster/api-service.ts';
-import { ClusterModel } from '../../cluster/model.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
+import { type ApiService, apiService } from '../../cluster/balancer/api-service.ts';
+import { ClusterModel } from '../../cluster/settings/model.ts';
+import { clusterGroups } from '../../cluster/settings/topology.ts';
 import { waitAtMost } from '../../core/clock.ts';
 import type { Failure } from '../../core/failure.ts';
 import { addTo } from '../../core/lists-by-key.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { appendFile, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { expiredBackups } from '../../cluster/backup.ts';
+import { expiredBackups } from '../../cluster/backup/contents.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';

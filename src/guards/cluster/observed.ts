@@ -1,5 +1,5 @@
-import { clusterOf } from '../../cluster/api-cluster.ts';
-import { completingPlaybook } from '../../cluster/rules/unfinished-kubeadm.ts';
+import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
+import { completingPlaybook } from '../../cluster/membership/unfinished-kubeadm.ts';
 import { plainAddress } from '../../core/address.ts';
 import type { Assumption } from '../../core/assumption.ts';
 import { perObject } from '../../core/memo.ts';

@@ -1,5 +1,5 @@
-import { clusterOf, clusterVariables } from '../../cluster/api-cluster.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
+import { clusterOf, clusterVariables } from '../../cluster/balancer/api-cluster.ts';
+import { clusterGroups } from '../../cluster/settings/topology.ts';
 import { perObject } from '../../core/memo.ts';
 import type { hostQueries } from '../../ha/cluster-view.ts';
 import type { Disrupts } from '../../module/define.ts';

@@ -1,4 +1,4 @@
-import type { SettingPath } from '../../cluster/setting-problem.ts';
+import type { SettingPath } from '../../cluster/settings/problem.ts';
 import { type Location, placeText } from '../../core/source.ts';
 import { isList, isMapping, type JsonObject, keyText, toJson, type Value } from '../../core/value.ts';
 import { OMIT } from '../../expr/api.ts';

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
-import { commaSeparated } from '../../cluster/setting-types.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
+import { commaSeparated } from '../../cluster/settings/types.ts';
+import { clusterGroups } from '../../cluster/settings/topology.ts';
 import { isList } from '../../core/value.ts';
 import { constantOf } from '../../vars/constant.ts';
 import { hostLayers } from '../layers.ts';

@@ -1,12 +1,18 @@
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterModel, NodeModel } from '../../cluster/model.ts';
-import { ownedInCluster, ownedOnHost } from '../../cluster/owned-fields.ts';
-import { parseSettings } from '../../cluster/parse-settings.ts';
-import { settingConflicts } from '../../cluster/setting-conflicts.ts';
-import type { SettingProblem } from '../../cluster/setting-problem.ts';
-import { ClusterSettings, HostSettings, settings } from '../../cluster/settings.ts';
-import { clusterGroups, clusterModel, type DescribedHost, nodeModel, nodeNameOf } from '../../cluster/topology.ts';
+import type { ClusterModel, NodeModel } from '../../cluster/settings/model.ts';
+import { ownedInCluster, ownedOnHost } from '../../cluster/settings/owned-fields.ts';
+import { parseSettings } from '../../cluster/settings/parse.ts';
+import { settingConflicts } from '../../cluster/settings/conflicts.ts';
+import type { SettingProblem } from '../../cluster/settings/problem.ts';
+import { ClusterSettings, HostSettings, settings } from '../../cluster/settings/all.ts';
+import {
+  clusterGroups,
+  clusterModel,
+  type DescribedHost,
+  nodeModel,
+  nodeNameOf,
+} from '../../cluster/settings/topology.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import { once, perObject } from '../../core/memo.ts';

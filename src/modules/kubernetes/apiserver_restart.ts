@@ -13,7 +13,7 @@ import {
   starting,
   stoppedQueryOf,
   stopping,
-} from '../lib/control-plane.ts';
+} from '../../cluster/control-plane/host/control-plane.ts';
 
 const params = z.strictObject({
   component: withDefault(

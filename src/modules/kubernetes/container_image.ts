@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { defaultHostsDirectory } from '../../cluster/containerd/registries.ts';
-import { fullImageName, isImageName } from '../../cluster/image-name.ts';
+import { fullImageName, isImageName } from '../../cluster/containerd/image-name.ts';
 import { attempt, command } from '../../host/ask.ts';
 import { crictlWords } from '../../host/crictl.ts';
 import { parseGoJson } from '../../host/go-json.ts';

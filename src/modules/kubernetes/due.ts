@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Finding } from '../../cluster/rules/finding.ts';
+import { Finding } from '../../cluster/judge/finding.ts';
 import { defineModule } from '../../module/define.ts';
 import { choice, dict, filledText, json, optional, singleText, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Etcd as EtcdState } from '../../cluster/state.ts';
+import { Etcd as EtcdState } from '../../cluster/survey/state.ts';
 import { sameAddress } from '../../core/address.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { type EtcdMember, etcdLookOf, etcdQuery } from '../../ha/etcd-status.ts';

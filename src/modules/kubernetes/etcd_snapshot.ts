@@ -12,8 +12,8 @@ import { runShell } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { choice, int, path, required, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { holdsCluster } from '../lib/backup-archive.ts';
-import { manifestQueryOf, stoppedQueryOf } from '../lib/control-plane.ts';
+import { holdsCluster } from '../../cluster/backup/host/backup-archive.ts';
+import { manifestQueryOf, stoppedQueryOf } from '../../cluster/control-plane/host/control-plane.ts';
 import {
   databaseIn,
   dataInPod,
@@ -22,7 +22,7 @@ import {
   memberOf,
   needsChecksum,
   statusIn,
-} from '../lib/etcd-files.ts';
+} from '../../cluster/etcd/host/etcd-files.ts';
 import { complaintOf } from '../lib/kubectl.ts';
 
 /**

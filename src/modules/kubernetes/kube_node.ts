@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { advised } from '../../cluster/advised.ts';
-import { hasAddress } from '../../cluster/rules/nodes.ts';
+import { advised } from '../../cluster/judge/advised.ts';
+import { hasAddress } from '../../cluster/kubelet/rules.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
@@ -17,9 +17,14 @@ import {
   withDefault,
 } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
-import { cordonMark as mark, internalAddresses, isReady, NodeObject as Node } from '../lib/node-object.ts';
+import {
+  cordonMark as mark,
+  internalAddresses,
+  isReady,
+  NodeObject as Node,
+} from '../../cluster/kubelet/host/node-object.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
-import { type DrainView, drainView, PodList } from '../lib/pods-on-node.ts';
+import { type DrainView, drainView, PodList } from '../../cluster/workloads/host/pods-on-node.ts';
 
 const taintPattern = /^([^=:]+?)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)(-?)$/;
 

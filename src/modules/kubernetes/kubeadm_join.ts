@@ -29,7 +29,7 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../module/kubernetes.ts';
-import { apiServerReady, markedScript, marking, skipFlag } from '../lib/kubeadm-run.ts';
+import { apiServerReady, markedScript, marking, skipFlag } from '../../cluster/membership/host/kubeadm-run.ts';
 
 const params = z
   .strictObject({

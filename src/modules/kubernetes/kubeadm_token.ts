@@ -8,7 +8,7 @@ import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { adminKubeconfig } from '../../module/kubernetes.ts';
 import { bool, choice, filledText, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
-import { inSystem } from '../lib/kube-proxy.ts';
+import { inSystem } from '../../cluster/network/host/kube-proxy.ts';
 import { complaintOf, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
 
 const params = z.strictObject({

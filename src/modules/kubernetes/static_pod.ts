@@ -11,7 +11,7 @@ import type { Inputs, Need } from '../../module/need.ts';
 import { bool, choice, filledText, float, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { podDisrupts } from '../../module/pod-manifests.ts';
-import { stopped } from '../lib/control-plane.ts';
+import { stopped } from '../../cluster/control-plane/host/control-plane.ts';
 import { manifestTemplate, pinComment, withoutPin } from '../lib/manifest-template.ts';
 
 const params = z

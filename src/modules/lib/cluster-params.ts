@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { occasions } from '../../cluster/machine/inputs.ts';
-import { RuleNode } from '../../cluster/rules/rule.ts';
-import { ClusterState, unaskedCluster } from '../../cluster/state.ts';
+import { RuleNode } from '../../cluster/judge/rule.ts';
+import { ClusterState, unaskedCluster } from '../../cluster/survey/state.ts';
 import { perObject } from '../../core/memo.ts';
 import { choice, required, withDefault } from '../../module/params.ts';
 

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { exposedSecrets } from '../../cluster/exposed-secrets.ts';
-import { missingHosts } from '../../cluster/setting-conflicts.ts';
-import { authorityProblems, fileProblems } from '../../cluster/setting-files.ts';
-import { foreignNames, meantSetting, misnamedGroups, removedSettings } from '../../cluster/setting-names.ts';
-import { settings } from '../../cluster/settings.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
+import { exposedSecrets } from '../../cluster/settings/exposed-secrets.ts';
+import { missingHosts } from '../../cluster/settings/conflicts.ts';
+import { authorityProblems, fileProblems } from '../../cluster/settings/files.ts';
+import { foreignNames, meantSetting, misnamedGroups, removedSettings } from '../../cluster/settings/names.ts';
+import { settings } from '../../cluster/settings/all.ts';
+import { clusterGroups } from '../../cluster/settings/topology.ts';
 import type { Location } from '../../core/source.ts';
 import { toJson } from '../../core/value.ts';
 import { diagnosticOf, readCluster } from '../../inventory/cluster/read-cluster.ts';

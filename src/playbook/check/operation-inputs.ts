@@ -1,5 +1,5 @@
-import { removedInputs, removedSettings } from '../../cluster/setting-names.ts';
-import { settings } from '../../cluster/settings.ts';
+import { removedInputs, removedSettings } from '../../cluster/settings/names.ts';
+import { settings } from '../../cluster/settings/all.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { everyLayer } from './sources.ts';
 import type { Variables } from '../../vars/term.ts';

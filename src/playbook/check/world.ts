@@ -1,6 +1,6 @@
-import { ClusterModel, NodeModel } from '../../cluster/model.ts';
-import { Judged } from '../../cluster/rules/plan.ts';
-import { clusterGroups } from '../../cluster/topology.ts';
+import { ClusterModel, NodeModel } from '../../cluster/settings/model.ts';
+import { Judged } from '../../cluster/judge/plan.ts';
+import { clusterGroups } from '../../cluster/settings/topology.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { perKey } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';

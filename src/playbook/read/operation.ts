@@ -1,7 +1,14 @@
 import { basename } from 'node:path';
-import { faults } from '../../cluster/finding-codes.ts';
-import { covers } from '../../cluster/gate.ts';
-import { dangers, hostChoices, joiningHosts, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
+import { faults } from '../../cluster/judge/finding-codes.ts';
+import { covers } from '../../cluster/operations/gate.ts';
+import {
+  dangers,
+  hostChoices,
+  joiningHosts,
+  nodeGroups,
+  stoppedParts,
+  surveyScopes,
+} from '../../cluster/operations/operation.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { YamlMapping, YamlNode } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';

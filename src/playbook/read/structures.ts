@@ -1,4 +1,11 @@
-import { dangers, hostChoices, joiningHosts, nodeGroups, stoppedParts, surveyScopes } from '../../cluster/operation.ts';
+import {
+  dangers,
+  hostChoices,
+  joiningHosts,
+  nodeGroups,
+  stoppedParts,
+  surveyScopes,
+} from '../../cluster/operations/operation.ts';
 import type { KeywordType } from '../keywords.ts';
 
 /** A key of the mapping that a keyword takes. */

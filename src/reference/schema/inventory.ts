@@ -1,4 +1,4 @@
-import { settings } from '../../cluster/settings.ts';
+import { settings } from '../../cluster/settings/all.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { type ConnectionVariable, connectionVariables } from '../../engine/connection/connection-variables.ts';
 import type { JsonSchema } from '../../module/params-schema.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { apiService } from '../../../src/cluster/api-service.ts';
+import { apiService } from '../../../src/cluster/balancer/api-service.ts';
 
 const cluster = {
   kube_proxy: true,

@@ -4,8 +4,8 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { Encrypter, generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { describe, expect, it } from 'vitest';
-import { authorityFiles } from '../../../src/cluster/backup.ts';
-import { judgeBackup, type Owner, trustedIn, trustingText } from '../../../src/cluster/backup-trust.ts';
+import { authorityFiles } from '../../../src/cluster/backup/contents.ts';
+import { judgeBackup, type Owner, trustedIn, trustingText } from '../../../src/cluster/backup/trust.ts';
 import { certificateFingerprints } from '../../../src/ha/certificate.ts';
 import { contentOf, hashOf } from '../../../src/host/content.ts';
 import { certify, newKeyPair } from '../../kubernetes-doubles/x509.ts';

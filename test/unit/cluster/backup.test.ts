@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BackupCluster, backupPaths } from '../../../src/cluster/backup.ts';
+import { BackupCluster, backupPaths } from '../../../src/cluster/backup/contents.ts';
 
 describe('the files of a backup', () => {
   it('are those that the components read, without their logs', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Balancer, balancerMigration } from '../../../src/cluster/balancer-migration.ts';
+import { type Balancer, balancerMigration } from '../../../src/cluster/balancer/migration.ts';
 
 const pod: Balancer = { placement: 'static_pod', endpoint: '127.0.0.1:16443', manifest: 'a1' };
 const service: Balancer = { ...pod, placement: 'service', manifest: undefined };

@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { type ContainerdHost, type Decision, decideContainerd } from '../../../src/cluster/containerd/decide.ts';
 import { effectiveOf } from '../../../src/cluster/containerd/effective.ts';
 import { containerdDownloads } from '../../../src/cluster/containerd/release.ts';
-import { containerdWork } from '../../../src/cluster/rules/changed-containerd.ts';
-import { authorityProblems } from '../../../src/cluster/setting-files.ts';
+import { containerdWork } from '../../../src/cluster/containerd/rules.ts';
+import { authorityProblems } from '../../../src/cluster/settings/files.ts';
 import { inventory } from './rules/states.ts';
 
 const main = '/etc/containerd/config.toml';

@@ -1,4 +1,4 @@
-import type { ClusterModel, NodeModel } from '../../../src/cluster/model.ts';
+import type { ClusterModel, NodeModel } from '../../../src/cluster/settings/model.ts';
 import { readCluster } from '../../../src/inventory/cluster/read-cluster.ts';
 import type { Surroundings } from '../../../src/inventory/host-scope.ts';
 import { load } from '../inventory/fixture.ts';

@@ -11,7 +11,7 @@ import {
   providersFor,
   providersIn,
   summaryOf,
-} from '../../../src/cluster/encryption.ts';
+} from '../../../src/cluster/encryption/keys.ts';
 
 const now = Date.parse('2026-06-01T12:00:00Z') / 1000;
 const key = { name: keyName(now), secret: 'bmV3' };

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { type EndpointKey, withEndpoint } from '../../../src/cluster/endpoint/configmaps.ts';
-import { ConfigMaps, copiesOf, Workloads } from '../../../src/cluster/endpoint/copies.ts';
-import { type MovingHost, moveObstacles, nodeMove } from '../../../src/cluster/endpoint/node.ts';
+import { type EndpointKey, withEndpoint } from '../../../src/cluster/balancer/endpoint/configmaps.ts';
+import { ConfigMaps, copiesOf, Workloads } from '../../../src/cluster/balancer/endpoint/copies.ts';
+import { type MovingHost, moveObstacles, nodeMove } from '../../../src/cluster/balancer/endpoint/node.ts';
 import { filesOfOperator } from '../../../src/cluster/kubeadm-config/needed-files.ts';
 
 const [own, local, shared] = ['192.0.2.11:6443', '127.0.0.1:16443', '192.0.2.100:6443'];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firewalldWork, policyFile, runtimeOnly } from '../../../src/cluster/firewalld.ts';
+import { firewalldWork, policyFile, runtimeOnly } from '../../../src/cluster/network/firewalld.ts';
 import type { Firewalld, Zone } from '../../../src/cluster/machine/state.ts';
 import { judged } from './rules/machine/machines.ts';
 import { inventory } from './rules/states.ts';

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { networkConflicts } from '../../../src/cluster/network/conflicts.ts';
 import { releaseWork } from '../../../src/cluster/network/installed.ts';
 import { type Chart, NetworkCluster, pluginDownloads, pluginSource } from '../../../src/cluster/network/source.ts';
-import { dueWork, hostProblem, type PluginSpec } from '../../../src/modules/kubernetes/pod_network/plugin.ts';
-import type { RunningPlugin } from '../../../src/modules/kubernetes/pod_network/running.ts';
-import { nodeNetwork } from '../../../src/modules/lib/node-network.ts';
+import { dueWork, hostProblem, type PluginSpec } from '../../../src/cluster/network/steps/pod_network/plugin.ts';
+import type { RunningPlugin } from '../../../src/cluster/network/steps/pod_network/running.ts';
+import { nodeNetwork } from '../../../src/cluster/network/host/node-network.ts';
 
 const cluster = (plugin: string, more: object = {}): NetworkCluster =>
   NetworkCluster.parse({

@@ -5,7 +5,7 @@ import {
   offerFor,
   officialRepository,
   type Offer,
-} from '../../../src/cluster/package-repository.ts';
+} from '../../../src/cluster/machine/package-repository.ts';
 
 const repositoryAt = (url = officialRepository, key = '') =>
   kubernetesRepository(

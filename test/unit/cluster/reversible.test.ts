@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answered } from '../../../src/cluster/state.ts';
+import { answered } from '../../../src/cluster/survey/state.ts';
 import { directionObstacle, reversibleUpgrade, unemulatedFlags } from '../../../src/cluster/upgrade/reversible.ts';
 
 const open = { from: 'v1.33.4', to: 'v1.34.3' };

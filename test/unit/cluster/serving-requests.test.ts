@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type PendingRequest, type RequestContent, requestProblem } from '../../../src/cluster/serving-requests.ts';
+import {
+  type PendingRequest,
+  type RequestContent,
+  requestProblem,
+} from '../../../src/cluster/certificates/serving-requests.ts';
 
 const kubelet_config = { serverTLSBootstrap: true };
 const nodes = [

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { unreadable } from '../../../src/cluster/stored-secrets.ts';
-import { storedIn } from '../../../src/modules/kubernetes/etcd_restore/scratch.ts';
+import { unreadable } from '../../../src/cluster/encryption/stored-secrets.ts';
+import { storedIn } from '../../../src/cluster/backup/steps/etcd_restore/scratch.ts';
 
 /** What `etcdctl get -w json` printed of three objects that kube-apiserver 1.34.3 had encrypted with this key. */
 const stored = storedIn(readFileSync(join(import.meta.dirname, '../../fixtures/etcd-encrypted-objects.txt'), 'utf8'));

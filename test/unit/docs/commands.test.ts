@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../../../src/cli/program.ts';
 import { verbs } from '../../../src/cli/verbs/table.ts';
-import { settings } from '../../../src/cluster/settings.ts';
+import { settings } from '../../../src/cluster/settings/all.ts';
 import { wordsOf } from '../../../src/python/shell-words.ts';
 import { createSystem } from '../../../src/system/system.ts';
 import { shippedPlaybooks } from '../../runner/record.ts';

@@ -1,5 +1,5 @@
-import { ClusterSettings, HostSettings } from '../../../src/cluster/settings.ts';
-import { clusterModel, nodeModel } from '../../../src/cluster/topology.ts';
+import { ClusterSettings, HostSettings } from '../../../src/cluster/settings/all.ts';
+import { clusterModel, nodeModel } from '../../../src/cluster/settings/topology.ts';
 import type { Json } from '../../../src/core/value.ts';
 import { writtenHash } from '../../../src/ha/config.ts';
 import type { Known } from '../../../src/host/facts.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { holdsCluster } from '../../../src/modules/lib/backup-archive.ts';
+import { holdsCluster } from '../../../src/cluster/backup/host/backup-archive.ts';
 
 it('a backup refuses a snapshot without its checksum, and that of an etcd that has begun again without data', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hlb-archive-'));

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Known } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
 import { seenIn } from '../../../src/module/seen.ts';
-import { system } from '../../../src/modules/kubernetes/machine_info/system.ts';
+import { system } from '../../../src/cluster/machine/steps/machine_info/system.ts';
 import { answer } from '../../../src/testing/facts.ts';
 import { inventory } from '../cluster/rules/states.ts';
 

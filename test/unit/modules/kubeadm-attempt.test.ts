@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { put } from '../../../src/lab/files.ts';
 import { unfinishedMark } from '../../../src/module/kubeadm-progress.ts';
-import attempt from '../../../src/modules/kubernetes/kubeadm_attempt.ts';
+import attempt from '../../../src/cluster/membership/steps/kubeadm_attempt.ts';
 import { Case, runCase } from '../../../src/testing/case.ts';
 
 const failedInit = Case.parse({

@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { rejected, renderQuery } from '../../../src/modules/lib/kubeadm-render.ts';
+import { rejected, renderQuery } from '../../../src/cluster/kubeadm-config/host/kubeadm-render.ts';
 
 it('a report reuses a rendering until the input, a patch or kubeadm changes, and a playbook never does', () => {
   const dir = mkdtempSync(join(tmpdir(), 'hlb-render-'));

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterNode } from '../../../src/modules/lib/kube-nodes.ts';
-import type { NodeNetwork } from '../../../src/modules/lib/node-network.ts';
-import { chosenNodes, type Pod } from '../../../src/modules/kubernetes/network_proof/pods.ts';
-import { probeProblem } from '../../../src/modules/kubernetes/network_proof/probes.ts';
+import type { ClusterNode } from '../../../src/cluster/kubelet/host/kube-nodes.ts';
+import type { NodeNetwork } from '../../../src/cluster/network/host/node-network.ts';
+import { chosenNodes, type Pod } from '../../../src/cluster/network/steps/network_proof/pods.ts';
+import { probeProblem } from '../../../src/cluster/network/steps/network_proof/probes.ts';
 import {
   decideBridge,
   type NetworkSpec,
   type RunningNetwork,
-} from '../../../src/modules/kubernetes/pod_network/decide.ts';
+} from '../../../src/cluster/network/steps/pod_network/decide.ts';
 
 const host = (name: string, address: string, more: Partial<NodeNetwork> = {}): NodeNetwork => ({
   node_name: name,

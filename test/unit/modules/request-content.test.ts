@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { contentOf, contentQuery } from '../../../src/modules/kubernetes/kubelet_certificates/request-content.ts';
+import {
+  contentOf,
+  contentQuery,
+} from '../../../src/cluster/certificates/steps/kubelet_certificates/request-content.ts';
 
 function requestWith(...extensions: readonly string[]): string {
   const key = '-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null'.split(' ');

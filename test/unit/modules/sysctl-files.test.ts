@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { otherValues } from '../../../src/modules/kubernetes/machine_info/sysctl-files.ts';
+import { otherValues } from '../../../src/cluster/machine/steps/machine_info/sysctl-files.ts';
 
 const off = 'net.ipv4.ip_forward = 0';
 const profile = ['/etc/tuned/active_profile:guest', '/usr/lib/tuned/guest/tuned.conf:include=base'];

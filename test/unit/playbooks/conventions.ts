@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { settings } from '../../../src/cluster/settings.ts';
+import { settings } from '../../../src/cluster/settings/all.ts';
 import { type Location, placeText } from '../../../src/core/source.ts';
 import { statementsIn } from '../../../src/expr/check/walk.ts';
 import { outside } from '../../../src/playbook/check/inside.ts';

@@ -1,4 +1,4 @@
-# Sets "ca_rotation_plan", "ca_rotation_found" and the group "rotating", and changes nothing. The rules are in src/cluster/ca/rotation.ts.
+# Sets "ca_rotation_plan", "ca_rotation_found" and the group "rotating", and changes nothing. The rules are in src/cluster/certificates/rotation.ts.
 - name: Leave out the hosts that are allowed to be unreachable
   meta: end_host
   when: hlb_node.skipped

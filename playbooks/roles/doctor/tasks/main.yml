@@ -1,4 +1,4 @@
-# Reports what the hosts lack. The rules are in src/cluster/rules/machine/rules.ts.
+# Reports what the hosts lack. The rules are in src/cluster/machine/rules/rules.ts.
 - name: Connect and read the name of the user
   command: id -un
   register: doctor_login

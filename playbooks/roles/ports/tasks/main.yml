@@ -1,5 +1,5 @@
 # Tests the ports that the hosts of the play need of each other, and gives them ports_found.findings.
-# src/cluster/ports.ts lists the ports, and decides which host tests which.
+# src/cluster/network/ports.ts lists the ports, and decides which host tests which.
 - name: Listen on the ports of a new node
   port_check:
     state: listening

@@ -1,5 +1,5 @@
 # Stops the play before its first change if a machine cannot be used, with all findings of all hosts.
-# The rules are in src/cluster/rules/machine/rules.ts.
+# The rules are in src/cluster/machine/rules/rules.ts.
 # First, because it also ends the listeners that an interrupted run has left.
 - name: Test the ports between the hosts
   import_role:

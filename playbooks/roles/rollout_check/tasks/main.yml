@@ -1,5 +1,5 @@
 # Stops a playbook before its first change, with one list of everything that would stop its rollouts on any node.
-# Otherwise it says what they will do. Run it after the role "survey". The rules are in src/cluster/rules/rollout.ts.
+# Otherwise it says what they will do. Run it after the role "survey". The rules are in src/cluster/operations/rollout.ts.
 - name: Check the machines
   import_role:
     name: preflight

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { releases } from '../../../cluster/versions.ts';
+import { releases } from '../../../cluster/upgrade/versions.ts';
 import { exitCodes } from '../../../core/exit-codes.ts';
 import { createRedactor } from '../../../core/redact.ts';
 import { builtinModules } from '../../../modules/registry.ts';

@@ -1,6 +1,6 @@
 import { offlineAptOptions } from '../../../cluster/offline/node.ts';
-import { kubernetesPackages, type Offer, placeOf, type Source } from '../../../cluster/package-repository.ts';
-import { answered, unanswered } from '../../../cluster/state.ts';
+import { kubernetesPackages, type Offer, placeOf, type Source } from '../../../cluster/machine/package-repository.ts';
+import { answered, unanswered } from '../../../cluster/survey/state.ts';
 import { attempt, command } from '../../../host/ask.ts';
 import type { Run } from '../../../host/change.ts';
 import { longLockSeconds } from '../../../host/package-lock.ts';

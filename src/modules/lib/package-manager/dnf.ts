@@ -5,8 +5,8 @@ import {
   looksLikeKubernetes,
   type Offer,
   placeOf,
-} from '../../../cluster/package-repository.ts';
-import { answered, unanswered } from '../../../cluster/state.ts';
+} from '../../../cluster/machine/package-repository.ts';
+import { answered, unanswered } from '../../../cluster/survey/state.ts';
 import { attempt, command } from '../../../host/ask.ts';
 import type { Run } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';

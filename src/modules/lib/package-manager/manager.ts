@@ -1,5 +1,5 @@
-import type { Offer, PackageFormat, Source } from '../../../cluster/package-repository.ts';
-import type { Answer } from '../../../cluster/state.ts';
+import type { Offer, PackageFormat, Source } from '../../../cluster/machine/package-repository.ts';
+import type { Answer } from '../../../cluster/survey/state.ts';
 import type { Change, ChangeOutcome, Run } from '../../../host/change.ts';
 import type { AttemptQuery, CommandQuery, Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';

@@ -1,4 +1,4 @@
-import { type Answer, answered, unanswered } from '../../../cluster/state.ts';
+import { type Answer, answered, unanswered } from '../../../cluster/survey/state.ts';
 import type { AttemptFact, CommandFact } from '../../../host/observation.ts';
 
 /** Returns the output of a command that has succeeded, or else its first complaint. */

@@ -9,7 +9,7 @@ import { withAdopted } from '../../../../src/cluster/kubeadm-config/adopted.ts';
 import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
 import { compareNode, nodeFields } from '../../../../src/cluster/kubeadm-config/node.ts';
 import { compareStored, type Stored, storedFields } from '../../../../src/cluster/kubeadm-config/stored.ts';
-import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/rules/settings.ts';
+import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/kubeadm-config/rules.ts';
 import { bytesOf, textOf } from '../../../../src/core/bytes.ts';
 import type { Result } from '../../../../src/core/result.ts';
 import { storedFor } from '../kubeadm-config/recorded.ts';

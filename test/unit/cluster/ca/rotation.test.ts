@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type RotatingHost, rotationOf } from '../../../../src/cluster/ca/rotation.ts';
+import { type RotatingHost, rotationOf } from '../../../../src/cluster/certificates/rotation.ts';
 
 type Changes = Partial<RotatingHost['state'] & RotatingHost['found']>;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Controllers, caReaders, Pods, trustMark } from '../../../../src/cluster/ca/workloads.ts';
+import { Controllers, caReaders, Pods, trustMark } from '../../../../src/cluster/certificates/workloads.ts';
 
 const token = { projected: { sources: [{ serviceAccountToken: {} }, { configMap: { name: 'kube-root-ca.crt' } }] } };
 

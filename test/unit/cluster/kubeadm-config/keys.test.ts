@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { AnyConfiguration, keyDigests } from '../../../../src/cluster/encryption.ts';
+import { AnyConfiguration, keyDigests } from '../../../../src/cluster/encryption/keys.ts';
 import { hashOf } from '../../../../src/host/content.ts';
 import { keysFile, keysText } from '../../../k8s/by-hand/keys.ts';
 import { fileFact, noFile, onCluster, onNode, recorded } from './recorded.ts';

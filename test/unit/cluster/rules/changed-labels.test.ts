@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { recordLabel, recordMark } from '../../../../src/cluster/labels-and-taints.ts';
-import { changedLabels } from '../../../../src/cluster/rules/nodes.ts';
+import { recordLabel, recordMark } from '../../../../src/cluster/kubelet/labels-and-taints.ts';
+import { changedLabels } from '../../../../src/cluster/kubelet/rules.ts';
 
 function work(wanted: string, live: string, recorded: string) {
   return changedLabels({

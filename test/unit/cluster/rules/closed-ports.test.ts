@@ -5,8 +5,8 @@ import {
   type PortHost,
   plannedProbes,
   type Tested,
-} from '../../../../src/cluster/ports.ts';
-import { closedPorts } from '../../../../src/cluster/rules/closed-ports.ts';
+} from '../../../../src/cluster/network/ports.ts';
+import { closedPorts } from '../../../../src/cluster/network/closed-ports.ts';
 
 const cluster = PortCluster.parse({ network_plugin: 'flannel', pod_subnet: '10.244.0.0/16' });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type MemberState, membershipOf } from '../../../../src/cluster/rules/create-or-join.ts';
+import { type MemberState, membershipOf } from '../../../../src/cluster/membership/create-or-join.ts';
 
 const fresh: MemberState = {
   belongs: false,

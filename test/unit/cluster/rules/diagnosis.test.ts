@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { imageConfiguration } from '../../../../src/cluster/offline/kubeadm.ts';
-import { rivalManifests } from '../../../../src/cluster/rules/control-plane.ts';
-import { answered, unanswered } from '../../../../src/cluster/state.ts';
-import { kubeletHealthUrl } from '../../../../src/modules/lib/node-state.ts';
+import { rivalManifests } from '../../../../src/cluster/control-plane/rules.ts';
+import { answered, unanswered } from '../../../../src/cluster/survey/state.ts';
+import { kubeletHealthUrl } from '../../../../src/cluster/survey/host/node-state.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
 import { certificates, etcd, fresh, inventory, withStranger } from './states.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answered, type NodeHealth, unanswered, unaskedCluster } from '../../../../src/cluster/state.ts';
+import { answered, type NodeHealth, unanswered, unaskedCluster } from '../../../../src/cluster/survey/state.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
 import { certificates, components, etcd, fresh, nodes } from './states.ts';
 

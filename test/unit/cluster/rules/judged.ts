@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { type Judged, judgeCluster } from '../../../../src/cluster/rules/plan.ts';
-import type { NodeView } from '../../../../src/cluster/rules/rule.ts';
-import type { ClusterState, NodeHealth, NodeState } from '../../../../src/cluster/state.ts';
+import { type Judged, judgeCluster } from '../../../../src/cluster/judge/plan.ts';
+import type { NodeView } from '../../../../src/cluster/judge/rule.ts';
+import type { ClusterState, NodeHealth, NodeState } from '../../../../src/cluster/survey/state.ts';
 import { api, healthy, hosts, inventory } from './states.ts';
 
 /** How a case differs from the healthy cluster. */

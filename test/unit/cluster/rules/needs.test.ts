@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { unmetNeed } from '../../../../src/cluster/gate.ts';
-import type { Operation } from '../../../../src/cluster/operation.ts';
+import { unmetNeed } from '../../../../src/cluster/operations/gate.ts';
+import type { Operation } from '../../../../src/cluster/operations/operation.ts';
 import { type Case, everywhere, judged } from './judged.ts';
 import { fresh, hosts, inventory } from './states.ts';
 

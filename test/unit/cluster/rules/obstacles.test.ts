@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/rules/obstacles.ts';
-import { answered, type ClusterState, unanswered } from '../../../../src/cluster/state.ts';
+import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/operations/obstacles.ts';
+import { answered, type ClusterState, unanswered } from '../../../../src/cluster/survey/state.ts';
 import { api, certificates, etcd, healthy, inventory, nodes } from './states.ts';
 
 type Changes = Partial<Omit<StepView, 'api'>> & {

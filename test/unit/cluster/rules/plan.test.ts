@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { decideOperation, type Operation } from '../../../../src/cluster/rules/operations.ts';
-import { inOrderOfWork } from '../../../../src/cluster/rules/order.ts';
+import { decideOperation, type Operation } from '../../../../src/cluster/operations/pending.ts';
+import { inOrderOfWork } from '../../../../src/cluster/judge/order.ts';
 import {
   answered,
   type ClusterState,
   type NodeState,
   unanswered,
   unaskedCluster,
-} from '../../../../src/cluster/state.ts';
+} from '../../../../src/cluster/survey/state.ts';
 import { down, everywhere, found, judged, starting } from './judged.ts';
 import { api, certificates, components, etcd, fresh, healthy, hosts, inventory, nodes, versions } from './states.ts';
 

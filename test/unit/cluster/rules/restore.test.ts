@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { OpenedBackup } from '../../../../src/cluster/backup.ts';
-import { membershipOf } from '../../../../src/cluster/rules/create-or-join.ts';
-import { backupRefusal, judgeRestore } from '../../../../src/cluster/rules/restore.ts';
-import type { NodeState } from '../../../../src/cluster/state.ts';
+import type { OpenedBackup } from '../../../../src/cluster/backup/contents.ts';
+import { membershipOf } from '../../../../src/cluster/membership/create-or-join.ts';
+import { backupRefusal, judgeRestore } from '../../../../src/cluster/backup/restore.ts';
+import type { NodeState } from '../../../../src/cluster/survey/state.ts';
 import { fresh, healthy, hosts, inventory } from './states.ts';
 
 const restoring = { id: 'a', file: 'first.tar.gz.age' };

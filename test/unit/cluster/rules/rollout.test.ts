@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRollout, RolloutHost, type RolloutView } from '../../../../src/cluster/rules/rollout.ts';
-import { type RouteView, upgradeRoute } from '../../../../src/cluster/rules/upgrade-steps.ts';
-import { answered, type KubeNode, notAsked, unanswered } from '../../../../src/cluster/state.ts';
+import { judgeRollout, RolloutHost, type RolloutView } from '../../../../src/cluster/operations/rollout.ts';
+import { type RouteView, upgradeRoute } from '../../../../src/cluster/upgrade/route.ts';
+import { answered, type KubeNode, notAsked, unanswered } from '../../../../src/cluster/survey/state.ts';
 import { idle } from '../workloads/fixtures.ts';
 
 const saying = (...texts: readonly string[]) => texts.map((text) => expect.stringContaining(text));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lastGoodBackup, scheduleWork } from '../../../../src/cluster/rules/scheduled-backups.ts';
+import { lastGoodBackup, scheduleWork } from '../../../../src/cluster/backup/schedule.ts';
 
 const pem = (body: string): string => `-----BEGIN CERTIFICATE-----\n${btoa(body)}\n-----END CERTIFICATE-----\n`;
 const record = `1000 /b/one.age\n${pem('old')}`;

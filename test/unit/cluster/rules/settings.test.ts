@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { compare, type Target } from '../../../../src/cluster/kubeadm-config/comparison.ts';
 import { fieldsOf } from '../../../../src/cluster/kubeadm-config/fields.ts';
 import { compareNode } from '../../../../src/cluster/kubeadm-config/node.ts';
-import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/rules/settings.ts';
+import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/kubeadm-config/rules.ts';
 import type { Json } from '../../../../src/core/value.ts';
 
 type Value = Json | undefined;

@@ -1,8 +1,8 @@
 import type { Occasion } from '../../../../../src/cluster/machine/inputs.ts';
 import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
 import { nothingSelected } from '../../../../../src/cluster/offline/selection.ts';
-import { judgeMachines, type MachineFinding } from '../../../../../src/cluster/rules/machine/judge.ts';
-import { neededSysctls } from '../../../../../src/cluster/topology.ts';
+import { judgeMachines, type MachineFinding } from '../../../../../src/cluster/machine/rules/judge.ts';
+import { neededSysctls } from '../../../../../src/cluster/settings/topology.ts';
 import { hosts, inventory } from '../states.ts';
 
 export const debian: MachineState['system'] = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
-import { ClusterSettings } from '../../../../../src/cluster/settings.ts';
-import { releaseOf, seriesOf, versionOfNewClusters } from '../../../../../src/cluster/versions.ts';
+import { ClusterSettings } from '../../../../../src/cluster/settings/all.ts';
+import { releaseOf, seriesOf, versionOfNewClusters } from '../../../../../src/cluster/upgrade/versions.ts';
 import { inventoryText } from '../../../../../src/inventory/new-inventory.ts';
 import { debian, judged } from './machines.ts';
 

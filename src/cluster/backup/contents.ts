@@ -1,0 +1,82 @@
+import { posix } from 'node:path';
+import { z } from 'zod';
+import { filesOfOperator } from '../kubeadm-config/needed-files.ts';
+import { ClusterModel } from '../settings/model.ts';
+import { count, text } from '../survey/state.ts';
+
+/** What a backup contains, and how long it is kept. docs/guide/backups.md describes the format. */
+
+export const backupFormat = 1;
+
+export const BackupManifest = z.object({
+  cluster_name: text('Name of the cluster'),
+  host: text('Host name of the control plane that made the backup'),
+  created: text('Time at which it was made, such as 2026-01-02T03:04:05Z'),
+  kubernetes_version: text('Version of the API server'),
+  encryption_file: text('Path of the keys that encrypt the Secrets; empty without them'),
+});
+export type BackupManifest = z.output<typeof BackupManifest>;
+
+/** A backup that is whole and authentic, and whose snapshot is on a host. */
+export const OpenedBackup = z.object({
+  path: text('With `opened`: its folder on the host'),
+  id: text('With `opened`: a checksum of all its content'),
+  endpoint: text('With `opened`: the address at which the nodes reached the API'),
+  authorities: count('With `opened`: the number of certificates in its ca.crt'),
+  manifest: BackupManifest.meta({
+    description: `With \`opened\`: ${Object.keys(BackupManifest.shape)
+      .map((name) => `\`${name}\``)
+      .join(', ')}`,
+  }),
+});
+export type OpenedBackup = z.output<typeof OpenedBackup>;
+
+/** No other file can replace these. kubeadm issues all other certificates from them. */
+export const authorityFiles: readonly string[] = [
+  ...['ca', 'front-proxy-ca', 'etcd/ca'].flatMap((name) => [`${name}.crt`, `${name}.key`]),
+  'sa.key',
+  'sa.pub',
+].map((name) => `/etc/kubernetes/pki/${name}`);
+
+/** The fields of `hlb_cluster` that a backup depends on. */
+export const BackupCluster = z.object(
+  ClusterModel.pick({ backup_recipients: true, cluster_name: true, encryption_file: true, kubeadm_config: true }).shape,
+);
+export type BackupCluster = z.output<typeof BackupCluster>;
+
+/** Returns the files and folders of a backup. A folder that a component may write to holds its logs, and is left out. */
+export function backupPaths({ kubeadm_config: config, encryption_file }: BackupCluster): readonly string[] {
+  const volumes = [config.apiServer, config.controllerManager, config.scheduler].flatMap(
+    (section) => section?.extraVolumes ?? [],
+  );
+  const isRead = ({ readOnly, pathType }: (typeof volumes)[number]): boolean =>
+    readOnly === true || pathType === 'File';
+  const named = filesOfOperator({ control_plane_files: [], encryption_file }, JSON.stringify(config)).filter(
+    (path) => !volumes.some(({ hostPath }) => hostPath === path),
+  );
+  return [...new Set(['/etc/kubernetes', ...volumes.filter(isRead).map(({ hostPath }) => hostPath), ...named])];
+}
+
+/** Returns the path on the host of a path in a container with these mounts. */
+export function pathOnHost(
+  path: string,
+  mounts: readonly { readonly mountPath: string; readonly hostPath: string }[],
+): string {
+  const [deepest] = mounts
+    .filter(({ mountPath }) => `${path}/`.startsWith(posix.join(mountPath, '/')))
+    .toSorted((one, other) => other.mountPath.length - one.mountPath.length);
+  return deepest === undefined ? path : posix.resolve(deepest.hostPath, posix.relative(deepest.mountPath, path));
+}
+
+/** Returns where a control plane of this inventory has its encryption keys. */
+export function keysFileOf({
+  kubeadm_config: { apiServer },
+  encryption_file,
+}: Pick<BackupCluster, 'encryption_file' | 'kubeadm_config'>): string {
+  const flag = apiServer?.extraArgs?.findLast(({ name }) => name === 'encryption-provider-config')?.value;
+  return flag !== undefined ? pathOnHost(flag, apiServer?.extraVolumes ?? []) : encryption_file;
+}
+
+/** Of hlb's backups, oldest first, returns all but the last `keep`. The newest complete one stays too: only it has the keys. */
+export const expiredBackups = (names: readonly string[], keep: number): readonly string[] =>
+  names.slice(0, -keep).filter((name) => name !== names.findLast((one) => one.endsWith('.age')));

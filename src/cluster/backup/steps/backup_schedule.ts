@@ -1,0 +1,113 @@
+import { z } from 'zod';
+import { Finding, findingsOf } from '../../judge/finding.ts';
+import { isOverdue, LastBackup, lastGoodBackup, scheduleWork } from '../schedule.ts';
+import { caText, clusterCaQuery } from '../../../ha/certificate.ts';
+import { file, unit } from '../../../host/ask.ts';
+import type { Change, Systemctl } from '../../../host/change.ts';
+import { contentOf } from '../../../host/content.ts';
+import { removePath, runShell, writeFile } from '../../../module/change.ts';
+import type { Context, Seen } from '../../../module/define.ts';
+import { choice, required } from '../../../module/params.ts';
+import { plan } from '../../../module/plan.ts';
+import { layoutOf, layoutQueries } from '../host/backup-archive.ts';
+import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { unitFileQuery } from '../../../modules/lib/unit-file.ts';
+import {
+  recordFile,
+  ScheduleCluster,
+  scheduleFiles,
+  scriptFolder,
+  service,
+  timer,
+  timerFile,
+} from './backup_schedule/files.ts';
+
+const params = z.strictObject({
+  state: required(
+    choice(['compared', 'applied', 'absent']),
+    '`compared` only reports. `applied` gives the host the timer of the inventory, or none, and makes a backup if the timer has changed or one is overdue. `absent` removes the timer. Backups always stay',
+  ),
+  cluster: clusterParam(ScheduleCluster),
+});
+type Params = z.output<typeof params>;
+
+const hoursOf = (p: Params): number => (p.state === 'absent' ? 0 : p.cluster.backup_hours);
+const recordQuery = file(recordFile, { contentLimit: 256 * 1024 });
+const fileQueries = scheduleFiles.map(({ path }) => unitFileQuery(path));
+const systemctl = (verb: Systemctl['verb']): Change => ({ kind: 'systemctl', verb, unit: timer, scope: 'system' });
+const reload: Change = { kind: 'systemctl', verb: 'daemon-reload', scope: 'system', quiet: true };
+
+function removing(seen: Seen): readonly Change[] {
+  if (!fileQueries.some((one) => seen(one).exists)) return [];
+  return [
+    ...(seen(unitFileQuery(timerFile)).exists ? [systemctl('stop'), systemctl('disable')] : []),
+    ...fileQueries.filter((one) => seen(one).exists).map(({ path }) => removePath(path)),
+    { ...removePath(scriptFolder), quiet: true },
+    reload,
+  ];
+}
+
+function installing(p: Params, seen: Seen): readonly Change[] {
+  const writes = scheduleFiles.flatMap(({ path, mode, text }) => {
+    const [content, found] = [contentOf(text(p.cluster, layoutOf(seen))), seen(unitFileQuery(path))];
+    return found.exists && found.hashes.sha256 === content.sha256 ? [] : [writeFile(path, content, { mode })];
+  });
+  const { activeState, unitFileState, needDaemonReload } = seen(unit(timer));
+  if (writes.length === 0 && activeState === 'active' && unitFileState === 'enabled' && !needDaemonReload) return [];
+  return [
+    { kind: 'make-directory', path: scriptFolder, parents: true, mode: 0o700, quiet: true },
+    // It says nothing about the new keys and the new hook.
+    ...(writes.length > 0 && seen(recordQuery).exists ? [{ ...removePath(recordFile), quiet: true }] : []),
+    ...writes,
+    reload,
+    systemctl('enable'),
+    systemctl('restart'),
+  ];
+}
+
+const changesOf = (p: Params, seen: Seen): readonly Change[] =>
+  hoursOf(p) === 0 ? removing(seen) : installing(p, seen);
+
+function lastOf(p: Params, seen: Seen, { now }: Context): LastBackup | undefined {
+  const record = hoursOf(p) === 0 ? undefined : seen(recordQuery);
+  if (record?.exists !== true) return undefined;
+  return lastGoodBackup(new TextDecoder().decode(record.content), caText(seen(clusterCaQuery)), now);
+}
+
+/** The journal is not shown, since the hook may print a password. */
+const backingUp = runShell(
+  `systemctl start ${service} || { echo 'The backup or its hook has failed. See "journalctl -u hlb-backup"' >&2; exit 1; }`,
+  { summary: 'make a backup now', detach: true, timeoutMs: 1_900_000 },
+);
+
+/** The host needs the program `age`. Give the task `diff: false`, since `backup_hook` may hold a password. */
+export default defineStep({
+  name: 'backup_schedule',
+  summary: 'Manages the systemd timer that makes encrypted backups on a control plane, and reports the last good one',
+  params,
+  returns: z.object({
+    findings: z.array(Finding).optional().meta({ description: 'With `compared`: what is due, for the module `due`' }),
+    last_good: LastBackup.optional().meta({
+      description: 'With `compared`: `file` and `age_seconds` of the last backup that the hook has shipped',
+    }),
+  }),
+  convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
+  observe: (p) => [
+    ...fileQueries,
+    ...(hoursOf(p) === 0 ? [] : [unit(timer), recordQuery, clusterCaQuery, ...layoutQueries]),
+  ],
+  plan: (p, seen, _inputs, context) => {
+    if (p.state === 'compared') return plan([], { why: 'comparing changes nothing' });
+    const changes = changesOf(p, seen);
+    const isDue = hoursOf(p) > 0 && (changes.length > 0 || isOverdue(hoursOf(p), lastOf(p, seen, context)));
+    return plan([...changes, ...(isDue ? [backingUp] : [])]);
+  },
+  result: (p, seen, _plan, _done, _inputs, context) => {
+    if (p.state !== 'compared') return {};
+    const last = lastOf(p, seen, context);
+    const work = scheduleWork(hoursOf(p), changesOf(p, seen).length > 0, last);
+    const findings = [...findingsOf([() => work], [{ node: { name: context.host } }])];
+    return { findings, ...(last !== undefined && { last_good: last }) };
+  },
+});

@@ -1,0 +1,159 @@
+import { z } from 'zod';
+import { components } from '../../kubeadm-config/files.ts';
+import { unreadable } from '../../encryption/stored-secrets.ts';
+import { endpointText } from '../../../core/address.ts';
+import { quote, quoteAll } from '../../../host/quote.ts';
+import { removePath, runShell } from '../../../module/change.ts';
+import type { Context, Plan, Seen } from '../../../module/define.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { choice, dict, filledText, int, required, text, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import { fileQuery, parsedKeys } from '../../encryption/host/encryption-file.ts';
+import {
+  keptPath,
+  keysOnHost,
+  type Member,
+  memberOf,
+  reverting,
+  revisionBump,
+  stagedIn,
+  staging,
+  swapping,
+} from '../../etcd/host/etcd-files.ts';
+import { kubectlWords } from '../../../modules/lib/kubectl.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { objectsIn, reading, storedIn, versionsIn } from './etcd_restore/scratch.ts';
+
+const params = z.strictObject({
+  state: required(
+    choice(['tested', 'staged', 'swapped', 'confirmed', 'reverted', 'cleaned']),
+    "`tested` serves the snapshot from a scratch etcd, and decrypts a Secret of each key. `staged` restores it beside the member's data, while etcd may run. `swapped` replaces the data and the keys of the stopped member, and `reverted` puts the old ones back. `confirmed` reads the data through this host's API server, before the controller manager starts. `cleaned` removes what `staged` has made",
+  ),
+  path: withDefault(text(), '', 'With `tested` and `staged`: the snapshot on the host'),
+  keys: withDefault(
+    text(),
+    '',
+    'With `tested` and `swapped`: a file on the host with the encryption keys of the snapshot. Without one, the present keys stay',
+  ),
+  image: withDefault(text(), '', "With `tested`: etcd's image, on a host that has no control plane yet"),
+  initial_cluster: withDefault(
+    dict(filledText()),
+    {},
+    'With `staged`: the peer URL of every member by its name, the same on each host',
+  ),
+  token: withDefault(
+    text(),
+    '',
+    'With `staged`: a text that is the same on each host and new for each restore. It gives the cluster a new id, so that it rejects former members',
+  ),
+  versions: withDefault(dict(int()), {}, 'With `confirmed`: the result of `tested`'),
+  timeout: withDefault(int({ min: 1 }), 600, 'Time limit in seconds'),
+});
+type Params = z.output<typeof params>;
+
+const manifests = components.flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]);
+
+/** Returns the file with the keys that the API server will have after the restore; empty if it will have none. */
+function nextKeys(p: Params, seen: Seen): string {
+  const present = keysOnHost(seen);
+  return present === '' && p.image === '' ? '' : p.keys || present;
+}
+
+const running = (p: Params, script: string, summary: string): Plan =>
+  plan([runShell(script, { detach: true, timeoutMs: p.timeout * 1000, summary })]);
+
+function confirming({ versions, timeout }: Params, seen: Seen): string {
+  const flag = (name: string): string => flagIn(manifestText('kube-apiserver', seen) ?? '', name) ?? '';
+  const server = `--server=https://${endpointText(flag('advertise-address'), flag('secure-port'))}`;
+  const get = quoteAll(kubectlWords(adminKubeconfig, [server, `--request-timeout=${timeout}s`, 'get']));
+  // While no controller manager renews the Lease, the old data has the same versions. Only a restore raises the revision.
+  const raised = Math.max(...Object.values(versions)) + revisionBump;
+  return `check() {
+found=$(${get} --namespace=kube-system "$1" '--output=jsonpath={.metadata.resourceVersion}') || exit
+[ "$found" = "$2" ] || { echo "The API does not serve the backup: expected $1 at version $2, found $found" >&2; exit 1; }
+}
+${Object.entries(versions)
+  .map(([object, version]) => `check ${quote(object)} ${version}`)
+  .join('\n')}
+revision=$(${get} '--raw=/api/v1/namespaces?limit=1' | grep -o '"resourceVersion":"[0-9]*' | head -n 1 | tr -dc 0-9)
+[ "$revision" -ge ${raised} ] || { echo "The API does not serve the backup: expected at least revision ${raised}, found $revision" >&2; exit 1; }
+${get} secrets --all-namespaces >/dev/null`;
+}
+
+function planFor(p: Params, seen: Seen, etcd: Member, context: Context): Plan {
+  const keys = keysOnHost(seen);
+  if (p.state === 'cleaned') return plan([removePath(stagedIn(etcd.data))]);
+  if (p.state === 'reverted') return running(p, reverting(etcd.data, keys), `put the old data back into ${etcd.data}`);
+  if (p.state === 'swapped') {
+    const script = swapping(etcd.data, keptPath(etcd.data, context), { from: p.keys, to: keys });
+    return running(p, script, `replace the data in ${etcd.data}`);
+  }
+  if (p.state === 'confirmed') {
+    if (Object.keys(p.versions).length === 0) return refuse('Expected an object to compare in "versions", found none');
+    return running(p, confirming(p, seen), 'read the restored data through the API');
+  }
+  const listed = p.initial_cluster[etcd.name] ?? 'not there';
+  if (listed !== etcd.peer)
+    return refuse(`The member of this host is ${etcd.name} at ${etcd.peer}, and in "initial_cluster" it is ${listed}`);
+  return running(p, staging(p, etcd), `restore ${p.path} beside the data in ${etcd.data}`);
+}
+
+function resultOfTest(p: Params, seen: Seen, stdout: string) {
+  const [stored, keys] = [storedIn(stdout), nextKeys(p, seen)];
+  const configuration = keys === '' ? undefined : parsedKeys(seen(fileQuery(keys)));
+  const reasons = [
+    ...new Set(stored.flatMap((one) => (one.key.includes('/leases/') ? [] : (unreadable(one, configuration) ?? [])))),
+  ];
+  if (stored.length === 0)
+    return { failed: true, msg: 'Expected the objects of a cluster in the snapshot, found none' };
+  if (reasons.length > 0) {
+    const remedy =
+      keys === ''
+        ? 'The API server has no encryption configuration, so turn on encryption at rest first'
+        : keys === p.keys
+          ? 'Restore another backup'
+          : `Add that to ${keys} on every control plane, or restore a complete backup, which contains its keys`;
+    return { failed: true, msg: `The API server could not read the restored data: ${reasons.join('; ')}. ${remedy}` };
+  }
+  const started = components.filter((one) => seen(manifestQueryOf(one)).exists);
+  return { objects: objectsIn(stdout), versions: versionsIn(stored), started };
+}
+
+/** Every step that a bad snapshot can fail comes before `swapped`, the only one that needs a stopped etcd. */
+export default defineStep({
+  name: 'etcd_restore',
+  summary:
+    "Tests a snapshot of etcd, and replaces the data of this host's member with it in steps that can be reverted",
+  params,
+  returns: z.object({
+    objects: z.record(z.string(), z.int()).optional().meta({ description: 'With `tested`: their number by kind' }),
+    versions: z
+      .record(z.string(), z.int())
+      .optional()
+      .meta({ description: 'With `tested`: the resourceVersion of a few objects in kube-system' }),
+    started: z.array(z.string()).optional().meta({ description: 'With `tested`: the components that are not stopped' }),
+    stderr: z.string().optional().meta({ description: 'Why a step has failed' }),
+    kept: z.string().optional().meta({ description: 'With `swapped`: the folder with the old data and keys' }),
+  }),
+  convergence: () => 'always',
+  observe: (p, seen) => {
+    if (p.state !== 'tested' || manifests.some((one) => seen.maybe(one) === undefined)) return manifests;
+    return nextKeys(p, seen) === '' ? manifests : [...manifests, fileQuery(nextKeys(p, seen))];
+  },
+  plan: (p, seen, _inputs, context) => {
+    const etcd = memberOf(seen);
+    const image = p.image || etcd?.image;
+    if (p.state === 'tested' && image !== undefined)
+      return running(p, reading(p.path, image), `read ${p.path} with a scratch etcd`);
+    if (etcd === undefined)
+      return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
+    return planFor(p, seen, etcd, context);
+  },
+  result: (p, seen, _plan, [done], _inputs, context) => {
+    if (done?.status === 'failed') return { stderr: done.stderr.trim() };
+    if (done?.status !== 'done') return {};
+    if (p.state === 'tested') return resultOfTest(p, seen, done.stdout);
+    return p.state === 'swapped' ? { kept: keptPath(memberOf(seen)?.data ?? '', context) } : {};
+  },
+});

@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import { type Answer, answered, unanswered } from '../../survey/state.ts';
+import { command } from '../../../host/ask.ts';
+import { parseGoJson } from '../../../host/go-json.ts';
+import type { CommandFact } from '../../../host/observation.ts';
+import { complaintOf } from '../../../modules/lib/kubectl.ts';
+
+const pki = '/etc/kubernetes/pki';
+/** The path of each certificate, and the static pod that must be restarted to use it. */
+export const places: Readonly<Record<string, { readonly path: string; readonly component: string }>> = {
+  'admin.conf': { path: '/etc/kubernetes/admin.conf', component: '' },
+  'super-admin.conf': { path: '/etc/kubernetes/super-admin.conf', component: '' },
+  'controller-manager.conf': {
+    path: '/etc/kubernetes/controller-manager.conf',
+    component: 'kube-controller-manager',
+  },
+  'scheduler.conf': { path: '/etc/kubernetes/scheduler.conf', component: 'kube-scheduler' },
+  apiserver: { path: `${pki}/apiserver.crt`, component: 'kube-apiserver' },
+  'apiserver-etcd-client': { path: `${pki}/apiserver-etcd-client.crt`, component: 'kube-apiserver' },
+  'apiserver-kubelet-client': { path: `${pki}/apiserver-kubelet-client.crt`, component: 'kube-apiserver' },
+  'front-proxy-client': { path: `${pki}/front-proxy-client.crt`, component: 'kube-apiserver' },
+  'etcd-server': { path: `${pki}/etcd/server.crt`, component: 'etcd' },
+  'etcd-peer': { path: `${pki}/etcd/peer.crt`, component: 'etcd' },
+  'etcd-healthcheck-client': { path: `${pki}/etcd/healthcheck-client.crt`, component: '' },
+};
+
+const Certificate = z.looseObject({
+  name: z.string(),
+  expirationDate: z.string().optional(),
+  externallyManaged: z.boolean().default(false),
+  caName: z.string().default(''),
+  missing: z.boolean().default(false),
+});
+export type Certificate = z.output<typeof Certificate>;
+const Expiration = z.looseObject({
+  certificates: z.array(Certificate).min(1),
+  certificateAuthorities: z.array(Certificate),
+});
+export type Expiration = z.output<typeof Expiration>;
+
+export const expirationWords = ['kubeadm', 'certs', 'check-expiration', '-o', 'json'];
+export const expirationQuery = command(expirationWords, { timeoutMs: 60_000, answers: 'any' });
+
+/** Parses kubeadm's JSON, which may follow other output. */
+export function expirationIn(stdout: string): Expiration | undefined {
+  const begin = `\n${stdout}`.lastIndexOf('\n{');
+  return Expiration.safeParse(parseGoJson(stdout.slice(Math.max(begin, 0)))).data;
+}
+
+export function expirationOf(fact: CommandFact): Answer<Expiration> {
+  const found = fact.code === 0 ? expirationIn(fact.stdout) : undefined;
+  if (found !== undefined) return answered(found);
+  const why = fact.code === 0 ? 'it printed no JSON with certificates' : complaintOf(fact);
+  return unanswered(`kubeadm did not say when the certificates expire: ${why}`);
+}
+
+export const daysLeft = (one: Certificate, now: number): number =>
+  Math.floor((Date.parse(one.expirationDate ?? '') / 1000 - now) / 86_400);

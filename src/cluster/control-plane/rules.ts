@@ -1,0 +1,151 @@
+import { z } from 'zod';
+import { addTo } from '../../core/lists-by-key.ts';
+import { advised } from '../judge/advised.ts';
+import { documentIn } from '../kubeadm-config/fields.ts';
+import type { ComponentState, Leaders } from '../survey/state.ts';
+import { replacingMember } from '../etcd/rules.ts';
+import { type Finding, Repair, repairing } from '../judge/finding.ts';
+import type { NodeView, Rule } from '../judge/rule.ts';
+
+/** Returns why the components cannot be restarted; undefined if each has a manifest. */
+export function manifestObstacle(components: readonly ComponentState[]): string | undefined {
+  const names = components.filter(({ manifest }) => manifest === 'absent').map(({ name }) => name);
+  return names.length === 0
+    ? undefined
+    : `/etc/kubernetes/manifests has no manifest of ${names.join(', ')}. Put it back, or replace the control plane`;
+}
+
+/** How the programs of Kubernetes and etcd reject their command line. */
+const wrongFlag = /unknown (shorthand )?flag|flag provided but not defined|invalid (argument|value) .* for/;
+
+function manifestProblem({ name, manifest }: ComponentState, { state: { health } }: NodeView): string | undefined {
+  if (manifest === 'absent') return `/etc/kubernetes/manifests has no manifest of ${name}`;
+  const path = `/etc/kubernetes/manifests/${name}.yaml`;
+  if (health?.damaged_manifests.includes(name) === true) return `${path} is not the YAML of a pod`;
+  const crash = health?.crashes[name] ?? '';
+  return wrongFlag.test(crash) ? `${name} rejects a flag of ${path}: ${crash}` : undefined;
+}
+
+/** Only the manifest of etcd knows the version that has written its data, so hlb does not write that one again. */
+export const brokenManifest: Rule = (view) => {
+  const { components } = view.state;
+  return (components.answered ? components.value : []).flatMap((component) => {
+    const problem = manifestProblem(component, view);
+    if (problem === undefined) return [];
+    const { data: repair } = Repair.safeParse(component.name);
+    return repair === undefined
+      ? replacingMember(view, `${problem}. Put the right one back if you have it`)
+      : repairing(repair, `${problem}. Correct that, or let hlb write it again from the inventory`);
+  });
+};
+
+const Named = z.object({ metadata: z.object({ name: z.string(), namespace: z.string().default('default') }) });
+
+/**
+ * Returns the files that define the same pod as another one. kubelet reads every file without a leading dot, also a backup:
+ * https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
+ */
+export function rivalManifests(manifests: Readonly<Record<string, string>>): string[] {
+  const files = new Map<string, string[]>();
+  for (const [file, text] of Object.entries(manifests)) {
+    const pod = documentIn(text, Named)?.metadata;
+    if (pod !== undefined) addTo(files, `${pod.namespace}/${pod.name}`, file);
+  }
+  return [...files.values()].filter((all) => all.length > 1).flat();
+}
+
+export const rivalsText = (files: readonly string[]): string =>
+  `${files.join(', ')} in /etc/kubernetes/manifests define the same pod, so kubelet may run the copy instead of a changed manifest. Move the copy to another directory`;
+
+export const duplicateManifests: Rule = ({ state: { health } }) =>
+  health?.rival_manifests && { kind: 'broken', reason: rivalsText(health.rival_manifests) };
+
+export const expiredCertificates: Rule = ({ node, state: { api_ready: isReady, certificates } }) => {
+  if (!node.is_control_plane || !certificates.answered) return undefined;
+  // Nothing that runs uses super-admin.conf.
+  const names = certificates.value.leaves.flatMap(({ name, days }) =>
+    days < 0 && name !== 'super-admin.conf' ? name : [],
+  );
+  if (names.length === 0) return undefined;
+  const reason = isReady
+    ? `its certificates have expired: ${names.join(', ')}`
+    : 'its API server is not ready, and its certificates have expired';
+  return { kind: 'broken', playbook: 'renew-certificates.yml', reason };
+};
+
+export const apiServerDown: Rule = ({ node, state }) => {
+  if (!node.is_control_plane || state.api_ready) return undefined;
+  const crashed = ['etcd', 'kube-apiserver'].find((name) => state.health?.crashes[name] !== undefined);
+  const problem = state.health?.etcd_problem ? `its etcd does not serve: ${state.health.etcd_problem}` : state.problem;
+  const cause = crashed === undefined ? problem : `${crashed} has ended with: ${state.health?.crashes[crashed]}`;
+  return { kind: 'broken', playbook: 'restart-control-plane.yml', reason: `its API server is not ready: ${cause}` };
+};
+
+/** The services of the whole cluster. Every other fault may stop them, so they are judged only if there is none. */
+
+/** After the end of a lease, an election takes some seconds. This also covers a component that restarts. */
+const electionSeconds = 45;
+
+/** Returns the seconds since a component had a leader; undefined if it has one, or if one may still be elected. */
+function secondsWithout(lease: Leaders['leases'][number], now: number, views: readonly NodeView[]): number | undefined {
+  // The leader writes the time of its own clock.
+  const offset = Math.max(...views.map(({ state }) => Math.abs(state.clock_offset)));
+  const limit = (lease.seconds + electionSeconds + offset) * 1000;
+  // After a restore the lease is old, and a component that has just started waits for its duration all the same.
+  const starts = views.flatMap(({ state: { components } }) =>
+    (components.answered ? components.value : []).flatMap((one) =>
+      one.name === lease.name ? (one.started_at ?? []) : [],
+    ),
+  );
+  return now - Math.max(lease.renewed_at, ...starts) > limit ? Math.round((now - lease.renewed_at) / 1000) : undefined;
+}
+
+export function noLeader(views: readonly NodeView[]): readonly Finding[] {
+  const controlPlanes = views.filter(({ node }) => node.is_control_plane);
+  const [first] = controlPlanes;
+  const leaders = first?.api.leaders;
+  if (first === undefined || leaders === undefined) return [];
+  const host = first.node.name;
+  if (!leaders.answered) return [{ host, kind: 'broken', reason: `its state cannot be read: ${leaders.reason}` }];
+  return leaders.value.leases.flatMap((lease): readonly Finding[] => {
+    const seconds = secondsWithout(lease, leaders.value.now, controlPlanes);
+    if (seconds === undefined) return [];
+    const crash = controlPlanes.flatMap(({ state }) => state.health?.crashes[lease.name] ?? [])[0];
+    const reason = `${lease.name} has had no leader for ${seconds} s${crash === undefined ? '' : `, and has ended with: ${crash}`}`;
+    return [{ host, kind: 'broken', playbook: 'restart-control-plane.yml', vars: { restart_all: true }, reason }];
+  });
+}
+
+/** The pods may have no other node than one that an interrupted run has left cordoned. */
+const uncordoning = ({ nodes }: NodeView['api']) =>
+  nodes.answered &&
+  Object.values(nodes.value).some((one) => one.cordoned_by_hlb) && { playbook: 'return-to-service.yml' };
+
+/** A network policy may keep single hosts from the DNS server while their pods reach it, so those are only warnings. */
+export function noDns(views: readonly NodeView[]): readonly Finding[] {
+  const asked = views.flatMap(({ node, state }) =>
+    state.health?.dns ? [{ host: node.name, ...state.health.dns }] : [],
+  );
+  const works = asked.some(({ answers }) => answers);
+  const remedy = !works && views[0] && uncordoning(views[0].api);
+  return asked
+    .filter(({ answers }) => !answers)
+    .map(({ host, server }) => ({
+      host,
+      kind: works ? 'warning' : 'broken',
+      reason: works
+        ? `the DNS server ${server} answers other nodes, but not this one. Check kube-proxy and the pod network there`
+        : `the DNS server ${server} does not resolve the Service "kubernetes". Check the pods of CoreDNS and kube-proxy`,
+      ...remedy,
+      command: 'kubectl --namespace=kube-system get pods --output=wide',
+    }));
+}
+
+/** https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy */
+export const deadWebhooks: Rule = ({ node, contact, api }) =>
+  (node.name === contact && api.webhooks?.answered === true ? api.webhooks.value : []).map((one) => ({
+    kind: 'broken',
+    reason: `the admission webhook ${one.name} rejects new pods, so evicted pods would not return: its Service ${one.namespace}/${one.service} has no ready endpoint. Start its pods, or delete ${one.configuration}`,
+    ...uncordoning(api),
+    command: advised`kubectl get pods --namespace ${one.namespace}`,
+  }));

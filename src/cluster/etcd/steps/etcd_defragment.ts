@@ -1,0 +1,86 @@
+import { z } from 'zod';
+import { defragmentationReason, sizeText } from '../rules.ts';
+import type { EtcdStorage } from '../../survey/state.ts';
+import { etcdctlFunction } from '../../../ha/etcdctl.ts';
+import { runShell } from '../../../module/change.ts';
+import type { Plan } from '../../../module/define.ts';
+import { choice, int, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { storageOf, storageQuery } from '../host/etcd-storage.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+
+const params = z.strictObject({
+  state: withDefault(
+    choice(['checked', 'compacted', 'defragmented', 'disarmed']),
+    'checked',
+    '`checked` only reports. `compacted` drops the old revisions on all members. `defragmented` shrinks the database of this host, which blocks its member meanwhile. `disarmed` ends the alarm NOSPACE if all members are below the quota',
+  ),
+  timeout: withDefault(int({ min: 1 }), 600, 'Seconds that a compaction or a defragmentation may take'),
+});
+type Params = z.output<typeof params>;
+
+function etcdctl({ timeout }: Params, summary: string, script: (e: string) => string): Plan {
+  const whole = `${etcdctlFunction()}\n${script(`e --command-timeout=${timeout}s`)}`;
+  return plan([runShell(whole, { summary, timeoutMs: (timeout + 10) * 1000, touches: ['etcd'] })]);
+}
+
+function disarming(p: Params, { no_space: isArmed, members, quota }: EtcdStorage): Plan {
+  if (!isArmed) return plan([], { why: 'etcd has no alarm NOSPACE' });
+  const full = members.find(({ size }) => size >= quota);
+  if (full === undefined) return etcdctl(p, 'disarm the alarm NOSPACE', (e) => `${e} alarm disarm`);
+  return refuse(`Expected less than the quota of ${sizeText(quota)} on ${full.address}, found ${sizeText(full.size)}`, {
+    help: 'Delete objects, such as Events, which works in spite of the alarm. Then run this again',
+  });
+}
+
+function planFor(p: Params, storage: EtcdStorage): Plan {
+  switch (p.state) {
+    case 'checked':
+      return plan([], { why: 'asking changes nothing' });
+    case 'compacted':
+      // Without writes the revision stays, so an interrupted run may have compacted it.
+      return etcdctl(
+        p,
+        `compact etcd to revision ${storage.revision}`,
+        (e) =>
+          `said=$(${e} compact --physical ${storage.revision} 2>&1) || case $said in *'has been compacted'*) ;; *) echo "$said" >&2; exit 1;; esac`,
+      );
+    case 'defragmented':
+      return etcdctl(p, 'defragment the member of etcd', (e) => `${e} defrag`);
+    case 'disarmed':
+      return disarming(p, storage);
+  }
+}
+
+const blocks = (p: Params | undefined): boolean => p === undefined || p.state === 'defragmented';
+
+/** https://etcd.io/docs/v3.6/op-guide/maintenance/ */
+export default defineStep({
+  name: 'etcd_defragment',
+  summary: 'Reports whether etcd needs a defragmentation, compacts it, defragments one member, or disarms NOSPACE',
+  params,
+  returns: z.object({
+    reason: z.string().meta({ description: 'Why a defragmentation was due before the task; empty if none was' }),
+    no_space: z.boolean().meta({ description: 'Whether etcd had the alarm NOSPACE before the task' }),
+    sizes: z.array(z.string()).meta({ description: 'The address and the size of each member before the task' }),
+  }),
+  convergence: ({ state }) => (state === 'checked' ? 'reads' : state === 'disarmed' ? 'converges' : 'always'),
+  observe: () => [storageQuery],
+  plan: (p, seen) => {
+    const storage = storageOf(seen(storageQuery));
+    if (storage.answered) return planFor(p, storage.value);
+    return refuse(storage.reason, { help: 'Run this on a control plane whose etcd runs, see "hlb status"' });
+  },
+  result: (_p, seen) => {
+    const storage = storageOf(seen(storageQuery));
+    if (!storage.answered) return {};
+    return {
+      reason: defragmentationReason(storage.value) ?? '',
+      no_space: storage.value.no_space,
+      sizes: storage.value.members.map(({ address, size }) => `${address}: ${sizeText(size)}`),
+    };
+  },
+  // The API server uses only the member on its host.
+  disrupts: (p, made) => (blocks(p) && made.kind === 'plan' ? ['etcd', 'api_server'] : ['nothing']),
+  mayDisrupt: (p) => (blocks(p) ? ['etcd', 'api_server'] : ['nothing']),
+});

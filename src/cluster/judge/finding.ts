@@ -1,0 +1,76 @@
+import { z } from 'zod';
+import type { Code } from './finding-codes.ts';
+
+/** What repair-nodes.yml can do on a host. `kubelet` restarts it, and the name of a component writes its manifest again. */
+export const Repair = z.enum([
+  'containerd',
+  'kubelet',
+  'kubelet_certificate',
+  'balancer',
+  'kubeadm_objects',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+]);
+export type Repair = z.output<typeof Repair>;
+
+/** Something that `hlb plan` or `hlb doctor` lists for one host. The module `due` describes the fields. */
+export const Finding = z.object({
+  host: z.string(),
+  /** `broken`: the cluster does not work, as `hlb status` reports too. `refused`: hlb cannot apply the inventory. */
+  kind: z.enum(['due', 'broken', 'refused', 'optional', 'drift', 'warning']),
+  /** Of a fault: its entry in finding-codes.ts. */
+  code: z.string().exactOptional(),
+  reason: z.string(),
+  playbook: z.string().exactOptional(),
+  /** Only what a shell can run. Other remedies are `advice`. */
+  command: z.string().exactOptional(),
+  advice: z.string().exactOptional(),
+  /** The host that `--limit` names for the playbook. */
+  limit: z.string().exactOptional(),
+  /** The value of `--allow` that the playbook needs. */
+  allow: z.string().exactOptional(),
+  vars: z.record(z.string(), z.json()).exactOptional(),
+  /** For a changed setting: whose it is, and what applying it does, such as "restarts kubelet". */
+  change: z.object({ of: z.enum(['control plane', 'worker', 'cluster']), effect: z.string() }).exactOptional(),
+  /** For a hand edit: the lines of inventory that would keep it. */
+  keep: z.array(z.string()).exactOptional(),
+  repair: Repair.exactOptional(),
+});
+export type Finding = z.output<typeof Finding>;
+
+/** What a rule says about a host. The default of `kind` is `due`. */
+export type Work = Omit<Finding, 'host' | 'kind'> & { readonly kind?: Finding['kind'] };
+
+export const repairing = (repair: Repair, reason: string): Work => ({
+  kind: 'broken',
+  playbook: 'repair-nodes.yml',
+  repair,
+  reason,
+});
+
+/** Applies one rule after another to all hosts, so that the findings have the order of the rules. */
+export function findingsOf<View extends { readonly node: { readonly name: string } }>(
+  rules: readonly ((view: View) => Work | readonly Work[] | undefined)[],
+  views: readonly View[],
+): readonly Finding[] {
+  return rules.flatMap((rule) =>
+    views.flatMap((view) =>
+      [rule(view) ?? []].flat().map((work): Finding => ({ host: view.node.name, kind: 'due', ...work })),
+    ),
+  );
+}
+
+/** Reports hand edits, each in one sentence, with the lines of inventory that keep all of them. */
+export const handEdits = (
+  reasons: readonly string[],
+  keep: readonly string[],
+  allow: Code = 'drift/settings',
+): readonly Work[] =>
+  reasons.map((reason) => ({
+    kind: 'drift',
+    reason,
+    keep: [...keep],
+    playbook: 'configure.yml',
+    allow,
+  }));

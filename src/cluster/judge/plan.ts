@@ -1,0 +1,293 @@
+import { z } from 'zod';
+import { addTo } from '../../core/lists-by-key.ts';
+import type { Fault } from './finding-codes.ts';
+import { ClusterState, type NodeState } from '../survey/state.ts';
+import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
+import * as controlPlane from '../control-plane/rules.ts';
+import * as nodes from '../kubelet/rules.ts';
+import * as certificates from '../certificates/rules.ts';
+import { Finding, findingsOf, Repair, type Work } from './finding.ts';
+import * as balancer from '../balancer/rules.ts';
+import * as etcd from '../etcd/rules.ts';
+import * as machine from '../machine/host-down.ts';
+import { missingObjects } from '../control-plane/kubeadm-objects.ts';
+import { ofKubespray } from '../adoption/kubespray.ts';
+import { outOfService, SurveyedHost, surveyedHostsOf } from '../operations/out-of-service.ts';
+import { pendingUpgrade } from '../upgrade/rules.ts';
+import { unfinishedRestore } from '../backup/restore.ts';
+import type { AskedHost, NodeView, Rule, RuleCluster } from './rule.ts';
+import { unfinishedKubeadm } from '../membership/unfinished-kubeadm.ts';
+import { wrongClock } from '../machine/wrong-clock.ts';
+
+const withCode = <One extends Work>(code: Fault, all: readonly One[]): readonly One[] =>
+  all.map((one) => (one.kind === 'broken' ? { code, ...one } : one));
+
+/** Gives a code to what a rule finds broken. */
+const fault =
+  <View>(code: Fault, rule: (view: View) => ReturnType<Rule>) =>
+  (view: View): readonly Work[] =>
+    withCode(code, [rule(view) ?? []].flat());
+
+/** A finding of one step would make the later ones report its effects, so they skip the host. */
+const hostSteps: readonly Rule[] = [
+  fault('host/kubespray', ofKubespray),
+  nodes.reinstalledWorker,
+  unfinishedKubeadm,
+  nodes.notJoined,
+  fault('node/wrong-name', nodes.otherNodeName),
+  fault('host/disk-full', machine.fullDisk),
+  fault('certificates/ca-expired', certificates.expiredAuthorities),
+  fault('containerd/down', machine.containerdDown),
+  fault('kubelet/expired', machine.expiredKubelet),
+  fault('kubelet/down', machine.kubeletDown),
+  fault('balancer/down', machine.deadBalancer),
+  fault('etcd/removed-member', etcd.leftEtcd),
+  fault('certificates/expired', controlPlane.expiredCertificates),
+  fault('manifest/duplicate', controlPlane.duplicateManifests),
+  fault('manifest/invalid', controlPlane.brokenManifest),
+  fault('etcd/corrupt', etcd.corruptionAlarm),
+  fault('etcd/corrupt', etcd.damagedEtcd),
+  fault('etcd/partition', etcd.partitioned),
+];
+
+const servingSteps = [fault('api/unavailable', controlPlane.apiServerDown)];
+
+/** The steps that follow if an API server is ready, and etcd accepts writes. */
+const apiSteps: readonly Rule[] = [
+  fault('api/endpoint', machine.silentEndpoint),
+  fault('node/deleted', nodes.deletedNode),
+  fault('host/unreadable', machine.missingAnswer),
+];
+
+/** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
+const dueRules: readonly Rule[] = [
+  fault('balancer/no-margin', etcd.unreachableServers),
+  fault('node/not-ready', nodes.nodeNotReady),
+  fault('host/unreadable', etcd.etcdUpkeep),
+  nodes.changedLabels,
+  nodes.otherNodeAddress,
+  balancer.foreignBalancer,
+  balancer.leftStandIn,
+  balancer.movedBalancer,
+  balancer.movedEndpoint,
+  outOfService,
+  certificates.expiringCertificates,
+  certificates.expiringExternalCertificates,
+  certificates.expiringAuthorities,
+  certificates.outdatedComponents,
+  pendingUpgrade,
+  machine.pendingReboot,
+];
+
+/** The verdict of the survey, which the playbook of an operation reads as `hlb_survey`. */
+export const Judged = z.object({
+  /** Causes come before their effects. A fault that is allowed is a warning. */
+  findings: z.array(Finding).readonly(),
+  /** The hosts that have passed all steps, with the comparisons that can be made on each. */
+  working: z.record(z.string(), z.object({ compare_balancer: z.boolean(), compare_kube_vip: z.boolean() })),
+  /** The control planes that answer and have joined. */
+  joined: z.array(z.string()),
+  hosts: z.record(z.string(), SurveyedHost),
+  api: ClusterState,
+  /** The control planes whose API server is ready. */
+  ready: z.array(z.string()),
+  has_api: z.boolean(),
+  /** The upgrade that can still be undone. */
+  reversible: z.object({ from: z.string(), to: z.string() }).exactOptional(),
+  /** The workers that claim to be new although their Node exists. No other finding hides them here. */
+  reinstalled: z.array(z.string()),
+  /** The control plane for requests to the cluster, or the one that creates it. */
+  contact: z.string(),
+  /** What repair-nodes.yml does, by host. */
+  repairs: z.record(z.string(), z.array(Repair)),
+});
+export type Judged = z.output<typeof Judged>;
+
+export const reachedIn = <Host extends AskedHost>(hosts: readonly Host[]) =>
+  hosts.flatMap(({ state, ...host }) => (isReached(state) ? [{ ...host, state }] : []));
+
+const isReached = (state: AskedHost['state']): state is NodeState => !('unreachable' in state);
+
+const servesApi = ({ state }: { readonly state: NodeState }): boolean => state.api_ready && state.unfinished === '';
+
+export const readyIn = (hosts: readonly AskedHost[]): string[] =>
+  reachedIn(hosts).flatMap((host) => (host.node.is_control_plane && servesApi(host) ? host.node.name : []));
+
+/** What makes a control plane the contact, the most important first. */
+const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boolean)[] = [
+  servesApi,
+  ({ node }) => !node.retiring && !node.skipped,
+  ({ state }) => state.joined,
+  ({ state }) => state.unfinished === 'init',
+  // kubectl needs the balancer of its host, and etcdctl needs containerd.
+  ({ state }) => state.endpoint_answers && state.components.answered,
+];
+
+export function contactOf(hosts: readonly AskedHost[]): string {
+  const all = hosts.filter(({ node }) => node.is_control_plane);
+  const own = machine.ownControlPlanes(reachedIn(all));
+  const candidates = reachedIn(all).filter(({ node }) => own.length === 0 || own.includes(node.name));
+  const [best] = merits.reduce((left, has) => (left.some(has) ? left.filter(has) : left), candidates);
+  return (best ?? all[0])?.node.name ?? '';
+}
+
+/** Finds what is broken and what is due, for `hlb plan`. `hosts` have the order of the inventory. */
+export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], api: ClusterState): Judged {
+  const lost = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [{ node, state }] : []));
+  const reached = reachedIn(hosts);
+  const controlPlanes = reached.filter(({ node }) => node.is_control_plane);
+  const [ready, contact] = [readyIn(hosts), contactOf(hosts)];
+  const common = {
+    cluster,
+    api,
+    ready,
+    contact: ready.includes(contact) ? contact : undefined,
+    clusterExists: controlPlanes.some(({ state }) => state.joined),
+    isEndpointUsed: reached.some(({ state }) => state.endpoint === cluster.endpoint),
+  };
+  const views = reached.map(({ node, state, blocked = [] }): NodeView => {
+    const kubeNode = node.is_node && api.nodes.answered ? api.nodes.value[node.node_name] : undefined;
+    return { ...common, node, state, kubeNode, blocked };
+  });
+  // Workers first, since remove-control-plane.yml needs all other hosts of the inventory to answer.
+  const workersFirst = lost
+    .map((host) => ({ ...common, ...host }))
+    .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
+  const { findings: all, passed } = judgeHosts(views, workersFirst);
+  const reversible = reversibleUpgrade(
+    api.version,
+    controlPlanes.map(({ state }) => state),
+  );
+  // Only the operator ends the way back, and never "hlb apply".
+  const findings: readonly Finding[] =
+    reversible === undefined
+      ? all
+      : [
+          ...all.filter(({ playbook }) => playbook !== 'upgrade.yml'),
+          ...waysOn(reversible).map((one) => ({ ...one, host: contact })),
+        ];
+  const repairs = new Map<string, Repair[]>();
+  for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
+  const allowed = new Map(hosts.map(({ node }) => [node.name, node.allow]));
+  const isAllowed = ({ host, code = '' }: Finding) =>
+    allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host);
+  return {
+    findings: findings.map((one) =>
+      isAllowed(one) === true
+        ? { host: one.host, kind: 'warning', reason: `${one.code} is allowed: ${one.reason}` }
+        : one,
+    ),
+    working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
+    joined: controlPlanes.filter(({ state }) => state.joined).map(({ node }) => node.name),
+    ready,
+    hosts: surveyedHostsOf(cluster, hosts, api),
+    api,
+    reinstalled: findingsOf([nodes.reinstalledWorker], views).map(({ host }) => host),
+    has_api: ready.length > 0,
+    ...(reversible && { reversible }),
+    contact,
+    repairs: Object.fromEntries(repairs),
+  };
+}
+
+function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[]): Passing {
+  const foreign = fault('host/other-cluster', machine.otherCluster(views));
+  const controlPlanes = views.filter(({ node }) => node.is_control_plane);
+  // With any of these, the other rules would give harmful advice.
+  const alone = [
+    findingsOf([fault('host/kubespray', ofKubespray)], controlPlanes),
+    withCode('etcd/no-quorum', [unfinishedRestore(controlPlanes) ?? []].flat()),
+    findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', etcd.splitEtcd(views))], views) : [],
+  ].find((found) => found.length > 0);
+  if (alone !== undefined) return { findings: alone, passed: [] };
+  const own = passing([foreign], { findings: [], passed: views });
+  const start = {
+    ...own,
+    findings: [...own.findings, ...findingsOf([fault('host/unreachable', machine.unreachableHost)], lost)],
+  };
+  const ofHosts = passing([fault('host/clock', wrongClock(views)), ...hostSteps], start);
+  if (views[0]?.contact === undefined) return withoutApi(ofHosts, views);
+  const { findings, passed } = withApi(ofHosts, views);
+  const ofCluster = [
+    fault('etcd/unknown-member', etcd.unknownEtcdMembers),
+    fault('pods/webhook', controlPlane.deadWebhooks),
+  ];
+  return {
+    findings: [
+      ...findings,
+      ...withCode('node/unknown', nodes.unknownNodes(views, lost)),
+      ...findingsOf(ofCluster, views),
+    ],
+    passed,
+  };
+}
+
+const isBroken = (findings: readonly Finding[]): boolean => findings.some(({ kind }) => kind === 'broken');
+
+function withoutApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
+  const quorum = etcd.lostQuorum(views, ofHosts.passed);
+  // No host can join, and no API server can be ready, until etcd has a quorum.
+  if (quorum !== undefined)
+    return {
+      findings: [...ofHosts.findings.filter(({ kind }) => kind === 'broken'), ...withCode('etcd/no-quorum', quorum)],
+      passed: [],
+    };
+  const { findings, passed } = passing(servingSteps, ofHosts);
+  return { findings, passed: passed.filter(({ node }) => !node.is_node) };
+}
+
+function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
+  const served = passing(servingSteps, ofHosts);
+  const isDegraded = isBroken(served.findings) || views.some(({ state }) => state.health?.endpoint_silent === true);
+  // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
+  const ofEtcd = withCode(
+    'etcd/read-only',
+    findingsOf([(view) => etcd.etcdRefusesWrites(view, { isDegraded })], views),
+  );
+  if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
+  const lacking = findingsOf([fault('api/missing-objects', missingObjects)], views);
+  if (lacking.length > 0) return { findings: [...served.findings, ...lacking], passed: [] };
+  // A question to the cluster may have gone to a broken host, or through it.
+  const lacksAnswer = views.some(({ api }) =>
+    [api.nodes, api.version, api.storage].some((one) => one?.answered === false),
+  );
+  if (isBroken(served.findings) && lacksAnswer) return { ...served, passed: [] };
+  const { findings, passed } = passing(
+    [fault('api/endpoint', machine.contestedAddress(views)), ...apiSteps, certificates.rotatingCa(views)],
+    served,
+  );
+  const all = [...findings, ...findingsOf(dueRules, passed)];
+  if (isBroken(all)) return { findings: all, passed };
+  const leaderless = withCode('api/no-leader', controlPlane.noLeader(passed));
+  return {
+    findings: [...all, ...(leaderless.length > 0 ? leaderless : withCode('pods/no-dns', controlPlane.noDns(passed)))],
+    passed,
+  };
+}
+
+interface Passing {
+  readonly findings: readonly Finding[];
+  readonly passed: readonly NodeView[];
+}
+
+function passing(steps: readonly Rule[], start: Passing): Passing {
+  return steps.reduce<Passing>(({ findings, passed }, rule) => {
+    const found = findingsOf([rule], passed);
+    const stopped = new Set(found.map(({ host }) => host));
+    return { findings: [...findings, ...found], passed: passed.filter(({ node }) => !stopped.has(node.name)) };
+  }, start);
+}
+
+function comparisonsOn(view: NodeView): Judged['working'][string] {
+  const { cluster, node, state } = view;
+  return {
+    // A balancer that has to move is not where the inventory says.
+    compare_balancer:
+      node.runs_balancer &&
+      !balancer.balancerMoves(view) &&
+      !balancer.hasForeignBalancer(view) &&
+      !balancer.endpointMoves(view),
+    compare_kube_vip:
+      cluster.lb_placement === 'kube_vip' && node.is_control_plane && state.kube_vip && !balancer.endpointMoves(view),
+  };
+}

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { ClusterModel, NodeModel } from '../settings/model.ts';
+import type { ClusterState, KubeNode, NodeState, Unreachable } from '../survey/state.ts';
+import type { Work } from './finding.ts';
+
+/** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
+export const RuleCluster = z.object(
+  ClusterModel.pick({
+    allowed: true,
+    api_port: true,
+    cgroup_driver: true,
+    clock_seconds: true,
+    control_planes: true,
+    endpoint: true,
+    external_etcd: true,
+    kube_proxy: true,
+    kubeadm_config: true,
+    kubeadm_skip_phases: true,
+    kubernetes_version: true,
+    lb_placement: true,
+    network_plugin: true,
+    pod_subnet: true,
+    pods_on_control_planes: true,
+    renew_within: true,
+    service_subnet: true,
+  }).shape,
+);
+export type RuleCluster = z.output<typeof RuleCluster>;
+
+/** The fields of `hlb_node` that rules read. */
+export const RuleNode = z.object(
+  NodeModel.pick({
+    allow: true,
+    is_control_plane: true,
+    is_node: true,
+    name: true,
+    node_address: true,
+    node_ips: true,
+    node_labels: true,
+    node_name: true,
+    node_taints: true,
+    runs_balancer: true,
+    skipped: true,
+    stated: true,
+  }).shape,
+);
+export type RuleNode = z.output<typeof RuleNode>;
+
+/** What a rule of `hlb plan` knows about one host that has answered. */
+export interface NodeView {
+  readonly cluster: RuleCluster;
+  readonly node: RuleNode;
+  readonly state: NodeState;
+  readonly api: ClusterState;
+  /** Undefined if the API has no Node of this host, or has not answered. */
+  readonly kubeNode: KubeNode | undefined;
+  /** Whether a control plane has joined a cluster. */
+  readonly clusterExists: boolean;
+  /** Whether the kubeconfig of any node names the endpoint of the inventory. */
+  readonly isEndpointUsed: boolean;
+  /** The control planes whose API server is ready. */
+  readonly ready: readonly string[];
+  /** The ports of those to which this host cannot connect. */
+  readonly blocked: readonly { readonly name: string; readonly port: number }[];
+  /** The control plane that the survey has asked for `api`; undefined if its API server is not ready. */
+  readonly contact: string | undefined;
+}
+
+export type Rule = (view: NodeView) => Work | readonly Work[] | undefined;
+
+export interface AskedHost {
+  readonly node: NodeModel;
+  readonly state: NodeState | Unreachable;
+  readonly blocked?: NodeView['blocked'];
+}

@@ -1,0 +1,176 @@
+import { posix } from 'node:path';
+import { z } from 'zod';
+import { allows } from '../../judge/finding-codes.ts';
+import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
+import { ClusterModel, NodeModel } from '../../settings/model.ts';
+import { Finding, findingsOf } from '../../judge/finding.ts';
+import { type Compared, settingsObstacles, settingsWork } from '../rules.ts';
+import { command } from '../../../host/ask.ts';
+import type { Content } from '../../../host/change.ts';
+import { hashOf } from '../../../host/content.ts';
+import type { CommandQuery } from '../../../host/observation.ts';
+import { quote } from '../../../host/quote.ts';
+import type { Plan } from '../../../module/define.ts';
+import type { Inputs, Need } from '../../../module/need.ts';
+import { bool, choice, optional, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+
+// What the modules kubeadm_config and cluster_config share. Both let the host's own kubeadm render the inventory, so that hlb
+// needs no copy of kubeadm's defaults.
+
+export const settingsParams = {
+  before: optional(
+    choice(['configure', 'upgrade', 'join']),
+    'With `compared`: fail if a refused change, a hand edit or an unfinished change forbids this step',
+  ),
+  overwrite_edits: withDefault(bool(), false, 'Whether to erase hand edits even without `--allow drift/settings`'),
+  cluster: clusterParam(ClusterModel),
+  node: nodeParam(NodeModel),
+};
+
+export const erasesEdits = (p: SettingsParams): boolean => p.overwrite_edits || allows(p.node, 'drift/settings');
+
+export interface SettingsParams {
+  readonly before?: 'configure' | 'upgrade' | 'join' | undefined;
+  readonly overwrite_edits: boolean;
+  readonly cluster: ClusterModel;
+  readonly node: NodeModel;
+}
+
+export const findingsField = z.array(Finding).meta({ description: 'With `compared`: what `hlb plan` lists' });
+
+export const offeredField = z.array(z.string()).optional().meta({
+  description:
+    'With `compared`: what hlb adds to an adopted configuration that it has not changed yet; absent if nothing',
+});
+
+export const offeredIn = (compared: Compared | string | undefined) =>
+  typeof compared === 'object' && compared.offered?.length ? { offered: [...compared.offered] } : {};
+
+export const fileNeed = (cluster: Pick<ClusterModel, 'inventory_dir'>, path: string) =>
+  ({ kind: 'file', src: posix.resolve(cluster.inventory_dir, path) }) as const;
+export const shippedPath = (path: string): string => posix.join('/etc/kubernetes', path);
+const patchesNeeds = ({ inventory_dir: base, kubeadm_patches: folder }: ClusterModel) =>
+  folder === '' ? [] : [{ kind: 'tree', src: posix.resolve(base, folder) } as const];
+
+/** The files beside the inventory that the settings name. */
+export function sourceNeeds({ cluster }: SettingsParams): readonly Need[] {
+  return [...cluster.control_plane_files.map((path) => fileNeed(cluster, path)), ...patchesNeeds(cluster)];
+}
+
+export interface Sources {
+  readonly files: readonly (ShippedFile & { readonly content: Content })[];
+  readonly patches: readonly Patch[];
+  /** The name of a patch that is too large to be sent with a question. */
+  readonly tooLarge: string | undefined;
+}
+
+const textOf = (content: Content): string => (content.kind === 'bytes' ? new TextDecoder().decode(content.bytes) : '');
+
+export function sourcesOf({ cluster, node }: SettingsParams, inputs: Inputs): Sources {
+  const files = (node.is_control_plane ? cluster.control_plane_files : []).map((path) => {
+    const { content } = inputs(fileNeed(cluster, path));
+    return { path: shippedPath(path), text: textOf(content), content };
+  });
+  // kubeadm reads no subfolders.
+  const found = patchesNeeds(cluster).flatMap((need) =>
+    inputs(need).files.filter(({ relative }) => /^[^/.][^/]*\.(yaml|json)$/.test(relative)),
+  );
+  const given = found.map(({ relative, content }) => ({ name: relative, text: textOf(content) }));
+  const tooLarge = found.find(({ content }) => content.kind !== 'bytes')?.relative;
+  return { files, patches: patchesOf(cluster, node, { patches: given, files }), tooLarge };
+}
+
+/** Exit code 127 stands for a host without kubeadm. */
+export const kubeadmVersion = command(['kubeadm', 'version', '-o', 'short'], {
+  answers: [{ code: 0, says: String.raw`^v1\.\d+\.\d+` }, { code: 127 }],
+});
+
+/** The exit code with which a script says that kubeadm has rejected its input. */
+export const rejected = 3;
+
+/**
+ * Returns a script that runs `body` in a temporary directory with "config.yaml" and the folder "patches". In `body`, the
+ * function `phase` runs a phase of "kubeadm init" with them. Their texts are in the environment, which other users cannot
+ * read.
+ */
+export function withKubeadmInput(input: string, patches: readonly Patch[], body: string) {
+  const script = `umask 077
+d=$(mktemp -d /run/hlb-kubeadm.XXXXXX) || exit
+trap 'rm -rf "$d"' EXIT
+cd "$d" && mkdir patches out && printf %s "$HLB_INPUT" >config.yaml || exit
+${patches.map(({ name }, index) => `printf %s "$HLB_PATCH_${index}" >${quote(`patches/${name}`)} || exit\n`).join('')}\
+phase() { KUBEADM_INIT_DRYRUN_DIR="$d/out" kubeadm init phase "$@" --config config.yaml || exit ${rejected}; }
+${body}`;
+  const env = { HLB_INPUT: input, ...Object.fromEntries(patches.map(({ text }, at) => [`HLB_PATCH_${at}`, text])) };
+  return { script, env };
+}
+
+/** In memory, and only for root, since manifests may hold secrets. */
+export const renderCache = '/run/hlb-rendered';
+
+/** Only a report may use an earlier rendering. A check before a change, and the change itself, always ask kubeadm. */
+export const onlyReports = (p: SettingsParams & { readonly state: string }): boolean =>
+  p.state === 'compared' && p.before === undefined;
+
+/** Reuses the output of the same kubeadm for the same input. It expires after an hour, since kubeadm also looks at the host. */
+const cached = (body: string): string => `kept=${renderCache}/$({ echo ${hashOf('sha256', body)}
+  stat -Lc '%i %s %z' "$(command -v kubeadm)"; tail -n +1 config.yaml patches/*; } 2>/dev/null | sha256sum | cut -c 1-64)
+find ${renderCache} -type f -mmin +60 -delete 2>/dev/null
+! cat "$kept" 2>/dev/null || exit 0
+{ ${body}
+} >rendered && cat rendered || exit
+{ mkdir -p ${renderCache} && mv rendered "$kept"; } 2>/dev/null; exit 0`;
+
+/** Validates the input with kubeadm, and then runs `body`, which must print lines that match `lines`. */
+export function renderQuery(
+  input: string,
+  patches: readonly Patch[],
+  body: string,
+  lines = '',
+  reuses = false,
+): CommandQuery {
+  const whole = `kubeadm config validate --config config.yaml >/dev/null || exit ${rejected}\n${body}`;
+  // Otherwise a later report could contradict this rendering.
+  const { script, env } = withKubeadmInput(input, patches, reuses ? cached(whole) : `rm -rf ${renderCache}\n${whole}`);
+  return command(['sh', '-c', script], {
+    env,
+    answers: [
+      { code: 0, lines },
+      { code: rejected, says: String.raw`\S` },
+    ],
+  });
+}
+
+/** The plan of the state `compared`. A string stands for settings that kubeadm has rejected. */
+export function comparedPlan(p: SettingsParams, compare: () => Compared | string | undefined): Plan {
+  const compared = p.before === undefined ? undefined : compare();
+  if (p.before === undefined || compared === undefined) return plan([], { why: 'comparing changes nothing' });
+  const obstacles = typeof compared === 'string' ? [compared] : settingsObstacles(p.before, compared, erasesEdits(p));
+  return obstacles.length === 0 ? plan([], { why: 'the settings are no obstacle' }) : refuse(obstacles.join('\n'));
+}
+
+export function findingsFor({ node }: SettingsParams, compared: Compared | string | undefined): Finding[] {
+  if (compared === undefined) return [];
+  const work = typeof compared === 'string' ? [{ kind: 'refused', reason: compared } as const] : settingsWork(compared);
+  return [...findingsOf([() => work], [{ node }])];
+}
+
+/** A script prints this before the error of the program that it has configured. */
+export const reported = 'It reported:';
+
+/** Returns the message of a transaction that failed and took its change back. */
+export function rollbackMessage(what: string, stderr: string, changed = 'settings'): string {
+  const said = stderr
+    .split('\n')
+    .flatMap((line) => (line.startsWith(reported) ? [line.slice(reported.length).trim()] : []));
+  const cause = said.find((line) => line !== '');
+  const [other = ''] = stderr.split('\n').filter((line) => line.trim() !== '');
+  if (/; not undone$/m.test(stderr))
+    return `${what} keeps its ${changed}, because hlb could not save them first: ${other}`;
+  const outcome = /^Undone$/m.test(stderr)
+    ? `${what} did not work with the new ${changed}, and runs with its old ones again.`
+    : `${what} did not work with the new ${changed}, and hlb could not bring it back with the old ones.`;
+  return `${outcome} ${cause === undefined ? `The step failed with: ${other}` : `${reported} ${cause}`}`;
+}

@@ -1,0 +1,406 @@
+import { z } from 'zod';
+import { endpointInKubeconfig } from '../../balancer/endpoint/configmaps.ts';
+import { unlistedName } from '../../balancer/endpoint/node.ts';
+import { withAdopted } from '../adopted.ts';
+import { type ClusterTarget, type Comparison, changesOf, editsOf } from '../comparison.ts';
+import { hasAddOn, kubeadmInput, rejection } from '../documents.ts';
+import { titleOf } from '../describe.ts';
+import { documentIn, recordIn, recordText } from '../fields.ts';
+import { keysPathOfManifest } from '../keys-path.ts';
+import { filesOfOperator } from '../needed-files.ts';
+import {
+  addOnOf,
+  compareStored,
+  ConfigMap,
+  renderedByKubeadm,
+  type Stored,
+  storedFields,
+  Workload,
+} from '../stored.ts';
+import { findingsOf } from '../../judge/finding.ts';
+import { adminBinding, kubeadmObjects } from '../../control-plane/kubeadm-objects.ts';
+import { type Compared, settingsObstacles, unstoredKeys } from '../rules.ts';
+import { sameVersion, versionIn, versionText } from '../../upgrade/versions.ts';
+import { err, ok, type Result } from '../../../core/result.ts';
+import { file } from '../../../host/ask.ts';
+import type { Change } from '../../../host/change.ts';
+import { hashOf } from '../../../host/content.ts';
+import type { Observation } from '../../../host/observation.ts';
+import { runShell } from '../../../module/change.ts';
+import type { Plan, Seen } from '../../../module/define.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { choice, required } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { kubeNodesOf, kubeNodesQuery, missingObjectsOf, objectsQuery } from '../../survey/host/cluster-state.ts';
+import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import {
+  comparedPlan,
+  erasesEdits,
+  findingsField,
+  findingsFor,
+  kubeadmVersion,
+  offeredField,
+  offeredIn,
+  onlyReports,
+  rejected,
+  renderQuery,
+  rollbackMessage,
+  settingsParams,
+  sourceNeeds,
+  type Sources,
+  sourcesOf,
+  withKubeadmInput,
+} from '../host/kubeadm-render.ts';
+import { inSystem, kubeProxyPods, readyProxyNodes } from '../../network/host/kube-proxy.ts';
+import { kubectlObject, kubectlQuery, storeRecord } from '../../../modules/lib/kubectl.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { coreDnsReconfigured, kubeProxyReconfigured, overridden } from './cluster_config/add-ons.ts';
+
+const params = z.strictObject({
+  state: required(
+    choice(['compared', 'applied', 'upgraded', 'recorded', 'completed']),
+    '`compared` only reports. `applied` changes what differs. `upgraded` gives the add-ons the version of the control planes, once all have it. `recorded` notes what kubeadm has just written, so that it is no hand edit. `completed` creates the objects of kubeadm that were deleted',
+  ),
+  ...settingsParams,
+});
+type Params = z.output<typeof params>;
+
+/** The ConfigMap in which hlb records what it applied, with one key for each configuration. */
+const recordName = 'hlb-applied';
+
+const get = (kind: string, name: string) =>
+  kubectlQuery(adminKubeconfig, [...inSystem, 'get', kind, name, '--ignore-not-found', '-o', 'json']);
+const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', recordName].map((name) =>
+  get('configmap', name),
+);
+const workloadOf = (addOn: 'kube-proxy' | 'coredns') => get(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
+const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
+const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')];
+const usedKeys = (seen: Seen) => keysPathOfManifest(manifestText('kube-apiserver', seen));
+const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
+
+interface Live {
+  readonly stored: Stored;
+  readonly running: z.output<typeof Running>;
+  readonly record: Readonly<Record<string, string>>;
+  /** The endpoint of kube-proxy; empty without one. */
+  readonly proxyEndpoint: string;
+}
+
+function liveOf(p: Params, seen: Seen): Result<Live, string> {
+  const answers = maps.map((query) => kubectlObject(seen(query), ConfigMap));
+  const workloads = new Map(addOnsOf(p).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
+  const failed = [...answers, ...workloads.values()].find((one) => !one.ok);
+  if (failed?.ok === false) return err(`kubectl did not read the configuration of the cluster: ${failed.error}`);
+  const [cluster, kubelet, proxy, dns, record = {}] = answers.map((one) => (one.ok ? one.value?.data : undefined));
+  const read = (addOn: 'kube-proxy' | 'coredns', more = {}) => {
+    const found = workloads.get(addOn);
+    return found?.ok === true && found.value !== undefined ? addOnOf(found.value, more) : undefined;
+  };
+  const clusterConfiguration = cluster?.['ClusterConfiguration'] ?? '';
+  const running = documentIn(clusterConfiguration, Running);
+  if (running === undefined)
+    return err('Expected a ClusterConfiguration with a version in the ConfigMap kubeadm-config');
+  const [ofProxy, ofDns, configuration] = [
+    read('kube-proxy'),
+    read('coredns', { Corefile: dns?.['Corefile'] ?? '' }),
+    proxy?.['config.conf'],
+  ];
+  const stored = {
+    clusterConfiguration,
+    kubeletConfiguration: kubelet?.['kubelet'] ?? '',
+    kubeProxy: ofProxy === undefined || configuration === undefined ? undefined : { configuration, ...ofProxy },
+    // A Deployment does not tell which patches made it.
+    coreDns: ofDns === undefined ? undefined : { ...ofDns, patches: record['coredns-patches'] ?? '' },
+  };
+  return ok({ stored, running, record, proxyEndpoint: endpointInKubeconfig(proxy?.['kubeconfig.conf'] ?? '') });
+}
+
+function patchesHash({ patches }: Sources): string {
+  const own = patches.filter(({ name }) => name.startsWith('corednsdeployment'));
+  return own.length === 0 ? '' : hashOf('sha256', JSON.stringify(own));
+}
+
+const minorOf = (text: string): number | undefined => versionIn(text)?.minor;
+
+function inputOf(p: Params, sources: Sources, seen: Seen, { running }: Pick<Live, 'running'>): string {
+  const kubeadm = seen(kubeadmVersion).stdout.trim();
+  const situation = {
+    version: minorOf(kubeadm) === minorOf(running.kubernetesVersion) ? running.kubernetesVersion : kubeadm,
+    endpoint: running.controlPlaneEndpoint,
+    files: sources.files,
+    hasEncryptionFile: seen(file(p.cluster.encryption_file)).exists,
+  };
+  return kubeadmInput(p.cluster, p.node, situation, { kubelet: 'common', patches: 'patches' });
+}
+
+function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
+  // In a dry run, kubeadm looks for its kubeconfig in the directory of its output.
+  const body = [
+    `ln -s ${adminKubeconfig} out/admin.conf`,
+    'phase upload-config all --dry-run',
+    ...addOnsOf(p).map((one) => `echo ---; phase addon ${one} --print-manifest`),
+  ];
+  return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'), '', onlyReports(p));
+}
+
+export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  if (p.state === 'completed') return [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer, objectsQuery];
+  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [kubeProxyPods] : [];
+  const first = [
+    kubeadmVersion,
+    file(p.cluster.encryption_file),
+    ...(p.before === undefined ? [] : apiServer),
+    ...maps,
+    ...addOnsOf(p).map(workloadOf),
+    ...pods,
+    ...(p.state === 'upgraded' ? [kubeNodesQuery(undefined)] : []),
+  ];
+  if (p.state === 'recorded' || first.some((one) => seen.maybe(one) === undefined)) return first;
+  const live = liveOf(p, seen);
+  return live.ok && seen(kubeadmVersion).code === 0 ? [...first, renderQueryOf(p, sources, seen, live.value)] : first;
+}
+
+interface ComparedCluster extends Compared {
+  readonly comparisons: readonly Comparison<ClusterTarget>[];
+  readonly live: Live;
+  readonly wanted: Stored;
+}
+
+const unreadable = (name: string): string => `Expected YAML in the ConfigMap ${name}, but it is missing or damaged`;
+
+/** Returns a string if the settings are rejected, or if the cluster gave no answer. */
+export function compared(p: Params, sources: Sources, seen: Seen): ComparedCluster | string {
+  const live = liveOf(p, seen);
+  if (!live.ok) return live.error;
+  if (seen(kubeadmVersion).code !== 0) return 'Expected kubeadm on a control plane, found none';
+  const places = { ...p.cluster.places, ...p.node.places };
+  const { code, stdout, stderr } = seen(renderQueryOf(p, sources, seen, live.value));
+  if (code === rejected) return rejection(stderr, places);
+  const wanted = renderedByKubeadm(stdout, patchesHash(sources), p.cluster.addon_overrides);
+  if (wanted === undefined)
+    return 'Expected the ConfigMaps kubeadm-config and kubelet-config in the dry run of kubeadm';
+  const [ofLive, ofWanted] = [storedFields(live.value.stored), storedFields(wanted)];
+  if (!ofLive.ok) return unreadable(ofLive.error);
+  if (!ofWanted.ok) return `kubeadm did not render the ConfigMap ${ofWanted.error}`;
+  const { offered, ...fields } = withAdopted(p.cluster, {
+    live: ofLive.value,
+    wanted: ofWanted.value,
+    recorded: new Map([...ofLive.value.keys()].map((one) => [one, recordIn(live.value.record[one])])),
+  });
+  const [kubeadm, running] = [seen(kubeadmVersion).stdout.trim(), live.value.running.kubernetesVersion];
+  const ofProxy = minorOf(live.value.stored.kubeProxy?.image ?? '') ?? minorOf(running);
+  return {
+    of: 'cluster',
+    comparisons: compareStored(p.cluster, fields),
+    offered,
+    places,
+    versions: { kubeadm, running, wanted: p.cluster.kubernetes_version },
+    // kubeadm upgrades the add-ons with the last control plane.
+    isBetweenVersions: minorOf(kubeadm) !== minorOf(running) || ofProxy !== minorOf(running),
+    live: live.value,
+    wanted,
+  };
+}
+
+const keysProblem = (p: Params, found: Compared | string, seen: Seen): string | undefined =>
+  typeof found === 'string' ? undefined : unstoredKeys(found, usedKeys(seen), erasesEdits(p));
+
+/** The ConfigMap is the last that a move changes. Until then, nodes may need the name of the old endpoint. */
+function unmovedEndpoint(p: Params, seen: Seen): string | undefined {
+  const live = liveOf(p, seen);
+  const stored = live.ok ? live.value.running.controlPlaneEndpoint : '';
+  if (stored === '' || unlistedName(stored, p) === undefined) return undefined;
+  return `the cluster stores the endpoint ${stored}, and the inventory says ${p.cluster.endpoint}`;
+}
+
+/** A move by hand often forgets kube-proxy, which then depends on the old endpoint. */
+function unmovedProxy(p: Params, seen: Seen): string | undefined {
+  const live = liveOf(p, seen);
+  const used = live.ok ? live.value.proxyEndpoint : '';
+  if (used === '' || used === p.cluster.endpoint) return undefined;
+  return `kube-proxy reaches the API at ${used}, and the inventory says ${p.cluster.endpoint}`;
+}
+
+function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
+  if (entries.every(([key, text]) => (live.record[key] ?? '') === text)) return [];
+  return [storeRecord(recordName, { ...live.record, ...Object.fromEntries(entries) })];
+}
+
+function recording(p: Params, sources: Sources, seen: Seen): Plan {
+  const live = liveOf(p, seen);
+  if (!live.ok) return refuse(live.error);
+  const { stored } = live.value;
+  const patches = patchesHash(sources);
+  const fields = storedFields({ ...stored, coreDns: stored.coreDns && { ...stored.coreDns, patches } });
+  if (!fields.ok) return refuse(unreadable(fields.error));
+  const texts = [...fields.value].map(([target, one]) => [target, recordText(one)] as const);
+  return plan(recorded(live.value, [...texts, ['coredns-patches', patches]]));
+}
+
+function changing(
+  p: Params,
+  sources: Sources,
+  seen: Seen,
+  cluster: ComparedCluster,
+  target: ClusterTarget,
+): Change | string {
+  const phase = (words: string): Change => {
+    const { script, env } = withKubeadmInput(
+      inputOf(p, sources, seen, cluster.live),
+      sources.patches,
+      `phase ${words}`,
+    );
+    return runShell(script, {
+      env,
+      summary: `kubeadm init phase ${words}`,
+      touches: ['kubernetes'],
+      timeoutMs: 300_000,
+    });
+  };
+  const [{ kubeProxy: former, coreDns }, next] = [cluster.live.stored, cluster.wanted.kubeProxy];
+  const seconds = p.cluster.return_seconds;
+  if (target === 'kubeadm-config') return phase('upload-config kubeadm');
+  if (target === 'kubelet-config') return phase('upload-config kubelet');
+  // In an upgrade, kubeadm migrates a Corefile that the inventory does not state.
+  const keeps =
+    p.state !== 'upgraded' && target === 'coredns'
+      ? cluster.wanted.coreDns?.overridable
+      : p.cluster.addon_overrides[target];
+  const install = [phase(`addon ${target}`), ...overridden(target, keeps ?? {})];
+  if (target === 'coredns' && coreDns && keeps !== undefined) return coreDnsReconfigured(install, coreDns, seconds);
+  if (target === 'coredns' || former === undefined || next === undefined || p.state === 'upgraded')
+    return { kind: 'transaction', summary: `install ${titleOf(target)}`, do: install, verify: [], undo: [] };
+  const nodes = readyProxyNodes(seen(kubeProxyPods));
+  return nodes.ok ? kubeProxyReconfigured({ former, next, nodes: nodes.value, seconds }) : nodes.error;
+}
+
+/** The plan has one change for each of these, in this order. */
+const dueOf = (p: Params, { comparisons }: ComparedCluster) =>
+  comparisons.filter((one) => changesOf(one, erasesEdits(p)).length > 0);
+
+function applying(p: Params, sources: Sources, seen: Seen): Plan {
+  const cluster = compared(p, sources, seen);
+  if (typeof cluster === 'string') return refuse(cluster);
+  const obstacles = settingsObstacles('configure', cluster, erasesEdits(p));
+  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  const due = dueOf(p, cluster);
+  const changes = due.map(({ target }) => changing(p, sources, seen, cluster, target));
+  const problem = changes.find((one) => typeof one === 'string');
+  if (problem !== undefined) return refuse(problem);
+  const settled = cluster.comparisons.filter((one) => due.includes(one) || editsOf(one).length === 0);
+  const texts = settled.flatMap((one) => [
+    [one.target, recordText(due.includes(one) ? one.wanted : one.live)] as const,
+    ...(one.target === 'coredns' ? [['coredns-patches', patchesHash(sources)] as const] : []),
+  ]);
+  const all = [...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)];
+  return plan(all, all.length === 0 ? { why: 'no setting of the cluster is due' } : {});
+}
+
+/** "kubeadm upgrade" would skip this without a word while a mirror pod is out of date. Its code is that of "kubeadm init". */
+function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
+  const nodes = kubeNodesOf(seen(kubeNodesQuery(undefined)), undefined);
+  if (!nodes.answered) return refuse(nodes.reason);
+  const wanted = p.cluster.kubernetes_version;
+  if (
+    !p.cluster.control_planes.every(({ node_name: name }) => sameVersion(nodes.value[name]?.version ?? wanted, wanted))
+  )
+    return plan([], { why: 'the add-ons follow the last control plane' });
+  const cluster = compared(p, sources, seen);
+  if (typeof cluster === 'string') return refuse(cluster);
+  const images = ({ kubeProxy, coreDns }: Stored): string => [kubeProxy?.image, coreDns?.image].join();
+  if (images(cluster.live.stored) === images(cluster.wanted)) return plan([], { why: 'the add-ons are upgraded' });
+  const changes = addOnsOf(p)
+    .map((one) => changing(p, sources, seen, cluster, one))
+    .filter((one) => typeof one !== 'string');
+  const observe = (now: Seen) => queries({ ...p, state: 'recorded' }, sources, now);
+  return plan(changes, { then: { observe, plan: (now) => recording(p, sources, now) } });
+}
+
+function completing(p: Params, sources: Sources, seen: Seen): Plan {
+  const missing = missingObjectsOf(seen(objectsQuery));
+  if (!missing.answered) return refuse(missing.reason);
+  if (missing.value.length === 0) return plan([], { why: 'the cluster has the objects of kubeadm' });
+  const version = versionIn(imageIn(manifestText('kube-apiserver', seen) ?? '') ?? '');
+  if (version === undefined) return refuse('Expected a version in the image of the API server');
+  const running = { kubernetesVersion: versionText(version), controlPlaneEndpoint: p.cluster.endpoint };
+  // Only the first control plane has super-admin.conf. This one ends with the temporary directory.
+  const login = missing.value.includes(adminBinding)
+    ? 'kubeadm kubeconfig user --config config.yaml --client-name hlb --org system:masters --validity-period 10m'
+    : `cat ${adminKubeconfig}`;
+  const kubectl = 'kubectl --kubeconfig=login --namespace=kube-system';
+  const creations = Object.entries(kubeadmObjects).map(([name, how]) => {
+    const create = name.startsWith('configmap')
+      ? `phase upload-config ${how}`
+      : `${kubectl} create ${name.replace('/', ' ')} ${how}`;
+    return `found=$(${kubectl} get ${name} --ignore-not-found --output=name); [ -n "$found" ] || ${create}`;
+  });
+  const body = ['set -e', `${login} >login`, ...creations].join('\n');
+  const { script, env } = withKubeadmInput(inputOf(p, sources, seen, { running }), sources.patches, body);
+  const summary = `create ${missing.value.join(', ')}`;
+  return plan([runShell(script, { env, summary, touches: ['kubernetes'], timeoutMs: 300_000 })]);
+}
+
+/** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
+export default defineStep({
+  name: 'cluster_config',
+  summary: "Compares kubeadm's ConfigMaps, kube-proxy and CoreDNS with the inventory, and changes them with a rollback",
+  params,
+  returns: z.object({
+    findings: findingsField,
+    offered: offeredField,
+    keys_problem: z.string().optional().meta({
+      description: 'With `before: join`: why a new control plane would not read the encryption keys of this host',
+    }),
+    needed_files: z.array(z.string()).optional().meta({
+      description:
+        'With `before: join`: the paths that a new control plane needs, and that neither kubeadm nor hlb brings',
+    }),
+  }),
+  convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
+  needs: (p: Params) => sourceNeeds(p),
+  observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
+  plan: (p, seen, inputs) => {
+    const sources = sourcesOf(p, inputs);
+    if (p.state === 'completed') return completing(p, sources, seen);
+    if (p.state === 'upgraded') return upgrading(p, sources, seen);
+    const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
+    if (unmoved !== undefined)
+      return refuse(`The certificates would lose a name that nodes may use: ${unmoved}`, {
+        help: 'Run move-endpoint.yml first',
+      });
+    if (p.state === 'compared')
+      return comparedPlan(p, () => {
+        const found = compared(p, sources, seen);
+        return (p.before === 'upgrade' ? keysProblem(p, found, seen) : undefined) ?? found;
+      });
+    return p.state === 'applied' ? applying(p, sources, seen) : recording(p, sources, seen);
+  },
+  result: (p, seen, made, done, inputs) => {
+    if (p.state === 'compared') {
+      const found = compared(p, sourcesOf(p, inputs), seen);
+      const reason = unmovedEndpoint(p, seen) ?? unmovedProxy(p, seen);
+      const move = reason === undefined ? [] : findingsOf([() => ({ playbook: 'move-endpoint.yml', reason })], [p]);
+      const stored = typeof found === 'string' || p.before !== 'join' ? [] : [found.live.stored, found.wanted];
+      const [keys, problem] = p.before === 'join' ? [usedKeys(seen), keysProblem(p, found, seen)] : [];
+      const brought = { ...p.cluster, encryption_file: keys ?? p.cluster.encryption_file };
+      const needed = [...new Set(stored.flatMap((one) => filesOfOperator(brought, one.clusterConfiguration)))];
+      return {
+        findings: [...move, ...findingsFor(p, found)],
+        ...offeredIn(found),
+        ...(problem !== undefined && { keys_problem: problem }),
+        ...(needed.length > 0 && { needed_files: needed }),
+      };
+    }
+    const at = done.findIndex(({ status }) => status === 'failed');
+    const [change, outcome] = [made.kind === 'plan' ? made.changes[at] : undefined, done[at]];
+    if (change?.kind !== 'transaction' || change.undo.length === 0 || outcome?.status !== 'failed')
+      return { findings: [] };
+    const cluster = compared(p, sourcesOf(p, inputs), seen);
+    const addOn = typeof cluster === 'string' ? undefined : dueOf(p, cluster)[at];
+    if (addOn === undefined) return { findings: [] };
+    return { findings: [], failed: true, msg: rollbackMessage(titleOf(addOn.target), outcome.stderr) };
+  },
+  disrupts: () => ['nothing'],
+  mayDisrupt: () => ['nothing'],
+});

@@ -1,0 +1,341 @@
+import { z } from 'zod';
+import { type Comparison, changesOf, editsOf, type NodeTarget } from '../comparison.ts';
+import { kubeadmInput, nodeRegistration } from '../documents.ts';
+import { Mapping, pathOf, recordText } from '../fields.ts';
+import { type Component, components, hlbDirectory, patchesDirectory } from '../files.ts';
+import type { Restricted } from '../hardening.ts';
+import { invalidCheckpoints, kubeletFlagsText, namedCertificates, nodeFields, recordPath } from '../node.ts';
+import { overriddenFields, settingsObstacles } from '../rules.ts';
+import { containers, file, wait } from '../../../host/ask.ts';
+import type { Change } from '../../../host/change.ts';
+import { contentOf } from '../../../host/content.ts';
+import { crictl } from '../../../host/crictl.ts';
+import type { Observation } from '../../../host/observation.ts';
+import { quote } from '../../../host/quote.ts';
+import { removePath, runShell, writeFile } from '../../../module/change.ts';
+import type { Plan, Seen } from '../../../module/define.ts';
+import { kubeletConfig, kubeletFlagsFile, manifestsDirectory } from '../../../module/kubernetes.ts';
+import { choice, optional, required, text, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import {
+  componentDisrupts,
+  healthOf,
+  healthy,
+  imageIn,
+  manifestQueryOf,
+  manifestText,
+  starting,
+  stoppedQueryOf,
+} from '../../control-plane/host/control-plane.ts';
+import {
+  erasesEdits,
+  comparedPlan,
+  findingsField,
+  findingsFor,
+  kubeadmVersion,
+  offeredField,
+  offeredIn,
+  rollbackMessage,
+  type Sources,
+  settingsParams,
+  sourceNeeds,
+  sourcesOf,
+  withKubeadmInput,
+} from '../host/kubeadm-render.ts';
+import { kubeletHealthUrl } from '../../survey/host/node-state.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import * as observed from './kubeadm_config/observed.ts';
+import * as reconfigure from './kubeadm_config/reconfigure.ts';
+
+const params = z
+  .strictObject({
+    state: required(
+      choice(['compared', 'staged', 'applied', 'recorded', 'recovered', 'rewritten', 'restricted']),
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600, and /var/lib/etcd 0700',
+    ),
+    part: optional(
+      choice([...components, 'kubelet', 'files']),
+      'What to change. `files` are the patches, and the files that nothing reads',
+    ),
+    node_ips: withDefault(text(), '', 'With `staged`: the addresses of the Node, as `node_network` reports them'),
+    effective_kubelet: optional(
+      z.unknown().pipe(Mapping.nullable()),
+      'With `compared`: the `config` that `kubelet_info` reports',
+    ),
+    ...settingsParams,
+  })
+  .refine((p) => (p.part !== undefined) === ['applied', 'recovered', 'rewritten'].includes(p.state), {
+    error: 'The states "applied", "recovered" and "rewritten" need "part", and the others take none',
+    path: ['part'],
+  });
+type Params = z.output<typeof params>;
+
+const initFile = `${hlbDirectory}/kubeadm.yaml`;
+const initQuery = file(initFile, { hashes: ['sha256'] });
+const isComponent = (part: NodeTarget | undefined): part is Component => components.some((one) => one === part);
+const savedQuery = (program: reconfigure.Program) =>
+  file(
+    `${reconfigure.savedPath(program)}${program === 'kubelet' ? kubeletConfig : `${manifestsDirectory}/${program}.yaml`}`,
+    {
+      contentLimit: 256 * 1024,
+    },
+  );
+const healthQuery = (component: Component, seen: Seen) =>
+  wait(healthOf(component, manifestText(component, seen) ?? ''), { timeoutMs: 30_000, intervalMs: 500 });
+
+/** Returns the API server if etcd is to restart under it. `manifest` is undefined if the API server is to stay stopped. */
+const dependentsOf = (part: Component, manifest: string | undefined): reconfigure.Dependents =>
+  new Map(part === 'etcd' && manifest !== undefined ? [['kube-apiserver', manifest]] : []);
+
+function recoveryQueries({ part }: Params, seen: Seen): readonly Observation[] {
+  if (!isComponent(part)) return [savedQuery('kubelet')];
+  const manifests = [part, 'kube-apiserver' as const].flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]);
+  const first = [savedQuery(part), ...manifests];
+  return seen.maybe(savedQuery(part))?.exists === true ? [...first, healthQuery(part, seen)] : first;
+}
+
+function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  if (p.state === 'restricted') return observed.modeQueries(p);
+  if (p.state === 'recovered') return recoveryQueries(p, seen);
+  const files = observed.fileQueries(p, sources, seen);
+  const isJoined = seen.maybe(observed.joined)?.exists;
+  // Most nodes have joined, and asking at once saves them a round trip.
+  const isNew = p.state === 'staged' || p.before === 'join';
+  if (isJoined === undefined) return isNew ? files : [...files, ...observed.liveQueries(p)];
+  const live = [...files, ...(isJoined ? observed.liveQueries(p) : [initQuery])];
+  const own = [...live, ...(isJoined && isComponent(p.part) ? [containers(p.part)] : [])];
+  const renders = p.state !== 'recorded' && !(p.state === 'staged' && isJoined);
+  if (!renders || live.some((one) => seen.maybe(one) === undefined) || seen(kubeadmVersion).code !== 0) return own;
+  return [...own, observed.renderQueryOf(p, sources, seen)];
+}
+
+/** Returns a string if the settings are rejected or the node is damaged, and undefined if it has not joined. */
+function compared(p: Params, sources: Sources, seen: Seen): observed.ComparedNode | string | undefined {
+  const rejection = observed.rejectionOf(p, sources, seen);
+  if (rejection !== undefined || !seen(observed.joined).exists) return rejection;
+  const found = observed.comparedNode(p, sources, seen);
+  return found.ok ? found.value : found.error;
+}
+
+function fileChanges(sources: Sources, paths: readonly string[]): readonly Change[] {
+  const wanted = observed.wantedFiles(sources);
+  return paths.flatMap((path) => {
+    const content = wanted.get(path);
+    return content === undefined ? [removePath(path)] : reconfigure.written(path, content);
+  });
+}
+
+function staging(p: Params, sources: Sources, seen: Seen): Plan {
+  if (seen(observed.joined).exists) return plan([], { why: 'the node has joined, so configure.yml changes it' });
+  const rejection = observed.rejectionOf(p, sources, seen);
+  if (rejection !== undefined) return refuse(rejection);
+  const [live, wanted] = [observed.liveHashes(p, sources, seen), observed.wantedFiles(sources)];
+  const stale = [...new Set([...live.keys(), ...wanted.keys()])].filter(
+    (one) => live.get(one) !== wanted.get(one)?.sha256,
+  );
+  const options = { kubelet: 'common', patches: patchesDirectory, nodeIps: p.node_ips } as const;
+  const input = contentOf(kubeadmInput(p.cluster, p.node, observed.newSituation(p, sources, seen), options));
+  const present = seen(initQuery);
+  if (stale.length === 0 && present.exists && present.hashes.sha256 === input.sha256) return plan([]);
+  return plan([
+    { kind: 'make-directory', path: patchesDirectory, parents: true, quiet: true },
+    ...fileChanges(sources, stale),
+    ...reconfigure.written(initFile, input),
+  ]);
+}
+
+function record(target: NodeTarget, fields: Comparison['live'], seen: Seen): readonly Change[] {
+  const next = recordText(fields);
+  if (next === observed.recordedText(seen, target)) return [];
+  return reconfigure.written(recordPath(target), contentOf(next)).map((one) => ({ ...one, quiet: true }));
+}
+
+function recording(p: Params, sources: Sources, seen: Seen): Plan {
+  if (!seen(observed.joined).exists) return plan([], { why: 'the node has not joined' });
+  const fields = nodeFields({ ...p, files: sources.files }, observed.liveDocuments(p, sources, seen));
+  if (!fields.ok) return refuse(observed.unreadable(fields.error));
+  return plan([...fields.value].flatMap(([target, live]) => record(target, live, seen)));
+}
+
+const restricted = (one: Restricted): Change => ({ kind: 'set-attributes', ...one, recursive: false, follow: false });
+
+function changing(
+  p: Params,
+  sources: Sources,
+  seen: Seen,
+  node: observed.ComparedNode,
+  own: Comparison,
+): readonly Change[] {
+  const changes = changesOf(own, erasesEdits(p));
+  const named = (kind: string): readonly string[] =>
+    changes.map(({ field }) => pathOf(field)).flatMap(([first, name = '']) => (first === kind ? [name] : []));
+  const seconds = p.cluster.return_seconds;
+  if (p.part === 'kubelet') {
+    const files = new Map([
+      [kubeletConfig, node.wanted.kubeletConfig],
+      [kubeletFlagsFile, kubeletFlagsText(node.wanted.kubeletFlags)],
+    ]);
+    const former = kubeletHealthUrl(observed.liveDocuments(p, sources, seen).kubeletConfig);
+    const health = { former, next: kubeletHealthUrl(node.wanted.kubeletConfig) };
+    return [reconfigure.kubeletReconfigured({ files, checkpoints: invalidCheckpoints(changes), health, seconds })];
+  }
+  if (!isComponent(p.part)) return fileChanges(sources, named('file'));
+  const manifest = node.wanted.manifests.get(p.part) ?? '';
+  const certificates = namedCertificates.filter(({ phase }) => named('certificate').includes(phase));
+  const phases = certificates.map(({ phase }) => `phase certs ${phase}`).join('\n');
+  const { script, env } = withKubeadmInput(observed.inputOf(p, sources, seen), [], phases);
+  const image = imageIn(manifest) ?? '';
+  const pull = runShell(`${crictl} inspecti ${quote(image)} >/dev/null 2>&1 || ${crictl} pull ${quote(image)}`, {
+    summary: `pull ${image} if it is missing`,
+    timeoutMs: 900_000,
+  });
+  const apiServer = seen(manifestQueryOf('kube-apiserver')).exists ? manifestText('kube-apiserver', seen) : undefined;
+  return [
+    // Before the component stops, so that a wrong repository costs nothing.
+    ...(named('image').length === 0 ? [] : [pull]),
+    reconfigure.componentReconfigured(p.part, {
+      former: manifestText(p.part, seen) ?? '',
+      manifest,
+      dependents: dependentsOf(p.part, apiServer),
+      files: new Map([...observed.wantedFiles(sources)].filter(([path]) => named('file').includes(path))),
+      certificates: {
+        bases: certificates.map(({ base }) => base),
+        create: runShell(script, { env, summary: 'create certificates with the new names' }),
+      },
+      containers: seen(containers(p.part)).containers.map(({ id }) => id),
+      seconds,
+    }),
+  ];
+}
+
+function applying(p: Params, sources: Sources, seen: Seen): Plan {
+  const node = compared(p, sources, seen);
+  if (typeof node === 'string') return refuse(node);
+  const own = node?.comparisons.find(({ target }) => target === p.part);
+  if (node === undefined || own === undefined) return plan([], { why: `the host has no ${p.part}` });
+  const obstacles = settingsObstacles('configure', { ...node, comparisons: [own] }, erasesEdits(p));
+  if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  if (changesOf(own, erasesEdits(p)).length > 0)
+    return plan([...changing(p, sources, seen, node, own), ...record(own.target, own.wanted, seen)]);
+  if (editsOf(own).length > 0) return plan([], { why: `the hand edits of ${p.part} stay` });
+  return plan(recordOfUnchanged(own, seen), { why: 'the settings are in effect' });
+}
+
+/** Updates the record of a part that has the settings of the inventory already. */
+function recordOfUnchanged(own: Comparison<NodeTarget>, seen: Seen): readonly Change[] {
+  // The hand edit of a file that a component reads is listed with that component.
+  const isWhole = own.target !== 'files' || recordText(own.live) === recordText(own.wanted);
+  return isWhole && editsOf(own).length === 0 ? record(own.target, own.wanted, seen) : [];
+}
+
+/** Compares nothing, since the manifest may be unreadable. The old one is kept, as it may have hand edits. */
+function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
+  const { part } = p;
+  if (!isComponent(part) || part === 'etcd' || !p.node.is_control_plane || !seen(observed.joined).exists)
+    return refuse('Expected the API server, the controller manager or the scheduler of a control plane as "part"');
+  const manifest = observed.wantedManifest(p, sources, seen, part);
+  if (!manifest.ok) return refuse(manifest.error);
+  const { path } = manifestQueryOf(part);
+  if (manifestText(part, seen) === manifest.value) return plan([], { why: 'the manifest is that of the inventory' });
+  const kept = `${hlbDirectory}/broken-${part}.yaml`;
+  const seconds = p.cluster.return_seconds;
+  return plan([
+    runShell(`mkdir -p ${hlbDirectory} && { [ ! -e ${path} ] || cp -a ${path} ${kept}; }`, {
+      summary: `keep the broken manifest as ${kept}`,
+    }),
+    writeFile(path, contentOf(manifest.value), { mode: 0o600 }),
+    healthy(part, manifest.value, seconds),
+  ]);
+}
+
+function recovering({ part, cluster }: Params, seen: Seen): Plan {
+  const saved = seen(savedQuery(isComponent(part) ? part : 'kubelet'));
+  if (!saved.exists || part === 'files') return plan([], { why: 'no change was interrupted' });
+  const former = new TextDecoder().decode(saved.content);
+  if (!isComponent(part)) return plan(reconfigure.kubeletRestored(kubeletHealthUrl(former), cluster.return_seconds));
+  const seconds = cluster.return_seconds;
+  const dependents = dependentsOf(part, manifestText('kube-apiserver', seen));
+  // The manifest is written last, so a component that works with it has all of its files.
+  if (seen(manifestQueryOf(part)).exists && seen(healthQuery(part, seen)).met) {
+    const saves = [reconfigure.savedPath(part), stoppedQueryOf(part).path];
+    return plan([...starting(dependents, seconds), ...saves.map(removePath)]);
+  }
+  return plan(reconfigure.componentRestored(part, { former, dependents, seconds }));
+}
+
+export default defineStep({
+  name: 'kubeadm_config',
+  summary: 'Compares the static pods and the kubelet of a node with the inventory, and changes them with a rollback',
+  params,
+  returns: z.object({
+    joined: z.boolean().meta({ description: 'Whether the host has joined a cluster' }),
+    findings: findingsField,
+    offered: offeredField,
+    due: z.array(z.string()).meta({ description: 'With `compared`: the parts that `applied` would change' }),
+    outdated: z.boolean().meta({ description: 'With `compared`: whether `applied` would change a part or its record' }),
+    evicts: z
+      .boolean()
+      .meta({ description: 'With `compared`: whether the change of kubelet needs a node without pods' }),
+    overridden: z
+      .array(z.string())
+      .meta({ description: "With `compared`: settings in kubelet's file that are not in effect" }),
+    config: z.string().meta({ description: 'With `staged`: the path of the configuration for `kubeadm_init`' }),
+    patches: z.string().meta({ description: 'With `staged`: the directory of the patches, for `kubeadm_join`' }),
+    node_registration: z.record(z.string(), z.json()).meta({ description: 'With `staged`: for `kubeadm_join`' }),
+  }),
+  convergence: (p) => (p.state === 'compared' ? 'reads' : 'converges'),
+  needs: (p: Params) => sourceNeeds(p),
+  observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
+  plan: (p, seen, inputs) => {
+    const sources = sourcesOf(p, inputs);
+    if (p.state === 'compared') return comparedPlan(p, () => compared(p, sources, seen));
+    if (p.state === 'restricted') return plan(observed.openFiles(p, seen).map(restricted));
+    if (p.state === 'recovered') return recovering(p, seen);
+    return { staged: staging, recorded: recording, applied: applying, rewritten: rewriting }[p.state](p, sources, seen);
+  },
+  result: (p, seen, made, done, inputs) => {
+    const found = p.state === 'compared' ? compared(p, sourcesOf(p, inputs), seen) : undefined;
+    const node = typeof found === 'object' && !found.isBetweenVersions ? found : undefined;
+    const due = node?.comparisons.filter((one) => changesOf(one, erasesEdits(p)).length > 0) ?? [];
+    const ofKubelet = due.flatMap((one) => (one.target === 'kubelet' ? changesOf(one, erasesEdits(p)) : []));
+    const failed = done.find(
+      (one, at) => one.status === 'failed' && made.kind === 'plan' && made.changes[at]?.kind === 'transaction',
+    );
+    return {
+      joined: seen.maybe(observed.joined)?.exists ?? true,
+      findings: findingsFor(p, found),
+      ...offeredIn(node),
+      due: due.map(({ target }) => target),
+      outdated:
+        due.length > 0 ||
+        (node?.openFiles ?? []).length > 0 ||
+        (node?.comparisons ?? []).some((one) => recordOfUnchanged(one, seen).length > 0),
+      evicts: invalidCheckpoints(ofKubelet).length > 0,
+      overridden: node === undefined ? [] : [...overriddenFields(node)],
+      config: initFile,
+      patches: patchesDirectory,
+      node_registration: p.state === 'staged' ? nodeRegistration(p.cluster, p.node, p.node_ips) : {},
+      ...(failed?.status === 'failed' ? { failed: true, msg: rollbackMessage(p.part ?? '', failed.stderr) } : {}),
+    };
+  },
+  interim: ({ state, part }) =>
+    part === undefined || part === 'files' || state === 'rewritten'
+      ? undefined
+      : {
+          state: `${part} with untried settings`,
+          ...(state !== 'recovered' ? { end: { state: 'recovered', part } } : {}),
+          isOver: true,
+        },
+  disrupts: ({ part, state }, made) =>
+    isComponent(part) &&
+    made.kind === 'plan' &&
+    made.changes.some(({ kind }) => kind === 'transaction' || state === 'rewritten')
+      ? componentDisrupts(part)
+      : ['nothing'],
+  mayDisrupt: (p) =>
+    p === undefined
+      ? ['etcd', 'api_server']
+      : p.state !== 'recovered' && isComponent(p.part)
+        ? componentDisrupts(p.part)
+        : ['nothing'],
+});

@@ -1,0 +1,162 @@
+import { isIP } from 'node:net';
+import { sameAddress } from '../../core/address.ts';
+import { advised } from '../judge/advised.ts';
+import { allows } from '../judge/finding-codes.ts';
+import { dataLines } from '../settings/inventory-data.ts';
+import { hasAddOn } from '../kubeadm-config/documents.ts';
+import {
+  type ClusterSettings,
+  compareNode,
+  describeChange,
+  describeEdit,
+  linesThatKeep,
+  type LiveNode,
+  type NodeSettings,
+} from './labels-and-taints.ts';
+import type { NodeState } from '../survey/state.ts';
+import type { Refusal } from '../membership/create-or-join.ts';
+import { type Finding, handEdits, repairing, type Work } from '../judge/finding.ts';
+import type { NodeView, Rule, RuleNode } from '../judge/rule.ts';
+
+/** The inventory names each Node. A host that could choose would get the certificate of another Node, or have that one drained. */
+
+export const otherNameText = (wanted: string, claimed: string): string =>
+  `it claims the Node ${JSON.stringify(claimed)}, and its Node in the inventory is "${wanted}". If "kubectl get nodes -o wide" shows the address of this host for the claimed Node, set "node_name" to that name. Otherwise the host may be compromised: switch it off, and remove it with "--allow host/lost=NAME"`;
+
+export const otherNodeName: Rule = ({ node, state }) =>
+  node.is_node && state.joined && state.node_name !== node.node_name
+    ? { kind: 'broken', reason: otherNameText(node.node_name, state.node_name) }
+    : undefined;
+
+/** https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names */
+export const validName = /^(?=.{1,253}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/;
+
+export function nodeNamesRefusal(
+  hosts: readonly { readonly node: RuleNode; readonly state: NodeState }[],
+): Refusal | undefined {
+  const problems = hosts.flatMap(({ node, state }) => {
+    if (state.joined && state.node_name !== node.node_name)
+      return [`${node.name}: ${otherNameText(node.node_name, state.node_name)}`];
+    return validName.test(node.node_name)
+      ? []
+      : [
+          `${node.name}: expected lower-case letters, digits, "-" and "." in the name of a Node, found "${node.node_name}"`,
+        ];
+  });
+  if (problems.length === 0) return undefined;
+  return { message: problems.join('\n'), help: 'Check "node_name" of these hosts in the inventory' };
+}
+
+export const deletedNodeText = (name: string): string =>
+  `The cluster has no node "${name}". Restart kubelet there, which makes it again: "systemctl restart kubelet"`;
+
+export const deletedNode: Rule = ({ node, api, kubeNode }) =>
+  node.is_node && api.nodes.answered && kubeNode === undefined
+    ? repairing('kubelet', `The cluster has no node "${node.node_name}". A restart of kubelet makes it again`)
+    : undefined;
+
+/** The balancer of such a Node learns of no change of the API servers, and no guard counts it. */
+export function unknownNodes(views: readonly NodeView[], lost: readonly Pick<NodeView, 'node'>[]): readonly Finding[] {
+  const [first] = views;
+  if (first === undefined || !first.api.nodes.answered) return [];
+  const { nodes, etcd } = first.api;
+  // Other rules report a host that claims a Node, and a control plane that only etcd knows.
+  const known = new Set([
+    ...[...views, ...lost].map(({ node }) => node.node_name),
+    ...views.filter(({ state }) => state.joined).map(({ state }) => state.node_name),
+    ...(etcd.answered ? etcd.value.members.map(({ name }) => name) : []),
+    ...(first.cluster.allowed['host/unreachable'] ?? []),
+  ]);
+  return Object.keys(nodes.value)
+    .filter((name) => !known.has(name))
+    .map((host) => ({
+      host,
+      kind: 'broken',
+      reason: `this Node has no host in the inventory, so no playbook visits it. Add its host to the group "workers". If its machine is gone, run "${advised`kubectl delete node ${host}`}"`,
+    }));
+}
+
+/** Reports whether a Node has an address. A Node of an external cloud provider has none at first, which is no mistake. */
+export const hasAddress = (addresses: readonly string[], wanted: string): boolean =>
+  addresses.length === 0 || addresses.some((one) => sameAddress(one, wanted));
+
+/**
+ * `ansible_host` of a worker may be on a network for SSH alone. A change of `node_ips` is a changed setting of kubelet,
+ * which has its own rule.
+ */
+export const otherNodeAddress: Rule = ({ node, kubeNode }) => {
+  const { node_address: wanted } = node;
+  const isBinding = node.is_control_plane || node.stated.includes('node_address');
+  if (kubeNode === undefined || !isBinding || node.node_ips !== '' || isIP(wanted) === 0) return undefined;
+  if (hasAddress(kubeNode.addresses, wanted)) return undefined;
+  return {
+    kind: 'drift',
+    reason: `its Node has the address ${kubeNode.addresses.join(', ')}, and the inventory says ${wanted}. To move the Node, set "node_ips: ${wanted}" and run configure.yml`,
+    keep: dataLines({ node_ips: kubeNode.addresses.join(',') }),
+  };
+};
+
+export const nodeNotReady: Rule = ({ cluster, kubeNode }) => {
+  if (kubeNode === undefined || kubeNode.ready) return undefined;
+  const { message = '', silent = false } = kubeNode.problem ?? {};
+  if (silent)
+    return repairing('kubelet', 'its Node is not ready, because its kubelet runs and does not report to the API');
+  if (!/NetworkReady=false/.test(message)) return { kind: 'broken', reason: `its Node is not ready: ${message}` };
+  const code = 'pods/no-network';
+  const reason = 'its Node is not ready, because it has no pod network';
+  if (cluster.network_plugin !== 'none') return { kind: 'broken', code, playbook: 'bootstrap.yml', reason };
+  return {
+    // An inventory without a plugin and without DNS asks only for a control plane.
+    kind: hasAddOn(cluster, 'coredns') ? 'broken' : 'warning',
+    code,
+    reason: `${reason}. Install or repair your network plugin, or name one with "network_plugin"`,
+  };
+};
+
+export const notJoined: Rule = ({ node, state, clusterExists }) => {
+  if (!node.is_node || state.joined) return undefined;
+  const joins = node.is_control_plane ? 'add-control-plane.yml' : 'add-worker.yml';
+  return { playbook: clusterExists ? joins : 'bootstrap.yml', reason: 'it does not belong to the cluster yet' };
+};
+
+/** Within this time, a Node may be that of an interrupted join. */
+const joinMs = 3_600_000;
+
+/** A compromised worker could claim to be new, to get a bootstrap token and to lose the taints of its Node. */
+function mayJoin({ node, state, kubeNode, api: { leaders } }: NodeView): boolean {
+  if (node.is_control_plane || kubeNode === undefined || allows(node, 'node/reinstalled')) return true;
+  return (
+    state.unfinished === 'join' && leaders?.answered === true && leaders.value.now - (kubeNode.created_at ?? 0) < joinMs
+  );
+}
+
+export const reinstalledWorker: Rule = (view) =>
+  view.state.joined || mayJoin(view)
+    ? undefined
+    : {
+        kind: 'optional',
+        playbook: 'add-worker.yml',
+        allow: `node/reinstalled=${view.node.name}`,
+        reason:
+          'it claims not to have joined, but its Node exists. Join it only if you have reinstalled it; otherwise it may be compromised',
+      };
+
+interface View {
+  readonly cluster: ClusterSettings;
+  readonly node: NodeSettings;
+  readonly kubeNode: LiveNode | undefined;
+}
+
+const playbook = 'configure.yml';
+
+/** Lists the labels and taints that differ from the inventory. `hlb apply` erases no hand edit. */
+export const changedLabels = ({ cluster, node, kubeNode }: View): readonly Work[] => {
+  if (kubeNode === undefined) return [];
+  const { changes, edits, record } = compareNode(cluster, node, kubeNode);
+  const change = { of: node.is_control_plane ? 'control plane' : 'worker', effect: 'restarts nothing' } as const;
+  const due = changes.map((one): Work => ({ playbook, reason: describeChange(one), change }));
+  // With an outdated record, the next change of the inventory would look like a hand edit.
+  if (changes.length === 0 && record.length > 0)
+    due.push({ playbook, reason: 'hlb has to record which labels and taints it manages there' });
+  return [...due, ...handEdits(edits.map(describeEdit), linesThatKeep(node, edits), 'drift/labels')];
+};

@@ -1,0 +1,99 @@
+import { z } from 'zod';
+import {
+  compareNode,
+  describeChange,
+  describeEdit,
+  linesThatKeep,
+  type NodeComparison,
+  type NodeDifference,
+} from '../labels-and-taints.ts';
+import { RuleCluster, RuleNode } from '../../judge/rule.ts';
+import type { Change } from '../../../host/change.ts';
+import type { Plan, Seen } from '../../../module/define.ts';
+import { bool, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
+import { NodeObject } from '../host/node-object.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+
+const params = z.strictObject({
+  cluster: clusterParam(RuleCluster.pick({ pods_on_control_planes: true })),
+  node: nodeParam(
+    RuleNode.pick({ name: true, node_name: true, is_control_plane: true, node_labels: true, node_taints: true }),
+  ),
+  overwrite_edits: withDefault(
+    bool(),
+    false,
+    'Whether to erase hand edits of the labels and taints that hlb manages; otherwise they stay, with a warning',
+  ),
+  kubeconfig: kubeconfigParam,
+});
+type Params = z.output<typeof params>;
+
+const nodeQuery = (p: Params) =>
+  kubectlQuery(p.kubeconfig, ['get', 'node', p.node.node_name, '--ignore-not-found', '--output=json']);
+
+function comparisonOf(p: Params, seen: Seen): NodeComparison | undefined {
+  const live = kubectlObject(seen(nodeQuery(p)), NodeObject);
+  if (!live.ok || live.value === undefined) return undefined;
+  const { metadata, spec } = live.value;
+  return compareNode(p.cluster, p.node, { ...metadata, taints: spec.taints }, { overwriteEdits: p.overwrite_edits });
+}
+
+/** kubectl takes `key=value` and `key=value:Effect`, and removes what ends with a minus. */
+function wordOf({ kind, field, wanted }: NodeDifference): string {
+  if (wanted === undefined) return `${field}-`;
+  if (kind === 'label') return `${field}=${wanted}`;
+  return wanted === '' ? field : field.replace(':', `=${wanted}:`);
+}
+
+/** The record comes last. After an interruption, the values that were set equal the inventory, so they are no hand edits. */
+function changesOf(p: Params, { changes, record }: NodeComparison): readonly Change[] {
+  const kubectl = (verb: string, words: readonly string[], summary: string): Change =>
+    kubectlRun(p.kubeconfig, [verb, 'node', p.node.node_name, '--overwrite', ...words], { summary });
+  const settings = (['label', 'taint'] as const).flatMap((kind) => {
+    const own = changes.filter((one) => one.kind === kind);
+    return own.length === 0 ? [] : [kubectl(kind, own.map(wordOf), own.map(describeChange).join(', '))];
+  });
+  if (record.length === 0) return settings;
+  return [...settings, kubectl('label', record.map(wordOf), 'record the labels and taints that hlb manages')];
+}
+
+function planFor(p: Params, comparison: NodeComparison): Plan {
+  const { edits } = comparison;
+  const found = `Node ${p.node.node_name} differs from the inventory: ${edits.map(describeEdit).join('; ')}`;
+  const help = [
+    `To erase the edits, add "--allow drift/labels". To keep them, give the host ${p.node.name} these variables:`,
+    ...linesThatKeep(p.node, edits),
+  ].join('\n  ');
+  const changes = changesOf(p, comparison);
+  return plan(changes, {
+    ...(changes.length === 0 ? { why: 'no label or taint is due' } : {}),
+    warnings: edits.length === 0 ? [] : [`${found}. ${help}`],
+  });
+}
+
+/** Works through the API, because a kubelet may not change its taints, or give itself labels such as `node-role`. */
+export default defineStep({
+  name: 'labels_and_taints',
+  summary:
+    'Gives a Node the labels and taints of the inventory, and removes those that hlb set and the inventory lacks',
+  params,
+  convergence: () => 'converges',
+  observe: (p) => [nodeQuery(p)],
+  plan: (p, seen, _inputs, { check }) => {
+    const name = p.node.node_name;
+    const live = kubectlObject(seen(nodeQuery(p)), NodeObject);
+    if (!live.ok) {
+      return refuse(`kubectl gave no answer about node "${name}": ${live.error}`, {
+        help: 'Delegate this task to a control plane whose API server is ready',
+      });
+    }
+    const comparison = comparisonOf(p, seen);
+    if (comparison !== undefined) return planFor(p, comparison);
+    return check
+      ? plan([], { unknown: 'the node has not joined yet' })
+      : refuse(`The cluster has no node "${name}"`, { help: '"hlb plan" shows the playbook that joins it' });
+  },
+});

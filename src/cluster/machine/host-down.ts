@@ -1,0 +1,144 @@
+import { clustersByCa } from '../../ha/certificate.ts';
+import { isMemberAt } from '../../ha/etcd-status.ts';
+import { advised } from '../judge/advised.ts';
+import type { Answer, Unreachable } from '../survey/state.ts';
+import { balancerMoves, endpointMoves, hasForeignBalancer } from '../balancer/rules.ts';
+import { repairing, type Work } from '../judge/finding.ts';
+import type { NodeView, Rule } from '../judge/rule.ts';
+
+/** What keeps any host from working, in the order in which one causes the next. */
+
+export const fullDisk: Rule = ({ state: { health } }) => {
+  if (!health?.full_disk) return undefined;
+  const { path, free_mb: free } = health.full_disk;
+  return {
+    kind: 'broken',
+    reason: `its disk is full: ${path} has ${free} MB free. Make room there, see "${advised`du -xhd1 ${path} | sort -h`}"`,
+  };
+};
+
+export const containerdDown: Rule = ({ node, state: { health } }) =>
+  node.is_node && health?.containerd_stopped === true
+    ? repairing('containerd', 'its containerd does not run. "journalctl -u containerd" shows why it stopped')
+    : undefined;
+
+/** kubelet renews its certificate with the old one, so it cannot after the end of that. */
+export const expiredKubelet: Rule = ({ node, state: { health } }) =>
+  node.is_node && health?.kubelet_expired
+    ? repairing('kubelet_certificate', `the certificate of its kubelet has expired on ${health.kubelet_expired}`)
+    : undefined;
+
+export const kubeletDown: Rule = ({ node, state }) =>
+  node.is_node && !state.kubelet_healthy
+    ? repairing('kubelet', 'its kubelet does not run. "journalctl -u kubelet" shows why it stopped')
+    : undefined;
+
+export const deadBalancer: Rule = (view) => {
+  const { node, state, isEndpointUsed } = view;
+  if (!node.runs_balancer || state.health?.balancer_stopped !== true) return undefined;
+  // migrate-balancers.yml finishes the replacement that has left a stand-in.
+  if (state.stand_in === true) return undefined;
+  // A balancer that has to move is not where the inventory says.
+  if (!isEndpointUsed || endpointMoves(view) || balancerMoves(view) || hasForeignBalancer(view)) return undefined;
+  return repairing('balancer', 'its balancer does not run');
+};
+
+/** due.yml compares a node's own balancer with the inventory, and finds the API servers that are drained there. */
+export const silentEndpoint: Rule = ({ cluster, node, state }) => {
+  if (node.runs_balancer || state.health?.endpoint_silent !== true) return undefined;
+  const reason = `it reaches no API server at ${cluster.endpoint}, although one is ready`;
+  if (cluster.lb_placement === 'none') return { kind: 'broken', reason: `${reason}. Repair what serves that address` };
+  return { kind: 'broken', playbook: 'return-to-service.yml', reason };
+};
+
+/** A kube-vip that was killed leaves its address behind, and the nodes reach whichever host answers ARP last. */
+export function contestedAddress(views: readonly NodeView[]): Rule {
+  const holders = views.filter(({ state }) => state.health?.holds_vip === true).map(({ node }) => node.name);
+  return ({ node }) =>
+    holders.length > 1 && holders.includes(node.name)
+      ? {
+          kind: 'broken',
+          reason: `the address of kube-vip is on ${holders.join(', ')}. Remove it with "ip address delete" from each host that does not hold this lease`,
+          command: 'kubectl --namespace=kube-system get lease plndr-cp-lock',
+        }
+      : undefined;
+}
+
+export interface LostHost extends Pick<NodeView, 'cluster' | 'node' | 'api' | 'contact'> {
+  readonly state: Unreachable;
+}
+
+const skipping = ({ name }: LostHost['node']): string =>
+  `. If it stays off for a while, skip it with "--allow host/unreachable=${name}"`;
+
+function hasLeft({ cluster, node, api: { nodes, etcd } }: LostHost): boolean {
+  if (!node.is_control_plane || cluster.external_etcd !== null || !nodes.answered || !etcd.answered) return false;
+  const isMember = etcd.value.members.some((member) => isMemberAt(member, [node.node_address]));
+  const isNode = Object.entries(nodes.value).some(
+    ([name, { addresses }]) => name === node.node_name || addresses.includes(node.node_address),
+  );
+  return !isMember && !isNode;
+}
+
+export function unreachableHost(host: LostHost): Work {
+  const { node, state, contact } = host;
+  if (node.skipped && !node.is_control_plane) {
+    const reason =
+      'it is skipped, and misses changes such as new API servers. When it returns, run "hlb apply" without host/unreachable';
+    return { kind: 'warning', reason };
+  }
+  if (state.logged_in === true)
+    return { kind: 'broken', code: 'host/unreadable', reason: `its state cannot be read: ${state.msg}` };
+  const cause = `it cannot be reached: ${state.msg}`;
+  // The playbooks that remove a host need the API.
+  if (contact === undefined)
+    return { kind: 'broken', reason: cause + (node.is_node && !node.is_control_plane ? skipping(node) : '') };
+  if (hasLeft(host))
+    return {
+      kind: 'broken',
+      reason: `${cause}. It is not in the cluster: take it out of the inventory, or bring a machine up there`,
+    };
+  const reason = `${cause}. Bring it back, or take it out of the cluster if its machine is gone`;
+  const allow = `host/lost=${node.name}`;
+  if (node.is_control_plane)
+    return { kind: 'broken', playbook: 'remove-control-plane.yml', limit: node.name, allow, reason };
+  if (!node.is_node) return { kind: 'broken', reason };
+  return {
+    kind: 'broken',
+    playbook: 'remove-worker.yml',
+    limit: node.name,
+    allow,
+    reason: reason + skipping(node),
+  };
+}
+
+/** The rules of due work are silent without their facts, which must not be read as "nothing is due". */
+export const missingAnswer: Rule = ({ node, state, api }) => {
+  if (!node.is_node) return undefined;
+  const ofControlPlane = node.is_control_plane ? [state.certificates, state.components] : [];
+  const needed: readonly Answer<unknown>[] = [api.nodes, api.version, state.versions, ...ofControlPlane];
+  const missing = needed.find((one) => !one.answered);
+  return missing === undefined ? undefined : { kind: 'broken', reason: `its state cannot be read: ${missing.reason}` };
+};
+
+export const pendingReboot: Rule = ({ node, state }) =>
+  node.is_node && state.reboot_required
+    ? { kind: 'optional', playbook: 'reboot-nodes.yml', reason: 'its packages ask for a reboot' }
+    : undefined;
+
+type Hosts = readonly Pick<NodeView, 'node' | 'state'>[];
+
+function largestFirst(hosts: Hosts) {
+  const joined = hosts.filter(({ node, state }) => node.is_control_plane && state.joined);
+  const clusters = clustersByCa(joined.map(({ node, state }) => [node.name, state.ca]));
+  return clusters.toSorted((one, other) => other.length - one.length);
+}
+
+/** As in `hlb status`, the cluster is that of most control planes. */
+export const ownControlPlanes = (hosts: Hosts): readonly string[] => largestFirst(hosts)[0] ?? [];
+
+export function otherCluster(views: Hosts): Rule {
+  const [own = [], ...others] = largestFirst(views);
+  const reason = `it belongs to another cluster: its CA is not that of ${own.join(', ')}. Correct the inventory, or reset the host`;
+  return ({ node }) => (others.some((hosts) => hosts.includes(node.name)) ? { kind: 'broken', reason } : undefined);
+}

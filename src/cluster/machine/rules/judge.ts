@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { addTo } from '../../../core/lists-by-key.ts';
+import type { MachineCluster, Occasion } from '../inputs.ts';
+import { Finding } from '../../judge/finding.ts';
+import type { Machine, MachineView } from './rule.ts';
+import { machineRules } from './rules.ts';
+
+export const MachineFinding = Finding.extend({ refuses: z.boolean() });
+export type MachineFinding = z.output<typeof MachineFinding>;
+
+/** Applies all rules to all machines. For `hlb plan`, returns only what concerns a running cluster. */
+export function judgeMachines(
+  cluster: MachineCluster,
+  machines: readonly Machine[],
+  before: Occasion,
+  now: number,
+): readonly MachineFinding[] {
+  const byName = new Map<string, string[]>();
+  for (const { node, state } of machines) addTo(byName, state.hostname, node.name);
+  const views = machines.map(
+    (one): MachineView => ({
+      ...one,
+      cluster,
+      before,
+      now,
+      machines,
+      namesakes: byName.get(one.state.hostname)?.length ?? 1,
+    }),
+  );
+  return machineRules.flatMap((rule) =>
+    views.flatMap((view) =>
+      [rule(view) ?? []].flat().flatMap(({ refuses = false, inPlan = false, ...work }): readonly MachineFinding[] => {
+        const found = { host: view.node.name, refuses, ...work };
+        if (before !== 'plan') return [{ kind: 'due', ...found }];
+        const hasPlaybook = work.playbook !== undefined;
+        return view.state.joined && (inPlan || hasPlaybook)
+          ? [{ kind: hasPlaybook ? 'due' : 'optional', ...found }]
+          : [];
+      }),
+    ),
+  );
+}
+
+/** Returns one text for each finding, with all hosts that have it, and its command on a second line. */
+export function findingTexts(findings: readonly Finding[]): readonly string[] {
+  const hosts = new Map<string, string[]>();
+  for (const { host, reason, playbook, command, advice } of findings) {
+    const next = playbook === undefined ? (command ?? advice) : `hlb play ${playbook}`;
+    addTo(hosts, next === undefined ? reason : `${reason}\n  ${next}`, host);
+  }
+  return [...hosts].map(([text, names]) => `${names.join(', ')}: ${text}`);
+}

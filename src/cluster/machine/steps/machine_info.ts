@@ -1,0 +1,176 @@
+import { z } from 'zod';
+import { decideContainerd } from '../../containerd/decide.ts';
+import { plainVersion } from '../../containerd/release.ts';
+import { MachineNode } from '../inputs.ts';
+import { type ContainerdState, MachineState, type Network, type Packages, type System } from '../state.ts';
+import { contentsFile } from '../../offline/contents.ts';
+import { needsOf, OfflineCluster } from '../../offline/needs.ts';
+import { pluginFile } from '../../offline/plugin.ts';
+import { select } from '../../offline/select.ts';
+import { nothingSelected, type Selection } from '../../offline/selection.ts';
+import { targetOf } from '../../offline/system.ts';
+import { heldPackages } from '../package-repository.ts';
+import { bytesOf, textOf } from '../../../core/bytes.ts';
+import { file } from '../../../host/ask.ts';
+import type { Seen } from '../../../module/define.ts';
+import type { Inputs, Need } from '../../../module/need.ts';
+import { bool, withDefault } from '../../../module/params.ts';
+import { clusterParam, nodeParam, occasionParam } from '../../../modules/lib/cluster-params.ts';
+import { asking, containerdHost } from '../../containerd/host/containerd-host.ts';
+import { addressQueries, hostAddresses, resolvedAddresses } from '../../network/host/host-addresses.ts';
+import { publicKeysIn } from '../../../modules/lib/openpgp.ts';
+import { aptManager } from '../../../modules/lib/package-manager/apt.ts';
+import { managerOf, managerQueries } from '../../../modules/lib/package-manager/detect.ts';
+import { dnfManager } from '../../../modules/lib/package-manager/dnf.ts';
+import { textAt, textQuery } from '../../../modules/lib/package-manager/text-file.ts';
+import { probe, succeeds } from '../../../modules/lib/probe.ts';
+import { needrestartFile, needrestartProgram } from '../host/reboot-required.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { basics } from './machine_info/basics.ts';
+import { boot } from './machine_info/boot.ts';
+import { firewalld } from './machine_info/firewalld.ts';
+import { occupants } from './machine_info/occupants.ts';
+import type { Params, Part } from './machine_info/part.ts';
+import { system } from './machine_info/system.ts';
+
+const unknown = { installed: '', wanted: '', problem: '', intrusions: [] };
+
+const asked = ({ cluster, node }: Params, seen: Seen) =>
+  asking(seen, (ask): ContainerdState['containerd'] => {
+    if (!node.is_node) return unknown;
+    const host = containerdHost(ask);
+    const installed = host.program?.version ?? '';
+    // The text of a CA decides nothing here: its file has a name that only hlb uses.
+    const decision = decideContainerd({ cluster, node, host, readAuthority: () => '' });
+    if (decision.ok)
+      return { installed, wanted: decision.value.version, problem: '', intrusions: [...decision.value.intrusions] };
+    return {
+      installed,
+      wanted: plainVersion(node.containerd_version) || installed,
+      problem: decision.error,
+      intrusions: [],
+    };
+  });
+
+export const containerd: Part<ContainerdState> = {
+  observe: (p, seen) => asked(p, seen).questions,
+  read: (p, seen) => {
+    const { value, missing } = asked(p, seen);
+    return { containerd: missing === undefined ? value : { ...unknown, problem: missing } };
+  },
+};
+
+/** The URL of a proxy may contain a password, so only the exit code leaves the host. */
+const proxyOnlyForCommands = probe(
+  '/bin/sh',
+  '-c',
+  `grep -qsiE '^(export +)?https?_proxy=.*[a-z0-9]' /etc/environment && ! { systemctl show-environment; systemctl show --property=Environment containerd; } | grep -qi '_proxy='`,
+);
+
+export const network: Part<Network> = {
+  observe: ({ node }) => [...addressQueries(node.node_address), proxyOnlyForCommands],
+  read: ({ node }, seen) => ({
+    addresses: hostAddresses(seen) ?? null,
+    resolved: resolvedAddresses(node.node_address, seen),
+    proxy_only_for_commands: succeeds(seen, proxyOnlyForCommands),
+  }),
+};
+
+const restarters = [needrestartProgram, file('/usr/bin/unattended-upgrade')];
+const exceptions = file(needrestartFile);
+
+/** Asks both package managers, which saves the round trip that would find out which one the host has. */
+const queries = [aptManager({ env: {} }), dnfManager({ env: {} })].flatMap((manager) => [
+  ...manager.installed(heldPackages).ask,
+  ...manager.held.ask,
+  textQuery(manager.ownKey),
+]);
+
+export const packages: Part<Packages> = {
+  observe: () => [...managerQueries, ...queries, ...restarters, exceptions],
+  read: (p, seen, { now }) => {
+    const manager = managerOf(p.cluster, seen);
+    const held = manager?.held.read(seen) ?? [];
+    const versions = [...(manager?.installed(heldPackages).read(seen) ?? [])];
+    const key = manager === undefined ? undefined : textAt(manager.ownKey, seen);
+    const expires = publicKeysIn(bytesOf(key ?? ''))?.expires ?? Number.POSITIVE_INFINITY;
+    return {
+      kubernetes: versions.map(([name, version]) => ({ name, version, held: held.includes(name) })),
+      own_repository: key !== undefined,
+      key_days: Number.isFinite(expires) ? Math.floor((expires - now) / 86_400) : null,
+      restarts_services: restarters.some((query) => seen(query).exists) && !seen(exceptions).exists,
+    };
+  },
+};
+
+interface OfflineParams extends Params {
+  readonly installs: boolean;
+}
+
+const usesFolder = ({ cluster, before, installs }: OfflineParams): boolean =>
+  cluster.offline_folder !== '' && before !== 'plan' && (before !== 'maintenance' || installs);
+
+const folderNeed = ({ cluster }: Params) =>
+  ({ kind: 'tree', src: cluster.offline_folder, decrypt: false, mayBeAbsent: true, withBytes: contentsFile }) as const;
+
+function pluginNeed({ cluster }: OfflineParams) {
+  const src = pluginFile(cluster);
+  return src === undefined ? undefined : ({ kind: 'file', src, decrypt: false } as const);
+}
+
+/** The controller hashes the folder once for a run, and only for work that installs something. */
+export const folderNeeds = (p: OfflineParams): readonly Need[] =>
+  usesFolder(p) ? [folderNeed(p), ...[pluginNeed(p) ?? []].flat()] : [];
+
+/** Unlike the other parts, this one reads the controller. The machine's answers say what it needs from there. */
+export function selectionOf(p: OfflineParams, system: System, inputs: Inputs): Selection {
+  if (!usesFolder(p)) return nothingSelected;
+  const { files } = inputs(folderNeed(p));
+  const list = files.find(({ relative }) => relative === contentsFile)?.content;
+  const folder = {
+    contents: list?.kind === 'bytes' ? textOf(list.bytes) : undefined,
+    checksums: new Map(files.map(({ relative, content }) => [relative, content.sha256])),
+  };
+  const { packages } = system;
+  const plugin = pluginNeed(p);
+  const pluginChecksum = plugin === undefined ? undefined : inputs(plugin).content.sha256;
+  return select(folder, needsOf(p.cluster, p.node, targetOf(system), { packages, pluginChecksum }));
+}
+
+const params = z.strictObject({
+  before: occasionParam(),
+  installs: withDefault(bool(), false, 'Whether maintenance needs the offline folder, as joins and upgrades always do'),
+  cluster: clusterParam(OfflineCluster),
+  node: nodeParam(MachineNode),
+});
+
+export default defineStep({
+  name: 'machine_info',
+  summary: 'Reports the properties of a machine that matter to a node, for the rules of `machine_findings`',
+  params,
+  returns: MachineState,
+  needs: (p: z.output<typeof params>) => [...folderNeeds(p), ...occupants.needs(p)],
+  observe: (p, seen) =>
+    [
+      // First, because it reads the clock.
+      basics,
+      boot,
+      occupants,
+      containerd,
+      network,
+      packages,
+      system,
+      firewalld,
+    ].flatMap((part) => part.observe(p, seen)),
+  result: (p, seen, _plan, _done, inputs, context): MachineState => ({
+    ...basics.read(p, seen, context),
+    boot: boot.read(p, seen, context),
+    occupants: occupants.read(p, seen, inputs),
+    ...containerd.read(p, seen, context),
+    network: network.read(p, seen, context),
+    packages: packages.read(p, seen, context),
+    system: system.read(p, seen, context),
+    offline: selectionOf(p, system.read(p, seen, context), inputs),
+    firewalld: firewalld.read(p, seen, context),
+  }),
+});

@@ -1,0 +1,115 @@
+import { z } from 'zod';
+import { parseToml, valueAt } from '../../../containerd/toml.ts';
+import { prepares } from '../../inputs.ts';
+import type { System } from '../../state.ts';
+import { architectureOf, modulePackageOf, proxyModules, systemPackages } from '../../systems.ts';
+import { attempt, command, file, system as systemFacts } from '../../../../host/ask.ts';
+import type { Seen } from '../../../../module/define.ts';
+import { outputOf, type Probe, probe, succeeds } from '../../../../modules/lib/probe.ts';
+import type { Params, Part } from './part.ts';
+
+export const facts = systemFacts(['hardware']);
+const cgroupV2 = file('/sys/fs/cgroup/cgroup.controllers');
+const containerdConfig = probe('containerd', 'config', 'dump');
+const cloudSetup = probe('systemctl', 'is-enabled', '--quiet', 'nm-cloud-setup.service');
+const etcdImage = probe('grep', '-sE', '^[ -]*image:', '/etc/kubernetes/manifests/etcd.yaml');
+const kubeletArguments = probe('grep', '-sHvE', '^ *#', '/etc/default/kubelet', '/etc/sysconfig/kubelet');
+
+const Facts = z.object({
+  distribution: z.string().catch('unknown'),
+  distribution_version: z.string().catch(''),
+  os_family: z.string().catch(''),
+  machine: z.string().catch('unknown'),
+  kernel: z.string().catch(''),
+  selinux: z.object({ status: z.string(), mode: z.string(), config_mode: z.string() }).partial().catch({}),
+});
+type Facts = z.output<typeof Facts>;
+
+const families: Readonly<Record<string, System['family']>> = { Debian: 'debian', RedHat: 'rhel' };
+
+/** Returns what chooses the packages and images of a machine. */
+export function identityOf(answer: unknown): Pick<System, 'distribution' | 'version' | 'family' | 'architecture'> {
+  const known = Facts.parse(answer);
+  return {
+    distribution: known.distribution,
+    version: known.distribution_version,
+    family: families[known.os_family] ?? 'other',
+    architecture: architectureOf(known.machine),
+  };
+}
+
+function selinuxOf({ selinux: { status, mode, config_mode: atBoot } }: Facts): System['selinux'] {
+  if (status !== 'enabled') return 'disabled';
+  return mode === 'enforcing' || atBoot === 'enforcing' ? 'enforcing' : 'permissive';
+}
+
+const isEnforced = ({ before, node }: Params, seen: Seen): boolean =>
+  prepares(before) && node.is_node && selinuxOf(Facts.parse(seen(facts))) === 'enforcing';
+
+function labelsContainers(seen: Seen): boolean {
+  const config = parseToml('the configuration', outputOf(seen, containerdConfig));
+  const plugins = ['io.containerd.grpc.v1.cri', 'io.containerd.cri.v1.runtime'];
+  return config.ok && plugins.some((plugin) => valueAt(config.value, ['plugins', plugin, 'enable_selinux']) === true);
+}
+
+/** An empty `node_kernel_modules` says that the host cannot load modules. */
+function modulesOf({ before, node }: Params): readonly string[] {
+  const loads = prepares(before) && node.is_node && node.node_kernel_modules.length > 0;
+  return loads ? [...new Set([...node.node_kernel_modules, ...proxyModules])] : [];
+}
+
+const loadable = (name: string): Probe => probe('modprobe', '--dry-run', '--quiet', name);
+
+/** Returns the package that the host needs for its missing modules, and the question whether dnf can find it. */
+function lackOf(p: Params, seen: Seen) {
+  const known = Facts.parse(seen(facts));
+  const missing = modulesOf(p).filter((name) => !succeeds(seen, loadable(name)));
+  if (families[known.os_family] !== 'rhel' || missing.length === 0) return undefined;
+  const name = modulePackageOf(known.kernel);
+  // The check of the offline folder looks for the package there.
+  if (p.cluster.offline_folder !== '') return { name, missing, query: undefined };
+  const options = { answers: 'any', env: p.cluster.proxy_environment, timeoutMs: 300_000 } as const;
+  return { name, missing, query: attempt(command(['dnf', '-q', '-y', 'repoquery', name], options)) };
+}
+
+function modulePackage(p: Params, seen: Seen): System['module_package'] {
+  const lack = lackOf(p, seen);
+  if (lack === undefined) return null;
+  const { name, missing, query } = lack;
+  const isAnswered = query !== undefined && succeeds(seen, query);
+  return { name, missing, offered: isAnswered ? outputOf(seen, query).includes('modules-extra') : null };
+}
+
+const argumentsIn = (lines: string): System['kubelet_arguments'] =>
+  lines.split('\n').flatMap((line) =>
+    [...line.matchAll(/(?<=[\s="'])--([\w-]+)(?:[= ](?!--)([^\s"']*))?/g)].map(([, name = '', value = '']) => ({
+      file: line.slice(0, line.indexOf(':')),
+      name,
+      value,
+    })),
+  );
+
+export const system: Part<System> = {
+  observe: (p, seen) => {
+    const modules = modulesOf(p).map(loadable);
+    const first = [facts, cgroupV2, cloudSetup, etcdImage, kubeletArguments, ...modules];
+    if (first.some((query) => seen.maybe(query) === undefined)) return first;
+    const offer = lackOf(p, seen)?.query;
+    return [...first, ...(offer === undefined ? [] : [offer]), ...(isEnforced(p, seen) ? [containerdConfig] : [])];
+  },
+  read: (p, seen) => {
+    const known = Facts.parse(seen(facts));
+    const state: Omit<System, 'packages'> = {
+      ...identityOf(seen(facts)),
+      kernel: known.kernel,
+      cgroup_version: seen(cgroupV2).exists ? 2 : 1,
+      selinux: selinuxOf(known),
+      confines_containers: isEnforced(p, seen) && labelsContainers(seen),
+      cloud_setup: succeeds(seen, cloudSetup),
+      module_package: modulePackage(p, seen),
+      etcd: /:v?(\d+\.\d+\.\d+[\w.+-]*)["']?(?:@\S+)?\s*$/m.exec(outputOf(seen, etcdImage))?.[1] ?? '',
+      kubelet_arguments: argumentsIn(outputOf(seen, kubeletArguments)),
+    };
+    return { ...state, packages: p.node.is_node ? [...systemPackages(state)] : [] };
+  },
+};

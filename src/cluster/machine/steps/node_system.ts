@@ -1,0 +1,93 @@
+import { z } from 'zod';
+import { firewalldWork } from '../../network/firewalld.ts';
+import type { Firewalld } from '../state.ts';
+import { MachineCluster, MachineNode } from '../inputs.ts';
+import { unmanagedInterfaces } from '../systems.ts';
+import { file } from '../../../host/ask.ts';
+import type { Change } from '../../../host/change.ts';
+import { contentOf } from '../../../host/content.ts';
+import type { Observation } from '../../../host/observation.ts';
+import { run, writeFile } from '../../../module/change.ts';
+import type { Context, Seen } from '../../../module/define.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { firewalld } from './machine_info/firewalld.ts';
+import { outputOf, probe, succeeds } from '../../../modules/lib/probe.ts';
+
+const params = z.strictObject({ cluster: clusterParam(MachineCluster), node: nodeParam(MachineNode) });
+type Params = z.output<typeof params>;
+
+const write = (path: string, text: string): Change => writeFile(path, contentOf(text), { mode: 0o644 });
+
+const managerFolder = file('/etc/NetworkManager/conf.d', { follow: true });
+const managerPath = `${managerFolder.path}/90-hlb.conf`;
+const managerFile = probe('cat', managerPath);
+const managerRuns = probe('systemctl', 'is-active', '--quiet', 'NetworkManager.service');
+/** With "+=", the interfaces of the operator's files stay in the list. */
+const managerText = `# Written by hlb. The network plugin manages these interfaces.
+[keyfile]
+unmanaged-devices+=${unmanagedInterfaces.map((name) => `interface-name:${name}`).join(';')}
+`;
+
+function networkManagerChanges({ node }: Params, seen: Seen): readonly Change[] {
+  if (!node.is_node || !seen(managerFolder).exists || outputOf(seen, managerFile) === managerText) return [];
+  const reload = run(['systemctl', 'reload', 'NetworkManager.service'], { touches: ['network-manager'] });
+  return [write(managerPath, managerText), ...(succeeds(seen, managerRuns) ? [reload] : [])];
+}
+
+/** The kernel has this file if the policy of SELinux confines haproxy. It contains the present and the pending value. */
+const haproxyBoolean = probe('cat', '/sys/fs/selinux/booleans/haproxy_connect_any');
+
+/** The policy lets haproxy use only the ports of the web. */
+function selinuxChanges({ cluster, node }: Params, seen: Seen): readonly Change[] {
+  const isService = node.runs_balancer && cluster.lb_placement !== 'static_pod';
+  if (!isService || !outputOf(seen, haproxyBoolean).startsWith('0')) return [];
+  return [run(['setsebool', '-P', 'haproxy_connect_any', 'on'], { touches: ['selinux'] })];
+}
+
+const firewalldOf = (p: Params, seen: Seen, context: Context) =>
+  firewalld.read({ ...p, before: 'join' }, seen, context);
+
+function firewalldChanges(p: Params, state: Firewalld): readonly Change[] {
+  const { files, commands, reloads } = firewalldWork(p.cluster, p.node, state);
+  const options = { touches: ['firewalld'] };
+  return [
+    ...files.map(({ path, text }) => write(path, text)),
+    ...commands.map((words) => run(['firewall-offline-cmd', ...words], options)),
+    // A reload keeps the connections.
+    ...(reloads ? [run(['firewall-cmd', '--reload'], options)] : []),
+  ];
+}
+
+const questions = (p: Params, seen: Seen): readonly Observation[] => [
+  managerFolder,
+  managerFile,
+  managerRuns,
+  haproxyBoolean,
+  ...firewalld.observe({ ...p, before: 'join' }, seen),
+];
+
+/** Turns nothing off, and changes nothing on a host that has none of the three. */
+export default defineStep({
+  name: 'node_system',
+  summary: 'Configures the firewalld, NetworkManager and SELinux of a host so that they do not hinder the cluster',
+  params,
+  convergence: () => 'converges',
+  observe: questions,
+  plan: (p, seen, _inputs, context) => {
+    for (const question of questions(p, seen)) {
+      const answer = question.kind === 'attempt' ? seen(question) : undefined;
+      if (answer?.answered === false) return refuse(`The system of the host cannot be read: ${answer.reason}`);
+    }
+    const state = firewalldOf(p, seen, context);
+    if (state !== null && (state.permanent.length === 0 || (state.running && state.runtime.length === 0)))
+      return refuse('firewalld did not list its zones', { help: 'See "firewall-offline-cmd --check-config"' });
+    const changes = [
+      ...(state === null ? [] : firewalldChanges(p, state)),
+      ...networkManagerChanges(p, seen),
+      ...selinuxChanges(p, seen),
+    ];
+    return plan(changes, changes.length === 0 ? { why: 'nothing of the system hinders the cluster' } : {});
+  },
+});

@@ -1,0 +1,15 @@
+import type { Rule } from '../judge/rule.ts';
+
+/** Returns the playbook that completes a host on which `kubeadm init` or `join` has not finished. */
+export function completingPlaybook(command: 'init' | 'join', isControlPlane: boolean): string {
+  if (command === 'init') return 'bootstrap.yml';
+  return isControlPlane ? 'add-control-plane.yml' : 'add-worker.yml';
+}
+
+export const unfinishedKubeadm: Rule = ({ node, state: { unfinished }, clusterExists }) => {
+  if (!node.is_node || unfinished === '') return undefined;
+  return {
+    playbook: clusterExists ? completingPlaybook(unfinished, node.is_control_plane) : 'bootstrap.yml',
+    reason: `"kubeadm ${unfinished}" has begun there and has not finished`,
+  };
+};

@@ -1,0 +1,85 @@
+import { z } from 'zod';
+import { err, ok, type Result } from '../../../core/result.ts';
+import type { Change } from '../../../host/change.ts';
+import type { CommandFact } from '../../../host/observation.ts';
+import { quote, quoteAll } from '../../../host/quote.ts';
+import { runShell } from '../../../module/change.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { reported } from '../../kubeadm-config/host/kubeadm-render.ts';
+import { kubectlObject, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
+
+export const inSystem = ['--namespace=kube-system'];
+export const kubectl = quoteAll(kubectlWords(adminKubeconfig, [...inSystem, '--request-timeout=30s']));
+
+/** Prints the last line that a failed pod with this label has logged, or else why it waits. */
+export const report = (selector: string): string => `said=$(${kubectl} get pods -l ${selector} ${quote(
+  `--output=jsonpath={range .items[*]}{.metadata.name} {.status.containerStatuses[0].ready} {.status.containerStatuses[0].state.waiting.message}{"\\n"}{end}`,
+)} | while read -r pod ready waiting; do
+[ "$ready" = true ] || { printf '%s\\n' "$waiting"; ${kubectl} logs --tail=1 "$pod" 2>/dev/null; }
+done | grep . | tail -n 1)
+printf '%s %s\\n' ${quote(reported)} "$said" >&2`;
+
+/**
+ * Replaces the pods of kube-proxy on some nodes, and waits until the new ones have run for five seconds. The DaemonSet's own
+ * rollout would not do: without a readiness probe, it takes a pod that fails after a second for a good one, and it stops
+ * at a node that is switched off.
+ */
+function replaced(nodes: readonly string[], seconds: number): Change {
+  const row =
+    '{.spec.nodeName} {.metadata.name} {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}';
+  const script = `rows() { ${kubectl} get pods -l k8s-app=kube-proxy ${quote(`--output=jsonpath={range .items[*]}${row}{"\\n"}{end}`)} | grep -E ${quote(`^(${nodes.join('|')}) `)}; }
+old=$(rows | cut -d ' ' -f 2)
+[ -z "$old" ] || ${kubectl} delete pod --ignore-not-found $old >/dev/null || exit
+end=$(($(date +%s) + ${seconds})) good=0
+while [ $good -lt 5 ]; do
+now=$(rows)
+if printf '%s\\n' "$now" | grep -qE ' [1-9][0-9]* [a-z]+$' || [ $(date +%s) -ge $end ]; then
+${report('k8s-app=kube-proxy')}
+exit 1
+fi
+if [ $(printf '%s\\n' "$now" | grep -c ' true$') -ge ${nodes.length} ]; then good=$((good + 1)); else good=0; fi
+sleep 1
+done`;
+  return runShell(script, { summary: `restart kube-proxy on ${nodes.join(', ')}`, touches: ['kubernetes'] });
+}
+
+export const kubeProxyPods = kubectlQuery(adminKubeconfig, [
+  ...inSystem,
+  'get',
+  'pods',
+  '-l',
+  'k8s-app=kube-proxy',
+  '-o',
+  'json',
+]);
+const ProxyPods = z.object({
+  items: z.array(
+    z.object({
+      spec: z.object({ nodeName: z.string().optional() }),
+      status: z.object({ conditions: z.array(z.object({ type: z.string(), status: z.string() })).default([]) }),
+    }),
+  ),
+});
+
+/** The pod of a node that is switched off is not ready. It reads the ConfigMap when the node is back. */
+export function readyProxyNodes(fact: CommandFact): Result<readonly string[], string> {
+  const pods = kubectlObject(fact, ProxyPods);
+  if (!pods.ok || pods.value === undefined)
+    return err(`kubectl did not list the pods of kube-proxy: ${pods.ok ? 'it printed nothing' : pods.error}`);
+  const nodes = pods.value.items
+    .filter(({ status }) => status.conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True'))
+    .flatMap(({ spec }) => spec.nodeName ?? []);
+  return ok(nodes.toSorted());
+}
+
+/**
+ * Restarts kube-proxy on one node first, then on a tenth at a time. Services keep working on a node whose kube-proxy is
+ * away, since its rules stay in the kernel.
+ */
+export function kubeProxyRestarted(nodes: readonly string[], seconds: number): readonly Change[] {
+  const size = Math.ceil(nodes.length / 10);
+  const batches = nodes.flatMap((node, at) =>
+    at === 0 ? [[node]] : (at - 1) % size === 0 ? [nodes.slice(at, at + size)] : [],
+  );
+  return batches.map((some) => replaced(some, seconds));
+}

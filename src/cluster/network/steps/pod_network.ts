@@ -1,0 +1,199 @@
+import { z } from 'zod';
+import {
+  type Chart,
+  clusterNetwork,
+  helmDownload,
+  isUrl,
+  type Manifest,
+  NetworkCluster,
+  pluginSource,
+} from '../source.ts';
+import { downloadInFolder, downloadOnNode } from '../../offline/node.ts';
+import { Finding, type Work } from '../../judge/finding.ts';
+import { architectureOf } from '../../machine/systems.ts';
+import { ok, type Result } from '../../../core/result.ts';
+import type { JsonObject } from '../../../core/value.ts';
+import { command } from '../../../host/ask.ts';
+import type { Seen } from '../../../module/define.ts';
+import type { Inputs, Need } from '../../../module/need.ts';
+import { bool, choice, json, list, required, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { programPath } from '../../../modules/lib/kube-access.ts';
+import { documentsOf, itemsOf } from '../../../modules/lib/kube-objects.ts';
+import { downloadedText, downloadQuery, inputText } from '../../../modules/lib/manifest-source.ts';
+import { type NodeNetwork, nodeNetwork } from '../host/node-network.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { decideBridge, type Refused, refused } from './pod_network/decide.ts';
+import { dueWork, hostProblem, type PluginSpec, rolloutsOf } from './pod_network/plugin.ts';
+import { clusterQueries, type RunningPlugin, runningPlugin } from './pod_network/running.ts';
+import { chartSteps, manifestSteps, noSteps, recordOf, stepReturns } from './pod_network/steps.ts';
+
+const params = z.strictObject({
+  cluster: clusterParam(NetworkCluster),
+  before: withDefault(
+    choice(['install', 'join', 'plan']),
+    'install',
+    '`install`: the plugin is installed or updated next; `join`: only hosts join; `plan`: report findings instead of refusing',
+  ),
+  hosts: withDefault(list(json()), [], 'Results of `node_network`'),
+  cluster_exists: required(bool(), 'Whether there is a cluster; the task must then run on one of its control planes'),
+  overwrite_edits: withDefault(bool(), false, 'Whether values of the chart that were set by hand may be erased'),
+});
+type Params = z.output<typeof params>;
+
+const programs = command(['sh', '-c', `${programPath}; uname -m; ! command -v helm >/dev/null || echo helm`], {
+  answers: [{ code: 0, lines: String.raw`^\w+$`, least: 1 }],
+});
+
+function asksCluster({ cluster, cluster_exists: exists, before }: Params): boolean {
+  const { kind } = pluginSource(cluster);
+  return exists && kind !== 'none' && (kind !== 'bridge' || before !== 'plan');
+}
+
+/** Returns what is read before the first change: a file of the controller, or the URL of a manifest. */
+function readsOf({ cluster, before }: Params): { readonly need?: Need & { kind: 'file' }; readonly url?: string } {
+  const source = pluginSource(cluster);
+  if (before === 'join' || !('location' in source) || source.location === '') return {};
+  if (!isUrl(source.location)) return { need: { kind: 'file', src: source.location, inMemory: true } };
+  if (source.kind !== 'manifest' || before !== 'install') return {};
+  if (cluster.offline_folder === '') return { url: source.location };
+  return {
+    need: { kind: 'file', src: `${cluster.offline_folder}/${downloadInFolder(source.location)}`, inMemory: true },
+  };
+}
+
+const asksPrograms = (p: Params): boolean => p.before === 'install' && pluginSource(p.cluster).kind === 'chart';
+
+function objectsOf(p: Params, seen: Seen, inputs: Inputs): Result<readonly JsonObject[] | undefined, string> {
+  const { need, url } = readsOf(p);
+  const text =
+    url !== undefined ? downloadedText(url, seen(downloadQuery(url))) : need && ok(inputText(inputs(need).content));
+  if (!text?.ok) return text ?? ok(undefined);
+  const documents = documentsOf(text.value);
+  return documents.ok ? ok(documents.value.flatMap(itemsOf)) : documents;
+}
+
+interface Decided {
+  readonly kind: 'decided';
+  readonly fields: JsonObject;
+  readonly work?: readonly Work[];
+  readonly warning?: string;
+}
+
+function decisionOf(p: Params, seen: Seen, inputs: Inputs): Decided | Refused {
+  const hosts = z.array(nodeNetwork).safeParse(p.hosts).data;
+  if (hosts === undefined) return refused('"hosts" must be results of node_network', 'Register it on each host');
+  const running = asksCluster(p) ? runningPlugin(pluginSource(p.cluster), seen) : ok(undefined);
+  if (!running.ok)
+    return refused(`kubectl did not show the network of the cluster: ${running.error}`, 'See "hlb status"');
+  const source = pluginSource(p.cluster, running.value?.release?.version);
+  if (source.kind === 'chart' || source.kind === 'manifest') {
+    const objects = source.kind === 'manifest' ? objectsOf(p, seen, inputs) : ok(undefined);
+    if (!objects.ok)
+      return refused(`The manifest of "network_plugin" cannot be read: ${objects.error}`, 'Correct "network_plugin"');
+    return decidePlugin(p, seen, specOf(p, inputs, { source, hosts, objects: objects.value }), running.value);
+  }
+  if (source.kind === 'none' || p.before === 'plan') return { kind: 'decided', fields: {} };
+  const kubeProxy = clusterNetwork(p.cluster).proxyMode !== undefined;
+  const found = decideBridge({ podSubnet: p.cluster.pod_subnet, kubeProxy, hosts }, running.value);
+  if (found.kind === 'refused') return found;
+  if (found.kind === 'bridge') return { kind: 'decided', fields: { install: 'bridge', pod_subnet: found.podSubnet } };
+  const warning = `The cluster keeps its network plugin (${found.evidence}) and does not get "bridge". Set "network_plugin: none" to confirm this`;
+  return { kind: 'decided', fields: {}, warning };
+}
+
+function specOf(p: Params, inputs: Inputs, known: Pick<PluginSpec, 'source' | 'hosts' | 'objects'>): PluginSpec {
+  const { need } = readsOf(p);
+  const origin =
+    need === undefined || isUrl(known.source.location)
+      ? known.source.location
+      : `sha256:${inputs(need).content.sha256}`;
+  return { ...known, name: p.cluster.network_plugin, origin, podSubnet: p.cluster.pod_subnet };
+}
+
+function annotationsOf(source: Chart | Manifest, hosts: readonly NodeNetwork[]): JsonObject {
+  const annotate = source.kind === 'chart' ? source.plugin?.annotations : undefined;
+  return annotate ? Object.fromEntries(hosts.map((host) => [host.node_name, annotate(host.addresses)])) : {};
+}
+
+function decidePlugin(p: Params, seen: Seen, spec: PluginSpec, running: RunningPlugin | undefined): Decided | Refused {
+  const { source } = spec;
+  const problem = hostProblem(spec, running);
+  if (problem !== undefined) return problem;
+  const common = { install: 'plugin', annotations: annotationsOf(source, spec.hosts) };
+  if (p.before === 'join') return { kind: 'decided', fields: common };
+  const work = running === undefined ? [] : dueWork(spec, running);
+  if ('kind' in work) return work;
+  if (p.before === 'plan') return { kind: 'decided', fields: common, work };
+  const edits = work.filter(({ kind }) => kind === 'drift').map(({ reason }) => reason);
+  if (edits.length > 0 && !p.overwrite_edits)
+    return refused(
+      `The network plugin has values that hlb did not set, and would lose them: ${edits.join('; ')}`,
+      'Add them to "network_plugin_values", as "hlb plan" shows, or erase them with "--allow drift/network"',
+    );
+  const record = recordOf({ origin: spec.origin, values: source.kind === 'chart' ? source.values : {} });
+  const fields = { ...common, record, rollouts: rolloutsOf(spec, running) };
+  if (source.kind === 'manifest')
+    return { kind: 'decided', fields: { ...fields, ...manifestSteps(source, p.cluster.offline_folder !== '') } };
+  const isSettled = running?.release !== undefined && work.length === 0;
+  if (isSettled && (source.location === '' || running.record !== undefined)) return { kind: 'decided', fields };
+  const [machine = '', hasHelm] = seen(programs).stdout.trim().split('\n');
+  const architecture = architectureOf(machine);
+  const archive = helmDownload(p.cluster, architecture);
+  if (hasHelm === undefined && archive === undefined)
+    return refused(`The host has no helm, and hlb knows none for ${machine}`, 'Install helm, or set "helm_archive"');
+  const isOffline = p.cluster.offline_folder !== '';
+  const helm =
+    hasHelm === undefined && archive
+      ? { ...archive, ...(isOffline && { url: downloadOnNode(archive.url) }), member: `linux-${architecture}/helm` }
+      : null;
+  return { kind: 'decided', fields: { ...fields, ...chartSteps(source, isOffline), helm } };
+}
+
+/** Runs before the first change, so that no cluster is created whose pods could not reach each other. */
+export default defineStep({
+  name: 'pod_network',
+  summary: 'Decides which pod network a cluster gets, and refuses one that cannot work on its nodes',
+  downloads: true,
+  params,
+  returns: z.object({
+    install: z.string().meta({ description: '"bridge", "plugin" or "none"; "none" too if another plugin stays' }),
+    pod_subnet: z.string().meta({ description: 'Ranges of the pods of the bridge; otherwise empty' }),
+    annotations: z
+      .record(z.string(), z.record(z.string(), z.string()))
+      .meta({ description: 'The annotations that the plugin needs, by the name of the Node' }),
+    ...stepReturns,
+    rollouts: z.array(z.string()).meta({ description: 'The DaemonSets to wait for, as NAMESPACE/NAME' }),
+    findings: z.array(Finding).meta({ description: 'What `hlb plan` lists, for the module `due`' }),
+  }),
+  needs: (p) => [readsOf(p).need ?? []].flat(),
+  observe: (p) => {
+    const { url } = readsOf(p);
+    return [
+      ...(asksCluster(p) ? clusterQueries(pluginSource(p.cluster)) : []),
+      ...(asksPrograms(p) ? [programs] : []),
+      ...(url === undefined ? [] : [downloadQuery(url)]),
+    ];
+  },
+  plan: (p, seen, inputs) => {
+    const found = decisionOf(p, seen, inputs);
+    if (found.kind === 'refused' && p.before !== 'plan') return refuse(found.message, { help: found.help });
+    const warnings = found.kind === 'decided' && found.warning !== undefined ? [found.warning] : [];
+    return plan([], { why: 'deciding changes nothing', warnings });
+  },
+  result: (p, seen, _plan, _done, inputs, { host }) => {
+    const found = decisionOf(p, seen, inputs);
+    const work: readonly Work[] =
+      found.kind === 'refused' ? [{ kind: 'optional', reason: `${found.message}. ${found.help}` }] : (found.work ?? []);
+    return {
+      install: 'none',
+      pod_subnet: '',
+      annotations: {},
+      ...noSteps,
+      rollouts: [],
+      ...(found.kind === 'decided' && found.fields),
+      findings: work.map((one): Finding => ({ host, kind: 'due', ...one })),
+    };
+  },
+});

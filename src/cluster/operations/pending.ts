@@ -1,0 +1,84 @@
+import { err, ok, type Result } from '../../core/result.ts';
+import type { ClusterState, NodeState } from '../survey/state.ts';
+import { sameVersion } from '../upgrade/versions.ts';
+import { deletedNodeText } from '../kubelet/rules.ts';
+import { certificatesToRenew, componentsToRestart } from '../certificates/rules.ts';
+import { manifestObstacle } from '../control-plane/rules.ts';
+import { needsUpgrade } from '../upgrade/rules.ts';
+import type { RuleCluster, RuleNode } from '../judge/rule.ts';
+
+export const operations = ['renew_certificates', 'restart', 'upgrade', 'reboot'] as const;
+export type Operation = (typeof operations)[number];
+
+export interface OperationView {
+  readonly cluster: RuleCluster;
+  readonly node: RuleNode;
+  readonly state: Pick<NodeState, 'api_ready' | 'certificates' | 'components' | 'versions' | 'reboot_required'>;
+  readonly api: ClusterState;
+  /** Whether the operator asks for a restart or a reboot regardless of the state. */
+  readonly all: boolean;
+}
+
+/** The module `node_operation` describes the fields. */
+export interface Decision {
+  readonly due: boolean;
+  readonly components: readonly string[];
+  readonly cluster_version: string;
+  readonly kubelet_version: string;
+  readonly command: string;
+}
+
+const nothing: Decision = {
+  due: false,
+  components: [],
+  cluster_version: '',
+  kubelet_version: '',
+  command: '',
+};
+
+/** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be decided. */
+export function decideOperation(operation: Operation, view: OperationView): Result<Decision, string> {
+  if (operation === 'reboot') return ok({ ...nothing, due: view.all || view.state.reboot_required });
+  return operation === 'upgrade' ? upgrade(view) : restart(view, { renews: operation === 'renew_certificates' });
+}
+
+/** A renewal is also due if only the restart after an earlier one is missing. */
+function restart(
+  { cluster, state, all }: OperationView,
+  { renews }: { readonly renews: boolean },
+): Result<Decision, string> {
+  const { certificates, components } = state;
+  if (!certificates.answered) return err(certificates.reason);
+  if (!components.answered) return err(components.reason);
+  const obstacle = manifestObstacle(components.value);
+  if (obstacle !== undefined) return err(obstacle);
+  const due = [...componentsToRestart(components.value), ...(state.api_ready ? [] : ['kube-apiserver'])];
+  const names = components.value.map(({ name }) => name).filter((name) => all || due.includes(name));
+  return ok({
+    ...nothing,
+    due: names.length > 0 || (renews && certificatesToRenew(cluster, certificates.value).length > 0),
+    components: names,
+  });
+}
+
+function upgrade({
+  cluster,
+  node,
+  state: { versions },
+  api: { version, nodes },
+}: OperationView): Result<Decision, string> {
+  if (!version.answered) return err(version.reason);
+  if (!versions.answered) return err(versions.reason);
+  if (!nodes.answered) return err(nodes.reason);
+  const running = nodes.value[node.node_name]?.version;
+  if (running === undefined) return err(deletedNodeText(node.node_name));
+  const wanted = cluster.kubernetes_version;
+  return ok({
+    ...nothing,
+    due: needsUpgrade(wanted, version.value, versions.value, running),
+    cluster_version: version.value,
+    kubelet_version: running,
+    // "apply", on the first control plane, also upgrades the configuration of the cluster.
+    command: sameVersion(version.value, wanted) ? 'node' : 'apply',
+  });
+}

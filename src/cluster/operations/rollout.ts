@@ -1,0 +1,286 @@
+import { z } from 'zod';
+import { addTo } from '../../core/lists-by-key.ts';
+import { someOf } from '../../core/some-of.ts';
+import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
+import { allows } from '../judge/finding-codes.ts';
+import { ClusterModel, NodeModel } from '../settings/model.ts';
+import type { Answer, ClusterState } from '../survey/state.ts';
+import { versionIn } from '../upgrade/versions.ts';
+import { type DrainView } from '../workloads/impact.ts';
+import { judgeDrains, type Verdict } from '../workloads/obstacles.ts';
+import { type Announced } from '../workloads/state.ts';
+
+/** What is known about a rollout before its first change: what forbids it, and what it will do. */
+
+export const RolloutCluster = z.object(
+  ClusterModel.pick({
+    accept_downtime: true,
+    api_servers: true,
+    control_planes: true,
+    drain_surge: true,
+    endpoint_fails_over: true,
+    external_etcd: true,
+    lb_placement: true,
+    maintenance_conditions: true,
+    skipped_nodes: true,
+    worker_batch: true,
+  }).shape,
+);
+
+export const RolloutHost = z.object({
+  node: z.object(
+    NodeModel.pick({
+      allow: true,
+      drain_timeout: true,
+      is_control_plane: true,
+      name: true,
+      node_name: true,
+    }).shape,
+  ),
+  drains: z.boolean().default(false),
+  /** Both count only on a control plane. */
+  stops_api: z.boolean().default(false),
+  stops_etcd: z.boolean().default(false),
+  /** What tasks with `failed_when: false` have registered. Only a task that failed has a `msg`. */
+  results: z
+    .array(
+      z.object({
+        msg: z.string().optional(),
+        help: z.string().optional(),
+        unreachable: z.boolean().optional(),
+        /** Of the survey: null if the balancer does not answer. */
+        drained: z.array(z.string()).nullish(),
+        /** Of the survey: the components that hlb has stopped. */
+        stopped: z.array(z.string()).optional(),
+      }),
+    )
+    .default([]),
+});
+type Host = z.output<typeof RolloutHost>;
+
+export interface DeprecatedApi {
+  /** Such as "flowschemas.v1beta3.flowcontrol.apiserver.k8s.io". */
+  readonly name: string;
+  /** The minor version that removes it. */
+  readonly removedIn: number;
+}
+
+export interface RolloutView {
+  readonly cluster: z.output<typeof RolloutCluster>;
+  /** In the order of the rollout. */
+  readonly hosts: readonly Host[];
+  readonly api: ClusterState;
+  /** The versions of an upgrade; empty for other work. */
+  readonly steps: readonly string[];
+  /** Whether hlb has just drained nodes. */
+  readonly hasBegun: boolean;
+  /** Asked if a node will be drained. */
+  readonly workload: Answer<Omit<DrainView, 'drained' | 'nodes' | 'surges' | 'hasBegun'>>;
+  /** By API server, what clients have requested since its start. Asked before control planes are upgraded. */
+  readonly requested: ReadonlyMap<string, Answer<readonly DeprecatedApi[]>>;
+  /** The Nodes whose API server runs without a delay of its shutdown. */
+  readonly abrupt: readonly string[];
+  /** How a control plane reaches the API at endpoints that hlb does not manage. The guards ask all nodes. */
+  readonly ways: readonly Through[];
+}
+
+type Hosts = Pick<RolloutView, 'hosts'>;
+const namesOf = (hosts: readonly Host[]): string => someOf(hosts.map(({ node }) => node.name));
+
+export const drainedHosts = ({ hosts }: Hosts): readonly Host[] => hosts.filter(({ drains }) => drains);
+export const stoppedHosts = ({ hosts }: Hosts): readonly Host[] =>
+  hosts.filter((host) => host.node.is_control_plane && (host.stops_api || host.stops_etcd));
+
+function failuresOf({ node, results }: Host, needsBalancers: boolean): readonly string[] {
+  const lost = results.find(({ unreachable }) => unreachable === true);
+  if (lost !== undefined) {
+    const skip = node.is_control_plane
+      ? ''
+      : `. If it is switched off, skip it with "--allow host/unreachable=${node.name}"`;
+    return [`it cannot be reached: ${lost.msg ?? 'no reason is known'}\n  Bring it back${skip}`];
+  }
+  return results.flatMap(({ msg, help, drained }) => {
+    if (drained === null && needsBalancers)
+      return [
+        'its balancer does not answer, so the guards would refuse\n  "hlb status" shows its state. If hlb has not installed it, migrate-balancers.yml takes it over',
+      ];
+    return msg === undefined ? [] : [[msg, ...(help === undefined ? [] : [help])].join('\n  ')];
+  });
+}
+
+function failedChecks(view: RolloutView): readonly string[] {
+  const needsBalancers = stoppedHosts(view).length + drainedHosts(view).length > 0;
+  const byText = new Map<string, Host[]>();
+  for (const host of view.hosts)
+    for (const text of new Set(failuresOf(host, needsBalancers))) addTo(byText, text, host);
+  return [...byText].map(([text, some]) => `${namesOf(some)}: ${text}`);
+}
+
+const leftStopped = ({ hosts }: RolloutView): readonly string[] =>
+  hosts.flatMap(({ node, results }) => {
+    const names = results.flatMap(({ stopped = [] }) => stopped).join(', ');
+    const remedy = 'Run "hlb play return-to-service.yml" first';
+    return names === '' ? [] : [`${node.name}: an earlier run has left ${names} stopped\n  ${remedy}`];
+  });
+
+/** The guard `nodes_ready` counts them against the batch of workers, but only after all control planes were upgraded. */
+function unreadyNodes(view: RolloutView): readonly string[] {
+  const { cluster, api, steps } = view;
+  const first = drainedHosts(view).find(({ node }) => !node.is_control_plane)?.node.node_name;
+  if (steps.length === 0 || first === undefined || !api.nodes.answered) return [];
+  const names = Object.entries(api.nodes.value)
+    .filter(([name, { ready }]) => !ready && name !== first && !cluster.skipped_nodes.includes(name))
+    .map(([name]) => name);
+  if (names.length < cluster.worker_batch) return [];
+  return [
+    [
+      `No worker can be drained, because "worker_batch" allows ${cluster.worker_batch} to be unavailable, and these nodes are not ready: ${someOf(names)}`,
+      `Repair them. To upgrade the other nodes meanwhile, add "-e worker_batch=${names.length + 1}"`,
+    ].join('\n  '),
+  ];
+}
+
+/** An API server may be down if the rollout repairs it before it stops another one. */
+function silentServers(view: RolloutView): readonly string[] {
+  const [first] = stoppedHosts(view);
+  const repaired = view.hosts.slice(0, view.hosts.findIndex((host) => host === first) + 1).map(({ node }) => node.name);
+  return [...view.requested].flatMap(([name, answer]) =>
+    answer.answered || repaired.includes(name)
+      ? []
+      : [`${name}: its API server is not ready: ${answer.reason}\n  "hlb plan" names the repair`],
+  );
+}
+
+/** https://kubernetes.io/docs/reference/using-api/deprecation-guide/#locate-use-of-deprecated-apis */
+function removedApis(view: RolloutView): readonly string[] {
+  const wanted = versionIn(view.steps.at(-1) ?? '')?.minor ?? 0;
+  const now = view.api.version.answered ? (versionIn(view.api.version.value)?.minor ?? 0) : 0;
+  const used = [...view.requested.values()]
+    .flatMap((answer) => (answer.answered ? answer.value : []))
+    .filter(({ removedIn }) => now < removedIn && removedIn <= wanted)
+    .map(({ name, removedIn }) => `${name} (removed in v1.${removedIn})`);
+  if (used.length === 0 || stoppedHosts(view).some(({ node }) => allows(node, 'unsupported/apis'))) return [];
+  return [
+    [
+      `Since the API servers started, clients have used APIs that the upgrade removes: ${someOf([...new Set(used)])}`,
+      'The audit log marks these requests with "k8s.io/removed-release". Move the clients to the newer APIs.',
+      'The API servers remember the requests until they restart, so then add "--allow unsupported/apis"',
+    ].join('\n  '),
+  ];
+}
+
+function dependentEndpoint(view: RolloutView): readonly string[] {
+  return view.ways.flatMap((through) => {
+    const { endpoint, client } = through;
+    const [only, ...others] = serversThrough(through);
+    if (others.length > 0 || !stoppedHosts(view).some(({ node }) => node.name === only)) return [];
+    return client === undefined
+      ? `The endpoint ${endpoint} leads only to ${only}, so the nodes would have no API while ${only} restarts\n  ${moveHelp}`
+      : `${client} still uses ${endpoint}, so it would have no API while ${only} restarts\n  ${leftBehindHelp}`;
+  });
+}
+
+/** Says why the API will be down; undefined if it stays up. */
+function downtimeOf(view: RolloutView): string | undefined {
+  const { api_servers: servers, control_planes: members } = view.cluster;
+  const stopped = stoppedHosts(view);
+  const only = servers.length === 1 ? stopped.find(({ node }) => node.name === servers[0]?.name) : undefined;
+  const voters =
+    members.length === 2 && view.cluster.external_etcd === null ? stopped.filter((host) => host.stops_etcd) : [];
+  const rest = 'Pods and their Services keep running, but nothing is scheduled or changed meanwhile';
+  const each = view.steps.length > 1 ? `, in each of the ${view.steps.length} steps` : '';
+  if (only !== undefined)
+    return `The API will be down while ${only.node.name}, its only server, restarts${each}. ${rest}`;
+  if (voters.length === 0) return undefined;
+  return `The API will be down whenever etcd restarts on ${namesOf(voters)}${each}, since one member of two has no quorum. ${rest}`;
+}
+
+/** docs/guide/graceful-maintenance.md explains these. */
+function forClients(view: RolloutView): Verdict {
+  const { cluster } = view;
+  const downtime = downtimeOf(view);
+  if (downtime !== undefined) {
+    const remedy = 'To accept the downtime, add "--allow api/downtime". Three control planes have none';
+    return cluster.accept_downtime
+      ? { obstacles: [], notices: [`Downtime, as accepted: ${downtime}`] }
+      : { obstacles: [`${downtime}\n  ${remedy}`], notices: [] };
+  }
+  const stopped = stoppedHosts(view);
+  const abrupt = stopped.filter(({ node }) => view.abrupt.includes(node.node_name));
+  const notices = [
+    stopped.some((host) => host.stops_etcd) &&
+      cluster.external_etcd === null &&
+      'Clients can notice: a request at the moment when etcd changes its leader can fail with status 500',
+    stopped.length > 0 &&
+      cluster.lb_placement === 'kube_vip' &&
+      'Clients can notice: kube-vip resets the connections that are open when the shared address moves, and the Service "kubernetes" can refuse requests of pods for some seconds',
+    abrupt.length > 0 &&
+      `Clients can notice: the API server on ${namesOf(abrupt)} has no flags for a graceful shutdown yet, so its restart cuts open requests`,
+  ];
+  return { obstacles: [], notices: notices.filter((line) => line !== false) };
+}
+
+function forDrains(view: RolloutView): Verdict & { readonly announced?: Announced } {
+  const { workload, api, hasBegun } = view;
+  const drained = drainedHosts(view).map(({ node }) => node);
+  if (drained.length === 0) return { obstacles: [], notices: [] };
+  const unknown = (reason: string): Verdict => ({
+    obstacles: [`hlb cannot determine whether the nodes can be drained: ${reason}\n  "hlb plan" names the repair`],
+    notices: [],
+  });
+  if (!workload.answered) return unknown(workload.reason);
+  if (!api.nodes.answered) return unknown(api.nodes.reason);
+  return judgeDrains({
+    ...workload.value,
+    drained,
+    nodes: api.nodes.value,
+    surges: view.cluster.drain_surge,
+    hasBegun,
+  });
+}
+
+function upgradeSummary(view: RolloutView): readonly string[] {
+  const { steps, api } = view;
+  const due = drainedHosts(view);
+  const wanted = steps.at(-1);
+  if (wanted === undefined || !api.version.answered) return [];
+  if (due.length === 0) return [`No node of this run needs an upgrade to ${wanted}`];
+  const [controlPlanes, workers] = [stoppedHosts(view), due.filter(({ node }) => !node.is_control_plane)];
+  const route = steps.length === 1 ? '' : `, in ${steps.length} steps through all nodes: ${steps.join(', then ')}`;
+  return [
+    api.version.value === wanted
+      ? `The upgrade to ${wanted} continues`
+      : `Upgrade from ${api.version.value} to ${wanted}${route}`,
+    ...(controlPlanes.length === 0 ? [] : [`Control planes, drained one at a time: ${namesOf(controlPlanes)}`]),
+    ...(workers.length === 0 ? [] : [`Workers, drained in batches: ${namesOf(workers)}`]),
+  ];
+}
+
+function maintenanceSummary(view: RolloutView): readonly string[] {
+  const [stopped, drained] = [stoppedHosts(view), drainedHosts(view)];
+  return [
+    ...(stopped.length === 0 ? [] : [`Control planes that restart, one at a time: ${namesOf(stopped)}`]),
+    ...(drained.length === 0 ? [] : [`Nodes that are drained: ${namesOf(drained)}`]),
+  ];
+}
+
+export function judgeRollout(view: RolloutView) {
+  const [drains, clients] = [forDrains(view), forClients(view)];
+  const others = [
+    ...failedChecks(view),
+    ...silentServers(view),
+    ...dependentEndpoint(view),
+    ...unreadyNodes(view),
+    ...removedApis(view),
+    ...drains.obstacles,
+    ...clients.obstacles,
+  ];
+  // A rollout that can begin starts stopped components itself, but its guards need the other control planes for that.
+  const isStuck = others.length > 0 || view.cluster.control_planes.length < 3;
+  return {
+    summary: view.steps.length > 0 ? upgradeSummary(view) : maintenanceSummary(view),
+    obstacles: [...(isStuck ? leftStopped(view) : []), ...others],
+    notices: [...drains.notices, ...clients.notices],
+    ...(drains.announced && { drains: { announced: drains.announced, impact: drains.notices } }),
+  };
+}

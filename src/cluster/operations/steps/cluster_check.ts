@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { obstaclesTo, steps } from '../obstacles.ts';
+import { RuleCluster, RuleNode } from '../../judge/rule.ts';
+import { answered, notAsked } from '../../survey/state.ts';
+import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
+import { plan, refuse } from '../../../module/plan.ts';
+import { expirationQuery } from '../../certificates/host/certificates.ts';
+import { apiParam, clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { certificatesOf, clockOffsetOf, clockQuery, versionQueries, versionsOf } from '../../survey/host/node-state.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+
+const params = z.strictObject({
+  before: required(
+    choice(steps),
+    '`maintenance`: the clock is right, the other members of etcd vote and no CA has expired. `upgrade`: version skew, etcd, the Node and the CAs allow an upgrade. `join`: etcd can take a new member. `replacement`: a control plane takes the place of the leaving one',
+  ),
+  api: apiParam('The result of `cluster_info`'),
+  joining: withDefault(list(filledText()), [], 'For `join` and `replacement`: the control planes that will join'),
+  leaving: withDefault(list(filledText()), [], 'For `replacement`: the control planes that will leave'),
+  cluster: clusterParam(RuleCluster),
+  node: nodeParam(RuleNode),
+});
+type Params = z.output<typeof params>;
+
+const readsClock = ({ before }: Params): boolean => before === 'maintenance';
+const readsVersions = ({ before }: Params): boolean => before === 'upgrade';
+const readsCertificates = ({ before, node }: Params): boolean =>
+  node.is_control_plane && (before === 'maintenance' || before === 'upgrade');
+
+export default defineStep({
+  name: 'cluster_check',
+  summary:
+    'Checks that the next step of a playbook is safe on this node, and fails with all obstacles; changes nothing',
+  params,
+  observe: (p) => [
+    ...(readsClock(p) ? [clockQuery] : []),
+    ...(readsCertificates(p) ? [expirationQuery] : []),
+    ...(readsVersions(p) ? versionQueries : []),
+  ],
+  plan: (p, seen, _inputs, { now }) => {
+    const obstacles = obstaclesTo(p.before, {
+      ...p,
+      clockOffset: readsClock(p) ? answered(clockOffsetOf(seen, now)) : notAsked,
+      certificates: readsCertificates(p) ? certificatesOf(seen, now) : notAsked,
+      versions: readsVersions(p) ? versionsOf(seen) : notAsked,
+    });
+    return obstacles.length === 0 ? plan([], { why: 'nothing forbids the step' }) : refuse(obstacles.join('\n'));
+  },
+});

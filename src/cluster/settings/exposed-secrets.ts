@@ -1,0 +1,47 @@
+import type { ClusterModel, NodeModel } from './model.ts';
+import type { SettingPath, SettingProblem } from './problem.ts';
+
+/** Returns the paths of the secret texts in a value. `extraEnvs` reach only the control planes, as patches. */
+function secretsIn(value: unknown, path: SettingPath, hasSecret: (text: string) => boolean): readonly SettingPath[] {
+  if (typeof value === 'string') return hasSecret(value) ? [path] : [];
+  if (typeof value !== 'object' || value === null || path.at(-1) === 'extraEnvs') return [];
+  return Object.entries(value).flatMap(([key, inner]) => secretsIn(inner, [...path, key], hasSecret));
+}
+
+/** Finds the first secret of each setting that ends up in a ConfigMap or in the arguments of a process. */
+export function exposedSecrets(
+  cluster: ClusterModel,
+  nodes: readonly NodeModel[],
+  hasSecret: (text: string) => boolean,
+): readonly SettingProblem[] {
+  const found = (values: object, where: string, instead: string): readonly SettingProblem[] =>
+    Object.entries(values)
+      .flatMap(([name, value]) => secretsIn(value, [name], hasSecret).slice(0, 1))
+      .map((path) => ({
+        code: 'cluster/exposed-secret',
+        path,
+        message: `"${path.join('.')}" has a secret, which will be in ${where}`,
+        help: `${instead}. If the value is no secret, take it out of the vault`,
+      }));
+  const { kubeadm_config, kube_proxy_config, kubernetes_repository, kubernetes_key_url } = cluster;
+  const kubelet_flags = Object.fromEntries(
+    nodes.flatMap((node) => node.kubelet_flags.flatMap(({ name, value }) => (hasSecret(value) ? [[name, value]] : []))),
+  );
+  return [
+    ...found(
+      { kubeadm_config, kube_proxy_config, kubelet_config: cluster.common_kubelet_config },
+      'a ConfigMap that nodes can read',
+      'Use "extraEnvs", or an encrypted file in "control_plane_files" or "kubeadm_patches"',
+    ),
+    ...found(
+      { kubelet_flags },
+      'the process list',
+      'Set the field of that flag in an encrypted file of "kubeadm_patches"',
+    ),
+    ...found(
+      { kubernetes_repository, kubernetes_key_url },
+      'the process list',
+      'Give the login to apt or dnf on the hosts',
+    ),
+  ];
+}

@@ -1,0 +1,88 @@
+import { oneSlipAway } from '../../core/near.ts';
+import type { Json } from '../../core/value.ts';
+import { nodeGroups } from '../operations/operation.ts';
+import { settings } from './all.ts';
+
+/** Variables that were settings, with what replaces them. */
+export const removedSettings: ReadonlyMap<string, string> = new Map([
+  ['apiserver_flags', 'Write "kubeadm_config: {apiServer: {extraArgs: {NAME: VALUE}}}"'],
+  ['apiserver_names', 'Write "kubeadm_config: {apiServer: {certSANs: [NAME]}}"'],
+  ['apiserver_volumes', 'Write "kubeadm_config: {apiServer: {extraVolumes: [...]}}", or use "control_plane_files"'],
+  ['local_storage_isolation', 'Write "kubelet_config: {localStorageCapacityIsolation: false}"'],
+  ['maintenance_eviction', 'Use "drain_timeout" and "allow"'],
+  ...Object.entries({
+    accept_downtime: 'api/downtime',
+    allow_changes: 'change:NAME',
+    allow_two_cas: 'backup/two-cas',
+    allow_unknown: 'host/unreachable=HOSTS',
+    allow_unsupported: 'unsupported/NAME',
+    drain_delete_emptydir_data: 'drain/emptydir-data',
+    drain_force: 'drain/unmanaged-pods',
+    drain_ignore_budgets: 'drain/disruption-budget:NAMESPACE/NAME',
+    overwrite_edits: 'drift/settings',
+    trust_snapshot: 'backup/unverified',
+  }).map(([name, code]) => [name, `Use "--allow ${code}", or "allow: [${code}]" in the inventory`] as const),
+  ['runs_balancer', 'Use "lb_placement" and the group "balancers"'],
+  ['node_sysctls_always', 'Use "node_sysctls"'],
+  ['node_sysctls_ipv6', 'Use "node_sysctls"'],
+]);
+
+const byName = (names: Readonly<Record<string, readonly string[]>>): ReadonlyMap<string, string> =>
+  new Map(Object.entries(names).flatMap(([meant, all]) => all.map((name) => [name, meant] as const)));
+
+/** What `-e` once took, or what operators expect it to take, with the way that works. */
+export const removedInputs = byName({
+  'Name hosts with --limit': ['node', 'nodes', 'host', 'limit'],
+  'Use "--allow host/lost=HOSTS"': ['gone', 'lost'],
+  'Answer the question, or use --yes': ['confirm'],
+  'Use --check': ['check', 'dry_run'],
+  'Write "-e kubernetes_version=VERSION"': ['version'],
+});
+
+/** The settings under the names that Kubespray, k3s-ansible and widely used roles have for them. */
+export const foreignNames = byName({
+  kubernetes_version: ['kube_version', 'k8s_version', 'kubeadm_version'],
+  pod_subnet: ['pod_cidr', 'pod_network_cidr', 'cluster_cidr', 'kube_pods_subnet'],
+  service_subnet: ['service_cidr', 'kube_service_addresses'],
+  network_plugin: ['cni', 'cni_plugin', 'kube_network_plugin'],
+  api_port: ['apiserver_port', 'kube_apiserver_port'],
+  vip_address: ['kube_vip_address'],
+});
+
+const foreignGroups = byName({
+  control_plane: ['controlplanes', 'kubecontrolplane', 'kubemaster'],
+  workers: ['kubenode', 'workernodes'],
+});
+
+/** Returns the groups whose names seem to mean a group of the cluster. */
+export const misnamedGroups = (names: Iterable<string>): readonly { readonly name: string; readonly meant: string }[] =>
+  [...names].flatMap((name) => {
+    const meant = foreignGroups.get(letters(name)) ?? oneSlipAway(name, nodeGroups);
+    return meant === undefined || meant === name ? [] : [{ name, meant }];
+  });
+
+export interface Resemblance {
+  readonly setting: string;
+  /** False if the name may be a word of its own, as `db_port` is beside `lb_port`. */
+  readonly isSure: boolean;
+}
+
+/** Returns the setting that a variable seems to mean. `value` is undefined if it has a template. */
+export function meantSetting(name: string, value: Json | undefined): Resemblance | undefined {
+  const names = [...settings.keys()];
+  const same = names.find((one) => letters(one) === letters(name));
+  if (same !== undefined) return same === name ? undefined : { setting: same, isSure: true };
+  const setting = oneSlipAway(name, names);
+  if (setting === undefined || name.replace(/_?\d+$/, '') === setting) return undefined;
+  const fits = value === undefined || settings.get(setting)?.schema.safeParse(value).success === true;
+  // `kubernetes_versions: [a, b]` is the operator's own list, and `node_label: {a: b}` is not.
+  if (name === `${setting}s` || setting === `${name}s`)
+    return fits ? { setting, isSure: value !== undefined && typeof value === 'object' } : undefined;
+  const words = name.split('_');
+  const changed = setting.split('_').find((word, index) => word !== words[index]) ?? '';
+  const isSure = changed.length >= 4 || sorted(name) === sorted(setting);
+  return isSure || fits ? { setting, isSure } : undefined;
+}
+
+const letters = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
+const sorted = (name: string): string => name.split('').sort().join('');

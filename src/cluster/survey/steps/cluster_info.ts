@@ -1,0 +1,74 @@
+import { z } from 'zod';
+import { type Answer, ClusterState, notAsked, unanswered } from '../state.ts';
+import { etcdQuery } from '../../../ha/etcd-status.ts';
+import { attempt } from '../../../host/ask.ts';
+import type { CommandFact } from '../../../host/observation.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { choice, filledText, list, optional, withDefault } from '../../../module/params.ts';
+import {
+  clusterVersionOf,
+  clusterVersionQuery,
+  etcdOf,
+  kubeNodesOf,
+  kubeNodesQuery,
+  leadersOf,
+  leasesQuery,
+  missingObjectsOf,
+  objectsQuery,
+} from '../host/cluster-state.ts';
+import { storageOf, storageQuery } from '../../etcd/host/etcd-storage.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { queriesOf, readWith, requiredWebhooks, type Ask } from '../../workloads/host/workloads.ts';
+
+const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'missing'] as const;
+type Part = Exclude<(typeof parts)[number], 'webhooks'>;
+
+const params = z.strictObject({
+  gather: withDefault(
+    list(choice(parts)),
+    ['version', 'nodes', 'etcd'],
+    'What to ask for. `storage` needs an etcd of kubeadm',
+  ),
+  node_name: optional(filledText(), 'Ask only for this Node; by default for all'),
+});
+type Params = z.output<typeof params>;
+
+const queryOf = (p: Params, part: Part) =>
+  attempt(
+    {
+      version: clusterVersionQuery(adminKubeconfig),
+      nodes: kubeNodesQuery(p.node_name),
+      etcd: etcdQuery,
+      storage: storageQuery,
+      leaders: leasesQuery,
+      missing: objectsQuery,
+    }[part],
+  );
+
+const deadWebhooks = (ask: Ask) => requiredWebhooks(ask).flatMap(({ pods, ...one }) => (pods.length === 0 ? one : []));
+
+/** Does not fail if the API or etcd is silent: the rules that need the answer decide what that means. */
+export default defineStep({
+  name: 'cluster_info',
+  summary: 'Reports the version, the Nodes and the members of etcd of a cluster, as this control plane sees them',
+  params,
+  returns: ClusterState,
+  observe: (p, seen) =>
+    p.gather.flatMap((part) => (part === 'webhooks' ? queriesOf(seen, deadWebhooks) : queryOf(p, part))),
+  result: (p, seen, _plan, _done, _inputs, { now }): ClusterState => {
+    const read = <T>(part: Part, decode: (fact: CommandFact) => Answer<T>): Answer<T> => {
+      if (!p.gather.includes(part)) return notAsked;
+      const found = seen(queryOf(p, part));
+      return found.answered ? decode(found.fact) : unanswered(found.reason);
+    };
+    return {
+      version: read('version', clusterVersionOf),
+      nodes: read('nodes', (fact) => kubeNodesOf(fact, p.node_name)),
+      etcd: read('etcd', etcdOf),
+      ...(p.gather.includes('storage') && { storage: read('storage', storageOf) }),
+      ...(p.gather.includes('webhooks') && { webhooks: readWith(seen, deadWebhooks) }),
+      ...(p.gather.includes('missing') && { missing: read('missing', missingObjectsOf) }),
+      ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
+    };
+  },
+});

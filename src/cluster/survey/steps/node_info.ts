@@ -1,0 +1,191 @@
+import { z } from 'zod';
+import { newCaFile } from '../../certificates/rotation.ts';
+import { moveFile } from '../../balancer/endpoint/node.ts';
+import { ClusterModel } from '../../settings/model.ts';
+import { RuleNode } from '../../judge/rule.ts';
+import { NodeState, notAsked } from '../state.ts';
+import { defaultPlace } from '../../../ha/balancer-place.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
+import { configName, layoutOf } from '../../../ha/layout.ts';
+import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
+import { standIn } from '../../../ha/stand-in.ts';
+import { command, file, http, silence } from '../../../host/ask.ts';
+import type { FileQuery } from '../../../host/observation.ts';
+import type { Seen } from '../../../module/define.ts';
+import { hasJoined, progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
+import {
+  adminKubeconfig,
+  bootstrapKubeconfig,
+  kubeletConfig,
+  kubeletKubeconfig,
+  manifestsDirectory,
+} from '../../../module/kubernetes.ts';
+import { choice, float, list, withDefault } from '../../../module/params.ts';
+import { restoreMarkOf, restoreMarkQuery } from '../../backup/host/backup-archive.ts';
+import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { kubesprayQuery } from '../host/kubespray.ts';
+import { nodeNameOf, nodeNameQueries } from '../../kubelet/host/node-name.ts';
+import {
+  apiReadyQuery,
+  certificatesOf,
+  clockOffsetOf,
+  clockQuery,
+  componentQueries,
+  componentsOf,
+  isKubeletHealthy,
+  kubeletHealthQueries,
+  kubeVipManifest,
+  versionQueries,
+  versionsOf,
+} from '../host/node-state.ts';
+import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+import { HealthCluster, type HealthSubject, healthQueries, nodeHealth } from './node_info/health.ts';
+
+const params = z.strictObject({
+  cluster: clusterParam(HealthCluster.extend({ api_port: ClusterModel.shape.api_port })),
+  node: nodeParam(RuleNode.pick({ node_address: true, is_control_plane: true })),
+  gather: withDefault(
+    list(choice(['certificates', 'versions', 'health'])),
+    [],
+    'What else to read on a joined host: `certificates` with the `components` of a control plane, `versions`, and `health`',
+  ),
+  timeout: withDefault(
+    float(),
+    10,
+    'Seconds to wait for an API server that is starting, and half as long for the endpoint and DNS',
+  ),
+});
+type Params = z.output<typeof params>;
+
+const joined = file(kubeletKubeconfig);
+const joining = file(bootstrapKubeconfig);
+const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
+const etcdData = file('/var/lib/etcd/member');
+/**
+ * Files that exist only on nodes of a cluster. The CA is not among them, because it may be installed before `kubeadm
+ * init` (custom certificates).
+ */
+const traces: readonly FileQuery[] = [joined, joining, file(adminKubeconfig), apiManifest, etcdData];
+const version = command(['kubelet', '--version'], {
+  answers: [{ code: 0, says: String.raw`^Kubernetes v\d` }, { code: 127 }],
+});
+const podManifest = manifestQuery(defaultPlace.pod);
+const serviceConfig = file(`${layoutOf('service').directory}/${configName}`);
+/**
+ * The first address in the output is the cluster's endpoint, because the kubelet of a control plane uses the API server
+ * on its own host.
+ */
+const running = command(
+  [
+    'grep',
+    '-shoE',
+    'server: https://[^ ]+|--secure-port=[0-9]+|^cgroupDriver: .+',
+    adminKubeconfig,
+    kubeletKubeconfig,
+    apiManifest.path,
+    kubeletConfig,
+  ],
+  // grep exits with 1 if no line matches, and with 2 if a file is missing.
+  {
+    answers: [
+      { code: 1, says: silence },
+      ...[0, 2].map((code) => ({ code, lines: '^(server: https://|--secure-port=|cgroupDriver: )' })),
+    ],
+  },
+);
+
+const readyQuery = (p: Params) => apiReadyQuery(p.node.node_address, p.cluster.api_port, p.timeout);
+
+const endpointQuery = (endpoint: string) =>
+  http(`https://${endpoint}/readyz`, { verifyTls: false, followRedirects: false, timeoutMs: 3000 });
+
+const mayHaveJoined = (seen: Seen): boolean => seen.maybe(joined)?.exists !== false;
+const readsCertificates = (p: Params, seen: Seen): boolean =>
+  p.gather.includes('certificates') && p.node.is_control_plane && hasJoined(seen.maybe);
+const readsVersions = (p: Params, seen: Seen): boolean => p.gather.includes('versions') && hasJoined(seen.maybe);
+
+const usedEndpoint = (text: string): string => /^server: https:\/\/(\S+)/m.exec(text)?.[1] ?? '';
+
+/** Each answer that is still missing counts as good, so that a healthy host is asked nothing more. */
+function healthSubject(p: Params, seen: Seen): HealthSubject {
+  const isJoined = hasJoined(seen.maybe);
+  const usesEndpoint = isJoined && usedEndpoint(seen.maybe(running)?.stdout ?? '') === p.cluster.endpoint;
+  return {
+    cluster: p.cluster,
+    seconds: p.timeout / 2,
+    mayHaveJoined: mayHaveJoined(seen),
+    readsComponents: readsCertificates(p, seen),
+    isApiDown: seen.maybe(apiManifest)?.exists === false || seen.maybe(readyQuery(p))?.met === false,
+    missedEndpoint: usesEndpoint && seen.maybe(endpointQuery(p.cluster.endpoint))?.status === 0,
+  };
+}
+
+export default defineStep({
+  name: 'node_info',
+  summary: 'Reports the state of a host: whether it has joined a cluster, its health, clock, certificates and versions',
+  params,
+  returns: NodeState,
+  observe: (p, seen) => [
+    clockQuery,
+    ...traces,
+    clusterCaQuery,
+    ...progressQueries(seen.maybe),
+    ...nodeNameQueries,
+    version,
+    running,
+    podManifest,
+    serviceConfig,
+    file(standIn.socket),
+    restoreMarkQuery,
+    kubeVipManifest,
+    file(moveFile),
+    file(newCaFile),
+    rebootQuery,
+    kubesprayQuery,
+    endpointQuery(p.cluster.endpoint),
+    ...(seen.maybe(apiManifest)?.exists === true ? [readyQuery(p)] : []),
+    // Most hosts have joined, and asking at once saves them a round trip.
+    ...(mayHaveJoined(seen) ? kubeletHealthQueries(seen) : []),
+    ...(readsCertificates(p, seen) ? componentQueries : []),
+    ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
+    ...(p.gather.includes('health') ? healthQueries(healthSubject(p, seen), seen) : []),
+  ],
+  result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
+    const isControlPlane = seen(apiManifest).exists;
+    const isJoined = hasJoined(seen.maybe);
+    const restoring = restoreMarkOf(seen);
+    const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');
+    const ready = isControlPlane ? seen(readyQuery(p)) : { met: false, last: 'it runs no API server' };
+    return {
+      belongs: traces.some((one) => seen(one).exists),
+      joined: isJoined,
+      unfinished: unfinishedOf(seen.maybe),
+      control_plane: isControlPlane,
+      api_ready: ready.met,
+      problem: ready.met ? '' : ready.last,
+      ca: [...certificateFingerprints(caText(seen(clusterCaQuery)))],
+      endpoint_answers: seen(endpointQuery(p.cluster.endpoint)).status !== 0,
+      node_name: nodeNameOf(seen),
+      version: /v\d+\.\d+\.\d+\S*/.exec(seen(version).stdout)?.[0] ?? '',
+      endpoint: isJoined ? usedEndpoint(seen(running).stdout) : '',
+      moving: isJoined && seen(file(moveFile)).exists,
+      ...(seen(file(newCaFile)).exists && { rotates_ca: true }),
+      api_port: Number(said(/^--secure-port=(\d+)/m)),
+      balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
+      ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),
+      ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
+      ...(restoring !== undefined && { restoring }),
+      ...(seen(kubesprayQuery).exists && { kubespray: true }),
+      cgroup_driver: said(/^cgroupDriver: (\S+)/m),
+      kube_vip: seen(kubeVipManifest).exists,
+      kubelet_healthy: isJoined && isKubeletHealthy(seen),
+      reboot_required: needsReboot(seen),
+      clock_offset: clockOffsetOf(seen, now),
+      certificates: readsCertificates(p, seen) ? certificatesOf(seen, now) : notAsked,
+      components: readsCertificates(p, seen) ? componentsOf(seen) : notAsked,
+      versions: readsVersions(p, seen) ? versionsOf(seen) : notAsked,
+      ...(p.gather.includes('health') && { health: nodeHealth(healthSubject(p, seen), seen, now) }),
+    };
+  },
+});

@@ -1,0 +1,210 @@
+import { posix } from 'node:path';
+import { z } from 'zod';
+import { hasAddOn } from '../../../kubeadm-config/documents.ts';
+import { documentIn, podIn } from '../../../kubeadm-config/fields.ts';
+import { type Component, components } from '../../../kubeadm-config/files.ts';
+import { ClusterModel } from '../../../settings/model.ts';
+import { rivalManifests } from '../../../control-plane/rules.ts';
+import type { NodeHealth } from '../../state.ts';
+import { isHaproxy } from '../../../settings/topology.ts';
+import { defaultPlace, socketOf } from '../../../../ha/balancer-place.ts';
+import { backendName } from '../../../../ha/config.ts';
+import { configName, podLayout, serviceLayout } from '../../../../ha/layout.ts';
+import { parseServersState } from '../../../../ha/servers-state.ts';
+import { addressQuery } from '../../../../ha/vip-status.ts';
+import { attempt, command, containers, file, glob, haproxy, http, port, unit, wait } from '../../../../host/ask.ts';
+import { crictl } from '../../../../host/crictl.ts';
+import type { Observation } from '../../../../host/observation.ts';
+import { quote } from '../../../../host/quote.ts';
+import type { Seen } from '../../../../module/define.ts';
+import { manifestsDirectory } from '../../../../module/kubernetes.ts';
+import { fatalLine, healthOf, manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
+import { kubeletCertificateOf } from '../../../kubelet/host/node-name.ts';
+import { clockQuery, kubeletFile } from '../../host/node-state.ts';
+import { outputOf, probe, textOf, textQuery } from '../../../../modules/lib/probe.ts';
+import { dnsQuery } from './dns.ts';
+
+/** The questions behind `health`. Those that explain a fault are asked only after an answer has shown the fault. */
+
+export const HealthCluster = z.object(
+  ClusterModel.pick({
+    endpoint: true,
+    kube_proxy: true,
+    kubeadm_config: true,
+    kubeadm_skip_phases: true,
+    lb_placement: true,
+    lb_port: true,
+    vip_address: true,
+  }).shape,
+);
+
+export interface HealthSubject {
+  readonly cluster: z.output<typeof HealthCluster>;
+  /** How long a part may take to answer. */
+  readonly seconds: number;
+  readonly mayHaveJoined: boolean;
+  /** Whether the manifests and the containers of a control plane are asked for. */
+  readonly readsComponents: boolean;
+  readonly isApiDown: boolean;
+  /** Whether the node uses the endpoint, and one request to it was not answered. */
+  readonly missedEndpoint: boolean;
+}
+
+/** df fails for a directory that does not exist, and lists the others. */
+const disks = probe('df', '-Pk', '/var/lib/etcd', '/var/lib/containerd', '/var/lib/kubelet', '/etc/kubernetes');
+/** Less than one layer of an image, and a quarter of a file of etcd's log. */
+const leastFreeMb = 16;
+
+function fullDiskOf(seen: Seen): NodeHealth['full_disk'] {
+  const all = [...outputOf(seen, disks).matchAll(/ (\d+) +(\d+)% +(\/.*)$/gm)];
+  const [, free, , path] = all.find(([, kib, used]) => Number(kib) < leastFreeMb * 1024 && Number(used) >= 95) ?? [];
+  return path === undefined ? null : { path, free_mb: Math.floor(Number(free) / 1024) };
+}
+
+const containerd = attempt(unit('containerd'));
+const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
+function serversQueries({ cluster: { lb_placement: placement } }: HealthSubject, seen: Seen) {
+  const isInstalled = isHaproxy(placement) && balancerConfigs.some((config) => seen.maybe(config)?.exists === true);
+  return isInstalled ? [attempt(haproxy(socketOf({ ...defaultPlace, placement }), ['show servers state']))] : [];
+}
+
+function drainedOf(subject: HealthSubject, seen: Seen): Pick<NodeHealth, 'drained'> {
+  const servers = serversQueries(subject, seen)
+    .map((query) => seen(query))
+    .flatMap((found) => (found.answered ? parseServersState(found.fact.answers[0] ?? '') : []))
+    .filter(({ backend }) => backend === backendName);
+  const drained = servers.filter(({ admin }) => admin !== 'ready').map(({ server }) => server);
+  return servers.length === 0 ? {} : { drained };
+}
+
+const KubeletDns = z.object({ clusterDNS: z.array(z.string()).default([]), clusterDomain: z.string().default('') });
+
+const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJoined && hasAddOn(cluster, 'coredns');
+
+/** Asks the server that kubelet gives the pods, which may be a cache on the node. */
+function dnsOf(subject: HealthSubject, seen: Seen) {
+  const { clusterDNS: [server] = [], clusterDomain: domain = '' } =
+    documentIn(asksDns(subject) ? textOf(seen, kubeletFile) : '', KubeletDns) ?? {};
+  return server === undefined || domain === ''
+    ? undefined
+    : { server, query: dnsQuery(server, domain, subject.seconds) };
+}
+
+const endpointQuery = ({ cluster, seconds }: HealthSubject) =>
+  wait(
+    {
+      kind: 'http',
+      url: `https://${cluster.endpoint}/readyz`,
+      statuses: [200, 401, 403],
+      verifyTls: false,
+      timeoutMs: 3000,
+    },
+    { timeoutMs: seconds * 1000, intervalMs: 500 },
+  );
+
+/** The manifests that kubelet sees. */
+function manifestsOf({ readsComponents }: HealthSubject, seen: Seen): ReadonlyMap<Component, string> {
+  return new Map(
+    (readsComponents ? components : []).flatMap((name) => {
+      const fact = seen.maybe(manifestQueryOf(name));
+      return fact?.exists === true ? [[name, new TextDecoder().decode(fact.content)] as const] : [];
+    }),
+  );
+}
+
+const allManifests = attempt(glob(`${manifestsDirectory}/*`));
+
+function manifestFiles(seen: Seen) {
+  const found = seen.maybe(allManifests);
+  return (found?.answered === true ? found.fact.matches : []).map(
+    (path) => [posix.basename(path), textQuery(path)] as const,
+  );
+}
+
+function crashQuery(component: Component) {
+  const logs = `${crictl} logs --tail 300 "$(${crictl} ps --state exited -q --name '^${component}$' | head -n 1)" 2>&1`;
+  return attempt(command(['sh', '-c', `${logs} | grep -E ${quote(fatalLine)} | head -n 1`], { timeoutMs: 10_000 }));
+}
+
+/** Between two crashes a component runs for a moment, so a restart of the last seconds does not count as running. */
+function crashed(subject: HealthSubject, seen: Seen): readonly Component[] {
+  const recently = (Number(seen.maybe(clockQuery)?.stdout) - 5) * 1000;
+  return [...manifestsOf(subject, seen).keys()].filter((component) => {
+    const listed = seen.maybe(attempt(containers(component)));
+    const own = listed?.answered === true ? listed.fact.containers.filter(({ name }) => name === component) : [];
+    return (
+      own.length > 0 &&
+      own.every(
+        ({ state, attempt: restarts, createdAt }) => state !== 'running' || (restarts > 0 && createdAt > recently),
+      )
+    );
+  });
+}
+
+/** Leaves out the time and the stack of a line that etcd has logged as JSON. */
+function crashText(line: string): string {
+  const fields = [...line.matchAll(/"(?:msg|error)":"((?:[^"\\]|\\.)*)"/g)].map(([, text]) => text);
+  return (fields.length > 0 ? fields.join(': ') : line.trim().replace(/^[EF]\d{4} .*?\] /, '')).slice(0, 300);
+}
+
+function etcdQuery(subject: HealthSubject, seen: Seen) {
+  const manifest = subject.isApiDown ? manifestsOf(subject, seen).get('etcd') : undefined;
+  return manifest === undefined
+    ? undefined
+    : http(`${healthOf('etcd', manifest).url}?exclude=NOSPACE`, { timeoutMs: 3000, verifyTls: false });
+}
+
+function etcdProblemOf(subject: HealthSubject, seen: Seen): string {
+  const query = etcdQuery(subject, seen);
+  if (query === undefined) return '';
+  const { status, body, error = '' } = seen(query);
+  return status === 200 ? '' : new TextDecoder().decode(body).trim() || error || `it answers ${status}`;
+}
+
+const vipQueries = ({ cluster, readsComponents }: HealthSubject) =>
+  cluster.lb_placement === 'kube_vip' && readsComponents ? [attempt(addressQuery(cluster.vip_address))] : [];
+
+export function healthQueries(subject: HealthSubject, seen: Seen): readonly Observation[] {
+  return [
+    ...balancerConfigs,
+    ...serversQueries(subject, seen),
+    port(subject.cluster.lb_port),
+    ...(subject.mayHaveJoined ? [disks, containerd, allManifests] : []),
+    ...manifestFiles(seen).map(([, query]) => query),
+    ...(asksDns(subject) ? [kubeletFile] : []),
+    ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
+    ...(subject.missedEndpoint ? [endpointQuery(subject)] : []),
+    ...crashed(subject, seen).map(crashQuery),
+    ...vipQueries(subject),
+  ];
+}
+
+/** `now` is in seconds. */
+export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): NodeHealth {
+  const service = subject.mayHaveJoined ? seen(containerd) : undefined;
+  const expires = new Date(kubeletCertificateOf(seen)?.validTo ?? Number.NaN);
+  const dns = dnsOf(subject, seen);
+  const crashes = crashed(subject, seen).map((name) => [name, crashText(outputOf(seen, crashQuery(name)))] as const);
+  const rivals = rivalManifests(
+    Object.fromEntries(manifestFiles(seen).map(([name, query]) => [name, textOf(seen, query)])),
+  );
+  return {
+    ...(rivals.length > 0 && { rival_manifests: rivals }),
+    ...drainedOf(subject, seen),
+    full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
+    containerd_stopped:
+      service?.answered === true && service.fact.loadState !== 'not-found' && service.fact.activeState !== 'active',
+    kubelet_expired: expires.getTime() <= now * 1000 ? expires.toISOString().slice(0, 10) : '',
+    balancer_stopped:
+      balancerConfigs.some((config) => seen(config).exists) &&
+      seen(port(subject.cluster.lb_port)).listeners.length === 0,
+    endpoint_silent: subject.missedEndpoint && !seen(endpointQuery(subject)).met,
+    holds_vip: vipQueries(subject).some((query) => outputOf(seen, query) !== ''),
+    damaged_manifests: [...manifestsOf(subject, seen)].flatMap(([name, text]) =>
+      podIn(text) === undefined ? name : [],
+    ),
+    crashes: Object.fromEntries(crashes.filter(([, text]) => text !== '')),
+    etcd_problem: etcdProblemOf(subject, seen),
+    dns: dns === undefined ? null : { server: dns.server, answers: seen(dns.query).met },
+  };
+}

@@ -1,0 +1,22 @@
+import { z } from 'zod';
+import { filledText, required } from '../../../module/params.ts';
+import { plan } from '../../../module/plan.ts';
+import { defineStep } from '../../../modules/lib/step.ts';
+
+const params = z.strictObject({
+  version: required(filledText(), 'The value of `hlb_cluster.kubernetes_version` until the end of the playbook'),
+});
+
+export default defineStep({
+  name: 'upgrade_step',
+  summary:
+    'Runs the rest of the playbook for an earlier version of Kubernetes than the inventory has, and then the whole playbook again',
+  params,
+  returns: z.object({}),
+  convergence: () => 'reads',
+  observe: () => [],
+  plan: ({ version }) =>
+    plan([], { effects: [{ kind: 'begin-step', version }], why: `this step upgrades to ${version}` }),
+  result: () => ({}),
+  mayDisrupt: () => ['nothing'],
+});
