@@ -159,7 +159,8 @@ export async function withApplications(cluster: Cluster, node: string, work: () 
     all.map((one) => ({ ...one, pod: anywhere })),
     node,
   );
-  const tallies = await requestsDuring(cluster, 'cp3', work).finally(() => removeApplications(cluster, 'cp3'));
+  const tallies = await requestsDuring(cluster, 'cp3', work);
+  await removeApplications(cluster, 'cp3');
   expect(losers(tallies)).toEqual([]);
   for (const { name, replicas } of all)
     expect(tallies.find((one) => one.name === name)?.pods, name).toBeGreaterThan(replicas);

@@ -18,7 +18,11 @@ let cluster: Cluster;
 async function withBrokenServer(work: () => Promise<void>): Promise<void> {
   const [server, scheduler] = ['apiserver', 'scheduler'].map((name) => `registry.k8s.io/kube-${name}:${newer}`);
   await cluster.ok('cp1', `crictl pull ${scheduler} && ctr -n k8s.io images tag --force ${scheduler} ${server}`);
-  await work().finally(() => cluster.ok('cp1', `ctr -n k8s.io images rm ${server}`));
+  try {
+    await work();
+  } finally {
+    await cluster.ok('cp1', `ctr -n k8s.io images rm ${server}`);
+  }
 }
 
 const cases: Readonly<Record<string, readonly [string, () => Promise<void>]>> = {
@@ -28,7 +32,9 @@ const cases: Readonly<Record<string, readonly [string, () => Promise<void>]>> = 
       withBrokenServer(async () => {
         const images = () => cluster.ok('cp1', 'grep -h image: /etc/kubernetes/manifests/*');
         const before = await images();
-        expect(await exits(2, `upgrade ${newer}`)).toMatch(/runs\s+with\s+its\s+old\s+ones\s+again/);
+        expect(await exits(2, `upgrade ${newer}`)).toMatch(
+          /runs\s+with\s+its\s+old\s+ones\s+again.*executable\s+file\s+not\s+found/s,
+        );
         expect(await images()).toBe(before);
         await expectServers(cluster, older, older);
       }),

@@ -168,7 +168,8 @@ const cases: Readonly<Record<string, readonly [string, (context: TestContext) =>
           expect(await exits(2, `reboot w1 -e drain_timeout=${seconds}`)).toMatch(
             /keeps serving, because default\/packed-\S+ is\s+not\s+ready:\s+ContainersNotReady/,
           );
-      }).finally(() => k('delete configmap packed surging'));
+      });
+      await k('delete configmap packed surging');
       expect(losers(tallies)).toEqual([]);
       expect(await k('get nodes,pods --output=json')).not.toMatch(/io\/surge|unschedulable/);
     },

@@ -190,7 +190,10 @@ export function settingsWork(compared: Compared): readonly Work[] {
   };
   return [
     ...(isBetweenVersions ? [] : [...changes(compared), ...hardening(compared)]),
-    ...(isBetweenVersions && versions.running === versions.wanted && versions.kubeadm !== versions.wanted
+    ...(compared.of !== 'cluster' &&
+    isBetweenVersions &&
+    versions.running === versions.wanted &&
+    versions.kubeadm !== versions.wanted
       ? [notCompared]
       : []),
     ...(compared.of === 'cluster' && isBetweenVersions && new Set(Object.values(versions)).size === 1

@@ -8,6 +8,10 @@
   vars:
     packages_names: [kubeadm]
 
+- name: Let only root read the files that the packages have replaced
+  kubeadm_config:
+    state: restricted
+
 # "kubeadm config images pull" asks the registry for all images, also for those that were loaded from files.
 - name: Get the images of the control plane
   when: hlb_node.is_control_plane and hlb_cluster.offline_folder | length == 0

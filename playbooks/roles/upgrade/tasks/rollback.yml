@@ -20,6 +20,10 @@
         state: restarted
         daemon_reload: true
 
+- name: Let only root read the files that the packages have replaced
+  kubeadm_config:
+    state: restricted
+
 - name: Stop the upgrade
   fail:
     msg: |-

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { admitStep, type BatchView, drainStep, recapOf, settleStep } from '../../../../src/cluster/workloads/drain.ts';
 import { Announced, isReady, Progress, surgeLabel } from '../../../../src/cluster/workloads/state.ts';

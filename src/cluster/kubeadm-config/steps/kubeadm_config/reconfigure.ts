@@ -117,7 +117,8 @@ function componentWorks(
     exited,
     // Without a container, only kubelet knows the reason, such as a missing volume.
     error: `${exited} || { ${newest('-a')}; }
-{ if [ -n "$id" ]; then ${crictl} logs --tail 1 "$id"; ${crictl} logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
+{ if [ -n "$id" ]; then ${crictl} logs --tail 1 "$id"; journalctl -u kubelet -n 500 --no-pager -o cat | grep "^E.*StartContainer.*$id"
+${crictl} logs "$id" 2>&1 | grep -E ${quote(fatalLine)}
 else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '^E'; fi; } 2>&1 | tail -n 1`,
   };
   const answers = healthy(component, next.manifest, next.seconds);
@@ -208,11 +209,20 @@ const keepEtcd = runShell(`sed -i /etcd.yaml/d ${savedPath('control-plane')}/pat
   summary: 'keep the new etcd',
 });
 
+/**
+ * A kubelet that has not reached an API server since its start ends no pod, and that of a control plane uses its own. So this
+ * stops the containers itself: https://github.com/kubernetes/kubernetes/blob/v1.34.0/pkg/kubelet/kubelet.go (deletePod)
+ */
 function controlPlaneRestored(former: Dependents, seconds: number): readonly Change[] {
   const all = [...former.keys()];
+  const stop = `for name in ${all.toReversed().join(' ')}; do
+for id in $(${crictl} ps -a -q --name "^$name\$"); do ${crictl} stop --timeout 30 "$id"; ${crictl} rm "$id"; done
+done`;
   return [
-    ...stopping(all, seconds),
+    { ...restartKubelet, verb: 'stop' },
+    runShell(stop, { summary: `stop ${all.join(', ')}` }),
     restore('control-plane'),
+    restartKubelet,
     ...starting(former, seconds),
     ...[...all.map((one) => stoppedQueryOf(one).path), savedPath('control-plane')].map(removePath),
   ];
