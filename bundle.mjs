@@ -53,7 +53,7 @@ const dynamicImports = {
 
 /** The lists of built-in guards and of each group of modules. */
 const groups = (await readdir('src/modules')).filter((name) => name.endsWith('.ts') && name !== 'registry.ts');
-const lists = ['dist/guards/registry.js', ...groups.map((name) => `dist/modules/${name.replace(/ts$/, 'js')}`)];
+const lists = ['dist/guards/registry.js', ...groups.map((name) => `dist/modules/${name.slice(0, -2)}js`)];
 
 /** The files that those lists import. */
 const builtIn = [];

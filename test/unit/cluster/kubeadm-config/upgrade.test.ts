@@ -14,7 +14,7 @@ async function scriptOf(state: string, images = ''): Promise<string> {
     { state, stored_version: 'v1.33.4' },
     upgrade,
   );
-  return JSON.stringify(changes);
+  return JSON.stringify(changes[0]?.['do']);
 }
 
 it('a rollback keeps the new etcd unless another member is known to have the old one', async () => {
