@@ -7,7 +7,7 @@ import { selected, skipFor } from '../rig/selection.ts';
 import { type Application, apply, deploy, losers, removeApplications, requestsDuring } from './applications.ts';
 import { labWith } from './new-cluster.ts';
 import { kubectl } from './objects.ts';
-import { changes, exits, hasProject, killedAt, labName, log, projectFolder } from './operator.ts';
+import { exits, hasProject, killedAt, labName, log, projectFolder } from './operator.ts';
 import { versions } from './story.ts';
 
 const keeps = process.env['HLB_KEEP_LAB'] !== undefined;
@@ -280,7 +280,7 @@ describe('with workloads on three workers', skipFor(noKubernetesReason()), () =>
     const isKept = keeps && hasProject();
     cluster = await (isKept ? lab(false) : newHosts(hosts, versions.older));
     if (isKept) return;
-    await changes('bootstrap.yml');
+    await exits(0, 'play bootstrap.yml');
     const nodes = await k('get pods -A --selector=k8s-app=kube-dns --output=jsonpath={.items[*].spec.nodeName}');
     expect(new Set(nodes.split(' ')).size, 'the nodes of CoreDNS').toBe(2);
   }, 1_200_000);
