@@ -216,7 +216,7 @@ const keepEtcd = runShell(`sed -i /etcd.yaml/d ${savedPath('control-plane')}/pat
 function controlPlaneRestored(former: Dependents, seconds: number): readonly Change[] {
   const all = [...former.keys()];
   const stop = `for name in ${all.toReversed().join(' ')}; do
-for id in $(${crictl} ps -a -q --name "^$name\$"); do ${crictl} stop --timeout 30 "$id"; ${crictl} rm "$id"; done
+for id in $(${crictl} ps -a -q --name "^$name$"); do ${crictl} stop --timeout 30 "$id"; ${crictl} rm "$id"; done
 done`;
   return [
     { ...restartKubelet, verb: 'stop' },
