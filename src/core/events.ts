@@ -1,265 +1,295 @@
-import type { Failure } from './failure.ts';
-import type { Location } from './source.ts';
+import { z } from 'zod';
+import { Failure, place } from './failure.ts';
 import type { JsonObject } from './value.ts';
 
-/**
- * Every event of a run. Views, the journal and the exit code are computed from this closed union alone. All text in it
- * is redacted.
- */
-export type Event =
-  | RunStart
-  | PlayStart
-  | PlaySkipped
-  | BatchStart
-  | TaskStart
-  | Intent
-  | HostRetry
-  | HostWait
-  | ItemResult
-  | HostResult
-  | GuardVerdict
-  | ApiBackends
-  | ApiRequests
-  | HandlerNotRun
-  | Warning
-  | RunEnd;
+// A run uses only the types. The schemas read its event log.
 
-export interface RunStart {
-  readonly type: 'run-start';
-  readonly runId: string;
+const text = z.string();
+const texts = z.array(text).readonly();
+const json: z.ZodType<JsonObject> = z.record(text, z.json());
+const number = z.number();
+const fields = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).readonly();
+
+const RunStart = fields({
+  type: z.literal('run-start'),
+  runId: text,
   /** Milliseconds since the epoch. */
-  readonly at: number;
-  readonly playbooks: readonly string[];
-  readonly check: boolean;
-}
+  at: number,
+  playbooks: texts,
+  check: z.boolean(),
+});
+export type RunStart = z.output<typeof RunStart>;
 
-export interface PlayStart {
-  readonly type: 'play-start';
-  readonly at: number;
+const PlayStart = fields({
+  type: z.literal('play-start'),
+  at: number,
   /** Unique in the run; tasks refer to it. */
-  readonly playId: string;
-  readonly name: string;
-  readonly hosts: readonly string[];
+  playId: text,
+  name: text,
+  hosts: texts,
   /** With `free`, hosts do not wait for each other, and each host has its own task ids. */
-  readonly strategy: 'linear' | 'free';
+  strategy: z.enum(['linear', 'free']),
   /** In an operation: the number of the play from 1, and that of all plays of the run. */
-  readonly phase?: number;
-  readonly phases?: number;
+  phase: number.exactOptional(),
+  phases: number.exactOptional(),
   /** In an operation: the name of the cluster, and the version of Kubernetes that the inventory states. */
-  readonly cluster?: string;
-  readonly version?: string;
-  readonly place: Location;
-}
+  cluster: text.exactOptional(),
+  version: text.exactOptional(),
+  place,
+});
+export type PlayStart = z.output<typeof PlayStart>;
 
-export interface PlaySkipped {
-  readonly type: 'play-skipped';
-  readonly at: number;
-  readonly name: string;
-  readonly reason: 'no-hosts-matched' | 'no-hosts-left';
-  readonly place: Location;
-}
+const PlaySkipped = fields({
+  type: z.literal('play-skipped'),
+  at: number,
+  name: text,
+  reason: z.enum(['no-hosts-matched', 'no-hosts-left']),
+  place,
+});
 
-export interface BatchStart {
-  readonly type: 'batch-start';
-  readonly at: number;
-  readonly playId: string;
-  readonly kind: 'serial' | 'rolling';
+const BatchStart = fields({
+  type: z.literal('batch-start'),
+  at: number,
+  playId: text,
+  kind: z.enum(['serial', 'rolling']),
   /** Counts from 1. */
-  readonly index: number;
-  readonly total: number;
-  readonly hosts: readonly string[];
+  index: number,
+  total: number,
+  hosts: texts,
   /** Why the batch is smaller than requested, if it is. */
-  readonly note?: string;
-}
+  note: text.exactOptional(),
+});
+export type BatchStart = z.output<typeof BatchStart>;
 
-export interface TaskStart {
-  readonly type: 'task-start';
-  readonly at: number;
-  readonly playId: string;
+const TaskStart = fields({
+  type: z.literal('task-start'),
+  at: number,
+  playId: text,
   /** Unique in the run. */
-  readonly taskId: string;
-  readonly kind: 'task' | 'handler' | 'gather-facts' | 'include';
+  taskId: text,
+  kind: z.enum(['task', 'handler', 'gather-facts', 'include']),
   /** `role : name`, as Ansible prints it. */
-  readonly name: string;
-  readonly module: string;
+  name: text,
+  module: text,
   /** Hosts that run the task, as known at its start. A host that fails earlier in its group sends no result. */
-  readonly hosts: readonly string[];
-  readonly place: Location;
-}
+  hosts: texts,
+  place,
+});
+export type TaskStart = z.output<typeof TaskStart>;
 
 /** The changes that a host is about to receive. The journal writes this to disk before the first frame is sent. */
-export interface Intent {
-  readonly type: 'intent';
-  readonly at: number;
-  readonly taskId: string;
-  readonly host: string;
+const Intent = fields({
+  type: z.literal('intent'),
+  at: number,
+  taskId: text,
+  host: text,
   /** One line per change, such as `write /etc/haproxy/haproxy.cfg (1,204 bytes, mode 0644)`. */
-  readonly changes: readonly string[];
-}
+  changes: texts,
+});
 
-export interface HostRetry {
-  readonly type: 'host-retry';
-  readonly at: number;
-  readonly taskId: string;
-  readonly host: string;
-  readonly attempt: number;
-  readonly retriesLeft: number;
-  readonly message: string;
-}
+const HostRetry = fields({
+  type: z.literal('host-retry'),
+  at: number,
+  taskId: text,
+  host: text,
+  attempt: number,
+  retriesLeft: number,
+  message: text,
+});
 
 /** A long change is still running on a host. Repeated every 15 s, and as soon as it waits for something else. */
-export interface HostWait {
-  readonly type: 'host-wait';
-  readonly at: number;
-  readonly host: string;
+const HostWait = fields({
+  type: z.literal('host-wait'),
+  at: number,
+  host: text,
   /** Such as `drain of cp2: default/web is held by its budget`. */
-  readonly message: string;
+  message: text,
   /** Since the change began. */
-  readonly seconds: number;
-}
+  seconds: number,
+});
+export type HostWait = z.output<typeof HostWait>;
 
 /** The outcome of a task on a host. `unknown` occurs only in check mode, for results that need a real run. */
-export type Outcome = 'ok' | 'changed' | 'failed' | 'skipped' | 'unreachable' | 'unknown';
+const Outcome = z.enum(['ok', 'changed', 'failed', 'skipped', 'unreachable', 'unknown']);
+export type Outcome = z.output<typeof Outcome>;
 
-export interface Diff {
+const Diff = fields({
   /** The name of the changed thing, usually a path. */
-  readonly subject: string;
-  readonly before: string;
-  readonly after: string;
-}
+  subject: text,
+  before: text,
+  after: text,
+});
+export type Diff = z.output<typeof Diff>;
 
-interface ResultFields {
-  readonly at: number;
-  readonly taskId: string;
-  readonly host: string;
-  readonly outcome: Outcome;
+const ResultFields = fields({
+  at: number,
+  taskId: text,
+  host: text,
+  outcome: Outcome,
   /** The value that `register` stores; `{censored: …}` with no_log. */
-  readonly result: JsonObject;
-  readonly diffs: readonly Diff[];
-  readonly failure?: Failure;
-}
+  result: json,
+  diffs: z.array(Diff).readonly(),
+  failure: Failure.exactOptional(),
+});
 
-export interface ItemResult extends ResultFields {
-  readonly type: 'item-result';
-  readonly label: string;
-}
+const ItemResult = fields({
+  ...ResultFields.unwrap().shape,
+  type: z.literal('item-result'),
+  label: text,
+});
+export type ItemResult = z.output<typeof ItemResult>;
 
-export interface HostResult extends ResultFields {
-  readonly type: 'host-result';
+const HostResult = fields({
+  ...ResultFields.unwrap().shape,
+  type: z.literal('host-result'),
   /** True if the task failed and `ignore_errors` or `ignore_unreachable` applies. */
-  readonly ignored: boolean;
+  ignored: z.boolean(),
   /** True if the task failed inside a block that has a rescue. */
-  readonly rescued: boolean;
-  readonly delegatedTo?: string;
-  readonly durationMs: number;
+  rescued: z.boolean(),
+  delegatedTo: text.exactOptional(),
+  durationMs: number,
   /** Names of the handlers that the task notified. */
-  readonly notified: readonly string[];
+  notified: texts,
   /** Why the task was skipped or is unknown, such as the condition that was false. */
-  readonly note?: string;
-}
+  note: text.exactOptional(),
+});
+export type HostResult = z.output<typeof HostResult>;
 
-export interface GuardVerdict {
-  readonly type: 'guard-verdict';
-  readonly at: number;
-  readonly playId: string;
-  readonly guard: string;
+const GuardVerdict = fields({
+  type: z.literal('guard-verdict'),
+  at: number,
+  playId: text,
+  guard: text,
   /** `wait` is a refusal that may still become a pass; it is sent once per reason. */
-  readonly verdict: 'pass' | 'wait' | 'refuse';
+  verdict: z.enum(['pass', 'wait', 'refuse']),
   /** The verdict with its numbers: `weakest node w2 keeps 2 of 3 backends, needs 1`. */
-  readonly message: string;
-}
+  message: text,
+});
+export type GuardVerdict = z.output<typeof GuardVerdict>;
+
+const NodeBackends = fields({
+  node: text,
+  /** `unknown` if the node did not answer. */
+  live: z.union([number, z.literal('unknown')]),
+});
+export type NodeBackends = z.output<typeof NodeBackends>;
 
 /**
  * The live API servers behind the balancers during a rollout. Sent when a number changes. It lists the nodes that were just
  * asked; the others keep their last number.
  */
-export interface ApiBackends {
-  readonly type: 'api-backends';
-  readonly at: number;
-  readonly playId: string;
-  readonly nodes: readonly NodeBackends[];
-}
+const ApiBackends = fields({
+  type: z.literal('api-backends'),
+  at: number,
+  playId: text,
+  nodes: z.array(NodeBackends).readonly(),
+});
 
-export interface NodeBackends {
-  readonly node: string;
-  /** `unknown` if the node did not answer. */
-  readonly live: number | 'unknown';
-}
+const FailedRequests = fields({
+  node: text,
+  server: text,
+  reason: text,
+  count: number,
+});
+export type FailedRequests = z.output<typeof FailedRequests>;
+
+const ApiFigures = fields({
+  /** Includes all that failed. A request that was repeated counts once. */
+  requests: number,
+  /** Without the two kinds of failures below. */
+  failed: number,
+  failedInDowntime: number,
+  /** Failures on paths that failed already before the first change. */
+  failedAsBefore: number,
+  /** Answers of 429 with Retry-After. */
+  repeated: number,
+  /** Of the requests that succeeded. */
+  slowestMs: number,
+  /** The first kinds of failures that `failed` counts. */
+  failures: z.array(FailedRequests).readonly(),
+  /** The first nodes on which requests failed in a row, whatever the cause. */
+  withoutApi: texts,
+});
+export type ApiFigures = z.output<typeof ApiFigures>;
 
 /** What the probe of rollouts has measured since the start of the run. The last such event has the figures of the run. */
-export interface ApiRequests extends ApiFigures {
-  readonly type: 'api-requests';
-  readonly at: number;
-  readonly playId: string;
-}
-
-export interface ApiFigures {
-  /** Includes all that failed. A request that was repeated counts once. */
-  readonly requests: number;
-  /** Without the two kinds of failures below. */
-  readonly failed: number;
-  readonly failedInDowntime: number;
-  /** Failures on paths that failed already before the first change. */
-  readonly failedAsBefore: number;
-  /** Answers of 429 with Retry-After. */
-  readonly repeated: number;
-  /** Of the requests that succeeded. */
-  readonly slowestMs: number;
-  /** The first kinds of failures that `failed` counts. */
-  readonly failures: readonly FailedRequests[];
-  /** The first nodes on which requests failed in a row, whatever the cause. */
-  readonly withoutApi: readonly string[];
-}
-
-export interface FailedRequests {
-  readonly node: string;
-  readonly server: string;
-  readonly reason: string;
-  readonly count: number;
-}
+const ApiRequests = fields({
+  ...ApiFigures.unwrap().shape,
+  type: z.literal('api-requests'),
+  at: number,
+  playId: text,
+});
 
 /** A handler that was notified on these hosts but did not run before the play ended there. */
-export interface HandlerNotRun {
-  readonly type: 'handler-not-run';
-  readonly at: number;
-  readonly playId: string;
-  readonly name: string;
-  readonly hosts: readonly string[];
-  readonly place: Location;
-}
+const HandlerNotRun = fields({
+  type: z.literal('handler-not-run'),
+  at: number,
+  playId: text,
+  name: text,
+  hosts: texts,
+  place,
+});
+export type HandlerNotRun = z.output<typeof HandlerNotRun>;
 
-export interface Warning {
-  readonly type: 'warning';
+const Warning = fields({
+  type: z.literal('warning'),
   /** Set if the problem ended the run or a rollout. */
-  readonly severity?: 'error';
-  readonly at: number;
-  readonly message: string;
-  readonly place?: Location;
-}
+  severity: z.literal('error').exactOptional(),
+  at: number,
+  message: text,
+  place: place.exactOptional(),
+});
+export type Warning = z.output<typeof Warning>;
 
-export interface HostCounts {
-  readonly ok: number;
-  readonly changed: number;
-  readonly unreachable: number;
-  readonly failed: number;
-  readonly skipped: number;
-  readonly rescued: number;
-  readonly ignored: number;
-  readonly unknown: number;
-  readonly roundTrips: number;
-}
+const HostCounts = fields({
+  ok: number,
+  changed: number,
+  unreachable: number,
+  failed: number,
+  skipped: number,
+  rescued: number,
+  ignored: number,
+  unknown: number,
+  roundTrips: number,
+});
+export type HostCounts = z.output<typeof HostCounts>;
 
-export interface RunEnd {
-  readonly type: 'run-end';
-  readonly at: number;
-  readonly durationMs: number;
-  readonly hosts: Readonly<Record<string, HostCounts>>;
-  readonly exitCode: number;
+const RunEnd = fields({
+  type: z.literal('run-end'),
+  at: number,
+  durationMs: number,
+  hosts: z.record(text, HostCounts).readonly(),
+  exitCode: number,
   /** True if the run ended before hosts that did not fail had done all their tasks. */
-  readonly unfinished?: true;
+  unfinished: z.literal(true).exactOptional(),
   /** What the drains of the run have done, in one line. */
-  readonly workloads?: string;
-}
+  workloads: text.exactOptional(),
+});
+export type RunEnd = z.output<typeof RunEnd>;
+
+/**
+ * Every event of a run. Views, the journal and the exit code are computed from this closed union alone. All text in it
+ * is redacted.
+ */
+export const Event = z.discriminatedUnion('type', [
+  RunStart,
+  PlayStart,
+  PlaySkipped,
+  BatchStart,
+  TaskStart,
+  Intent,
+  HostRetry,
+  HostWait,
+  ItemResult,
+  HostResult,
+  GuardVerdict,
+  ApiBackends,
+  ApiRequests,
+  HandlerNotRun,
+  Warning,
+  RunEnd,
+]);
+export type Event = z.output<typeof Event>;
 
 /** Sends an event to the output. The engine reports everything through this function. */
 export type Emit = (event: Event) => void;

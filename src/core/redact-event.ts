@@ -1,45 +1,19 @@
-import type {
-  BatchStart,
-  Diff,
-  Event,
-  GuardVerdict,
-  HostCounts,
-  HostResult,
-  Outcome,
-  NodeBackends,
-  PlaySkipped,
-  PlayStart,
-  TaskStart,
-  Warning,
-} from './events.ts';
+import type { Diff, Event, HostCounts, HostResult, NodeBackends } from './events.ts';
 import type { Failure } from './failure.ts';
 import type { Redactor } from './redact.ts';
 import { unreachable } from './result.ts';
 import type { Location, Source } from './source.ts';
 import { isJsonObject, type JsonObject } from './value.ts';
 
-/** A rule for each field of an object. A new field of an event causes a type error until it has a rule. */
-type Rules<T> = { readonly [Key in keyof T]-?: (value: NonNullable<T[Key]>) => NonNullable<T[Key]> };
+type Rule<Value> = (value: NonNullable<Value>) => NonNullable<Value>;
 
-/** Values that cannot contain a secret: numbers, booleans, and words from fixed lists. */
-type Closed =
-  | number
-  | boolean
-  | NodeBackends['live']
-  | Event['type']
-  | Outcome
-  | BatchStart['kind']
-  | TaskStart['kind']
-  | PlayStart['strategy']
-  | PlaySkipped['reason']
-  | GuardVerdict['verdict']
-  | NonNullable<Warning['severity']>
-  | Failure['reason' | 'retry'];
+/** Is never for values that cannot contain a secret: numbers, booleans, and words from fixed lists. */
+type Open<Value> = string extends Value ? string : Extract<Value, object>;
 
-/** Returns a value unchanged. Arbitrary text is a type error. */
-function safe<Value extends Closed>(value: Value): Value {
-  return value;
-}
+/** A new field of an event that can contain a secret causes a type error until it has a rule. */
+type Rules<T> = { readonly [Key in keyof T]?: Rule<T[Key]> } & {
+  readonly [Key in keyof T as [Open<T[Key]>] extends [never] ? never : Key]-?: unknown;
+};
 
 /** Redacts every field of an event that can contain a secret. */
 export type RedactEvent = (event: Event) => Event;
@@ -60,144 +34,72 @@ export function createRedactEvent(redactor: Redactor, isPublic: (host: string) =
   };
 
   const failure: Rules<Failure> = {
-    reason: safe,
     message: text,
-    retry: safe,
     at: place,
     command: text,
-    exitCode: safe,
     exitMeaning: text,
     stderr: text,
     help: text,
   };
   const diff: Rules<Diff> = { subject: text, before: text, after: text };
   const resultFields = {
-    at: safe,
     taskId: generated,
     host,
-    outcome: safe,
     result,
     diffs: (diffs: readonly Diff[]) => diffs.map((one) => apply(diff, one)),
     failure: (one: Failure) => apply(failure, one),
   };
   const hostResult: Rules<HostResult> = {
     ...resultFields,
-    type: safe,
-    ignored: safe,
-    rescued: safe,
     delegatedTo: host,
-    durationMs: safe,
     notified: texts,
     note: text,
   };
   const counts = (all: Readonly<Record<string, HostCounts>>): Readonly<Record<string, HostCounts>> =>
     Object.fromEntries(Object.entries(all).map(([name, count]) => [host(name), count]));
-  const nodes = (all: readonly NodeBackends[]): readonly NodeBackends[] =>
-    all.map((one) => apply({ node: host, live: safe }, one));
+  const nodes = (all: readonly NodeBackends[]): readonly NodeBackends[] => all.map((one) => apply({ node: host }, one));
 
   return (event) => {
     switch (event.type) {
       case 'run-start':
-        return apply({ type: safe, runId: generated, at: safe, playbooks: texts, check: safe }, event);
+        return apply({ runId: generated, playbooks: texts }, event);
       case 'play-start':
-        return apply(
-          {
-            type: safe,
-            at: safe,
-            playId: generated,
-            name: text,
-            hosts,
-            strategy: safe,
-            phase: safe,
-            phases: safe,
-            cluster: text,
-            version: text,
-            place,
-          },
-          event,
-        );
+        return apply({ playId: generated, name: text, hosts, cluster: text, version: text, place }, event);
       case 'play-skipped':
-        return apply({ type: safe, at: safe, name: text, reason: safe, place }, event);
+        return apply({ name: text, place }, event);
       case 'batch-start':
-        return apply(
-          {
-            type: safe,
-            at: safe,
-            playId: generated,
-            kind: safe,
-            index: safe,
-            total: safe,
-            hosts,
-            note: text,
-          },
-          event,
-        );
+        return apply({ playId: generated, hosts, note: text }, event);
       case 'task-start':
-        return apply(
-          {
-            type: safe,
-            at: safe,
-            playId: generated,
-            taskId: generated,
-            kind: safe,
-            name: text,
-            module: text,
-            hosts,
-            place,
-          },
-          event,
-        );
+        return apply({ playId: generated, taskId: generated, name: text, module: text, hosts, place }, event);
       case 'intent':
-        return apply({ type: safe, at: safe, taskId: generated, host, changes: texts }, event);
+        return apply({ taskId: generated, host, changes: texts }, event);
       case 'host-retry':
-        return apply(
-          {
-            type: safe,
-            at: safe,
-            taskId: generated,
-            host,
-            attempt: safe,
-            retriesLeft: safe,
-            message: text,
-          },
-          event,
-        );
+        return apply({ taskId: generated, host, message: text }, event);
       case 'host-wait':
-        return apply({ type: safe, at: safe, host, message: text, seconds: safe }, event);
+        return apply({ host, message: text }, event);
       case 'item-result':
-        return apply({ ...resultFields, type: safe, label: text }, event);
+        return apply({ ...resultFields, label: text }, event);
       case 'host-result':
         return apply(hostResult, event);
       case 'guard-verdict':
-        return apply({ type: safe, at: safe, playId: generated, guard: text, verdict: safe, message: text }, event);
+        return apply({ playId: generated, guard: text, message: text }, event);
       case 'api-backends':
-        return apply({ type: safe, at: safe, playId: generated, nodes }, event);
+        return apply({ playId: generated, nodes }, event);
       case 'api-requests':
         return apply(
           {
-            type: safe,
-            at: safe,
             playId: generated,
-            requests: safe,
-            failed: safe,
-            failedInDowntime: safe,
-            failedAsBefore: safe,
-            repeated: safe,
-            slowestMs: safe,
-            failures: (all) => all.map((one) => apply({ node: host, server: text, reason: text, count: safe }, one)),
+            failures: (all) => all.map((one) => apply({ node: host, server: text, reason: text }, one)),
             withoutApi: hosts,
           },
           event,
         );
       case 'handler-not-run':
-        return apply({ type: safe, at: safe, playId: generated, name: text, hosts, place }, event);
+        return apply({ playId: generated, name: text, hosts, place }, event);
       case 'warning':
-        return apply({ type: safe, severity: safe, at: safe, message: text, place }, event);
+        return apply({ message: text, place }, event);
       case 'run-end':
-        return apply(
-          { type: safe, at: safe, durationMs: safe, hosts: counts, exitCode: safe, unfinished: safe, workloads: text },
-          event,
-        );
+        return apply({ hosts: counts, workloads: text }, event);
       default:
         return unreachable(event);
     }
@@ -209,14 +111,14 @@ function generated(id: string): string {
   return id;
 }
 
-function apply<T extends object>(rules: Rules<T>, object: T): T {
-  const copy = { ...object };
-  for (const key in rules) if (key in copy) copy[key] = redacted(rules, key, copy[key]);
+function apply<T extends object>(rules: NoInfer<Rules<T>>, object: T): T {
+  const byKey: { readonly [Key in keyof T]?: Rule<T[Key]> } = rules;
+  const copy: T = { ...object };
+  for (const key in byKey) {
+    const [rule, value] = [byKey[key], copy[key]];
+    if (rule !== undefined && value !== undefined && value !== null) copy[key] = rule(value);
+  }
   return copy;
-}
-
-function redacted<T, Key extends keyof T>(rules: Rules<T>, key: Key, value: T[Key]): T[Key] {
-  return value === undefined || value === null ? value : rules[key](value);
 }
 
 /**

@@ -1,5 +1,12 @@
+import { z } from 'zod';
 import type { JsonObject } from '../core/value.ts';
 import type { Condition } from './condition.ts';
+
+const text = z.string();
+const texts = z.array(text).readonly();
+const json: z.ZodType<JsonObject> = z.record(text, z.json());
+const bytes: z.ZodType<Uint8Array> = z.instanceof(Uint8Array);
+const fields = <Shape extends z.ZodRawShape>(shape: Shape) => z.strictObject(shape).readonly();
 
 /** A question about the state of a host. Each kind has one implementation in POSIX sh and never changes the host. */
 export type Observation = Question | AttemptQuery;
@@ -63,45 +70,47 @@ export interface FileQuery {
    */
   readonly exact?: true;
 }
-export type FileFact =
-  | {
-      readonly exists: false;
-      /** True if the parent does not exist or is not a directory. */
-      readonly parentMissing: boolean;
-      /**
-       * The nearest existing directory above the path, from which a new file inherits attributes. Absent if it cannot
-       * be determined.
-       */
-      readonly parent?: { readonly mode: number; readonly gid: number; readonly group: string };
-    }
-  | {
-      readonly exists: true;
-      readonly type: 'file' | 'directory' | 'link' | 'fifo' | 'socket' | 'block' | 'char';
-      /** Permission bits, at most 0o7777. */
-      readonly mode: number;
-      readonly uid: number;
-      readonly gid: number;
-      /** The user's name, or the uid as a string if it has no name. */
-      readonly owner: string;
-      readonly group: string;
-      readonly size: number;
-      /** Seconds since the epoch. */
-      readonly mtime: number;
-      readonly atime: number;
-      readonly ctime: number;
-      readonly inode: number;
-      readonly device: number;
-      readonly links: number;
-      /** The target of a symlink, as stored in the link. */
-      readonly target?: string;
-      /** The path that a followed symlink resolves to. */
-      readonly place?: string;
-      readonly hashes: Readonly<Partial<Record<HashName, string>>>;
-      /** Present if the content of a regular file was requested. */
-      readonly content?: Uint8Array;
-      /** Set if the fact is the prediction of a planned change. Times, inode, device and links are then 0. */
-      readonly predicted?: true;
-    };
+const FileFact = z.discriminatedUnion('exists', [
+  fields({
+    exists: z.literal(false),
+    /** True if the parent does not exist or is not a directory. */
+    parentMissing: z.boolean(),
+    /**
+     * The nearest existing directory above the path, from which a new file inherits attributes. Absent if it cannot
+     * be determined.
+     */
+    parent: fields({ mode: z.int(), gid: z.int(), group: text }).exactOptional(),
+  }),
+  fields({
+    exists: z.literal(true),
+    type: z.enum(['file', 'directory', 'link', 'fifo', 'socket', 'block', 'char']),
+    /** Permission bits, at most 0o7777. */
+    mode: z.int(),
+    uid: z.int(),
+    gid: z.int(),
+    /** The user's name, or the uid as a string if it has no name. */
+    owner: text,
+    group: text,
+    size: z.int(),
+    /** Seconds since the epoch. */
+    mtime: z.number(),
+    atime: z.number(),
+    ctime: z.number(),
+    inode: z.int(),
+    device: z.int(),
+    links: z.int(),
+    /** The target of a symlink, as stored in the link. */
+    target: text.exactOptional(),
+    /** The path that a followed symlink resolves to. */
+    place: text.exactOptional(),
+    hashes: z.partialRecord(z.enum(['md5', 'sha1', 'sha256', 'sha512']), text).readonly(),
+    /** Present if the content of a regular file was requested. */
+    content: bytes.exactOptional(),
+    /** Set if the fact is the prediction of a planned change. Times, inode, device and links are then 0. */
+    predicted: z.literal(true).exactOptional(),
+  }),
+]);
+export type FileFact = z.output<typeof FileFact>;
 
 /** Asks for everything below a directory. */
 export interface DirectoryQuery {
@@ -111,20 +120,21 @@ export interface DirectoryQuery {
   readonly depth?: number;
   readonly hashes: readonly HashName[];
 }
-export interface DirectoryFact {
-  readonly exists: boolean;
+const DirectoryFact = fields({
+  exists: z.boolean(),
   /** Sorted by path, relative to the directory. The directory itself is not included. */
-  readonly entries: readonly { readonly path: string; readonly file: Extract<FileFact, { exists: true }> }[];
-}
+  entries: z.array(fields({ path: text, file: FileFact.options[1] })).readonly(),
+});
+export type DirectoryFact = z.output<typeof DirectoryFact>;
 
 /** Asks for the paths that match a shell pattern (`creates`, `removes`). */
 export interface GlobQuery {
   readonly kind: 'glob';
   readonly pattern: string;
 }
-export interface GlobFact {
-  readonly matches: readonly string[];
-}
+const GlobFact = fields({
+  matches: texts,
+});
 
 export interface UnitQuery {
   readonly kind: 'unit';
@@ -133,23 +143,24 @@ export interface UnitQuery {
   /** The systemd manager to ask. Default: the system's. */
   readonly scope?: 'user' | 'global';
 }
-export interface UnitFact {
-  readonly loadState: string;
-  readonly activeState: string;
-  readonly subState: string;
+const UnitFact = fields({
+  loadState: text,
+  activeState: text,
+  subState: text,
   /**
    * The output of `systemctl is-enabled`: `enabled`, `disabled`, `static`, `masked`, …; empty if the unit does not
    * exist or has no file. For scripts in /etc/init.d: `enabled` or `disabled`.
    * https://www.freedesktop.org/software/systemd/man/latest/systemctl.html#is-enabled%20UNIT%E2%80%A6
    */
-  readonly unitFileState: string;
-  readonly needDaemonReload: boolean;
-  readonly dropInPaths: readonly string[];
-  readonly fragmentPath: string;
-  readonly mainPid: number;
+  unitFileState: text,
+  needDaemonReload: z.boolean(),
+  dropInPaths: texts,
+  fragmentPath: text,
+  mainPid: z.int(),
   /** All properties from `systemctl show`. */
-  readonly properties: Readonly<Record<string, string>>;
-}
+  properties: z.record(text, text).readonly(),
+});
+export type UnitFact = z.output<typeof UnitFact>;
 
 export interface PackageQuery {
   readonly kind: 'package';
@@ -158,114 +169,109 @@ export interface PackageQuery {
   /** Also asks the package index for installed packages (slow). By default only for missing ones. */
   readonly candidate?: true;
 }
-export interface PackageFact {
-  readonly installed: boolean;
-  readonly version?: string;
+const PackageFact = fields({
+  installed: z.boolean(),
+  version: text.exactOptional(),
   /** The version that the package index offers; absent if there is none or the index was not asked. */
-  readonly candidate?: string;
+  candidate: text.exactOptional(),
   /** If `name` is a virtual package: an installed package that provides it. */
-  readonly providedBy?: string;
-  readonly held: boolean;
+  providedBy: text.exactOptional(),
+  held: z.boolean(),
   /** apt installed the package only for others, and removes it when they are gone. */
-  readonly automatic?: true;
-}
+  automatic: z.literal(true).exactOptional(),
+});
+export type PackageFact = z.output<typeof PackageFact>;
 
 export interface UserQuery {
   readonly kind: 'user';
   readonly name: string;
 }
-export type UserFact =
-  | { readonly exists: false }
-  | {
-      readonly exists: true;
-      readonly uid: number;
-      readonly gid: number;
-      readonly comment: string;
-      readonly home: string;
-      readonly shell: string;
-      /** The names of all groups, the primary group first. */
-      readonly groups: readonly string[];
-      /** The hash from the shadow file; absent if the user may not read it. */
-      readonly passwordHash?: string;
-      /** Days since the epoch; -1 if the account does not expire. */
-      readonly expires?: number;
-      /** Password ages in days from the shadow file; -1 if not set. */
-      readonly passwordDays?: {
-        readonly min: number;
-        readonly max: number;
-        readonly warn: number;
-        readonly inactive: number;
-      };
-    };
+const UserFact = z.discriminatedUnion('exists', [
+  fields({ exists: z.literal(false) }),
+  fields({
+    exists: z.literal(true),
+    uid: z.int(),
+    gid: z.int(),
+    comment: text,
+    home: text,
+    shell: text,
+    /** The names of all groups, the primary group first. */
+    groups: texts,
+    /** The hash from the shadow file; absent if the user may not read it. */
+    passwordHash: text.exactOptional(),
+    /** Days since the epoch; -1 if the account does not expire. */
+    expires: z.int().exactOptional(),
+    /** Password ages in days from the shadow file; -1 if not set. */
+    passwordDays: fields({ min: z.int(), max: z.int(), warn: z.int(), inactive: z.int() }).exactOptional(),
+  }),
+]);
+export type UserFact = z.output<typeof UserFact>;
 
 export interface GroupQuery {
   readonly kind: 'group';
   readonly name: string;
 }
-export type GroupFact =
-  | { readonly exists: false }
-  | { readonly exists: true; readonly gid: number; readonly members: readonly string[] };
+const GroupFact = z.discriminatedUnion('exists', [
+  fields({ exists: z.literal(false) }),
+  fields({ exists: z.literal(true), gid: z.int(), members: texts }),
+]);
+export type GroupFact = z.output<typeof GroupFact>;
 
 export interface MountsQuery {
   readonly kind: 'mounts';
   /** A mount point to resolve as well, because the kernel lists mount points without symlinks. */
   readonly at?: string;
 }
-export interface MountsFact {
-  readonly mounts: readonly {
-    readonly source: string;
-    readonly target: string;
-    readonly type: string;
-    readonly options: string;
-  }[];
+const MountsFact = fields({
+  mounts: z.array(fields({ source: text, target: text, type: text, options: text })).readonly(),
   /** The path of `at` with all symlinks resolved. */
-  readonly place?: string;
-}
+  place: text.exactOptional(),
+});
 
 /** Asks for the active swap devices in /proc/swaps. */
 export interface SwapQuery {
   readonly kind: 'swap';
 }
-export interface SwapFact {
-  readonly active: readonly { readonly device: string; readonly type: string; readonly kib: number }[];
-}
+const SwapFact = fields({
+  active: z.array(fields({ device: text, type: text, kib: z.int() })).readonly(),
+});
 
 export interface SysctlQuery {
   readonly kind: 'sysctl';
   readonly name: string;
 }
-export interface SysctlFact {
+const SysctlFact = fields({
   /** White space is reduced to single spaces. Absent if the kernel has no such key. */
-  readonly value?: string;
-}
+  value: text.exactOptional(),
+});
 
 export interface KernelModuleQuery {
   readonly kind: 'kernel-module';
   readonly name: string;
 }
-export interface KernelModuleFact {
-  readonly loaded: boolean;
-  readonly builtin: boolean;
-}
+const KernelModuleFact = fields({
+  loaded: z.boolean(),
+  builtin: z.boolean(),
+});
 
 export interface HostnameQuery {
   readonly kind: 'hostname';
 }
-export interface HostnameFact {
-  readonly current: string;
+const HostnameFact = fields({
+  current: text,
   /** The content of /etc/hostname; empty if the file does not exist. */
-  readonly static: string;
-}
+  static: text,
+});
 
 /** Asks for the listeners on a TCP port, from /proc/net/tcp and tcp6. */
 export interface PortQuery {
   readonly kind: 'port';
   readonly port: number;
 }
-export interface PortFact {
+const PortFact = fields({
   /** The addresses of the listeners; `0.0.0.0` and `::` stand for any address. */
-  readonly listeners: readonly string[];
-}
+  listeners: texts,
+});
 
 /** Sends one HTTP request from the host. */
 export interface HttpQuery {
@@ -284,18 +290,19 @@ export interface HttpQuery {
   /** Leaves out the middle of a longer answer. */
   readonly mostBytes?: number;
 }
-export interface HttpFact {
+const HttpFact = fields({
   /** 0 if there was no response. */
-  readonly status: number;
+  status: z.int(),
   /** The reason phrase of the status line; absent if there is none. */
-  readonly phrase?: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: Uint8Array;
+  phrase: text.exactOptional(),
+  headers: z.record(text, text).readonly(),
+  body: bytes,
   /** The final URL, if redirects were followed. */
-  readonly redirectedTo?: string;
+  redirectedTo: text.exactOptional(),
   /** The reason why there was no response. */
-  readonly error?: string;
-}
+  error: text.exactOptional(),
+});
+export type HttpFact = z.output<typeof HttpFact>;
 
 /** Polls on the host until the condition holds or the time is over, in one round trip. */
 export interface WaitQuery {
@@ -305,12 +312,13 @@ export interface WaitQuery {
   readonly delayMs: number;
   readonly intervalMs: number;
 }
-export interface WaitFact {
-  readonly met: boolean;
-  readonly elapsedMs: number;
+const WaitFact = fields({
+  met: z.boolean(),
+  elapsedMs: z.number(),
   /** The last observed state, for the message. */
-  readonly last: string;
-}
+  last: text,
+});
+export type WaitFact = z.output<typeof WaitFact>;
 
 /** Asks crictl for CRI containers and sandboxes. */
 export interface ContainersQuery {
@@ -318,30 +326,39 @@ export interface ContainersQuery {
   /** The pod's name. Default: all pods. */
   readonly pod?: string;
 }
-export interface ContainersFact {
-  readonly sandboxes: readonly {
-    readonly id: string;
-    readonly pod: string;
-    readonly namespace: string;
-    readonly uid: string;
-    readonly ready: boolean;
-    /** kubelet's `kubernetes.io/config.hash`. */
-    readonly configHash?: string;
-  }[];
-  readonly containers: readonly {
-    readonly id: string;
-    readonly sandboxId: string;
-    readonly name: string;
-    readonly pod: string;
-    readonly attempt: number;
-    readonly state: 'running' | 'exited' | 'created' | 'unknown';
-    readonly image: string;
-    /** The host's process id of the container's first process. Always positive for a running container, otherwise 0. */
-    readonly pid: number;
-    /** Milliseconds since the epoch. */
-    readonly createdAt: number;
-  }[];
-}
+const ContainersFact = fields({
+  sandboxes: z
+    .array(
+      fields({
+        id: text,
+        pod: text,
+        namespace: text,
+        uid: text,
+        ready: z.boolean(),
+        /** kubelet's `kubernetes.io/config.hash`. */
+        configHash: text.exactOptional(),
+      }),
+    )
+    .readonly(),
+  containers: z
+    .array(
+      fields({
+        id: text,
+        sandboxId: text,
+        name: text,
+        pod: text,
+        attempt: z.int(),
+        state: z.enum(['running', 'exited', 'created', 'unknown']),
+        image: text,
+        /** The host's process id of the container's first process. Always positive for a running container, otherwise 0. */
+        pid: z.int(),
+        /** Milliseconds since the epoch. */
+        createdAt: z.number(),
+      }),
+    )
+    .readonly(),
+});
+export type ContainersFact = z.output<typeof ContainersFact>;
 
 /** Sends commands to haproxy's stats socket and returns the answers in order. */
 export interface HaproxyQuery {
@@ -349,11 +366,12 @@ export interface HaproxyQuery {
   readonly socket: string;
   readonly commands: readonly string[];
 }
-export interface HaproxyFact {
+const HaproxyFact = fields({
   /** One answer per command; empty if the socket did not answer. */
-  readonly answers: readonly string[];
-  readonly error?: string;
-}
+  answers: texts,
+  error: text.exactOptional(),
+});
+export type HaproxyFact = z.output<typeof HaproxyFact>;
 
 /** Runs a command. The module guarantees that it only reads. */
 export interface CommandQuery {
@@ -383,12 +401,13 @@ export interface CommandAnswer {
   /** Some line of stdout or stderr must contain a match. */
   readonly says?: string;
 }
-export interface CommandFact {
-  readonly code: number;
+const CommandFact = fields({
+  code: z.int(),
   /** Decoded by `textOf`, so that a text that is edited and written back loses no bytes. */
-  readonly stdout: string;
-  readonly stderr: string;
-}
+  stdout: text,
+  stderr: text,
+});
+export type CommandFact = z.output<typeof CommandFact>;
 
 /** Asks for the facts of `gather_facts`, named as in `ansible_facts` without the prefix `ansible_`. */
 export interface SystemQuery {
@@ -406,38 +425,40 @@ export type SystemFact = JsonObject;
 export interface IdentityQuery {
   readonly kind: 'identity';
 }
-export interface IdentityFact {
-  readonly uid: number;
-  readonly gid: number;
-  readonly owner: string;
-  readonly group: string;
+const IdentityFact = fields({
+  uid: z.int(),
+  gid: z.int(),
+  owner: text,
+  group: text,
   /** For example 0o022. */
-  readonly umask: number;
-}
+  umask: z.int(),
+});
+export type IdentityFact = z.output<typeof IdentityFact>;
 
-/** The type of the fact for each kind of observation. */
-export interface FactTable {
-  readonly file: FileFact;
-  readonly directory: DirectoryFact;
-  readonly glob: GlobFact;
-  readonly unit: UnitFact;
-  readonly package: PackageFact;
-  readonly user: UserFact;
-  readonly group: GroupFact;
-  readonly mounts: MountsFact;
-  readonly swap: SwapFact;
-  readonly sysctl: SysctlFact;
-  readonly 'kernel-module': KernelModuleFact;
-  readonly hostname: HostnameFact;
-  readonly port: PortFact;
-  readonly http: HttpFact;
-  readonly wait: WaitFact;
-  readonly containers: ContainersFact;
-  readonly haproxy: HaproxyFact;
-  readonly command: CommandFact;
-  readonly system: SystemFact;
-  readonly identity: IdentityFact;
-}
+/** The fact for each kind of observation. Only cases of modules are parsed, to reject what no host could return. */
+export const factSchemas = {
+  file: FileFact,
+  directory: DirectoryFact,
+  glob: GlobFact,
+  unit: UnitFact,
+  package: PackageFact,
+  user: UserFact,
+  group: GroupFact,
+  mounts: MountsFact,
+  swap: SwapFact,
+  sysctl: SysctlFact,
+  'kernel-module': KernelModuleFact,
+  hostname: HostnameFact,
+  port: PortFact,
+  http: HttpFact,
+  wait: WaitFact,
+  containers: ContainersFact,
+  haproxy: HaproxyFact,
+  command: CommandFact,
+  system: json,
+  identity: IdentityFact,
+};
+export type FactTable = { readonly [Kind in keyof typeof factSchemas]: z.output<(typeof factSchemas)[Kind]> };
 export type PlainFact = FactTable[Question['kind']];
 export type AnyFact = PlainFact | AttemptFact<PlainFact>;
 export type FactOf<O extends Observation> =

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { constants, createGunzip } from 'node:zlib';
-import type { Event } from '../core/events.ts';
+import { Event } from '../core/events.ts';
 import { jsonOf } from '../core/json-of.ts';
-import { eventSchema } from './event-schema.ts';
 
 /**
  * Reads the event log of a run, up to the first line that is incomplete or damaged. Returns no events if the run has no
@@ -13,15 +12,11 @@ export async function readEvents(path: string): Promise<readonly Event[]> {
   const events: Event[] = [];
   // The text after the last line break is empty, or an incomplete line.
   for (const line of (await unzipped(readFileSync(path))).split('\n').slice(0, -1)) {
-    const event = readEvent(line);
+    const event = Event.safeParse(jsonOf(line)).data;
     if (event === undefined) break;
     events.push(event);
   }
   return events;
-}
-
-function readEvent(line: string): Event | undefined {
-  return eventSchema.safeParse(jsonOf(line)).data;
 }
 
 /** Decompresses as much as possible: the end may be missing after a kill, and damaged after a power failure. */

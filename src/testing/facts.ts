@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import type { AnyFact, Observation, PlainFact, Question } from '../host/observation.ts';
-import { factSchemas } from './fact-schemas.ts';
+import { type AnyFact, factSchemas, type Observation, type PlainFact, type Question } from '../host/observation.ts';
 
 /** A fact of the host in a case: a part of an observation, and the answer to it. */
 export interface KnownFact {
