@@ -56,9 +56,9 @@ describe('on the cluster of the demo, the modules', options, () => {
   });
   afterAll(() => labGone(name));
 
-  it('cordon, drain, label and taint a node, and uncordon only what hlb cordoned', async () => {
+  it('cordon, label and taint a node, and uncordon only what hlb cordoned', async () => {
     await converges('cp1', 4, [
-      { kube_node: { name: 'w1', state: 'drained' }, register: 'w1' },
+      { kube_node: { name: 'w1', state: 'cordoned' }, register: 'w1' },
       { kube_node: { name: 'cp2', state: 'cordoned' } },
       { kube_node: { name: 'w1', labels: { disk: 'ssd' } } },
       { kube_node: { name: 'w1', taints: ['dedicated=db:NoSchedule'] } },

@@ -3,19 +3,8 @@ import { advised } from '../../cluster/judge/advised.ts';
 import { hasAddress } from '../../cluster/kubelet/rules.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import {
-  bool,
-  choice,
-  dict,
-  filledText,
-  int,
-  list,
-  optional,
-  required,
-  text,
-  withDefault,
-} from '../../module/params.ts';
+import { defineModule, type Plan } from '../../module/define.ts';
+import { bool, choice, dict, filledText, list, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
 import {
   cordonMark as mark,
@@ -24,16 +13,15 @@ import {
   NodeObject as Node,
 } from '../../cluster/kubelet/host/node-object.ts';
 import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../lib/kubectl.ts';
-import { type DrainView, drainView, PodList } from '../../cluster/workloads/host/pods-on-node.ts';
 
 const taintPattern = /^([^=:]+?)(?:=([^:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)(-?)$/;
 
 const params = z.strictObject({
   name: required(filledText(), 'Name of the Node object'),
   state: withDefault(
-    choice(['present', 'cordoned', 'drained', 'uncordoned', 'absent']),
+    choice(['present', 'cordoned', 'uncordoned', 'absent']),
     'present',
-    '`cordoned`: takes no new pods; `drained`: its pods have moved as well; `uncordoned`: takes pods; `absent`: the Node object is deleted',
+    '`cordoned`: takes no new pods; `uncordoned`: takes pods; `absent`: the Node object is deleted. To drain a node, use `hlb drain` or the role `maintenance`',
   ),
   only_own: withDefault(
     bool(),
@@ -56,32 +44,12 @@ const params = z.strictObject({
     [],
     'Taints as kubectl writes them, such as "dedicated=db:NoSchedule"; "dedicated:NoSchedule-" removes one',
   ),
-  ignore_daemonsets: withDefault(bool(), true, 'Drain although pods of daemon sets stay'),
-  delete_emptydir_data: withDefault(bool(), false, 'Drain even if pods lose their data in an emptyDir'),
-  force: withDefault(bool(), false, 'Drain even if pods without a controller are lost permanently'),
-  disable_eviction: withDefault(
-    bool(),
-    false,
-    'Delete pods instead of evicting them, which bypasses disruption budgets',
-  ),
-  grace_period: optional(int({ min: 0 }), 'Seconds that each pod has to end; by default the value of the pod'),
-  pod_selector: optional(filledText(), 'Labels of the pods to evict; all of them when left out'),
-  timeout: withDefault(int({ min: 1 }), 300, 'Seconds until a drain fails; the node stays cordoned then'),
   kubeconfig: kubeconfigParam,
 });
 type Params = z.output<typeof params>;
 
 const nodeQuery = (p: Params) =>
   kubectlQuery(p.kubeconfig, ['get', 'node', p.name, '--ignore-not-found', '-o', 'json']);
-const podsQuery = (p: Params) =>
-  kubectlQuery(p.kubeconfig, [
-    'get',
-    'pods',
-    '--all-namespaces',
-    `--field-selector=spec.nodeName=${p.name}`,
-    '--output=json',
-    ...(p.pod_selector === undefined ? [] : [`--selector=${p.pod_selector}`]),
-  ]);
 
 const isOwn = (node: Node): boolean => node.metadata.labels[mark] !== undefined;
 
@@ -130,35 +98,9 @@ function uncordon(p: Params, node: Node): readonly Change[] {
   ];
 }
 
-/** https://github.com/kubernetes/kubectl/blob/v0.34.0/pkg/drain/drain.go */
-const heldByBudget = /^error when evicting pods\/"([^"]+)" -n "([^"]+)".*disruption budget/;
-
-/** Runs detached, so that the drain continues if the connection is lost. */
-function drain(p: Params): Change {
-  const flags = [
-    `--ignore-daemonsets=${p.ignore_daemonsets}`,
-    `--delete-emptydir-data=${p.delete_emptydir_data}`,
-    `--force=${p.force}`,
-    `--disable-eviction=${p.disable_eviction}`,
-    ...(p.grace_period === undefined ? [] : [`--grace-period=${p.grace_period}`]),
-    ...(p.pod_selector === undefined ? [] : [`--pod-selector=${p.pod_selector}`]),
-    `--timeout=${p.timeout}s`,
-  ];
-  return kubectlRun(p.kubeconfig, ['drain', p.name, ...flags], {
-    detach: true,
-    timeoutMs: (p.timeout + 30) * 1000,
-    summary: `drain node ${p.name}`,
-  });
-}
-
-function drained(p: Params, seen: Seen): DrainView {
-  const pods = kubectlObject(seen(podsQuery(p)), PodList);
-  return drainView(pods.ok ? (pods.value?.items ?? []) : [], p);
-}
-
 const planned = (changes: readonly Change[], why: string): Plan => plan(changes, changes.length === 0 ? { why } : {});
 
-function planFor(p: Params, node: Node, seen: Seen): Plan {
+function planFor(p: Params, node: Node): Plan {
   const own = settings(p, node);
   if (p.state === 'present') return planned(own, `node ${p.name} is as it should be`);
   if (p.state === 'uncordoned') {
@@ -166,19 +108,7 @@ function planFor(p: Params, node: Node, seen: Seen): Plan {
     const why = kept ? `somebody else has cordoned node ${p.name}` : `node ${p.name} takes pods`;
     return planned([...own, ...uncordon(p, node)], why);
   }
-  if (p.state === 'cordoned') return planned([...own, ...cordon(p, node)], `node ${p.name} is cordoned already`);
-  const pods = kubectlObject(seen(podsQuery(p)), PodList);
-  if (!pods.ok || pods.value === undefined) {
-    return refuse(`kubectl did not list the pods of node "${p.name}": ${pods.ok ? 'it printed nothing' : pods.error}`);
-  }
-  const { evicted, blocked } = drained(p, seen);
-  if (blocked.length > 0) {
-    return refuse(`kubectl would refuse to drain node "${p.name}": ${blocked.join(', ')}`, {
-      help: 'Move these pods, or allow it with the parameter in brackets',
-    });
-  }
-  const leaving = evicted.length === 0 ? [] : [drain(p)];
-  return planned([...own, ...cordon(p, node), ...leaving], `node ${p.name} is drained already`);
+  return planned([...own, ...cordon(p, node)], `node ${p.name} is cordoned already`);
 }
 
 /** A finalizer may belong to a controller, so hlb leaves it. A kubelet can also set one, which nothing ever removes. */
@@ -204,12 +134,11 @@ function hasCordoned(done: readonly ChangeOutcome[]): boolean {
   return done.some((one) => one.status === 'done' && /^node\/\S+ cordoned$/m.test(one.stdout));
 }
 
-function resultOf(p: Params, node: Node | undefined, seen: Seen, done: readonly ChangeOutcome[]): JsonObject {
+function resultOf(p: Params, node: Node | undefined, done: readonly ChangeOutcome[]): JsonObject {
   if (node === undefined)
-    return { exists: false, ready: false, unschedulable: false, cordoned: false, own: false, version: '', evicted: [] };
+    return { exists: false, ready: false, unschedulable: false, cordoned: false, own: false, version: '' };
   const cordoned = hasCordoned(done);
   const isFreed = p.state === 'uncordoned' && (!p.only_own || isOwn(node));
-  const evicts = p.state === 'drained' && done.length > 0;
   return {
     exists: p.state !== 'absent' || done.length === 0,
     ready: isReady(node),
@@ -217,16 +146,15 @@ function resultOf(p: Params, node: Node | undefined, seen: Seen, done: readonly 
     cordoned,
     own: cordoned || (isOwn(node) && !(isFreed && done.length > 0)),
     version: node.status.nodeInfo.kubeletVersion,
-    evicted: evicts ? [...drained(p, seen).evicted] : [],
   };
 }
 
 /** Static pods, such as API servers and balancers, keep running in every state. */
 export default defineModule({
   name: 'kube_node',
-  summary: 'Cordons, drains, uncordons, labels, taints or deletes a node of the cluster',
+  summary: 'Cordons, uncordons, labels, taints or deletes a node of the cluster',
   examples: [
-    'kube_node:\n  name: worker1\n  state: drained\n  delete_emptydir_data: true\n  timeout: 600\ndelegate_to: cp1',
+    'kube_node:\n  name: worker1\n  state: cordoned\ndelegate_to: cp1',
     'kube_node:\n  name: worker1\n  state: uncordoned\n  only_own: true',
     'kube_node:\n  name: worker1\n  labels: {disk: ssd, old: null}\n  taints: ["dedicated=db:NoSchedule"]',
   ],
@@ -238,10 +166,9 @@ export default defineModule({
     cordoned: z.boolean().meta({ description: 'Whether this task has cordoned it' }),
     own: z.boolean().meta({ description: 'Whether hlb has cordoned it, now or in an earlier run' }),
     version: z.string().meta({ description: 'Version of its kubelet, such as "v1.34.9"' }),
-    evicted: z.array(z.string()).meta({ description: 'Pods that this task evicted, as namespace/name' }),
   }),
   convergence: () => 'converges',
-  observe: (p) => [nodeQuery(p), ...(p.state === 'drained' ? [podsQuery(p)] : [])],
+  observe: (p) => [nodeQuery(p)],
   plan: (p, seen) => {
     const node = kubectlObject(seen(nodeQuery(p)), Node);
     if (!node.ok) {
@@ -255,18 +182,14 @@ export default defineModule({
         help: 'Look for another --node-ip in "systemctl cat kubelet" and in /etc/default/kubelet',
       });
     }
-    if (node.value !== undefined && p.state !== 'absent') return planFor(p, node.value, seen);
+    if (node.value !== undefined && p.state !== 'absent') return planFor(p, node.value);
     if (node.value !== undefined) return deletion(p, node.value);
     if (p.state === 'absent') return plan([], { why: `the cluster has no node ${p.name}` });
     return refuse(`The cluster has no node "${p.name}"`, { help: 'See "kubectl get nodes" for their names' });
   },
   result: (p, seen, _plan, done) => {
     const node = kubectlObject(seen(nodeQuery(p)), Node);
-    return resultOf(p, node.ok ? node.value : undefined, seen, done);
-  },
-  waitsFor: ({ name }, lastError) => {
-    const [, pod, namespace] = heldByBudget.exec(lastError) ?? [];
-    return pod === undefined ? undefined : `drain of ${name}: ${namespace}/${pod} is held by its budget`;
+    return resultOf(p, node.ok ? node.value : undefined, done);
   },
   interim: ({ name, state, kubeconfig }) => {
     if (state === 'present') return undefined;
@@ -278,7 +201,4 @@ export default defineModule({
       isOver,
     };
   },
-  // A drain does not move API servers or balancers, because they are static pods.
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

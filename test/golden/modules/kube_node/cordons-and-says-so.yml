@@ -25,8 +25,7 @@ changes:
       - kubernetes
     timeoutMs: 60000
     summary: cordon node w1
-disrupts: [nothing]
 done:
   - { stdout: "node/w1 annotated\n" }
   - { stdout: "node/w1 cordoned\n" }
-result: { exists: true, ready: true, unschedulable: true, cordoned: true, own: true, version: v1.34.9, evicted: [] }
+result: { exists: true, ready: true, unschedulable: true, cordoned: true, own: true, version: v1.34.9 }
