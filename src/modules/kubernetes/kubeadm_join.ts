@@ -15,7 +15,6 @@ import {
   float,
   int,
   json,
-  list,
   optional,
   path,
   required,
@@ -29,7 +28,13 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../module/kubernetes.ts';
-import { apiServerReady, markedScript, marking, skipFlag } from '../../cluster/membership/host/kubeadm-run.ts';
+import {
+  apiServerReady,
+  ignoredErrorsParam,
+  markedScript,
+  marking,
+  skipFlag,
+} from '../../cluster/membership/host/kubeadm-run.ts';
 
 const params = z
   .strictObject({
@@ -54,11 +59,7 @@ const params = z
       'Time limit for finding the cluster; without one, kubeadm waits 5 minutes if the token has expired',
     ),
     timeout_factor: withDefault(int({ min: 1 }), 1, "Multiplies kubeadm's other time limits"),
-    ignore_preflight_errors: withDefault(
-      list(filledText()),
-      [],
-      'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
-    ),
+    ignore_preflight_errors: ignoredErrorsParam,
     timeout: withDefault(float(), 600, 'Seconds'),
   })
   .superRefine((p, context) => {

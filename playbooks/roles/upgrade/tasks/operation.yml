@@ -33,8 +33,7 @@
     # "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: "{{ upgrade_plan.command }}"
     version: "{{ hlb_cluster.kubernetes_version }}"
-    force: true
-    skip_phases: [preflight, control-plane, addon]
+    skip_phases: [preflight]
   when: upgrade_plan.command == 'apply' or not hlb_node.is_control_plane
 
 - name: Record the settings as the new kubeadm has written them

@@ -3,8 +3,7 @@
   kubeadm_upgrade:
     command: "{{ upgrade_plan.command }}"
     version: "{{ hlb_cluster.kubernetes_version }}"
-    force: true
     skip_phases: >-
-      {{ ['control-plane', 'kubelet-config', 'addon', 'post-upgrade']
+      {{ ['kubelet-config', 'post-upgrade']
       + (['upload-config', 'bootstrap-token'] if upgrade_plan.command == 'apply' else []) }}
     ignore_preflight_errors: "{{ hlb_cluster.ignore_preflight_errors }}"

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { quote } from '../../../host/quote.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Plan } from '../../../module/define.ts';
-import { bool, filledText, int, list, optional, withDefault } from '../../../module/params.ts';
+import { bool, int, optional, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import {
   type Certificate,
@@ -21,11 +21,6 @@ const params = z.strictObject({
     'Renew the certificates that expire within this number of days; when left out, nothing is renewed',
   ),
   force: withDefault(bool(), false, 'Renew the certificates regardless of when they expire'),
-  certificates: withDefault(
-    list(filledText()),
-    [],
-    'Names as kubeadm has them, such as "apiserver" or "admin.conf"; all when left out',
-  ),
   timeout: withDefault(int({ min: 1 }), 120, 'Seconds that each call of kubeadm may take'),
 });
 type Params = z.output<typeof params>;
@@ -33,16 +28,11 @@ type Params = z.output<typeof params>;
 const dayOf = (one: Certificate): string => one.expirationDate?.slice(0, 10) ?? 'an unknown day';
 
 function isDue(p: Params, one: Certificate, now: number): boolean {
-  if (one.missing || (p.certificates.length > 0 && !p.certificates.includes(one.name))) return false;
+  if (one.missing) return false;
   return p.force || (p.renew_within !== undefined && daysLeft(one, now) <= p.renew_within);
 }
 
 function planFor(p: Params, found: Expiration, now: number): Plan {
-  const unknown = p.certificates.filter((name) => !found.certificates.some((one) => one.name === name));
-  if (unknown.length > 0) {
-    const names = found.certificates.map((one) => one.name).join(', ');
-    return refuse(`kubeadm knows no certificate "${unknown.join('", "')}", but ${names}`);
-  }
   const all = found.certificates.filter((one) => isDue(p, one, now));
   const due = all.filter((one) => !one.externallyManaged);
   const warnings = all
@@ -78,6 +68,7 @@ function planFor(p: Params, found: Expiration, now: number): Plan {
   );
 }
 
+/** Disrupts nothing: the API server and etcd reload their certificates themselves. */
 export default defineStep({
   name: 'kubeadm_certs',
   summary: 'Renews the certificates of a control plane that expire soon; restarts nothing',
@@ -107,7 +98,4 @@ export default defineStep({
         : { failed: true, msg: `kubeadm says that it is done, but ${stale.join(', ')} did not change` }),
     };
   },
-  // The API server and etcd reload their certificates themselves.
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -401,6 +401,4 @@ export default defineStep({
     if (addOn === undefined) return { findings: [] };
     return { findings: [], failed: true, msg: rollbackMessage(titleOf(addOn.target), outcome.stderr) };
   },
-  disrupts: () => ['nothing'],
-  mayDisrupt: () => ['nothing'],
 });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { defaultPlace } from '../../../ha/balancer-place.ts';
 import { criSocket } from '../../kubeadm-config/documents.ts';
 import { containers, file, port, unit } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
@@ -14,7 +15,7 @@ import {
   manifestsDirectory,
   standaloneDropIn,
 } from '../../../module/kubernetes.ts';
-import { bool, choice, filledText, float, int, required, text, withDefault } from '../../../module/params.ts';
+import { bool, choice, int, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
@@ -23,19 +24,14 @@ const params = z.strictObject({
     choice(['up', 'down']),
     '`up`: run kubelet without a cluster until the pod runs; `down`: restore the former state, while the pod keeps running',
   ),
-  pod: withDefault(filledText(), 'haproxy-apiserver-lb', 'Static pod to wait for'),
-  container: withDefault(filledText(), 'haproxy', 'Its container'),
   port: withDefault(int({ min: 1, max: 65535 }), 16443, 'TCP port of 127.0.0.1 that the pod must answer on'),
   node_name: withDefault(text(), '', 'Name that the Node will have, if it may differ from the host name'),
   cgroup_driver: withDefault(choice(['systemd', 'cgroupfs']), 'systemd', 'Cgroup driver of the container runtime'),
-  cri_socket: withDefault(filledText(), criSocket, 'Socket of the container runtime'),
-  kubelet: withDefault(filledText(), '/usr/bin/kubelet', 'Path of the kubelet'),
   local_storage_isolation: withDefault(
     bool(),
     true,
     'Must be off if the root file system is an overlay, as in the lab',
   ),
-  timeout: withDefault(float(), 120, 'Seconds until `up` fails'),
 });
 type Params = z.output<typeof params>;
 
@@ -59,7 +55,7 @@ function configOf(p: Params): string {
     '  webhook: {enabled: false}',
     'authorization: {mode: AlwaysAllow}',
     `cgroupDriver: ${p.cgroup_driver}`,
-    `containerRuntimeEndpoint: ${p.cri_socket}`,
+    `containerRuntimeEndpoint: ${criSocket}`,
     `staticPodPath: ${manifestsDirectory}`,
     'failSwapOn: false',
     ...(p.local_storage_isolation ? [] : ['localStorageCapacityIsolation: false']),
@@ -70,12 +66,12 @@ function configOf(p: Params): string {
 const nameFlag = ({ node_name: name }: Params): string => (name === '' ? '' : `--hostname-override=${name}`);
 
 function dropInOf(p: Params): string {
-  return `# Written by hlb: kubelet without a cluster, until the balancer runs.\n[Service]\nExecStart=\nExecStart=${p.kubelet} --config=${kubeletConfig}${nameFlag(p) === '' ? '' : ` ${nameFlag(p)}`}\n`;
+  return `# Written by hlb: kubelet without a cluster, until the balancer runs.\n[Service]\nExecStart=\nExecStart=/usr/bin/kubelet --config=${kubeletConfig}${nameFlag(p) === '' ? '' : ` ${nameFlag(p)}`}\n`;
 }
 
 function queries(p: Params): readonly Observation[] {
   const putBack = [joinedQuery, configQuery, dropInQuery];
-  return p.state === 'down' ? putBack : [...putBack, unitQuery, containers(p.pod), port(p.port)];
+  return p.state === 'down' ? putBack : [...putBack, unitQuery, containers(defaultPlace.pod), port(p.port)];
 }
 
 const daemonReload: Change = { kind: 'systemctl', verb: 'daemon-reload', scope: 'system', quiet: true };
@@ -87,9 +83,9 @@ const systemctl = (verb: 'restart' | 'stop'): Change => ({
 });
 
 function runs(p: Params, seen: Seen): boolean {
-  const { containers: found } = seen(containers(p.pod));
+  const { containers: found } = seen(containers(defaultPlace.pod));
   const { listeners } = seen(port(p.port));
-  return found.some((one) => one.name === p.container && one.state === 'running') && listeners.length > 0;
+  return found.some((one) => one.name === defaultPlace.container && one.state === 'running') && listeners.length > 0;
 }
 
 function up(p: Params, seen: Seen): Plan {
@@ -136,17 +132,17 @@ function up(p: Params, seen: Seen): Plan {
       until: {
         kind: 'all',
         of: [
-          { kind: 'container', pod: p.pod, container: p.container, stableMs: 3000 },
+          { kind: 'container', pod: defaultPlace.pod, container: defaultPlace.container, stableMs: 3000 },
           { kind: 'tcp', host: '127.0.0.1', port: p.port, open: true, timeoutMs: 1000 },
         ],
       },
-      timeoutMs: p.timeout * 1000,
+      timeoutMs: 120_000,
       intervalMs: 500,
-      summary: `wait until the pod ${p.pod} runs and 127.0.0.1:${p.port} answers`,
+      summary: `wait until the pod ${defaultPlace.pod} runs and 127.0.0.1:${p.port} answers`,
       onTimeout: [
         'sh',
         '-c',
-        `${crictl} ps -a; ${crictl} logs --tail 10 "$(${crictl} ps -a -q --name '^${p.container}$' | head -n 1)" 2>&1; journalctl -u kubelet -n 10 --no-pager -o cat`,
+        `${crictl} ps -a; ${crictl} logs --tail 10 "$(${crictl} ps -a -q --name '^${defaultPlace.container}$' | head -n 1)" 2>&1; journalctl -u kubelet -n 10 --no-pager -o cat`,
       ],
     },
   ]);

@@ -7,6 +7,7 @@ import { quoteAll } from '../../../host/quote.ts';
 import { writeFile } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
 import { markOf, unfinishedMark } from '../../../module/kubeadm-progress.ts';
+import { filledText, list, withDefault } from '../../../module/params.ts';
 
 /** Writes the mark. An existing one keeps its time, by which `kubeadm_attempt` recognizes the files that kubeadm has made. */
 export function marking(what: 'init' | 'join', seen: Seen): readonly Change[] {
@@ -20,6 +21,14 @@ export function marking(what: 'init' | 'join', seen: Seen): readonly Change[] {
 /** Runs kubeadm under a lock on the mark, by which a later run sees that it is still at work. Success removes the mark. */
 export const markedScript = (argv: readonly string[]): string =>
   `flock --nonblock --close ${unfinishedMark} ${quoteAll(argv)} && rm -f ${unfinishedMark}`;
+
+export const ignoredErrorsParam = withDefault(
+  list(filledText()).refine((names) => !names.some((name) => name.toLowerCase() === 'all'), {
+    error: 'Name the preflight errors to ignore: "all" also hides real conflicts',
+  }),
+  [],
+  'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
+);
 
 export const skipFlag = (phases: readonly string[]): readonly string[] =>
   phases.length === 0 ? [] : [`--skip-phases=${[...new Set(phases)].join(',')}`];

@@ -12,26 +12,17 @@ import {
 } from '../../../module/kubernetes.ts';
 import { filledText, float, int, list, path, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { apiServerReady, markedScript, marking, skipFlag } from '../host/kubeadm-run.ts';
+import { apiServerReady, ignoredErrorsParam, markedScript, marking, skipFlag } from '../host/kubeadm-run.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
-const params = z
-  .strictObject({
-    config: required(path(), 'Path on the host of the kubeadm configuration'),
-    advertise_address: required(filledText(), 'Address of the node, at which hlb checks /readyz afterwards'),
-    api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
-    skip_phases: withDefault(list(filledText()), [], 'Phases of kubeadm to leave out, such as "addon/kube-proxy"'),
-    ignore_preflight_errors: withDefault(
-      list(filledText()),
-      [],
-      'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
-    ),
-    timeout: withDefault(float(), 600, 'Seconds'),
-  })
-  .refine((p) => !p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all'), {
-    error: 'Name the preflight errors to ignore: "all" also hides real conflicts',
-    path: ['ignore_preflight_errors'],
-  });
+const params = z.strictObject({
+  config: required(path(), 'Path on the host of the kubeadm configuration'),
+  advertise_address: required(filledText(), 'Address of the node, at which hlb checks /readyz afterwards'),
+  api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
+  skip_phases: withDefault(list(filledText()), [], 'Phases of kubeadm to leave out, such as "addon/kube-proxy"'),
+  ignore_preflight_errors: ignoredErrorsParam,
+  timeout: withDefault(float(), 600, 'Seconds'),
+});
 type Params = z.output<typeof params>;
 
 /** The files that `kubeadm init` writes, in its order. */

@@ -3,11 +3,9 @@ import { criSocket } from '../../kubeadm-config/documents.ts';
 import { hlbDirectory } from '../../kubeadm-config/files.ts';
 import { clusterCa } from '../../../ha/certificate.ts';
 import { directory, file } from '../../../host/ask.ts';
-import type { Change } from '../../../host/change.ts';
 import { removePath, run, runShell } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
 import { unfinishedMark } from '../../../module/kubeadm-progress.ts';
-import { int, withDefault } from '../../../module/params.ts';
 import { plan } from '../../../module/plan.ts';
 import {
   adminKubeconfig,
@@ -18,15 +16,6 @@ import {
 } from '../../../module/kubernetes.ts';
 import { renderCache } from '../../kubeadm-config/host/kubeadm-render.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
-
-const params = z.strictObject({
-  timeout: withDefault(
-    int({ min: 1 }),
-    300,
-    'Time limit for kubeadm in seconds; it needs more time if no API server answers',
-  ),
-});
-type Params = z.output<typeof params>;
 
 /** kubeadm keeps the configuration of network plugins. */
 const networks = directory('/etc/cni/net.d', { depth: 1 });
@@ -43,30 +32,29 @@ function remains(seen: Seen): readonly string[] {
 
 const clean = `for f in ${manifestsDirectory}/* /var/lib/etcd/member; do [ ! -e "$f" ] || { echo "kubeadm has left $f" >&2; exit 1; }; done`;
 
-function reset(p: Params): Change {
-  return run(['kubeadm', 'reset', '--force', `--cri-socket=${criSocket}`], {
-    detach: true,
-    timeoutMs: p.timeout * 1000,
-    summary: 'kubeadm reset',
-  });
-}
+/** kubeadm takes minutes if no API server answers. */
+const reset = run(['kubeadm', 'reset', '--force', `--cri-socket=${criSocket}`], {
+  detach: true,
+  timeoutMs: 300_000,
+  summary: 'kubeadm reset',
+});
 
 /** Also removes the balancer if it is a static pod. Programs that still run on the host then cannot reach the API. */
 export default defineStep({
   name: 'kubeadm_reset',
   summary: 'Removes everything that kubeadm has created on a host, including all static pods',
-  params,
+  params: z.strictObject({}),
   farReaching: true,
   convergence: () => 'converges',
   observe: () => [...traces, manifests, networks],
-  plan: (p, seen) => {
+  plan: (_p, seen) => {
     const left = remains(seen);
     const cleaning = seen(networks).entries.map(({ path }) => removePath(`${networks.path}/${path}`));
     if (left.length === 0)
       return plan(cleaning, cleaning.length === 0 ? { why: 'the host has no files of kubeadm' } : {});
     // kubeadm exits with 0 even if it failed, so a second command checks the result.
     return plan([
-      reset(p),
+      reset,
       runShell(clean, { summary: 'check that no files of the cluster are left', quiet: true }),
       ...[hlbDirectory, renderCache].map((path) => ({ ...removePath(path), quiet: true })),
       ...cleaning,

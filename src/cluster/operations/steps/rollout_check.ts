@@ -85,5 +85,4 @@ export default defineStep({
     const { summary, notices, drains: found } = judge(p, seen, now);
     return { report: [...summary, ...notices], ...found };
   },
-  mayDisrupt: () => ['nothing'],
 });

@@ -1,20 +1,18 @@
 import { z } from 'zod';
 import { patchesDirectory } from '../../kubeadm-config/files.ts';
-import { needsKubeadm } from '../rules.ts';
+import { ignoredErrorsParam, skipFlag } from '../../membership/host/kubeadm-run.ts';
 import { etcdProblems, kubeadmProblems } from '../obstacles.ts';
-import { answered, notAsked, type Versions } from '../../survey/state.ts';
+import { answered, notAsked } from '../../survey/state.ts';
 import { sameVersion } from '../versions.ts';
-import type { JsonObject } from '../../../core/value.ts';
 import { etcdQuery } from '../../../ha/etcd-status.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { crictlWords } from '../../../host/crictl.ts';
 import type { CommandQuery, Observation } from '../../../host/observation.ts';
 import { run } from '../../../module/change.ts';
-import type { Disrupts, Plan, Seen } from '../../../module/define.ts';
-import { bool, choice, filledText, int, list, required, withDefault } from '../../../module/params.ts';
+import type { Seen } from '../../../module/define.ts';
+import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { componentDisrupts, healthOf, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
+import { manifestQueryOf } from '../../control-plane/host/control-plane.ts';
 import { adminKubeconfig, kubeletKubeconfig, preflightFlag } from '../../../module/kubernetes.ts';
 import {
   clusterVersionOf,
@@ -26,33 +24,12 @@ import {
 import { versionQueries, versionsOf } from '../../survey/host/node-state.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
-const params = z
-  .strictObject({
-    command: required(
-      choice(['plan', 'apply', 'node']),
-      '`apply` upgrades the cluster and its first control plane, `node` every other node, `plan` only reports',
-    ),
-    version: required(
-      filledText().refine((version) => /^v?1\.\d+\.\d+$/.test(version), {
-        error: 'Expected a version such as "v1.34.9"',
-      }),
-      'Version of Kubernetes to upgrade to',
-    ),
-    force: withDefault(bool(), false, 'Run kubeadm although the node has the version already'),
-    etcd_upgrade: withDefault(bool(), true, 'Upgrade etcd to the version that kubeadm ships for this release'),
-    certificate_renewal: withDefault(bool(), true, 'Renew the certificates during the upgrade'),
-    ignore_preflight_errors: withDefault(
-      list(filledText()),
-      [],
-      'Names of preflight errors to ignore; "all" hides real conflicts and is refused',
-    ),
-    skip_phases: withDefault(list(filledText()), [], 'Phases that kubeadm skips, such as `addon`'),
-    timeout: withDefault(int({ min: 1 }), 900, 'Time limit for kubeadm in seconds'),
-  })
-  .refine((p) => !p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all'), {
-    error: 'Name the preflight errors to ignore: "all" also hides real conflicts',
-    path: ['ignore_preflight_errors'],
-  });
+const params = z.strictObject({
+  command: required(choice(['apply', 'node']), '`apply` on the first control plane, `node` on every other node'),
+  version: required(filledText(), 'Version of Kubernetes to upgrade to, such as v1.34.9'),
+  ignore_preflight_errors: ignoredErrorsParam,
+  skip_phases: withDefault(list(filledText()), [], 'Phases that kubeadm skips besides `control-plane` and `addon`'),
+});
 type Params = z.output<typeof params>;
 
 const apiServer = manifestQueryOf('kube-apiserver');
@@ -79,31 +56,16 @@ const isControlPlane = (seen: Seen): boolean => seen(apiServer).exists;
 /** Whether the versions of all nodes matter, which a worker may not list. */
 const looksAtNodes = (p: Params, seen: Seen): boolean => p.command !== 'node' && isControlPlane(seen);
 
-interface Found extends Versions {
-  readonly cluster: string;
-}
-
-/** Returns the versions, or a string with the reason why one cannot be determined. */
-function found(seen: Seen): Found | string {
-  const cluster = clusterVersionOf(seen(configQuery(seen)));
-  if (!cluster.answered) return cluster.reason;
-  const versions = versionsOf(seen);
-  return versions.answered ? { ...versions.value, cluster: cluster.value } : versions.reason;
-}
-
-const wantedOf = (p: Params): string => `v${p.version.replace(/^v/, '')}`;
-const isDone = (p: Params, versions: Found): boolean => !needsKubeadm(wantedOf(p), versions.cluster, versions);
-
 /** Returns why kubeadm must not start. */
-function problemsOf(p: Params, seen: Seen, { cluster, kubeadm }: Found): readonly string[] {
+function problemsOf(p: Params, seen: Seen, cluster: string, kubeadm: string): readonly string[] {
   const etcd = isControlPlane(seen) ? etcdOf(seen(etcdQuery)) : notAsked;
-  if (p.command === 'node' && !sameVersion(cluster, wantedOf(p))) {
+  if (p.command === 'node' && !sameVersion(cluster, p.version)) {
     const early = `the cluster is ${cluster}: "apply" comes first, on one control plane`;
     return [early, ...(isControlPlane(seen) ? etcdProblems(etcd) : [])];
   }
   const nodes = looksAtNodes(p, seen) ? kubeNodesOf(seen(nodesQuery), undefined) : answered({});
   return kubeadmProblems({
-    wanted: wantedOf(p),
+    wanted: p.version,
     clusterVersion: cluster,
     kubeadm,
     isControlPlane: isControlPlane(seen),
@@ -111,98 +73,39 @@ function problemsOf(p: Params, seen: Seen, { cluster, kubeadm }: Found): readonl
   });
 }
 
-function upgrade(p: Params, seen: Seen): readonly Change[] {
-  const version = wantedOf(p);
+function upgrade(p: Params, seen: Seen): Change {
   const flags = [
-    `--etcd-upgrade=${p.etcd_upgrade}`,
-    `--certificate-renewal=${p.certificate_renewal}`,
-    // Without it, kubeadm writes manifests and kubelet's file without the patches.
+    // Without it, kubeadm writes kubelet's file without the patches.
     ...(seen(patches).exists ? [`--patches=${patchesDirectory}`] : []),
-    ...(p.skip_phases.length === 0 ? [] : [`--skip-phases=${p.skip_phases.join()}`]),
+    ...skipFlag([...p.skip_phases, 'control-plane', 'addon']),
     ...preflightFlag(p.ignore_preflight_errors),
   ];
-  const words = p.command === 'apply' ? ['apply', version, '--yes'] : ['node'];
-  const change = run(['kubeadm', 'upgrade', ...words, ...flags], {
+  const words = p.command === 'apply' ? ['apply', p.version, '--yes'] : ['node'];
+  return run(['kubeadm', 'upgrade', ...words, ...flags], {
     detach: true,
-    timeoutMs: p.timeout * 1000,
+    timeoutMs: 900_000,
     summary: `kubeadm upgrade ${words.slice(0, 2).join(' ')}`,
   });
-  const fact = seen(apiServer);
-  if (!fact.exists || p.skip_phases.includes('control-plane')) return [change];
-  const healthy = healthOf('kube-apiserver', new TextDecoder().decode(fact.content));
-  return [
-    change,
-    {
-      kind: 'wait-until',
-      until: { kind: 'successive', times: 2, of: healthy },
-      timeoutMs: 120_000,
-      intervalMs: 500,
-      summary: `wait until ${healthy.url} answers ${healthy.statuses.join(' or ')}`,
-      onTimeout: crictlWords('ps', '-a'),
-    },
-  ];
 }
 
-function disrupted(p: Params): readonly Disrupts[] {
-  if (p.skip_phases.includes('control-plane')) return ['nothing'];
-  return componentDisrupts(p.etcd_upgrade ? 'etcd' : 'kube-apiserver');
-}
-
-function resultOf(p: Params, seen: Seen, isUpgraded: boolean): JsonObject {
-  const versions = found(seen);
-  if (typeof versions === 'string') return {};
-  const target = wantedOf(p);
-  const due = !isUpgraded && !isDone(p, versions);
-  return {
-    version: target,
-    cluster_version: isUpgraded ? target : versions.cluster,
-    kubeadm_version: versions.kubeadm,
-    kubelet_version: versions.kubelet,
-    components: Object.fromEntries(
-      Object.entries(versions.pods ?? {}).map(([name, version]) => [name, isUpgraded ? target : version]),
-    ),
-    due,
-    problems: due ? [...problemsOf(p, seen, versions)] : [],
-  };
-}
-
-/**
- * Performs one node's part of an upgrade, without its packages: replace kubeadm before it, and kubelet and kubectl
- * after it.
- */
+/** Restarts nothing: `control_plane_upgrade` replaces the static pods, and `cluster_config` the add-ons. */
 export default defineStep({
   name: 'kubeadm_upgrade',
-  summary: 'Upgrades the control plane of a cluster, or the part of it that runs on one node, to another version',
+  summary: 'Runs the phases of `kubeadm upgrade` that hlb leaves to kubeadm, which must have the new version',
   params,
-  returns: z.object({
-    version: z.string().meta({ description: 'The wanted version' }),
-    cluster_version: z.string().meta({ description: 'Version in the configuration of the cluster' }),
-    kubeadm_version: z.string().meta({ description: 'Version of the installed kubeadm' }),
-    kubelet_version: z.string().meta({ description: 'Version of the installed kubelet' }),
-    components: z
-      .record(z.string(), z.string())
-      .meta({ description: 'Versions of the static pods of the control plane; empty on a worker' }),
-    due: z.boolean().meta({ description: 'Whether this node still has to be upgraded' }),
-    problems: z.array(z.string()).meta({ description: 'Reasons that prevent the upgrade' }),
-  }),
   farReaching: true,
-  convergence: (p) => (p.command === 'plan' ? 'reads' : p.force ? 'always' : 'converges'),
+  convergence: () => 'always',
   observe: queries,
-  plan: (p, seen): Plan => {
-    const versions = found(seen);
-    if (typeof versions === 'string') return refuse(versions);
-    if (p.command === 'plan') return plan([], { why: 'the upgrade was only planned' });
-    if (!p.force && isDone(p, versions)) return plan([], { why: `this node is ${p.version} already` });
+  plan: (p, seen) => {
+    const [cluster, versions] = [clusterVersionOf(seen(configQuery(seen))), versionsOf(seen)];
+    if (!cluster.answered) return refuse(cluster.reason);
+    if (!versions.answered) return refuse(versions.reason);
     if (p.command === 'apply' && !isControlPlane(seen))
       return refuse('This host is not a control plane: "apply" runs on one of them', {
         help: 'Use "command: node" here',
       });
-    const problems = problemsOf(p, seen, versions);
-    if (problems.length === 0) return plan(upgrade(p, seen));
+    const problems = problemsOf(p, seen, cluster.value, versions.value.kubeadm);
+    if (problems.length === 0) return plan([upgrade(p, seen)]);
     return refuse(`The upgrade to ${p.version} cannot begin: ${problems.join('; ')}`);
   },
-  result: (p, seen, _plan, done) => resultOf(p, seen, done.length > 0 && done.every((one) => one.status === 'done')),
-  disrupts: (p, made, seen) =>
-    made.kind === 'plan' && made.changes.length > 0 && isControlPlane(seen) ? disrupted(p) : ['nothing'],
-  mayDisrupt: (p) => (p?.command === 'plan' ? ['nothing'] : p === undefined ? ['etcd', 'api_server'] : disrupted(p)),
 });

@@ -12,11 +12,6 @@ export default defineStep({
   summary:
     'Runs the rest of the playbook for an earlier version of Kubernetes than the inventory has, and then the whole playbook again',
   params,
-  returns: z.object({}),
-  convergence: () => 'reads',
-  observe: () => [],
   plan: ({ version }) =>
     plan([], { effects: [{ kind: 'begin-step', version }], why: `this step upgrades to ${version}` }),
-  result: () => ({}),
-  mayDisrupt: () => ['nothing'],
 });

@@ -98,5 +98,4 @@ export default defineStep({
       worker_images: worker,
     };
   },
-  mayDisrupt: () => ['nothing'],
 });

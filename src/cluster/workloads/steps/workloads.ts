@@ -144,5 +144,4 @@ export default defineStep({
     if (state === 'drained') return { ...common, end: { state: 'released' }, isOver: false };
     return state === 'released' && nodes.length === 0 ? { ...common, isOver: true } : undefined;
   },
-  mayDisrupt: () => ['nothing'],
 });

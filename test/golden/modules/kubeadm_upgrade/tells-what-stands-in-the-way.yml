@@ -1,6 +1,5 @@
 rounds: 2
-why: the upgrade was only planned
-params: { command: plan, version: 1.35.1 }
+params: { command: apply, version: v1.35.1 }
 host:
   - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": true} }
@@ -13,10 +12,4 @@ host:
   - { ask: {"kind": "command", "argv": ["kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", "--namespace=kube-system", "get", "configmap", "kubeadm-config", "-o", "json"]}, fact: {"stdout": "{\"data\": {\"ClusterConfiguration\": \"apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.33.13\\n\"}}"} }
   - { ask: {"kind": "command", "argv": ["kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", "get", "nodes", "-o", "json"]}, fact: {"stdout": "{\"items\": [{\"metadata\": {\"name\": \"cp1\"}, \"status\": {\"nodeInfo\": {\"kubeletVersion\": \"v1.33.13\"}}}, {\"metadata\": {\"name\": \"w9\"}, \"status\": {\"nodeInfo\": {\"kubeletVersion\": \"v1.31.0\"}}}]}"} }
   - { ask: {"kind": "command", "timeoutMs": 20000}, fact: {"stdout": "252902638f78db76, started, cp1, https://10.77.0.11:2380, https://10.77.0.11:2379, false\nbeb3babe9bdff15e, started, cp2, https://10.77.0.12:2380, https://10.77.0.12:2379, false\n\nhttps://10.77.0.11:2379 is healthy: successfully committed proposal: took = 9.94ms\nhttps://10.77.0.12:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n"} }
-result:
-  due: true
-  problems:
-    - "the cluster is v1.33.13: v1.34 comes before v1.35.1"
-    - "kubeadm is v1.34.9: install v1.35.1 of it first"
-    - "the kubelet of w9 is v1.31.0: v1.32 is the oldest for v1.35.1"
-    - "the etcd member cp2 does not vote: context deadline exceeded"
+refuse: "the cluster is v1.33.13: v1.34 comes before v1.35.1; kubeadm is v1.34.9: install v1.35.1 of it first; the kubelet of w9 is v1.31.0: v1.32 is the oldest for v1.35.1; the etcd member cp2 does not vote: context deadline exceeded"

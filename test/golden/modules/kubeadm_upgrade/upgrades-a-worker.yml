@@ -16,10 +16,8 @@ changes:
       - kubeadm
       - upgrade
       - node
-      - --etcd-upgrade=true
-      - --certificate-renewal=true
       - --patches=/etc/kubernetes/hlb/patches
+      - --skip-phases=control-plane,addon
     detach: true
     timeoutMs: 900000
     summary: kubeadm upgrade node
-disrupts: [nothing]

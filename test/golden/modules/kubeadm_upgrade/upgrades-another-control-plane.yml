@@ -17,33 +17,8 @@ changes:
       - kubeadm
       - upgrade
       - node
-      - --etcd-upgrade=true
-      - --certificate-renewal=true
+      - --skip-phases=control-plane,addon
       - --ignore-preflight-errors=SystemVerification
     detach: true
     timeoutMs: 900000
     summary: kubeadm upgrade node
-  - kind: wait-until
-    until:
-      kind: successive
-      times: 2
-      of:
-        kind: http
-        url: https://10.77.0.11:6443/readyz
-        statuses:
-          - 200
-        verifyTls: true
-        caFile: /etc/kubernetes/pki/ca.crt
-        serverName: kubernetes
-        timeoutMs: 3000
-    timeoutMs: 120000
-    intervalMs: 500
-    summary: wait until https://10.77.0.11:6443/readyz answers 200
-    onTimeout:
-      - crictl
-      - --config=/dev/null
-      - --runtime-endpoint=unix:///run/containerd/containerd.sock
-      - --timeout=10s
-      - ps
-      - -a
-disrupts: [etcd, api_server]

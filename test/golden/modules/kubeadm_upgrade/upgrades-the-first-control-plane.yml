@@ -20,35 +20,8 @@ changes:
       - apply
       - v1.34.9
       - --yes
-      - --etcd-upgrade=true
-      - --certificate-renewal=true
       - --patches=/etc/kubernetes/hlb/patches
+      - --skip-phases=control-plane,addon
     detach: true
     timeoutMs: 900000
     summary: kubeadm upgrade apply v1.34.9
-  - kind: wait-until
-    until:
-      kind: successive
-      times: 2
-      of:
-        kind: http
-        url: https://10.77.0.11:6443/readyz
-        statuses:
-          - 200
-        verifyTls: true
-        caFile: /etc/kubernetes/pki/ca.crt
-        serverName: kubernetes
-        timeoutMs: 3000
-    timeoutMs: 120000
-    intervalMs: 500
-    summary: wait until https://10.77.0.11:6443/readyz answers 200
-    onTimeout:
-      - crictl
-      - --config=/dev/null
-      - --runtime-endpoint=unix:///run/containerd/containerd.sock
-      - --timeout=10s
-      - ps
-      - -a
-disrupts: [etcd, api_server]
-done: [{}, {}]
-result: { cluster_version: v1.34.9, components: { kube-apiserver: v1.34.9 }, due: false, problems: [] }
