@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { z } from 'zod';
+import { tried } from '../core/result.ts';
 import { hashOf } from '../host/content.ts';
 import type { System } from '../system/system.ts';
 
@@ -22,11 +23,7 @@ export function createCache({ env, home }: Pick<System, 'env' | 'home'>): Cache 
   };
   return {
     get: (key, schema) => {
-      try {
-        return schema.parse(JSON.parse(readFileSync(pathOf(key), 'utf8')));
-      } catch {
-        return undefined;
-      }
+      return tried(() => schema.parse(JSON.parse(readFileSync(pathOf(key), 'utf8'))));
     },
     set: (key, value) => {
       try {

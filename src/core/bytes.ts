@@ -1,3 +1,5 @@
+import { tried } from './result.ts';
+
 /**
  * Decodes bytes without loss: those that are not valid UTF-8 become lone surrogates, as in Python's
  * `surrogateescape`.
@@ -48,11 +50,7 @@ const strictUtf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Decodes valid UTF-8, and returns undefined for other bytes. */
 export function plainUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return strictUtf8.decode(bytes);
-  } catch {
-    return undefined;
-  }
+  return tried(() => strictUtf8.decode(bytes));
 }
 
 /** Returns the number of bytes of a code point in UTF-8. */

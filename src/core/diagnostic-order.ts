@@ -23,6 +23,6 @@ function compare(a: Diagnostic, b: Diagnostic): number {
   return a.at.end - b.at.end || compareText(a.code, b.code);
 }
 
-function compareText(a: string, b: string): number {
+export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -68,13 +68,6 @@ function take(text: string, columns: number): string {
 }
 
 function takeLast(text: string, columns: number): string {
-  const chars = Array.from(text).reverse();
-  let out = '';
-  let width = 0;
-  for (const char of chars) {
-    width += textWidth(char);
-    if (width > columns) break;
-    out = char + out;
-  }
-  return out;
+  const reversed = (one: string): string => Array.from(one).reverse().join('');
+  return reversed(take(reversed(text), columns));
 }

@@ -1,8 +1,6 @@
+import { tried } from './result.ts';
+
 /** Returns undefined if the text is not JSON. */
 export function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return tried((): unknown => JSON.parse(text));
 }

@@ -1,3 +1,5 @@
+import { editDistance } from './suggest.ts';
+
 /**
  * Returns a candidate with exactly one typing error: an additional, missing, wrong or swapped letter. Returns undefined
  * for words shorter than `shortest`, where similar names are not significant.
@@ -9,13 +11,5 @@ export function oneSlipAway(word: string, candidates: Iterable<string>, shortest
 }
 
 function isOneSlip(a: string, b: string): boolean {
-  if (Math.abs(a.length - b.length) > 1) return false;
-  let start = 0;
-  while (start < a.length && a[start] === b[start]) start++;
-  let end = 0;
-  while (end < a.length - start && end < b.length - start && a.at(-1 - end) === b.at(-1 - end)) end++;
-  const left = a.slice(start, a.length - end);
-  const right = b.slice(start, b.length - end);
-  if (left.length <= 1 && right.length <= 1) return true;
-  return left.length === 2 && right.length === 2 && left[0] === right[1] && left[1] === right[0];
+  return Math.abs(a.length - b.length) <= 1 && editDistance(a, b) <= 1;
 }

@@ -1,7 +1,7 @@
 import { createMatcher, type Span } from './redact-matcher.ts';
 import { needlesOf } from './redact-needles.ts';
 import { createPieces } from './redact-pieces.ts';
-import type { Json } from './value.ts';
+import { isJsonList, type Json } from './value.ts';
 
 /** The text that replaces a secret. */
 export const placeholder = '********';
@@ -49,7 +49,7 @@ export function createRedactor(): Redactor {
     if (typeof value === 'string') return text(value);
     if (typeof value === 'number') return secrets.has(String(value)) ? placeholder : value;
     if (value === null || typeof value !== 'object') return value;
-    if (isList(value)) {
+    if (isJsonList(value)) {
       const hidden = pieces.itemsIn(value);
       return value.map((item, index) => (hidden.has(index) ? placeholder : json(item)));
     }
@@ -82,7 +82,7 @@ const urlStart = /:\/\/|%2F%2F/i;
 function hasUrl(value: Json): boolean {
   if (typeof value === 'string') return urlStart.test(value);
   if (value === null || typeof value !== 'object') return false;
-  return isList(value) ? value.some(hasUrl) : Object.keys(value).some(hasUrl) || Object.values(value).some(hasUrl);
+  return isJsonList(value) ? value.some(hasUrl) : Object.keys(value).some(hasUrl) || Object.values(value).some(hasUrl);
 }
 
 function urlPasswords(text: string): readonly Span[] {
@@ -117,8 +117,4 @@ function replace(text: string, spans: readonly Span[], by: (span: Span) => strin
     at = span.end;
   }
   return out + text.slice(at);
-}
-
-function isList(value: Json): value is readonly Json[] {
-  return Array.isArray(value);
 }

@@ -9,6 +9,15 @@ export function err<E>(error: E): { readonly ok: false; readonly error: E } {
   return { ok: false, error };
 }
 
+/** Returns undefined if `read` throws. For readers whose reason does not matter, such as of an optional file. */
+export function tried<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
 /** Returns the message of an exception. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);

@@ -124,7 +124,7 @@ export function isJsonObject(json: Json): json is JsonObject {
   return json !== null && typeof json === 'object' && !isJsonList(json);
 }
 
-function isJsonList(json: Json): json is readonly Json[] {
+export function isJsonList(json: Json): json is readonly Json[] {
   return Array.isArray(json);
 }
 

@@ -1,3 +1,4 @@
+import type { BalancerStatus } from './balancer-status.ts';
 import type { ReadyStatus } from './api-server.ts';
 import type { Cluster } from './cluster.ts';
 import { type ClusterView, type HostAnswer, nameOf } from './cluster-view.ts';
@@ -14,19 +15,14 @@ export interface BackendStatus extends LoadedBackend {
 }
 
 /** The state of one host that runs a balancer. */
-export interface NodeStatus {
+export interface NodeStatus extends Omit<BalancerStatus, 'reloadFailed'> {
   readonly node: string;
   readonly placement: string;
   /** The reason why the balancer or its loaded servers are unknown, or why it does not run. */
   readonly problem?: string;
   /** True if the host is not a node of the cluster yet, so that its balancer does not count. */
   readonly apart: boolean;
-  readonly running: boolean;
   readonly backends: readonly BackendStatus[];
-  readonly servedHash?: string;
-  readonly fileHash?: string;
-  readonly version?: string;
-  readonly container?: { readonly id: string; readonly attempt: number };
   readonly reloadFailed: boolean;
 }
 

@@ -49,3 +49,10 @@ export type Condition =
   | { readonly kind: 'count'; readonly least: number; readonly of: readonly Condition[] }
   /** The condition holds `times` times in a row. */
   | { readonly kind: 'successive'; readonly times: number; readonly of: Condition };
+
+type HttpCondition = Extract<Condition, { kind: 'http' }>;
+
+/** The condition that a URL answers: by default with 200, within 3 s, and with any certificate. */
+export function answersAt(url: string, options: Partial<HttpCondition> = {}): HttpCondition {
+  return { kind: 'http', url, statuses: [200], verifyTls: false, timeoutMs: 3000, ...options };
+}

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Content } from './change.ts';
-import type { HashName } from './observation.ts';
+import { type FileFact, type HashName } from './observation.ts';
 import { bytesOf } from '../core/bytes.ts';
 
 /** Returns bytes or a string as the content of a file. Bytes of a host that `textOf` could not read are kept. */
@@ -20,3 +20,7 @@ export function hashOf(name: HashName, data: string | Uint8Array): string {
 export function sizeOf(content: Content): number {
   return content.kind === 'bytes' ? content.bytes.length : content.size;
 }
+
+/** Returns the text of a file whose content was asked for; undefined if the host has no such file. */
+export const fileText = (fact: FileFact | undefined): string | undefined =>
+  fact?.exists === true && fact.content !== undefined ? new TextDecoder().decode(fact.content) : undefined;

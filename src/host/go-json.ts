@@ -1,3 +1,5 @@
+import { tried } from '../core/result.ts';
+
 /**
  * Parses the JSON of a program written in Go, such as kubectl, kubeadm, crictl and etcdctl. Returns undefined if the text is
  * no JSON.
@@ -6,9 +8,5 @@
  * map that is not set (see "nil" in https://pkg.go.dev/encoding/json#Marshal), which means the same as a missing field.
  */
 export function parseGoJson(text: string): unknown {
-  try {
-    return JSON.parse(text, (_key, value: unknown) => value ?? undefined);
-  } catch {
-    return undefined;
-  }
+  return tried((): unknown => JSON.parse(text, (_key, value: unknown) => value ?? undefined));
 }

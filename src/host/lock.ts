@@ -82,11 +82,7 @@ ln "$hlb_t" "$hlb_D/lock.$hlb_i" 2>/dev/null || { rm -f "$hlb_t"; echo "busy 0 -
 set --; [ -z "$hlb_lr" ] || set -- "$hlb_D/shell.$hlb_lr".*
 rm -f "$hlb_t" "$hlb_l" "$@"`;
 
-export interface LockClaim {
-  readonly run: string;
-  readonly who: string;
-  readonly since: number;
-  readonly task: string;
+export interface LockClaim extends Omit<LockHolder, 'idle'> {
   /** The number of the lock that this run has; absent if it has none. */
   readonly number?: number;
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { tried } from '../core/result.ts';
 
 /** Returns `user:password` for a host from a netrc file; undefined if there is neither an entry nor the file. */
 export function netrcLogin(path: string, host: string): string | undefined {
@@ -22,9 +23,5 @@ export function netrcLogin(path: string, host: string): string | undefined {
 }
 
 function textAt(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return '';
-  }
+  return tried(() => readFileSync(path, 'utf8')) ?? '';
 }

@@ -1,3 +1,4 @@
+import { perObject } from '../core/memo.ts';
 import type { Inventory, InventoryGroup } from './model.ts';
 
 /** Relations between the groups and hosts of an inventory, computed once per inventory. */
@@ -8,11 +9,7 @@ interface Relations {
   readonly depths: ReadonlyMap<string, number>;
 }
 
-const known = new WeakMap<Inventory, Relations>();
-
-function relationsOf(inventory: Inventory): Relations {
-  const found = known.get(inventory);
-  if (found !== undefined) return found;
+const relationsOf = perObject((inventory: Inventory): Relations => {
   const parents = new Map<string, string[]>(Array.from(inventory.groups.keys(), (name) => [name, []]));
   for (const group of inventory.groups.values())
     for (const child of group.children) parents.get(child)?.push(group.name);
@@ -23,10 +20,8 @@ function relationsOf(inventory: Inventory): Relations {
     return depth;
   };
   for (const name of inventory.groups.keys()) depthOf(name);
-  const relations = { parents, depths };
-  known.set(inventory, relations);
-  return relations;
-}
+  return { parents, depths };
+});
 
 /** Returns the direct parents of a group. */
 export function parentsOf(inventory: Inventory, group: string): readonly string[] {

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { tried } from '../core/result.ts';
 import { identify, isAlive } from './processes.ts';
 
 /**
@@ -8,12 +9,8 @@ import { identify, isAlive } from './processes.ts';
  * as held.
  */
 function isHeld(path: string): boolean {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch {
-    return false;
-  }
+  const text = tried(() => readFileSync(path, 'utf8'));
+  if (text === undefined) return false;
   const [pid, started] = text.split(' ').map(Number);
   return pid === undefined || started === undefined || isAlive({ pid, started });
 }

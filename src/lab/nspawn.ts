@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { releaseOf } from '../cluster/upgrade/versions.ts';
+import { tried } from '../core/result.ts';
 import { bridgesOf, ensureBridge, removeBridges } from './bridge.ts';
 import { labProcesses, machineCgroups, removeCgroups } from './cgroups.ts';
 import { imageVersions } from './double-names.ts';
@@ -271,9 +272,5 @@ export async function nspawnDown({ name, project }: LabName, io: LabIo): Promise
 
 /** Returns the path of the inventory from a lab's state, or `undefined` if the state is missing or invalid. */
 function inventoryOf(places: LabPlaces, name: string): string | undefined {
-  try {
-    return readState(places, name)?.inventory;
-  } catch {
-    return undefined;
-  }
+  return tried(() => readState(places, name)?.inventory);
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { tried } from '../core/result.ts';
 
 /** A process, identified by number and start time, because numbers are reused. */
 export interface ProcessId {
@@ -9,12 +10,8 @@ export interface ProcessId {
 
 /** Returns the start time of a live process. Returns `undefined` if it does not exist or is a zombie. */
 export function startedAt(pid: number): number | undefined {
-  let stat: string;
-  try {
-    stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  } catch {
-    return undefined;
-  }
+  const stat = tried(() => readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  if (stat === undefined) return undefined;
   // The second field is the command's name in parentheses and can contain spaces, so count from its end.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return fields[0] === 'Z' ? undefined : Number(fields[19]);
@@ -44,9 +41,5 @@ export function childrenOf(pid: number): readonly number[] {
 
 /** Returns the command line of a process, or an empty list if it does not exist. */
 export function commandLine(pid: number): readonly string[] {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
-  } catch {
-    return [];
-  }
+  return tried(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0')) ?? [];
 }

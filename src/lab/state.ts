@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { tried } from '../core/result.ts';
 import { bridgeExists } from './bridge.ts';
 import { type LabPlaces, labFiles } from './places.ts';
 import { problem } from './problem.ts';
@@ -46,11 +47,7 @@ export function readState(places: LabPlaces, name: string): LabState | undefined
 }
 
 function parsed(path: string): z.ZodSafeParseResult<LabState> {
-  try {
-    return LabState.safeParse(JSON.parse(readFileSync(path, 'utf8')));
-  } catch {
-    return LabState.safeParse(undefined);
-  }
+  return tried(() => LabState.safeParse(JSON.parse(readFileSync(path, 'utf8')))) ?? LabState.safeParse(undefined);
 }
 
 export function writeState(places: LabPlaces, state: LabState): void {

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { perObject } from '../core/memo.ts';
 import type { Data, DataObject } from '../core/value.ts';
 import type { Module } from './define.ts';
 
@@ -25,28 +26,17 @@ export function aliasesOf(field: unknown): readonly string[] {
 type Meta = Readonly<Record<string, unknown>>;
 
 /** Caches the metadata of fields: zod rebuilds it on every call, and each task reads it several times per field. */
-const metas = new WeakMap<z.ZodType, { readonly meta: Meta | undefined }>();
+const metas = perObject((field: z.ZodType) => ({ meta: field.meta() }));
 
 /** Returns the `.meta()` of a field. */
 export function metaOf(field: unknown): Meta | undefined {
-  if (!isSchema(field)) return undefined;
-  const known = metas.get(field);
-  if (known !== undefined) return known.meta;
-  const meta = field.meta();
-  metas.set(field, { meta });
-  return meta;
+  return isSchema(field) ? metas(field).meta : undefined;
 }
-
-const secrets = new WeakMap<z.ZodObject, readonly string[]>();
 
 /** Returns the names of the fields that are secret, or may be (`.meta({ secret })`). */
-export function secretFields(schema: z.ZodObject): readonly string[] {
-  const known = secrets.get(schema);
-  if (known !== undefined) return known;
-  const names = Object.keys(schema.shape).filter((name) => metaOf(schema.shape[name])?.['secret'] !== undefined);
-  secrets.set(schema, names);
-  return names;
-}
+export const secretFields = perObject((schema: z.ZodObject): readonly string[] =>
+  Object.keys(schema.shape).filter((name) => metaOf(schema.shape[name])?.['secret'] !== undefined),
+);
 
 /** Returns the values of the arguments that are secret. `args` are canonical. */
 export function secretArguments(

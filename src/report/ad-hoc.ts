@@ -5,7 +5,7 @@ import { failureText } from './failure-text.ts';
 import { printable, printableLines } from '../core/printable.ts';
 import { outcomeStyles } from './result-text.ts';
 import { wrapped } from '../core/wrapped.ts';
-import type { View } from './view.ts';
+import { neverRedraws, type View } from './view.ts';
 import { warningWord } from './warning-word.ts';
 
 /** Modules whose result is the output of a command. */
@@ -43,9 +43,7 @@ export function createAdHocView({
       }
       if (event.type === 'play-skipped') write(`${paint('yellow', 'No host is left to run on')}\n`);
     },
-    suspend: async () => {},
-    resume: () => {},
-    end: async () => {},
+    ...neverRedraws,
   };
 }
 

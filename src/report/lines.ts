@@ -3,7 +3,7 @@ import { type Page, painter } from '../core/paint.ts';
 import { createLog } from './log.ts';
 import { createPhaseLog } from './phases.ts';
 import type { CommandText } from './recap-text.ts';
-import type { View } from './view.ts';
+import { neverRedraws, type View } from './view.ts';
 
 export interface LinesOptions {
   readonly write: (text: string) => void;
@@ -23,9 +23,7 @@ export function createLinesView({ write, color, columns, ...options }: LinesOpti
       const lines = log.lines(event);
       if (lines.length > 0) write(`${lines.join('\n')}\n`);
     },
-    suspend: async () => {},
-    resume: () => {},
-    end: async () => {},
+    ...neverRedraws,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Event } from '../core/events.ts';
 import { placeJson } from '../core/place-json.ts';
 import type { Location } from '../core/source.ts';
-import type { View } from './view.ts';
+import { neverRedraws, type View } from './view.ts';
 
 /**
  * Creates the view for `--json`, which prints each event as a line of JSON. Places have the form `{path, line, column,
@@ -10,9 +10,7 @@ import type { View } from './view.ts';
 export function createNdjsonView(write: (text: string) => void): View {
   return {
     emit: (event) => write(`${eventJson(event)}\n`),
-    suspend: async () => {},
-    resume: () => {},
-    end: async () => {},
+    ...neverRedraws,
   };
 }
 

@@ -4,7 +4,7 @@ import { wrapped } from '../core/wrapped.ts';
 import { counted } from './counted.ts';
 import { failureText } from './failure-text.ts';
 import { outcomeLooks } from './outcomes.ts';
-import type { View } from './view.ts';
+import { neverRedraws, type View } from './view.ts';
 import { warningWord } from './warning-word.ts';
 
 export interface PingOptions {
@@ -41,8 +41,6 @@ export function createPingView({ write, paint }: PingOptions): View {
       if (event.type === 'run-end' && asked > 1)
         print('', answered === asked ? `All ${asked} hosts answer` : `${answered} of ${counted(asked, 'host')} answer`);
     },
-    suspend: async () => {},
-    resume: () => {},
-    end: async () => {},
+    ...neverRedraws,
   };
 }

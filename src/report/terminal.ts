@@ -1,23 +1,16 @@
 import type { Clock } from '../core/clock.ts';
-import { type Page, painter } from '../core/paint.ts';
+import { painter } from '../core/paint.ts';
+import type { LinesOptions } from './lines.ts';
 import { createLiveArea } from './live-area.ts';
 import { createLiveLines, spinnerAt } from './live-lines.ts';
 import { createLog } from './log.ts';
 import { createPhaseLog } from './phases.ts';
-import type { CommandText } from './recap-text.ts';
 import type { View } from './view.ts';
 
-export interface TerminalOptions {
-  readonly write: (text: string) => void;
-  readonly color: boolean;
-  /** See `Page`. */
-  readonly columns?: Page['columns'];
-  /** See `LogOptions`. */
-  readonly verbosity: number;
+export interface TerminalOptions extends LinesOptions {
   readonly clock: Clock;
   /** True for the phases of shipped playbooks instead of their tasks. */
   readonly phases?: boolean;
-  readonly command?: CommandText | undefined;
 }
 
 /** Milliseconds between two frames. */

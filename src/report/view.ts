@@ -9,3 +9,6 @@ export interface View {
   /** Resolves when everything is written. */
   readonly end: () => Promise<void>;
 }
+
+/** For a view that only appends to its output, and so has nothing to suspend. */
+export const neverRedraws: Omit<View, 'emit'> = { suspend: async () => {}, resume: () => {}, end: async () => {} };

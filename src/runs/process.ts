@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { hostname, userInfo } from 'node:os';
+import { tried } from '../core/result.ts';
 import type { RunRecord } from '../engine/journal/record.ts';
 
 /** Identifies this process and its user for the journal. */
@@ -41,9 +42,5 @@ function startOf(pid: number): string | undefined {
 
 /** Returns the user name, or the numeric id if it has no name, as is possible in a container. */
 export function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    return String(process.getuid?.() ?? 'unknown');
-  }
+  return tried(() => userInfo().username) ?? String(process.getuid?.() ?? 'unknown');
 }

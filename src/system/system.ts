@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { isatty } from 'node:tty';
 import type { Clock, Random } from '../core/clock.ts';
 import { forTerminal } from '../core/printable.ts';
+import { tried } from '../core/result.ts';
 import type { Transport } from '../host/session.ts';
 import { systemClock } from './clock.ts';
 
@@ -76,11 +77,7 @@ export function createSystem(process: NodeJS.Process, importFile: ImportFile): S
 
 /** Returns the home directory. In a container, the user may have neither $HOME nor a line in /etc/passwd. */
 function homeOf(): string {
-  try {
-    return homedir();
-  } catch {
-    return '/';
-  }
+  return tried(() => homedir()) ?? '/';
 }
 
 function outputOf(stream: NodeJS.WriteStream, isTerminal: boolean, env: NodeJS.ProcessEnv): Output {

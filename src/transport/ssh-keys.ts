@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { ParsedKey } from 'ssh2';
+import { getOrAdd } from '../core/memo.ts';
 import { err, messageOf, ok, type Result } from '../core/result.ts';
 import { codeOf } from './failures.ts';
 import type { Prompt } from './options.ts';
@@ -46,9 +47,9 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
   };
 
   return {
-    load: (path, passphrase) => remember(keys, JSON.stringify([path, passphrase]), () => read(path, passphrase)),
+    load: (path, passphrase) => getOrAdd(keys, JSON.stringify([path, passphrase]), () => read(path, passphrase)),
     publicOf: (path) =>
-      remember(publics, path, async () => {
+      getOrAdd(publics, path, async () => {
         try {
           const [, base64] = (await readFile(`${path}.pub`, 'utf8')).trim().split(/\s+/);
           return base64 === undefined ? undefined : Buffer.from(base64, 'base64');
@@ -57,12 +58,4 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
         }
       }),
   };
-}
-
-function remember<T>(into: Map<string, Promise<T>>, key: string, make: () => Promise<T>): Promise<T> {
-  const known = into.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  into.set(key, made);
-  return made;
 }

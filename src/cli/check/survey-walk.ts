@@ -1,5 +1,6 @@
 import { closeSync, lstatSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { tried } from '../../core/result.ts';
 import type { Files } from '../../playbook/files.ts';
 import { localFiles } from '../../system/files.ts';
 
@@ -27,16 +28,16 @@ const longest = 2 * 1024 * 1024;
 export function filesBelow(root: string): readonly string[] {
   const visited = new Set<string>();
   const found: string[] = [];
-  const top = attempt(() => realpathSync(root)) ?? root;
+  const top = tried(() => realpathSync(root)) ?? root;
   const visit = (folder: string): void => {
-    const real = attempt(() => realpathSync(folder));
+    const real = tried(() => realpathSync(folder));
     if (real === undefined || visited.has(real)) return;
     visited.add(real);
-    for (const name of attempt(() => readdirSync(folder).sort()) ?? []) {
+    for (const name of tried(() => readdirSync(folder).sort()) ?? []) {
       const path = folder === '.' ? name : join(folder, name);
-      const stat = attempt(() => statSync(path));
+      const stat = tried(() => statSync(path));
       if (stat?.isDirectory() === true) {
-        const isElsewhereInTree = attempt(() => realpathSync(path))?.startsWith(`${top}/`) === true && isLink(path);
+        const isElsewhereInTree = tried(() => realpathSync(path))?.startsWith(`${top}/`) === true && isLink(path);
         if (!foreign.has(name) && !isElsewhereInTree) visit(path);
       } else if (stat?.isFile() === true) found.push(path);
     }
@@ -46,15 +47,15 @@ export function filesBelow(root: string): readonly string[] {
 }
 
 function isLink(path: string): boolean {
-  return attempt(() => lstatSync(path))?.isSymbolicLink() === true;
+  return tried(() => lstatSync(path))?.isSymbolicLink() === true;
 }
 
 /** Reads files for a survey. Unreadable files and those larger than `longest` are treated as missing. */
 export const surveyedFiles: Files = {
   exists: localFiles.exists,
-  list: (path) => attempt(() => localFiles.list(path)) ?? [],
+  list: (path) => tried(() => localFiles.list(path)) ?? [],
   readFile: (path) =>
-    attempt(() =>
+    tried(() =>
       (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > longest ? undefined : localFiles.readFile(path),
     ),
 };
@@ -80,8 +81,8 @@ export function inventoriesAmong(paths: readonly string[]): readonly string[] {
 }
 
 function isProgram(path: string): boolean {
-  const stat = attempt(() => statSync(path));
-  return stat !== undefined && (stat.mode & 0o111) !== 0 && attempt(() => startOf(path)) === '#!';
+  const stat = tried(() => statSync(path));
+  return stat !== undefined && (stat.mode & 0o111) !== 0 && tried(() => startOf(path)) === '#!';
 }
 
 function startOf(path: string): string {
@@ -93,12 +94,4 @@ function startOf(path: string): string {
     closeSync(file);
   }
   return buffer.toString('latin1');
-}
-
-function attempt<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }

@@ -1,17 +1,12 @@
+import type { LabUpOptions } from '../../lab/options.ts';
 import type { DebianRelease } from '../../lab/recipe.ts';
+import type { LabShape } from '../../lab/shape.ts';
 
 /** The options of `hlb lab up`. */
-export interface LabUpArguments {
-  readonly name: string;
-  readonly provider: 'nspawn' | 'vagrant';
-  readonly controlPlanes: number;
-  readonly workers: number;
-  readonly balancers: number;
-  readonly doubles?: boolean;
+export interface LabUpArguments
+  extends LabShape,
+    Omit<LabUpOptions, 'project' | 'shape' | 'k8sVersions' | 'k8sDirs' | 'debian'> {
   readonly k8sVersion?: readonly string[];
   readonly k8sDir?: readonly string[];
   readonly debian?: `${DebianRelease}`;
-  readonly rhelLike?: boolean;
-  readonly secondInterface?: boolean;
-  readonly proxy?: boolean;
 }

@@ -4,6 +4,7 @@ import type { Event, HostCounts } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { createRedactor } from '../../core/redact.ts';
 import type { JsonObject } from '../../core/value.ts';
+import { neverRedraws } from '../../report/view.ts';
 import { addPlay } from '../commands/play.ts';
 import { loadInput } from '../input/load.ts';
 import { execute } from '../play/execute.ts';
@@ -88,9 +89,7 @@ export function createLibrary(process: NodeJS.Process, importFile: ImportFile): 
           if (event.type === 'run-end') hosts = event.hosts;
           onEvent?.(event);
         },
-        suspend: async () => {},
-        resume: () => {},
-        end: async () => {},
+        ...neverRedraws,
       };
       const passwords = becomePassword === undefined ? {} : { become: becomePassword };
       const exitCode = await execute(input, limit, options, {

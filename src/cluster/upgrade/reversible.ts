@@ -1,6 +1,6 @@
 import type { Flag } from '../settings/types.ts';
 import type { Answer, NodeState } from '../survey/state.ts';
-import { versionIn } from './versions.ts';
+import { minorOf } from './versions.ts';
 
 // In a reversible upgrade, the control planes run the new programs with the APIs, the features and the storage versions of the
 // old ones: https://kep.k8s.io/4330. Its state is nothing but their manifests beside kubeadm's ConfigMap.
@@ -11,8 +11,6 @@ export interface Reversible {
   readonly from: string;
   readonly to: string;
 }
-
-const minorOf = (version: string): number => versionIn(version)?.minor ?? Number.NaN;
 
 /** Returns the upgrade that can still be undone. The first control plane without the emulation ends that. */
 export function reversibleUpgrade(

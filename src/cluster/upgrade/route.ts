@@ -2,7 +2,7 @@ import { someOf } from '../../core/some-of.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import type { ClusterModel, NodeModel } from '../settings/model.ts';
 import type { ClusterState, KubeNode } from '../survey/state.ts';
-import { compareVersions, releases, sameVersion, versionIn, versionText } from './versions.ts';
+import { compareVersions, minorOf, releases, sameVersion, versionIn, versionText } from './versions.ts';
 
 /** Kubernetes allows one minor version at a time, so a longer upgrade consists of steps. */
 
@@ -17,8 +17,6 @@ export interface RouteView {
   readonly nodes: readonly Pick<NodeModel, 'node_name' | 'is_control_plane'>[];
   readonly api: Pick<ClusterState, 'version' | 'nodes'>;
 }
-
-const minorOf = (version: string): number => versionIn(version)?.minor ?? Number.NaN;
 
 /** Returns the minor versions between that of the cluster and the wanted one. */
 export function minorsBetween({ cluster, api: { version } }: RouteView): readonly number[] {

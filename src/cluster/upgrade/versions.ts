@@ -10,6 +10,9 @@ export function versionIn(text: string): KubernetesVersion | undefined {
   return minor === undefined ? undefined : { minor: Number(minor), patch: Number(patch) };
 }
 
+/** NaN if the text has no version of Kubernetes. */
+export const minorOf = (text: string): number => versionIn(text)?.minor ?? Number.NaN;
+
 export const versionText = ({ minor, patch }: KubernetesVersion): string => `v1.${minor}.${patch}`;
 
 /** Compares two versions. The result is negative if the first is older. */

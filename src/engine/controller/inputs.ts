@@ -4,7 +4,7 @@ import { lstat, open, readdir, readFile, readlink, stat } from 'node:fs/promises
 import { basename, join, relative } from 'node:path';
 import { bytesOf } from '../../core/bytes.ts';
 import { createMemo, getOrAdd } from '../../core/memo.ts';
-import { err, ok, type Result, unreachable } from '../../core/result.ts';
+import { err, ok, type Result, tried, unreachable } from '../../core/result.ts';
 import type { Source } from '../../core/source.ts';
 import type { Answer, Environment, ExprError, FreeNames, Template } from '../../expr/api.ts';
 import { compileTemplate } from '../../expr/compile.ts';
@@ -201,11 +201,7 @@ function firstExisting(cache: InputCache, paths: readonly string[]): string | un
 
 /** Like `existsSync`, returns false if a part of the path is not a folder or cannot be read. */
 function exists(cache: InputCache, path: string): boolean {
-  try {
-    return find(cache, path) !== undefined;
-  } catch {
-    return false;
-  }
+  return tried(() => find(cache, path) !== undefined) ?? false;
 }
 
 function hashes(bytes: Uint8Array): { readonly sha256: string; readonly sha1: string; readonly md5: string } {
@@ -365,11 +361,7 @@ export function compiledIfReadable(
   path: string,
   options: TemplateOptions,
 ): Result<Template, ExprError> | undefined {
-  try {
-    return compiledTemplate(cache, path, cache.open(path, readFileSync(path)), options);
-  } catch {
-    return undefined;
-  }
+  return tried(() => compiledTemplate(cache, path, cache.open(path, readFileSync(path)), options));
 }
 
 /** Returns the names that a template file reads; undefined if it is missing or does not compile. */

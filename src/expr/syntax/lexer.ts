@@ -1,3 +1,4 @@
+import { perObject } from '../../core/memo.ts';
 import { lexCode } from './code-lexer.ts';
 import type { Delimiters, LexerOptions, SyntaxProblem, Token } from './token.ts';
 
@@ -117,13 +118,9 @@ interface Patterns {
 }
 
 /** Patterns by options, which nearly all templates share. */
-const known = new WeakMap<LexerOptions, Patterns>();
-
-function patternsOf(options: LexerOptions): Patterns {
-  const patterns = known.get(options) ?? { opening: openingOf(options.delimiters), closing: closingsOf(options) };
-  known.set(options, patterns);
-  return patterns;
-}
+const patternsOf = perObject(
+  (options: LexerOptions): Patterns => ({ opening: openingOf(options.delimiters), closing: closingsOf(options) }),
+);
 
 const quote = (text: string): string => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
 

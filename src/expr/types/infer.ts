@@ -329,14 +329,10 @@ function takesAny(node: Expr): boolean {
   }
 }
 
-const known = new WeakMap<Body, ReadonlySet<string>>();
-
 /** Returns the names that the template sets or whose values it changes. */
-function ownNames(syntax: Body): ReadonlySet<string> {
-  const names = known.get(syntax) ?? new Set([...assignedIn(syntax), ...changedIn(syntax)]);
-  known.set(syntax, names);
-  return names;
-}
+const ownNames = perObject(
+  (syntax: Body): ReadonlySet<string> => new Set([...assignedIn(syntax), ...changedIn(syntax)]),
+);
 
 /** Returns the names that the template changes, or sets other than as the variable of a loop. */
 const setOutsideLoops = perObject((syntax: Body): ReadonlySet<string> => {

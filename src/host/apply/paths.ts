@@ -25,7 +25,7 @@ ${owner === undefined ? '' : `chown -- ${owner} "$@" || exit\n`}${
 }`;
 }
 
-function withParents(path: string): readonly string[] {
+export function withParents(path: string): readonly string[] {
   const parent = parentOf(path);
   return parent === '/' || parent === '.' || /^~[^/]*$/.test(parent) ? [path] : [...withParents(parent), path];
 }

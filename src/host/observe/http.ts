@@ -143,12 +143,17 @@ export function noAnswer(error: string): HttpFact {
 function redirect(query: HttpQuery, headers: string): Pick<HttpFact, 'redirectedTo'> {
   if (!query.followRedirects) return {};
   const answers = headers.split(/^(?=HTTP\/)/m).filter((answer) => answer.startsWith('HTTP/'));
-  let url = query.url;
-  for (const answer of answers.slice(0, -1)) {
-    const location = /^HTTP\/\S+ 3\d\d/.test(answer) ? /^location:\s*(.*?)\s*$/im.exec(answer)?.[1] : undefined;
+  return redirectIn(answers, query.url);
+}
+
+/** Follows the redirects in the heads of all responses to one request. */
+export function redirectIn(heads: readonly string[], first: string): Pick<HttpFact, 'redirectedTo'> {
+  let url = first;
+  for (const head of heads.slice(0, -1)) {
+    const location = /^HTTP\/\S+ 3\d\d/.test(head) ? /^location:\s*(.*?)\s*$/im.exec(head)?.[1] : undefined;
     if (location !== undefined && URL.canParse(location, url)) url = new URL(location, url).href;
   }
-  return url === query.url ? {} : { redirectedTo: url };
+  return url === first ? {} : { redirectedTo: url };
 }
 
 /** Returns the reason phrase of the last response. HTTP/2 has none. */

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { withParents } from '../apply/paths.ts';
 import { identity } from '../ask.ts';
 import type {
   Attributes,
@@ -82,12 +83,7 @@ function contentFacts(query: FileQuery, content: Content): Pick<Present, 'size' 
 /** Returns the parents that may have to be created, then the path itself. */
 export function directoriesOf(change: MakeDirectory): readonly string[] {
   const path = normalPath(change.path);
-  return change.parents ? lineage(path) : [path];
-}
-
-function lineage(path: string): readonly string[] {
-  const parent = parentOf(path);
-  return parent === '/' || parent === '.' || /^~[^/]*$/.test(parent) ? [path] : [...lineage(parent), path];
+  return change.parents ? withParents(path) : [path];
 }
 
 /** Predicts the effect on one of the directories of `directoriesOf`. */

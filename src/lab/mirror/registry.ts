@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { tried } from '../../core/result.ts';
 import type { StoredImage } from '../oci.ts';
 import type { ServedFiles } from './settings.ts';
 
@@ -12,11 +13,7 @@ const Manifest = z.object({
 /** Returns the media type of a blob if it is a manifest or an index. */
 function manifestType(path: string): string | undefined {
   if (statSync(path).size > 1_000_000) return undefined;
-  try {
-    return Manifest.parse(JSON.parse(readFileSync(path, 'utf8'))).mediaType;
-  } catch {
-    return undefined;
-  }
+  return tried(() => Manifest.parse(JSON.parse(readFileSync(path, 'utf8'))).mediaType);
 }
 
 /**

@@ -69,9 +69,6 @@ const params = z
       issue('A control plane needs "certificate_key"', 'certificate_key');
     if (p.control_plane && p.advertise_address === undefined)
       issue('A control plane needs "advertise_address"', 'advertise_address');
-    if (p.ignore_preflight_errors.some((name) => name.toLowerCase() === 'all')) {
-      issue('Name the preflight errors to ignore: "all" also hides real conflicts', 'ignore_preflight_errors');
-    }
   });
 type Params = z.output<typeof params>;
 

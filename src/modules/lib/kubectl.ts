@@ -61,13 +61,17 @@ export function complaintOf({ code, stderr }: CommandFact): string {
   return lines.at(-1)?.trim() ?? `exit code ${code} without a word`;
 }
 
-/** Writes one of hlb's ConfigMaps in kube-system. */
-export function storeRecord(name: string, data: Readonly<Record<string, string>>): Run {
-  const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: 'kube-system' }, data };
+/** Writes these keys of a ConfigMap, and leaves those of other managers. */
+export function applyConfigMap(
+  metadata: { readonly name: string; readonly namespace: string },
+  data: Readonly<Record<string, string>>,
+  options: Partial<Run>,
+): Run {
+  const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
   const words = ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true', '--filename=-'];
-  return kubectlRun(adminKubeconfig, words, {
-    stdin: JSON.stringify(map),
-    summary: `write the ConfigMap ${name}`,
-    quiet: true,
-  });
+  return kubectlRun(adminKubeconfig, words, { stdin, ...options });
 }
+
+/** Writes one of hlb's ConfigMaps in kube-system. */
+export const storeRecord = (name: string, data: Readonly<Record<string, string>>): Run =>
+  applyConfigMap({ name, namespace: 'kube-system' }, data, { summary: `write the ConfigMap ${name}`, quiet: true });

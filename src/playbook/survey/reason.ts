@@ -1,3 +1,4 @@
+import { compareText } from '../../core/diagnostic-order.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { Location } from '../../core/source.ts';
 
@@ -90,9 +91,5 @@ export function countReasons(reasons: readonly Reason[]): readonly Counted[] {
   }
   return [...found.values()]
     .map((one) => ({ ...one, places: [...one.places.values()] }))
-    .sort((a, b) => b.places.length - a.places.length || compare(a.subject, b.subject));
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+    .sort((a, b) => b.places.length - a.places.length || compareText(a.subject, b.subject));
 }

@@ -1,6 +1,7 @@
 /** The types that PyYAML assigns to unquoted scalars, by the rules of YAML 1.1. */
 export type Scalar = 'null' | 'bool' | 'int' | 'float' | 'timestamp' | 'merge' | 'value' | 'str';
 
+/** `y` and `n` are strings. A float needs its dot, and its exponent a sign, so `1e3` is one too. `1:30` is sexagesimal. */
 const forms: readonly (readonly [Scalar, RegExp])[] = [
   ['null', /^(?:~|null|Null|NULL|)$/],
   ['bool', /^(?:yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$/],

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { answersAt } from '../../../host/condition.ts';
 import { certificateInput } from '../../kubeadm-config/documents.ts';
 import { fieldsOf, recordIn, recordText } from '../../kubeadm-config/fields.ts';
 import { nameEntries, recordPath } from '../../kubeadm-config/node.ts';
@@ -7,7 +8,7 @@ import { endpointText, hostOfEndpoint, plainAddress } from '../../../core/addres
 import { certificateNames, clusterCa } from '../../../ha/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change, WaitUntil } from '../../../host/change.ts';
-import { contentOf } from '../../../host/content.ts';
+import { contentOf, fileText } from '../../../host/content.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
 import { plan, refuse } from '../../../module/plan.ts';
@@ -27,10 +28,7 @@ const caKey = file(`${pki}/ca.key`, { follow: true });
 const manifest = manifestQueryOf('kube-apiserver');
 const record = file(recordPath('kube-apiserver'), { contentLimit: 256 * 1024 });
 
-function textOf(query: typeof certificate, seen: Seen): string {
-  const fact = seen(query);
-  return fact.exists ? new TextDecoder().decode(fact.content) : '';
-}
+const textOf = (query: typeof certificate, seen: Seen): string => fileText(seen(query)) ?? '';
 
 const presentNames = (seen: Seen): readonly string[] => certificateNames(textOf(certificate, seen)).map(plainAddress);
 
@@ -75,15 +73,7 @@ function served({ cluster, node }: Params, name: string): WaitUntil {
   const url = `https://${endpointText(node.node_address, cluster.api_port)}/livez`;
   return {
     kind: 'wait-until',
-    until: {
-      kind: 'http',
-      url,
-      statuses: [200, 401],
-      verifyTls: true,
-      caFile: clusterCa,
-      serverName: name,
-      timeoutMs: 3000,
-    },
+    until: answersAt(url, { statuses: [200, 401], verifyTls: true, caFile: clusterCa, serverName: name }),
     timeoutMs: 90_000,
     intervalMs: 500,
     summary: `wait until the API server presents a certificate for ${name}`,

@@ -4,7 +4,7 @@ import { configName, layoutOf, podLayout, socketName } from '../../../ha/layout.
 import { standIn, standInBeside, standInConfig } from '../../../ha/stand-in.ts';
 import { command, file, http, port, silence, unit, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import type { Condition } from '../../../host/condition.ts';
+import { answersAt, type Condition } from '../../../host/condition.ts';
 import { contentOf } from '../../../host/content.ts';
 import { run, writeFile } from '../../../module/change.ts';
 import type { Context, Plan, Seen } from '../../../module/define.ts';
@@ -34,13 +34,7 @@ type Params = z.output<typeof params>;
 const { socketDirectory } = podLayout;
 const balancerSocket = `${socketDirectory}/${socketName}`;
 const healthUrl = (port: number): string => `http://127.0.0.1:${port}/healthz`;
-const hasLiveServer = (port: number): Condition => ({
-  kind: 'http',
-  url: healthUrl(port),
-  statuses: [200],
-  verifyTls: false,
-  timeoutMs: 3000,
-});
+const hasLiveServer = (port: number): Condition => answersAt(healthUrl(port));
 
 const standInHealth = http(healthUrl(standIn.healthPort));
 const standInUnit = unit(standIn.name);
@@ -57,14 +51,8 @@ const configQuery = (p: Params) =>
 
 const successorSeconds = 120;
 /** A balancer that hlb did not write may answer /healthz on the same port. */
-const successorServes = (p: Params): Condition => ({
-  kind: 'http',
-  url: `http://127.0.0.1:${p.health_port}/hlb-servers`,
-  statuses: [200],
-  search: '^[1-9][0-9]* ',
-  verifyTls: false,
-  timeoutMs: 3000,
-});
+const successorServes = (p: Params): Condition =>
+  answersAt(`http://127.0.0.1:${p.health_port}/hlb-servers`, { search: '^[1-9][0-9]* ' });
 /** In check mode, looks only once, because the task that starts the new balancer has not run. */
 const successorQuery = (p: Params, { check }: Pick<Context, 'check'>) =>
   wait(successorServes(p), { timeoutMs: check ? 0 : successorSeconds * 1000 });

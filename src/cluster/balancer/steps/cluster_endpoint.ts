@@ -15,7 +15,7 @@ import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { nodesOf } from '../../kubelet/host/kube-nodes.ts';
 import { kubeProxyPods, kubeProxyRestarted, readyProxyNodes } from '../../network/host/kube-proxy.ts';
-import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
+import { applyConfigMap, kubectlList, kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
@@ -84,17 +84,8 @@ function changesOf(p: Params, seen: Seen): Result<ReadonlyMap<string, Change>, P
     if (text === null)
       return err(refuse(`Expected the YAML of kubeadm in the key ${key} of the ConfigMap ${namespace}/${name}`));
     if (text === undefined) continue;
-    const stdin = JSON.stringify({
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: { name, namespace },
-      data: { [key]: text },
-    });
-    const words = ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true', '--filename=-'];
-    changes.set(
-      name,
-      kubectlRun(adminKubeconfig, words, { stdin, summary: `set the endpoint in the ConfigMap ${name}` }),
-    );
+    const summary = `set the endpoint in the ConfigMap ${name}`;
+    changes.set(name, applyConfigMap({ name, namespace }, { [key]: text }, { summary }));
   }
   return ok(changes);
 }

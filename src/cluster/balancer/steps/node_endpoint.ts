@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
+import { fileText } from '../../../host/content.ts';
 import {
   endpointOfServer,
   MoveCluster,
@@ -73,23 +74,19 @@ function endpointQueries({ cluster, state }: Params) {
 const portsOf = ({ cluster, node }: Params): readonly number[] => [cluster.lb_port, node.lb_health_port];
 
 function hostOf(p: Params, seen: Seen): MovingHost {
-  const textOf = (query: FileQuery): string | undefined => {
-    const fact = seen(query);
-    return fact.exists ? new TextDecoder().decode(fact.content) : undefined;
-  };
   const [resolve] = resolveQueries(p);
   const lines = [...seen(servers).stdout.matchAll(/([a-z-]+)\.conf: *server: ["']?([^\s"']+)/g)];
   return {
     ...p,
     kubeconfigs: new Map(lines.map(([, name = '', server = '']) => [name, endpointOfServer(server)])),
-    noted: textOf(note)?.match(/\S+/g) ?? [],
+    noted: fileText(seen(note))?.match(/\S+/g) ?? [],
     resolved:
       resolve === undefined
         ? [hostOfEndpoint(p.cluster.endpoint)]
         : [...new Set(seen(resolve).stdout.match(/^\S+/gm) ?? [])],
     listening: portsOf(p).filter((one) => seen(port(one)).listeners.length > 0),
-    hasOwnBalancer: balancerConfigs.some((one) => textOf(one)?.includes('# Written by hlb.') === true),
-    kubeVip: textOf(kubeVip),
+    hasOwnBalancer: balancerConfigs.some((one) => fileText(seen(one))?.includes('# Written by hlb.') === true),
+    kubeVip: fileText(seen(kubeVip)),
     isAnnounced: p.announced,
     endpointProblem: endpointQueries(p)
       .map((one) => (seen(one).met ? '' : seen(one).last || 'no answer'))

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { tried } from '../../../core/result.ts';
 import { command, hostname } from '../../../host/ask.ts';
 import { nodeNameWord } from '../../../host/crictl.ts';
 import type { Seen } from '../../../module/define.ts';
@@ -18,11 +19,7 @@ export const nodeNameQueries = [nameQuery, hostname()];
 
 /** Returns the client certificate of kubelet; undefined if it has none. */
 export function kubeletCertificateOf(seen: Seen): X509Certificate | undefined {
-  try {
-    return new X509Certificate(seen(nameQuery).stdout);
-  } catch {
-    return undefined;
-  }
+  return tried(() => new X509Certificate(seen(nameQuery).stdout));
 }
 
 /** Returns the name that a kubelet claims: that of its certificate, of its flags, or of the host. Never act on it. */

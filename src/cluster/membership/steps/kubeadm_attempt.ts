@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { fileText } from '../../../host/content.ts';
 import { components } from '../../kubeadm-config/files.ts';
 import { ClusterModel } from '../../settings/model.ts';
 import { clusterCa } from '../../../ha/certificate.ts';
@@ -55,9 +56,7 @@ const podsQuery = (component: string) => attempt(containers(component));
 
 /** The inventory may name another directory than the earlier attempt has used. */
 function dataQueries({ cluster }: Params, seen: Seen): readonly FileQuery[] {
-  const manifest = seen.maybe(manifestQueryOf('etcd'));
-  const used =
-    manifest?.exists === true ? flagOnHost(new TextDecoder().decode(manifest.content), 'data-dir') : undefined;
+  const used = flagOnHost(fileText(seen.maybe(manifestQueryOf('etcd'))) ?? '', 'data-dir');
   const directories = new Set([used, cluster.kubeadm_config.etcd?.local?.dataDir ?? '/var/lib/etcd']);
   return [...directories].flatMap((path) => (path === undefined ? [] : [file(`${path}/member`)]));
 }

@@ -6,7 +6,7 @@ import { quote, quoteAll } from '../../../host/quote.ts';
 import { runShell } from '../../../module/change.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { reported } from '../../kubeadm-config/host/kubeadm-render.ts';
-import { kubectlObject, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
+import { kubectlList, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
 
 export const inSystem = ['--namespace=kube-system'];
 export const kubectl = quoteAll(kubectlWords(adminKubeconfig, [...inSystem, '--request-timeout=30s']));
@@ -63,9 +63,8 @@ const ProxyPods = z.object({
 
 /** The pod of a node that is switched off is not ready. It reads the ConfigMap when the node is back. */
 export function readyProxyNodes(fact: CommandFact): Result<readonly string[], string> {
-  const pods = kubectlObject(fact, ProxyPods);
-  if (!pods.ok || pods.value === undefined)
-    return err(`kubectl did not list the pods of kube-proxy: ${pods.ok ? 'it printed nothing' : pods.error}`);
+  const pods = kubectlList(fact, ProxyPods);
+  if (!pods.ok) return err(`kubectl did not list the pods of kube-proxy: ${pods.error}`);
   const nodes = pods.value.items
     .filter(({ status }) => status.conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True'))
     .flatMap(({ spec }) => spec.nodeName ?? []);

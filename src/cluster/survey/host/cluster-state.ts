@@ -5,7 +5,7 @@ import { versionIn, versionText } from '../../upgrade/versions.ts';
 import { etcdLookOf } from '../../../ha/etcd-status.ts';
 import type { CommandFact, CommandQuery } from '../../../host/observation.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
+import { kubectlList, kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
 import { cordonMark, internalAddresses, isReady, NodeObject } from '../../kubelet/host/node-object.ts';
 
 /** The questions to the API and to etcd, and what their answers mean. */
@@ -90,9 +90,8 @@ const LeaseList = z.object({
 
 /** `now` is in seconds. */
 export function leadersOf(fact: CommandFact, now: number): Answer<Leaders> {
-  const list = kubectlObject(fact, LeaseList);
-  if (!list.ok || list.value === undefined)
-    return unanswered(`kubectl did not list the leases: ${list.ok ? 'it printed nothing' : list.error}`);
+  const list = kubectlList(fact, LeaseList);
+  if (!list.ok) return unanswered(`kubectl did not list the leases: ${list.error}`);
   const leases = list.value.items
     .filter(({ metadata }) => ['kube-controller-manager', 'kube-scheduler'].includes(metadata.name))
     .map(({ metadata: { name }, spec }) => ({

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { answersAt } from '../../../host/condition.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../kubeadm-config/files.ts';
 import { type Answer, answered, type Certificates, type ComponentState, unanswered, type Versions } from '../state.ts';
@@ -49,16 +50,10 @@ export const kubeVipManifest = file(`${manifestsDirectory}/kube-vip.yaml`);
 
 /** Waits up to `seconds` for an API server that is starting. */
 export const apiReadyQuery = (address: string, port: number, seconds: number) =>
-  wait(
-    {
-      kind: 'http',
-      url: `https://${endpointText(address, port)}/readyz`,
-      statuses: [200],
-      ...ofThisCluster,
-      timeoutMs: 3000,
-    },
-    { timeoutMs: seconds * 1000, intervalMs: 500 },
-  );
+  wait(answersAt(`https://${endpointText(address, port)}/readyz`, ofThisCluster), {
+    timeoutMs: seconds * 1000,
+    intervalMs: 500,
+  });
 
 export function certificatesOf(seen: Seen, now: number): Answer<Certificates> {
   const found = expirationOf(seen(expirationQuery));

@@ -26,7 +26,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
   command: required(choice(['apply', 'node']), '`apply` on the first control plane, `node` on every other node'),
-  version: required(filledText(), 'Version of Kubernetes to upgrade to, such as v1.34.9'),
+  version: required(z.string().regex(/^v1\.\d+\.\d+$/, 'Expected a version such as "v1.34.9"'), 'The new version'),
   ignore_preflight_errors: ignoredErrorsParam,
   skip_phases: withDefault(list(filledText()), [], 'Phases that kubeadm skips besides `control-plane` and `addon`'),
 });

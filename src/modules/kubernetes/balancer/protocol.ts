@@ -28,7 +28,8 @@ import { failedReloads } from '../../../ha/stats.ts';
 import { undoOf } from '../../../ha/transition.ts';
 import { command, containers, file, haproxy, http, unit } from '../../../host/ask.ts';
 import type { Change, Transaction, WaitUntil } from '../../../host/change.ts';
-import { contentOf } from '../../../host/content.ts';
+import { answersAt } from '../../../host/condition.ts';
+import { contentOf, fileText } from '../../../host/content.ts';
 import { crictlWords } from '../../../host/crictl.ts';
 import type { ContainersFact, Observation } from '../../../host/observation.ts';
 import { run, writeFile } from '../../../module/change.ts';
@@ -188,14 +189,7 @@ function waitFor(p: Params, summary: WaitUntil['summary'], until: WaitUntil['unt
 }
 
 function servesHash(p: Params, hash: string) {
-  return {
-    kind: 'http',
-    url: `http://127.0.0.1:${p.health_port}/hlb-config`,
-    statuses: [200],
-    body: hash,
-    verifyTls: false,
-    timeoutMs: 1000,
-  } as const;
+  return answersAt(`http://127.0.0.1:${p.health_port}/hlb-config`, { body: hash, timeoutMs: 1000 });
 }
 
 /** Waits until the process reports that it has loaded this configuration, still in the same container. */
@@ -209,10 +203,7 @@ function loaded(p: Params, hash: string, container: Container | undefined): Wait
   });
 }
 
-export function currentText(p: Params, seen: Seen): string | undefined {
-  const before = seen(configQuery(p));
-  return before.exists && before.content !== undefined ? new TextDecoder().decode(before.content) : undefined;
-}
+export const currentText = (p: Params, seen: Seen): string | undefined => fileText(seen(configQuery(p)));
 
 /** Reports whether the results of the former health checks are still valid for the next configuration. */
 function isFollowed(p: Params, former: string | undefined): boolean {
@@ -235,14 +226,10 @@ function looks(p: Params, former: string | undefined): number {
 /** Waits until at least `min_up` servers are up and the API answers through the balancer. */
 function alive(p: Params, times: number): readonly WaitUntil[] {
   if (p.min_up === 0) return [];
-  const up = {
-    kind: 'http',
-    url: `http://127.0.0.1:${p.health_port}/hlb-servers`,
-    statuses: [200],
+  const up = answersAt(`http://127.0.0.1:${p.health_port}/hlb-servers`, {
     search: `^(${numbersFrom(p.min_up, p.servers.length)}) `,
-    verifyTls: false,
     timeoutMs: 1000,
-  } as const;
+  });
   const address = p.bind === '0.0.0.0' || p.bind === '*' ? '127.0.0.1' : p.bind === '::' ? '::1' : p.bind;
   const endpoint = endpointText(address, p.port);
   const through = isReady(p, endpoint, 2000);
@@ -284,13 +271,11 @@ export function examine(p: Params, container: Container | undefined): readonly C
  */
 function isReady(p: Params, endpoint: string, timeoutMs: number) {
   const caFile = hostFileOf(p);
-  return {
-    kind: 'http',
-    url: `https://${endpoint}/readyz`,
+  return answersAt(`https://${endpoint}/readyz`, {
     statuses: [...p.alive_statuses],
     ...(caFile === undefined ? { verifyTls: false } : { ...ofThisCluster, caFile }),
     timeoutMs,
-  } as const;
+  });
 }
 
 /**

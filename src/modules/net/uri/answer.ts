@@ -3,6 +3,7 @@ import { type Data, type DataObject, toData } from '../../../core/value.ts';
 import type { ChangeOutcome } from '../../../host/change.ts';
 import type { HttpFact } from '../../../host/observation.ts';
 import { bytesOf, textOf } from '../../../core/bytes.ts';
+import { redirectIn } from '../../../host/observe/http.ts';
 import { attempt } from '../../../python/error.ts';
 import { loadJson } from '../../../python/json-load.ts';
 import { noAnswerText } from '../../lib/no-answer.ts';
@@ -61,7 +62,7 @@ export function answerOfRun(outcome: ChangeOutcome, url: string): Answer {
     phrase: /^HTTP\/\S+ \d{3} ?([^\r\n]*)/.exec(head)?.[1] ?? '',
     headers: Object.fromEntries(headers),
     body: rest,
-    ...redirect(heads, url),
+    ...redirectIn(heads, url),
     error: outcome.status === 'failed' ? outcome.stderr.trim() : '',
     elapsedMs: outcome.durationMs,
   };
@@ -131,16 +132,6 @@ function messageOf(answer: Answer): string {
   if (answer.status < 300) return `OK (${answer.headers['content-length'] ?? 'unknown'} bytes)`;
   const phrase = answer.phrase === undefined || answer.phrase === '' ? STATUS_CODES[answer.status] : answer.phrase;
   return `HTTP Error ${answer.status}: ${phrase ?? ''}`.trimEnd();
-}
-
-/** Returns the final URL after all redirects. */
-function redirect(heads: readonly string[], url: string): Pick<Answer, 'redirectedTo'> {
-  let final = url;
-  for (const head of heads.slice(0, -1)) {
-    const location = /^HTTP\/\S+ 3\d\d/.test(head) ? /^location:\s*(.*?)\s*$/im.exec(head)?.[1] : undefined;
-    if (location !== undefined && URL.canParse(location, final)) final = new URL(location, final).href;
-  }
-  return final === url ? {} : { redirectedTo: final };
 }
 
 /** Parses JSON as Python does: `1.0` stays a float, and an integer of 20 digits keeps all of them. */

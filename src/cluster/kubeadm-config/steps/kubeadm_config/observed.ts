@@ -25,7 +25,7 @@ import { err, ok, type Result } from '../../../../core/result.ts';
 import type { JsonObject } from '../../../../core/value.ts';
 import { certificateNames } from '../../../../ha/certificate.ts';
 import { command, directory, file } from '../../../../host/ask.ts';
-import { contentOf } from '../../../../host/content.ts';
+import { contentOf, fileText } from '../../../../host/content.ts';
 import type { CommandQuery, FileQuery, Observation } from '../../../../host/observation.ts';
 import type { Seen } from '../../../../module/define.ts';
 import { kubeletConfig, kubeletFlagsFile, kubeletKubeconfig } from '../../../../module/kubernetes.ts';
@@ -61,10 +61,7 @@ const componentsOf = (p: SettingsParams): readonly Component[] =>
   p.node.is_control_plane ? componentsIn(p.cluster) : [];
 const targetsOf = (p: SettingsParams): readonly NodeTarget[] => [...componentsOf(p), 'kubelet', 'files'];
 
-function textAt(seen: Seen, path: string): string | undefined {
-  const fact = seen(withText(path));
-  return fact.exists && fact.content !== undefined ? new TextDecoder().decode(fact.content) : undefined;
-}
+const textAt = (seen: Seen, path: string): string | undefined => fileText(seen(withText(path)));
 
 /** The files of the inventory, and those that hlb shipped earlier. */
 function shippedPaths(sources: Sources, seen: Seen): readonly string[] {

@@ -2,14 +2,14 @@ import { gunzipSync } from 'node:zlib';
 import { z } from 'zod';
 import type { PluginRecord, PluginRelease } from '../../installed.ts';
 import type { PluginSource } from '../../source.ts';
-import { err, ok, type Result } from '../../../../core/result.ts';
+import { err, ok, type Result, tried } from '../../../../core/result.ts';
 import type { CommandQuery } from '../../../../host/observation.ts';
 import { clusterEnvironment } from '../../../../host/proxy.ts';
 import type { Seen } from '../../../../module/define.ts';
 import { adminKubeconfig } from '../../../../module/kubernetes.ts';
 import { nodesOf, nodesQuery } from '../../../kubelet/host/kube-nodes.ts';
 import { ParsedObject, parseJson } from '../../../../modules/lib/kube-objects.ts';
-import { complaintOf, kubectlObject, kubectlQuery } from '../../../../modules/lib/kubectl.ts';
+import { complaintOf, kubectlList, kubectlObject, kubectlQuery } from '../../../../modules/lib/kubectl.ts';
 import type { RunningNetwork } from './decide.ts';
 
 /** The questions to a running cluster about its network. They need no helm, which only one control plane may have. */
@@ -69,17 +69,12 @@ const fromBase64 = (text: string): Buffer => Buffer.from(text, 'base64');
 
 /** helm stores a revision as JSON with gzip and base64: https://github.com/helm/helm/blob/main/pkg/storage/driver/util.go */
 function revisionIn(data: string): z.output<typeof Revision> | undefined {
-  try {
-    return parseJson(gunzipSync(fromBase64(fromBase64(data).toString())).toString(), Revision);
-  } catch {
-    return undefined;
-  }
+  return tried(() => parseJson(gunzipSync(fromBase64(fromBase64(data).toString())).toString(), Revision));
 }
 
 function listed<T>(query: CommandQuery, seen: Seen, schema: z.ZodType<{ items: T[] }>): Result<readonly T[], string> {
-  const list = kubectlObject(seen(query), schema);
-  if (!list.ok) return list;
-  return list.value === undefined ? err('it printed nothing') : ok(list.value.items);
+  const list = kubectlList(seen(query), schema);
+  return list.ok ? ok(list.value.items) : list;
 }
 
 function releaseOf(source: PluginSource, seen: Seen): Result<PluginRelease | undefined, string> {

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { answersAt } from '../../../../host/condition.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { documentIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
@@ -91,16 +92,10 @@ function dnsOf(subject: HealthSubject, seen: Seen) {
 }
 
 const endpointQuery = ({ cluster, seconds }: HealthSubject) =>
-  wait(
-    {
-      kind: 'http',
-      url: `https://${cluster.endpoint}/readyz`,
-      statuses: [200, 401, 403],
-      verifyTls: false,
-      timeoutMs: 3000,
-    },
-    { timeoutMs: seconds * 1000, intervalMs: 500 },
-  );
+  wait(answersAt(`https://${cluster.endpoint}/readyz`, { statuses: [200, 401, 403] }), {
+    timeoutMs: seconds * 1000,
+    intervalMs: 500,
+  });
 
 /** The manifests that kubelet sees. */
 function manifestsOf({ readsComponents }: HealthSubject, seen: Seen): ReadonlyMap<Component, string> {
