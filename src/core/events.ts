@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Failure, place } from './failure.ts';
+import { Failure, fields, place } from './failure.ts';
 import type { JsonObject } from './value.ts';
 
 // A run uses only the types. The schemas read its event log.
@@ -8,7 +8,6 @@ const text = z.string();
 const texts = z.array(text).readonly();
 const json: z.ZodType<JsonObject> = z.record(text, z.json());
 const number = z.number();
-const fields = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).readonly();
 
 const RunStart = fields({
   type: z.literal('run-start'),

@@ -2,6 +2,9 @@ import { z } from 'zod';
 import type { Location } from './source.ts';
 
 const text = z.string();
+/** Without the explicit type, the published declarations lose the comments of the fields. */
+export const fields = <Shape extends z.ZodRawShape>(shape: Shape): z.ZodReadonly<z.ZodObject<Shape>> =>
+  z.object(shape).readonly();
 
 /** A line or column. The limit keeps a damaged log from filling the memory. */
 const position = z.int().min(1).max(1_000_000);
@@ -46,7 +49,7 @@ const FailureReason = z.enum([
 export type FailureReason = z.output<typeof FailureReason>;
 
 /** An error during the run, with its place in the playbook and the output of the host. */
-export const Failure = z.object({
+export const Failure = fields({
   reason: FailureReason,
   /** One sentence with the expected and the actual state. */
   message: text,
@@ -62,4 +65,4 @@ export const Failure = z.object({
   /** The next step for the user. */
   help: text.exactOptional(),
 });
-export type Failure = Readonly<z.output<typeof Failure>>;
+export type Failure = z.output<typeof Failure>;

@@ -6,7 +6,9 @@ const text = z.string();
 const texts = z.array(text).readonly();
 const json: z.ZodType<JsonObject> = z.record(text, z.json());
 const bytes: z.ZodType<Uint8Array> = z.instanceof(Uint8Array);
-const fields = <Shape extends z.ZodRawShape>(shape: Shape) => z.strictObject(shape).readonly();
+/** Without the explicit type, the published declarations lose the comments of the fields. */
+const fields = <Shape extends z.ZodRawShape>(shape: Shape): z.ZodReadonly<z.ZodObject<Shape, z.core.$strict>> =>
+  z.strictObject(shape).readonly();
 
 /** A question about the state of a host. Each kind has one implementation in POSIX sh and never changes the host. */
 export type Observation = Question | AttemptQuery;
