@@ -5,3 +5,5 @@ kube_vip_kubeconfig: /etc/kubernetes/admin.conf
 kube_vip_returns: true
 # The address that remove_address.yml removes.
 kube_vip_shared: "{{ hlb_cluster.vip_address }}"
+# For yield.yml: another control plane.
+kube_vip_witness: "{{ hlb_survey.contact }}"

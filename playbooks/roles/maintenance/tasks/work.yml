@@ -25,6 +25,8 @@
       import_role:
         name: kube_vip
         tasks_from: yield
+      vars:
+        kube_vip_witness: "{{ maintenance_contact }}"
       when: hlb_cluster.lb_placement == 'kube_vip'
 
 - name: Run the operation
