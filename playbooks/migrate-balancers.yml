@@ -8,8 +8,8 @@
 # 1. The image is pulled and tested on every node. If this fails on any node, nothing is replaced.
 # 2. One node at a time, a stand-in takes over the open listener of the balancer and hands it to the next one.
 #
-# After an interrupted run, run it again. It also takes over a pod haproxy-apiserver-lb that hlb did not write. Such a pod cannot
-# hand over its listener, so a rule of iptables sends new connections to the stand-in meanwhile.
+# After an interrupted run, run it again. It also takes over a pod haproxy-apiserver-lb that hlb did not write, and the service of
+# haproxy's package. These cannot hand over their listener, so a rule of iptables sends new connections to the stand-in meanwhile.
 
 - operation:
     danger: disruptive
@@ -84,6 +84,7 @@
         tasks_from: stop
       vars:
         balancer_placement: "{{ migration.from }}"
+        balancer_service: "{{ 'haproxy' if node_state.foreign_balancer | default(false) else 'haproxy-apiserver-lb' }}"
       when: migration_stops
 
     - name: Wait until the old balancer has stopped

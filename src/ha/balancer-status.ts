@@ -11,6 +11,7 @@ import {
   type SocketAnswers,
   statsSocketOf,
 } from './loaded-backends.ts';
+import { isPackagedBalancer, packagedQueries, packagedService } from './packaged-service.ts';
 import { manifestQuery, mountedFile } from './pod-manifest.ts';
 
 /** The observed state of a host's balancer. */
@@ -42,10 +43,11 @@ export interface BalancerStatus {
  */
 export function balancerQueries(place: BalancerPlace, facts: Facts): readonly Observation[] {
   const other = foreignSocket(place, facts);
-  const mounted = mountedIn(place, facts);
+  const mounted = foreignFile(place, facts);
   return [
     configQuery(layoutPath(place)),
     ...(place.placement === 'static_pod' && isSilent(place, facts) ? [manifestQuery(place.pod)] : []),
+    ...(place.placement === 'service' && isSilent(place, facts) ? packagedQueries : []),
     ...(mounted === undefined ? [] : [configQuery(mounted)]),
     processQuery(place),
     servedQuery(place),
@@ -77,7 +79,8 @@ export function balancerStatus(place: BalancerPlace, facts: Facts): BalancerStat
   const served = hashIn(textOf(factOf(facts, servedQuery(place))));
   const config = configText(place, facts);
   const container = containerOf(place, facts);
-  const service = place.placement === 'static_pod' ? undefined : factOf(facts, unit(place.unit));
+  const serving = foreignFile(place, facts) === undefined ? unit(place.unit) : packagedService.unit;
+  const service = place.placement === 'static_pod' ? undefined : factOf(facts, serving);
   const running = served !== undefined || container !== undefined || service?.activeState === 'active';
   const answers = answersOf(place, facts);
   const loaded = running
@@ -108,7 +111,7 @@ export function hidesBackends(place: BalancerPlace, facts: Facts): boolean {
   if (!isSilent(place, facts)) return false;
   const { backends, fileHash } = balancerStatus(place, facts);
   // A takeover writes hlb's configuration before it replaces the pod, which may mount the same directory.
-  return backends === undefined && (fileHash === undefined || mountedIn(place, facts) !== undefined);
+  return backends === undefined && (fileHash === undefined || foreignFile(place, facts) !== undefined);
 }
 
 /** Reports whether a port is that of the balancer, or one that it keeps open during a migration. */
@@ -146,15 +149,17 @@ function answersOf(place: BalancerPlace, facts: Facts): SocketAnswers | undefine
 
 function configText(place: BalancerPlace, facts: Facts): ConfigFile | undefined {
   // If the pod mounts a single file, the files in the balancer's directory are not loaded.
-  const query = configQuery(mountedIn(place, facts) ?? layoutPath(place));
+  const query = configQuery(foreignFile(place, facts) ?? layoutPath(place));
   const fact = factOf(facts, query);
   if (fact?.exists !== true || fact.content === undefined) return undefined;
   const changedAt = Math.max(fact.mtime, fact.ctime) * 1000;
   return { path: query.path, text: new TextDecoder().decode(fact.content), changedAt };
 }
 
-function mountedIn({ placement, pod }: BalancerPlace, facts: Facts): string | undefined {
-  return placement === 'static_pod' ? mountedFile(factOf(facts, manifestQuery(pod))) : undefined;
+/** Returns the configuration file of a balancer that hlb has not taken over. */
+function foreignFile({ placement, pod, port }: BalancerPlace, facts: Facts): string | undefined {
+  if (placement === 'static_pod') return mountedFile(factOf(facts, manifestQuery(pod)));
+  return isPackagedBalancer((query) => factOf(facts, query), port) ? packagedService.config.path : undefined;
 }
 
 function containerOf({ pod, container, placement }: BalancerPlace, facts: Facts) {

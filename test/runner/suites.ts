@@ -50,6 +50,8 @@ export const suites: readonly Suite[] = [
   suite('all', 'upgrades', 'k8s/upgrades'),
   suite('all', 'restore', 'k8s/restore'),
   suite('all', 'lying-worker', 'k8s/lying-worker'),
+  suite('all', 'seed', 'k8s/seed'),
+  suite('all', 'endpoints', 'k8s/endpoints'),
   suite('all', 'kinds', 'k8s/kinds'),
   suite('all', 'keys', 'k8s/keys'),
   suite('all', 'secrets', 'k8s/secrets'),

@@ -11,6 +11,7 @@ import { textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { etcdQuery } from '../../ha/etcd-status.ts';
 import { configName, podLayout, serviceLayout } from '../../ha/layout.ts';
+import { isPackagedBalancer, packagedQueries, packagedService } from '../../ha/packaged-service.ts';
 import { kubeVipAddresses } from '../../ha/used-endpoint.ts';
 import { attempt, command, file, glob, swap } from '../../host/ask.ts';
 import type { Seen } from '../../module/define.ts';
@@ -101,6 +102,7 @@ export function installation(others: readonly string[]): Questions<Installation>
       cniFiles,
       hostFiles,
       backends,
+      ...(seen.maybe(packagedService.config)?.exists === true ? packagedQueries : [packagedService.config]),
       shared,
       registries,
       packaged,
@@ -119,6 +121,9 @@ export function installation(others: readonly string[]): Questions<Installation>
       resolved: Object.fromEntries(namesOf(seen).map((name) => [name, resolvedAddresses(name, seen)])),
       hostsFile: textAt(seen, '/etc/hosts'),
       backends: linesOf(seen, backends).flatMap((line) => /\S+:\d+/.exec(line)?.[0] ?? []),
+      hasPackagedBalancer: Object.values(endpointsOf(seen)).some((one) =>
+        isPackagedBalancer(seen.maybe, Number(one.split(':').at(-1))),
+      ),
       sharedAddresses: seen(shared)
         .stdout.split(/[\s/{}]+/)
         .filter((word) => isIP(word) !== 0),

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import { bytesOf } from '../../core/bytes.ts';
@@ -79,7 +79,7 @@ export function writeFiles(folder: string, files: readonly NewFile[]): Diagnosti
 /** `path` is the file for hlb.yml. */
 type Vault = VaultPassword & { readonly path: string | undefined; readonly isNew: boolean };
 
-async function vaultOf({ options, system, redactor }: Around): Promise<Result<Vault, Diagnostic>> {
+async function vaultOf(folder: string, { options, system, redactor }: Around): Promise<Result<Vault, Diagnostic>> {
   const sources = passwordSources(options, system.env);
   if (!sources.ok) return sources;
   const [first] = sources.value;
@@ -89,7 +89,9 @@ async function vaultOf({ options, system, redactor }: Around): Promise<Result<Va
   const [given] = read.value;
   if (given === undefined)
     return ok({ id: defaultId, password: randomBytes(32).toString('base64url'), path: passwordFile, isNew: true });
-  return ok({ ...given, path: first?.kind === 'file' ? resolve(first.path) : undefined, isNew: false });
+  // A path outside the project is that of one person.
+  const path = first?.kind === 'file' ? pathIn('.', relative(folder, first.path)) : undefined;
+  return ok({ ...given, path, isNew: false });
 }
 
 export interface Written {
@@ -110,7 +112,7 @@ export async function writeProject(
     hasSecrets = true;
     return text;
   });
-  const found = hasSecrets ? await vaultOf(around) : ok(undefined);
+  const found = hasSecrets ? await vaultOf(folder, around) : ok(undefined);
   if (!found.ok) return found;
   const vault = found.value;
   const seal = (bytes: Uint8Array): string => {

@@ -106,7 +106,9 @@ function ownBalancers(found: FoundCluster, endpoint: string): JsonObject | undef
   };
   if (image !== undefined && hosts.every(({ manifests }) => balancerFile in manifests))
     return { lb_placement: 'static_pod', lb_image: image, ...ports };
-  return hosts.every((host) => has(host, 'balancerUnit')) ? { lb_placement: 'service', ...ports } : undefined;
+  return hosts.every((host) => has(host, 'balancerUnit') || host.hasPackagedBalancer)
+    ? { lb_placement: 'service', ...ports }
+    : undefined;
 }
 
 function kubeVip(found: FoundCluster, endpoint: string): JsonObject | undefined {

@@ -28,6 +28,8 @@ export interface Installation {
   readonly hostsFile: string;
   /** The servers in the configurations of haproxy and nginx on the host, each as "address:port". */
   readonly backends: readonly string[];
+  /** Whether its endpoint is the service of haproxy's package, and hlb can take that over. */
+  readonly hasPackagedBalancer: boolean;
   /** The addresses in the configuration of keepalived, and those of a running kube-vip. */
   readonly sharedAddresses: readonly string[];
   readonly cniFiles: readonly string[];

@@ -15,6 +15,8 @@ export interface Balancer {
   readonly manifest: string | undefined;
   /** Whether it is a service that runs as root. */
   readonly isRoot?: boolean;
+  /** Whether hlb has yet to take it over. */
+  readonly isForeign?: boolean;
 }
 
 export const BalancerMigration = z.object({
@@ -43,7 +45,7 @@ const portOf = (endpoint: string): number => Number(endpoint.slice(endpoint.last
 /** Returns the steps that take a node from its running balancer to that of the inventory. */
 export function balancerMigration(running: Balancer, wanted: Balancer, isUnfinished = false): BalancerMigration {
   // kubelet replaces the pod whenever its manifest is written, changed or removed.
-  const replaces = running.manifest !== wanted.manifest || running.isRoot === true;
+  const replaces = running.manifest !== wanted.manifest || running.isRoot === true || running.isForeign === true;
   const moves = running.placement !== wanted.placement;
   // A service has no manifest that shows whether an interrupted run has finished its installation.
   const starts = replaces || wanted.placement === 'service';

@@ -124,7 +124,7 @@ export const NodeState = z.object({
   foreign_balancer: z
     .boolean()
     .exactOptional()
-    .meta({ description: 'True if the pod of the balancer reads a configuration that hlb does not manage' }),
+    .meta({ description: 'True if the balancer reads a configuration that hlb does not manage' }),
   stand_in: z
     .boolean()
     .exactOptional()

@@ -23,7 +23,7 @@ import {
   type Running,
   runningOf,
   servedQuery,
-  singleFile,
+  foreignFile,
   trial,
   update,
   versionProblem,
@@ -63,8 +63,8 @@ function closedBinds(p: Params, current: string | undefined): readonly string[] 
 }
 
 function planFor(p: Params, seen: Seen, running: Running): Plan {
-  const single = singleFile(p, seen);
-  if (single !== undefined) return planForSingleFile(p, seen, single, running);
+  const single = foreignFile(p, seen);
+  if (single !== undefined) return planForForeign(p, seen, single, running);
   return running === undefined ? planForStopped(p, seen) : planForRunning(p, seen, running);
 }
 
@@ -76,11 +76,12 @@ function loading(p: Params, seen: Seen): Plan {
 
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
-/** Plans for a pod that hlb cannot reload, such as one that mounts its configuration as a single file. */
-function planForSingleFile(p: Params, seen: Seen, single: string, running: Running): Plan {
+/** Plans for a balancer that hlb cannot reload, such as a pod that mounts its configuration as a single file. */
+function planForForeign(p: Params, seen: Seen, single: string, running: Running): Plan {
   if (!p.migrate) {
-    return refuse(`Pod "${p.pod}" is not hlb's: it reads "${single}", and cannot load hlb's configuration`, {
-      help: 'Run playbooks/migrate-balancers.yml: node by node, hlb replaces the pod by its own, while a stand-in keeps the port open',
+    const what = p.placement === 'static_pod' ? `Pod "${p.pod}"` : 'The service haproxy';
+    return refuse(`${what} is not hlb's: it reads "${single}", and cannot load hlb's configuration`, {
+      help: 'Run playbooks/migrate-balancers.yml: node by node, hlb replaces it by its own, while a stand-in keeps the port open',
     });
   }
   if (isCurrent(p, seen)) return plan([], { why: 'the configuration waits for the manifest that mounts it' });

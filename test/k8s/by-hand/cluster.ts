@@ -100,10 +100,10 @@ function kubeadmConfig(cluster: Cluster, kind: Kind, driver: string): string {
 }
 
 /** Gives each node a bridge for its pods, and routes to those of the others. */
-export async function connectPods(cluster: Cluster, nodes: readonly string[]): Promise<void> {
+export async function connectPods(cluster: Cluster, nodes: readonly string[], kind: Kind = {}): Promise<void> {
   for (const host of nodes) {
     const rangeOf = async () => (await cluster.kubectl(`get node ${host} -o jsonpath={.spec.podCIDR}`)).stdout || false;
-    const subnet = await until(`the range of ${host}`, 120_000, rangeOf);
+    const subnet = kind.rangeOf?.(cluster, host) ?? (await until(`the range of ${host}`, 120_000, rangeOf));
     const bridge = { type: 'bridge', bridge: 'cni0', isDefaultGateway: true, hairpinMode: true };
     const plugins = [{ ...bridge, ipam: { type: 'host-local', subnet } }];
     await cluster.write(
@@ -145,7 +145,7 @@ export async function create(cluster: Cluster, kind: Kind, hosts: Hosts, driver:
     const joined = await (hosts.control.includes(host) ? cluster.joinControlPlane(host) : cluster.joinWorker(host));
     expect(joined.code, `${host}: ${joined.stdout}${joined.stderr}`).toBe(0);
   }
-  await connectPods(cluster, nodes);
+  await connectPods(cluster, nodes, kind);
 }
 
 async function make(cluster: Cluster, kind: Kind, hosts: Hosts, driver: string): Promise<void> {

@@ -5,7 +5,7 @@ import { debianTree } from '../../../src/lab/debian-tree.ts';
 import { doubleImages } from '../../../src/lab/double-images.ts';
 import { runtimeDir } from '../../../src/lab/double-names.ts';
 import { hostImage } from '../../../src/lab/image.ts';
-import { buildImage, layoutOf } from '../../../src/lab/oci.ts';
+import { buildImage, type ImageSpec, layoutOf } from '../../../src/lab/oci.ts';
 import { labFiles, labPlaces } from '../../../src/lab/places.ts';
 import { recipeOf } from '../../../src/lab/recipe.ts';
 import { must } from '../../../src/lab/run.ts';
@@ -13,6 +13,7 @@ import { type Cluster, until } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { singleFileConfig, singleFileManifest } from '../../rig/single-file-pods.ts';
 import { encryptingApiServer, keysFile, keysText } from './keys.ts';
+import { seed, startBalancerPod } from './seed.ts';
 
 /** What sets a kind of cluster apart, as the steps that its operator adds to those of kubeadm's documentation. */
 export interface Kind {
@@ -20,6 +21,8 @@ export interface Kind {
   readonly otherHosts?: number;
   /** Fields of the ClusterConfiguration. */
   readonly configuration?: (cluster: Cluster) => object;
+  /** The addresses of a node's pods. Default: the range that the controller manager gives the Node. */
+  readonly rangeOf?: (cluster: Cluster, host: string) => string;
   readonly beforeInit?: (cluster: Cluster, hosts: Hosts) => Promise<void>;
   readonly beforeJoin?: (cluster: Cluster, host: string) => Promise<void>;
   readonly afterJoins?: (cluster: Cluster, hosts: Hosts) => Promise<void>;
@@ -114,12 +117,7 @@ const haproxy: Kind = {
       await cluster.write(host, '/etc/kubernetes/manifests/haproxy-apiserver-lb.yaml', singleFileManifest);
     }
   },
-  beforeJoin: async (cluster, host) => {
-    await cluster.standalone(host);
-    const answers = async () => (await cluster.status(host, 'https://127.0.0.1:16443/readyz')) === 200;
-    await until(`the balancer of ${host}`, 120_000, answers);
-    await cluster.unseed(host);
-  },
+  beforeJoin: startBalancerPod,
 };
 
 export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.4';
@@ -184,9 +182,21 @@ ${Object.entries({
 status: {}
 `;
 
-/** No source of the lab has kube-vip, so the hosts get the image of its double. */
+/** The path of a static build of kube-vip. No source of the lab has one, so the tests otherwise use a double. */
+export const realKubeVip = process.env['HLB_KUBE_VIP'];
+
+const imageOf = (program: string): ImageSpec => ({
+  references: [kubeVipImage],
+  config: { Entrypoint: ['/kube-vip'] },
+  createdBy: 'hlb tests',
+  fill: async (root) => copyFileSync(program, join(root, 'kube-vip')),
+});
+
 export async function importKubeVip(cluster: Cluster, hosts: readonly string[]): Promise<void> {
-  const images = doubleImages(await hostImage(places, recipeOf(12, true), () => {}));
+  const images =
+    realKubeVip === undefined
+      ? doubleImages(await hostImage(places, recipeOf(12, true), () => {}))
+      : [imageOf(realKubeVip)];
   const folder = mkdtempSync(join(tmpdir(), 'hlb-kube-vip-'));
   for (const image of images.filter(({ references }) => references.includes(kubeVipImage)))
     await buildImage(folder, image);
@@ -288,6 +298,8 @@ export const kinds = {
   haproxy,
   /** The same, with encryption at rest instead of the audit log. */
   encrypted,
+  'seed-pod': seed('static pod'),
+  'seed-service': seed('service'),
   'kube-vip': kubeVip,
   'external-etcd': externalEtcd,
 } as const satisfies Record<string, Kind>;

@@ -18,3 +18,5 @@ balancer_configures: true
 balancer_state: loaded
 # For clean.yml: the files of a balancer that has stopped.
 balancer_leftovers: []
+# For stop.yml: the service of the balancer.
+balancer_service: haproxy-apiserver-lb

@@ -28,12 +28,6 @@
     state: directory
     mode: "0755"
 
-- name: Remove the settings with which an earlier service was stopped
-  systemd_dropin:
-    unit: haproxy-apiserver-lb.service
-    name: stop
-    state: absent
-
 - name: Write the systemd unit of the balancer
   systemd_unit:
     name: haproxy-apiserver-lb.service

@@ -5,17 +5,32 @@
     state: absent
   when: balancer_placement == 'static_pod'
 
-- name: Make the service finish its requests when it stops
-  systemd_dropin:
-    unit: haproxy-apiserver-lb.service
-    name: stop
-    sections:
-      Service: {KillSignal: SIGUSR1, TimeoutStopSec: 5}
-  when: balancer_placement == 'service'
-
 - name: Stop the balancer's service
-  systemd:
-    name: haproxy-apiserver-lb
-    state: stopped
-    enabled: false
   when: balancer_placement == 'service'
+  block:
+    - name: Make the service finish its requests when it stops
+      systemd_dropin:
+        unit: "{{ balancer_service }}.service"
+        name: hlb-stop
+        sections:
+          Service: {KillSignal: SIGUSR1, TimeoutStopSec: 5}
+
+    - name: Stop and disable the service
+      systemd:
+        name: "{{ balancer_service }}"
+        state: stopped
+        enabled: false
+
+    - name: Remove the settings with which it was stopped
+      systemd_dropin:
+        unit: "{{ balancer_service }}.service"
+        name: hlb-stop
+        state: absent
+
+    # systemd kills a service whose connections outlast TimeoutStopSec, as watches do, and then reports the node as degraded.
+    # Unlike a name, a pattern may match no unit.
+    - name: Clear its failed state
+      command:
+        argv: [systemctl, reset-failed, "{{ balancer_service }}.service*"]
+      changed_when: false
+      disrupts: nothing

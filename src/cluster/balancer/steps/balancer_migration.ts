@@ -23,7 +23,12 @@ const params = z.strictObject({
   endpoint: required(filledText(), 'The endpoint that the node is to use, such as 127.0.0.1:16443'),
   template: required(filledText(), "Template of the pod's manifest"),
   state: required(
-    z.looseObject({ joined: z.boolean(), balancer: z.enum([...nodePlacements, '']), endpoint: z.string() }),
+    z.looseObject({
+      joined: z.boolean(),
+      balancer: z.enum([...nodePlacements, '']),
+      endpoint: z.string(),
+      foreign_balancer: z.boolean().optional(),
+    }),
     'Result of `node_info` on the node',
   ),
 });
@@ -87,6 +92,7 @@ export default defineStep({
       placement: p.state.balancer || placement,
       endpoint: p.state.joined ? p.state.endpoint : p.endpoint,
       manifest: current.exists ? contentOf(withoutPin(new TextDecoder().decode(current.content))).sha256 : undefined,
+      isForeign: p.state.foreign_balancer === true,
       isRoot: processQueries(p, seen)
         .map((query) => seen(query))
         .some((one) => one.exists && one.uid === 0),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isPackagedBalancer, packagedQueries } from '../../../ha/packaged-service.ts';
 import { newCaFile } from '../../certificates/rotation.ts';
 import { moveFile } from '../../balancer/endpoint/node.ts';
 import { ClusterModel } from '../../settings/model.ts';
@@ -136,6 +137,7 @@ export default defineStep({
     running,
     podManifest,
     serviceConfig,
+    ...(p.cluster.lb_placement === 'service' ? packagedQueries : []),
     file(standIn.socket),
     restoreMarkQuery,
     kubeVipManifest,
@@ -154,6 +156,8 @@ export default defineStep({
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
     const isJoined = hasJoined(seen.maybe);
+    const isPackaged = isPackagedBalancer(seen.maybe, p.cluster.lb_port);
+    const isService = isPackaged || seen(serviceConfig).exists;
     const restoring = restoreMarkOf(seen);
     const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');
     const ready = isControlPlane ? seen(readyQuery(p)) : { met: false, last: 'it runs no API server' };
@@ -172,8 +176,8 @@ export default defineStep({
       moving: isJoined && seen(file(moveFile)).exists,
       ...(seen(file(newCaFile)).exists && { rotates_ca: true }),
       api_port: Number(said(/^--secure-port=(\d+)/m)),
-      balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : seen(serviceConfig).exists ? 'service' : '',
-      ...(isJoined && mountedFile(seen(podManifest)) !== undefined && { foreign_balancer: true }),
+      balancer: !isJoined ? '' : seen(podManifest).exists ? 'static_pod' : isService ? 'service' : '',
+      ...(isJoined && (isPackaged || mountedFile(seen(podManifest)) !== undefined) && { foreign_balancer: true }),
       ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
       ...(restoring !== undefined && { restoring }),
       ...(seen(kubesprayQuery).exists && { kubespray: true }),

@@ -21,6 +21,7 @@ import {
   socketName,
   stateName,
 } from '../../../ha/layout.ts';
+import { isPackagedBalancer, packagedQueries, packagedService } from '../../../ha/packaged-service.ts';
 import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
 import { statesFor } from '../../../ha/servers-state.ts';
 import type { SupportFile } from '../../../ha/stale-sessions.ts';
@@ -127,9 +128,10 @@ export function runningOf(p: Params, seen: Seen): Running {
   return seen(unit(p.unit)).activeState === 'active' ? { container: undefined } : undefined;
 }
 
-/** Returns the single configuration file that an older balancer pod mounts. */
-export function singleFile(p: Params, seen: Seen): string | undefined {
-  return p.placement === 'static_pod' ? mountedFile(seen.maybe(manifestQuery(p.pod))) : undefined;
+/** Returns the configuration file of a balancer that hlb has not taken over. */
+export function foreignFile(p: Params, seen: Seen): string | undefined {
+  if (p.placement === 'static_pod') return mountedFile(seen.maybe(manifestQuery(p.pod)));
+  return isPackagedBalancer(seen.maybe, p.port) ? packagedService.config.path : undefined;
 }
 
 /** Returns the observations that are needed before a change. */
@@ -142,10 +144,11 @@ export function queries(p: Params, seen: Seen): readonly Observation[] {
   if (p.placement === 'static_pod' && seen.maybe(containers(p.pod)) === undefined) return first;
   if (p.placement !== 'static_pod' && seen.maybe(unit(p.unit)) === undefined) return first;
   const running = runningOf(p, seen);
+  if (running === undefined && p.placement === 'service') return [...first, servedQuery(p), ...packagedQueries];
   // A balancer may answer although no container or service of it was found.
-  if (running === undefined) return singleFile(p, seen) === undefined ? [...first, servedQuery(p)] : first;
+  if (running === undefined) return foreignFile(p, seen) === undefined ? [...first, servedQuery(p)] : first;
   // If the old pod has a stats socket, it is not at the path that the next pod uses.
-  if (singleFile(p, seen) !== undefined) return [...first, ...loadedQueries(p, seen)];
+  if (foreignFile(p, seen) !== undefined) return [...first, ...loadedQueries(p, seen)];
   const master = p.placement !== 'static_pod' && seen(masterQuery(p)).exists ? [processesQuery(p)] : [];
   return [
     ...first,

@@ -1,4 +1,4 @@
-import { sameAddress } from '../../../core/address.ts';
+import { isLoopback, sameAddress } from '../../../core/address.ts';
 import { placeText } from '../../../core/source.ts';
 import { findApiBackend } from '../../../ha/api-backend.ts';
 import { type BalancerPlace, defaultPlace } from '../../../ha/balancer-place.ts';
@@ -68,6 +68,8 @@ export function serversOf(p: Params, seen: Seen, current: string | undefined): S
     if (found === undefined)
       return { kind: 'unknown', reason: `The balancer lists "${backend.name}", and does not report its address` };
     const wanted = p.servers.find(isAt(found));
+    // It is a second way to the API server of this host, which a drain by name would leave open.
+    if (p.migrate && wanted === undefined && isLoopback(found.address)) continue;
     const taken = wanted === undefined && p.servers.some((one) => one.name === found.name);
     servers.push(wanted ?? (taken ? { ...found, name: `${found.name}-before` } : found));
   }

@@ -68,6 +68,7 @@ export function nodeOf(
       resolved: {},
       hostsFile: '',
       backends: [],
+      hasPackagedBalancer: false,
       sharedAddresses: [],
       cniFiles: ['10-calico.conflist'],
       registries: [],
