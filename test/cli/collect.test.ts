@@ -106,7 +106,7 @@ describe('hlb collect', skipFor(reason), () => {
   it('collects rpm packages, and the releases of containerd and runc with their published checksums', async () => {
     const { folder, collect, contents } = await project({ containerd_version: '2.1.9', runc_version: '1.4.3' });
     const [archive, runc] = [
-      'containerd/containerd/releases/download/v2.1.9/containerd-2.1.9-linux-amd64.tar.gz',
+      'containerd/containerd/releases/download/v2.1.9/containerd-static-2.1.9-linux-amd64.tar.gz',
       'opencontainers/runc/releases/download/v1.4.3/runc',
     ];
     put(net.www, archive, 'containerd');

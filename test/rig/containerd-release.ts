@@ -29,7 +29,8 @@ version() { "$1" --version | grep -oE '[0-9]+\.[0-9]+\.[0-9]+' | head -n 1; }
 pack() {
   folder=../containerd/v$1 archive=containerd-$1-linux-$architecture.tar.gz
   mkdir "$folder"; tar -C usr -cf - bin | gzip -1 > "$folder/$archive"
-  (cd "$folder"; sha256sum "$archive" > "$archive.sha256sum")
+  ln "$folder/$archive" "$folder/containerd-static-$1-linux-$architecture.tar.gz"
+  (cd "$folder"; for one in *.gz; do sha256sum "$one" > "$one.sha256sum"; done)
 }
 folder=../runc/v$(version usr/sbin/runc); mkdir "$folder"; cp usr/sbin/runc "$folder/runc.$architecture"
 (cd "$folder"; sha256sum "runc.$architecture" > runc.sha256sum)

@@ -127,7 +127,7 @@ function configPathOf(command: readonly string[]): string {
 function downloadsOf({ node, host }: ContainerdView, record: OwnRecord): Result<readonly Release[], string> {
   if (node.containerd_version === '' && host.program !== undefined) return ok([]);
   const architecture = architectures[host.machine];
-  const all = containerdDownloads(node, architecture ?? host.machine);
+  const all = containerdDownloads(node, architecture ?? host.machine, !host.hasApt);
   const isInstalled = all.some((one) => one.program === 'containerd' && one.version === host.program?.version);
   const needed = all.filter(({ program, version }) => {
     const own = host.localPrograms.includes(program) ? record.programs[program] : undefined;

@@ -31,6 +31,7 @@ export const plainVersion = (version: string): string => version.replace(/^v/, '
 export function containerdDownloads(
   node: Pick<ContainerdNode, 'containerd_checksums' | 'containerd_version' | 'runc_version'>,
   architecture: string,
+  isRhel: boolean,
 ): readonly Release[] {
   const version = plainVersion(node.containerd_version) || defaultRelease;
   const runc = plainVersion(node.runc_version);
@@ -39,7 +40,8 @@ export function containerdDownloads(
     const checksum = node.containerd_checksums[name] ?? `${folder}/${list}`;
     return { program, version: of, url: `${folder}/${name}`, checksum };
   };
-  const archive = `containerd-${version}-linux-${architecture}.tar.gz`;
+  // The usual archive needs glibc 2.35, and RHEL 9 has 2.34: https://github.com/containerd/containerd/releases/tag/v2.1.0
+  const archive = `containerd-${isRhel ? 'static-' : ''}${version}-linux-${architecture}.tar.gz`;
   return [
     download('containerd', version, 'containerd/containerd', archive, `${archive}.sha256sum`),
     download('runc', runc, 'opencontainers/runc', `runc.${architecture}`, 'runc.sha256sum'),

@@ -59,7 +59,7 @@ export function needsOf(cluster: OfflineCluster, node: MachineNode, system: Targ
   const common = { system, isNode: node.is_node };
   if (!node.is_node) return { ...common, kubernetes: '', packages: balancer, downloads: [], images: [], lists: [] };
   const isPackaged = system.family === 'debian' && node.containerd_version === '';
-  const releases = containerdDownloads(node, system.architecture).map(
+  const releases = containerdDownloads(node, system.architecture, system.family !== 'debian').map(
     ({ url, checksum }): NeededFile =>
       checksum.includes('://') ? { source: url, checksums: checksum } : { source: url, sha256: checksum.toLowerCase() },
   );

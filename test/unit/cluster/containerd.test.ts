@@ -256,7 +256,7 @@ describe('the programs of containerd', () => {
     expect(await decided(none)).toMatchObject({ needsPackage: true, downloads: [] });
     const { downloads, after } = await decided({ ...none, hasApt: false, machine: 'aarch64' });
     expect(downloads.map(({ url }) => posix.basename(url))).toEqual([
-      'containerd-2.3.4-linux-arm64.tar.gz',
+      'containerd-static-2.3.4-linux-arm64.tar.gz',
       'runc.arm64',
     ]);
     expect(after['/etc/systemd/system/containerd.service']).toContain('ExecStart=/usr/local/bin/containerd');
@@ -264,7 +264,7 @@ describe('the programs of containerd', () => {
 
   it('have the checksum of the inventory, or that of their release', () => {
     const node = { ...vars, runc_version: '1.4.3', containerd_checksums: { 'runc.amd64': 'ab' } };
-    expect(containerdDownloads(node, 'amd64').map(({ checksum }) => checksum)).toEqual([
+    expect(containerdDownloads(node, 'amd64', false).map(({ checksum }) => checksum)).toEqual([
       'https://github.com/containerd/containerd/releases/download/v2.3.4/containerd-2.3.4-linux-amd64.tar.gz.sha256sum',
       'ab',
     ]);
