@@ -20,16 +20,24 @@ export interface NewInventory {
 /** Returns the text of a vault. */
 type Seal = (text: string) => string;
 
-/** A new node of the group must not inherit these. */
-const ofOneHost = ['ansible_host', 'node_address', 'node_ips', 'node_labels', 'node_taints'];
+/** A new node of the group must not inherit these variables, nor these fields and flags of kubelet. */
+const ofOneHost = [
+  'ansible_host',
+  'node_address',
+  'node_ips',
+  'node_labels',
+  'node_taints',
+  'providerID',
+  'provider-id',
+];
 
 /** Returns what all have in common. The mappings of settings merge, so their fields move one by one. */
 function common([first = {}, ...others]: readonly JsonObject[], mergesFields = true): JsonObject {
   return Object.fromEntries(
     Object.entries(first).flatMap(([name, value]): (readonly [string, Json])[] => {
       if (ofOneHost.includes(name)) return [];
-      if (others.every((other) => isDeepStrictEqual(other[name], value))) return [[name, value]];
-      if (!mergesFields || !isJsonObject(value)) return [];
+      if (!mergesFields || !isJsonObject(value))
+        return others.every((other) => isDeepStrictEqual(other[name], value)) ? [[name, value]] : [];
       const shared = common([value, ...others.map((other) => mappingAt(other, name))], false);
       return Object.keys(shared).length === 0 ? [] : [[name, shared]];
     }),

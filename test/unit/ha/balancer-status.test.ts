@@ -4,11 +4,19 @@ import { describe, expect, it } from 'vitest';
 import { backendQueries, balancerStatus, balancerQueries, hidesBackends } from '../../../src/ha/balancer-status.ts';
 import { type BalancerPlace, defaultPlace } from '../../../src/ha/balancer-place.ts';
 import { type BalancerConfig, configHash, renderConfig } from '../../../src/ha/config.ts';
+import { isPackagedBalancer } from '../../../src/ha/packaged-service.ts';
 import { mountedFile } from '../../../src/ha/pod-manifest.ts';
 import { containers, http, unit } from '../../../src/host/ask.ts';
-import type { Facts } from '../../../src/host/facts.ts';
+import { factOf, type Facts } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
-import type { AnyFact, ContainersFact, FileFact, HttpFact, Observation } from '../../../src/host/observation.ts';
+import {
+  type AnyFact,
+  type ContainersFact,
+  type FileFact,
+  type HttpFact,
+  type Observation,
+  type UnitFact,
+} from '../../../src/host/observation.ts';
 
 const fixture = (name: string): string =>
   readFileSync(join(import.meta.dirname, '..', '..', 'fixtures', 'ha', name), 'utf8');
@@ -85,7 +93,7 @@ function factsOf(host: Host): Facts {
   const answer = (asked: Observation): AnyFact | undefined => {
     const missing: FileFact = { exists: false, parentMissing: true };
     if (asked.kind === 'file')
-      return asked.path.endsWith('/haproxy.cfg') ? (file ?? missing) : (files[asked.path] ?? missing);
+      return files[asked.path] ?? (asked.path.endsWith('/haproxy.cfg') ? file : undefined) ?? missing;
     if (asked.kind === 'http') return asked.url.endsWith('/hlb-config') ? served : servers;
     if (asked.kind !== 'haproxy') return runs;
     const told = sockets[asked.socket];
@@ -284,5 +292,39 @@ describe('a balancer whose configuration hlb did not write', () => {
       'Expected servers by name, found "server-template" (/etc/kubernetes/haproxy/haproxy.cfg:5:2)',
     );
     expect(answers({}).problem).toBe('hlb did not write its configuration and cannot read it');
+  });
+});
+
+describe("the service of haproxy's package", () => {
+  const own = foreign.replace('*', '127.0.0.1');
+  const isBalancer = (content: string, state: Partial<UnitFact> = {}): boolean => {
+    const active = { loadState: 'loaded', activeState: 'active', subState: 'running', unitFileState: 'enabled' };
+    const runs = {
+      ...active,
+      mainPid: 7,
+      needDaemonReload: false,
+      dropInPaths: [],
+      fragmentPath: '',
+      properties: {},
+      ...state,
+    };
+    const facts = factsOf({ place: service, files: { '/etc/haproxy/haproxy.cfg': fileOf(content) }, runs });
+    return isPackagedBalancer((query) => factOf(facts, query), 16443);
+  };
+
+  it('is the balancer if it forwards only the requests of its host to the API', () => {
+    expect(isBalancer(`${own}frontend health\n bind *:16444\n monitor-uri /healthz\n`)).toBe(true);
+  });
+
+  it.each([
+    ['other hosts can use it', foreign],
+    ['it has another backend', `${own}listen ingress\n bind *:443\n server a 10.0.0.1:30443\n`],
+    ['a second frontend leads to the API', `${own}frontend outer\n bind *:8443\n default_backend masters\n`],
+    ['it listens on another port', own.replace('16443', '8443')],
+  ])('stays with its operator if %s', (_reason, content) => expect(isBalancer(content)).toBe(false));
+
+  it('is taken over only when it is both stopped and disabled', () => {
+    expect(isBalancer(own, { activeState: 'inactive' })).toBe(true);
+    expect(isBalancer(own, { activeState: 'inactive', unitFileState: 'disabled' })).toBe(false);
   });
 });

@@ -116,6 +116,14 @@ describe('The inventory of an adopted cluster', () => {
     });
   });
 
+  it('gives no later node the provider ID of the only host', () => {
+    const entries: readonly Entry[] = [[['kubelet_flags'], { 'provider-id': 'hcloud://7', v: '2' }]];
+    const draft = { entries: [], hosts: [{ name: 'cp1', isControlPlane: true, entries }], files: [] };
+    const text = inventoryText({ draft, clusterName: 'prod', logins: new Map(), unreached: [], extra: {} }, String);
+    expect(parse(text, { logLevel: 'silent' }).all.vars.kubelet_flags).toEqual({ v: '2' });
+    expect(text).toMatch(/cp1:\s+kubelet_flags:\s+provider-id/);
+  });
+
   it('is read back as it was found, also with texts that YAML or templates would change', async () => {
     const values = { mode: 'no', b: '0644', range: '1:30', prefix: '{{ x }}', e: '1.10', f: '' };
     const { cluster, node } = await modelOf(inventoryWith(flags(values)));
