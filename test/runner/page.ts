@@ -64,8 +64,8 @@ export function trackRecordPage(playbooks: readonly string[], rows: readonly Row
   const rowOf = (name: string): Row | undefined => rows.find((row) => row.name === name);
   const stories = playbooks.map((playbook) => ({ file: `\`${playbook}.yml\``, row: rowOf(`stories:${playbook}`) }));
   const runs = stories.map(({ file, row }) => [file, ...runCells(row), versionsCell(row), row?.does ?? '']);
-  const others = rows.filter(({ name }) => !name.startsWith('stories:')).map((row) => ({ file: row.name, row }));
-  const seen = [...stories, ...others]
+  const rest = rows.filter(({ name }) => !name.startsWith('stories:')).map((row) => ({ file: row.name, row }));
+  const seen = [...stories, ...rest]
     .filter(({ row }) => (row?.clients ?? []).length > 0)
     .map(({ file, row }) => [file, ...kinds.map((kind) => clientCell(row?.clients?.find((one) => one.kind === kind)))]);
   const parts = rows.map(({ name }) => name).filter((name) => !name.startsWith('stories:'));

@@ -28,7 +28,7 @@ ${servers.map((address, at) => `    server manager-${at + 1} ${address}:6443 che
 `;
 
 const containerdWithoutPackage = `set -e
-cp /usr/bin/containerd* /usr/bin/ctr /usr/local/bin; cp /usr/sbin/runc /usr/local/sbin
+cp /usr/bin/containerd* /usr/bin/ctr /usr/sbin/runc /usr/local/bin
 sed 's|/usr/bin/|/usr/local/bin/|' /lib/systemd/system/containerd.service > /root/containerd.service
 cp /etc/containerd/config.toml /root
 systemctl stop containerd; dpkg --purge containerd runc
