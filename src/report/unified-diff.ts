@@ -1,88 +1,40 @@
+import { structuredPatch, type StructuredPatchHunk } from 'diff';
 import type { Diff } from '../core/events.ts';
-import { type Edit, lineEdits } from './line-edits.ts';
 
 /** A line of a unified diff. */
 export interface DiffLine {
-  readonly kind: 'header' | 'hunk' | Edit['kind'];
+  readonly kind: 'header' | 'hunk' | 'same' | 'removed' | 'added';
   readonly text: string;
 }
 
-const context = 3;
+/** The search for the smallest diff takes quadratic time, so it has a limit. */
+const options = { context: 3, maxEditLength: 1000 };
 
 /** Returns the unified diff of two texts; empty if they are equal. */
 export function unifiedDiff({ subject, before, after }: Diff): readonly DiffLine[] {
-  const edits = lineEdits(linesOf(before), linesOf(after));
-  const hunks = hunksOf(edits);
+  const hunks = structuredPatch('', '', before, after, '', '', options)?.hunks ?? [replacement(before, after)];
   if (hunks.length === 0) return [];
   return [
     { kind: 'header', text: `--- ${subject}` },
     { kind: 'header', text: `+++ ${subject}` },
-    ...hunks.flatMap((hunk) => [{ kind: 'hunk', text: heading(hunk) } as const, ...hunk.edits.flatMap(shown)]),
+    ...hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }): DiffLine[] => [
+      { kind: 'hunk', text: `@@ -${span(oldStart, oldLines)} +${span(newStart, newLines)} @@` },
+      ...lines.map((text): DiffLine => ({ kind: kinds[text.charAt(0)] ?? 'same', text })),
+    ]),
   ];
 }
 
-/** Splits a text into lines with their line breaks, so that a missing line break at the end counts as a difference. */
-function linesOf(text: string): readonly string[] {
-  return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
-}
+const kinds: Readonly<Record<string, DiffLine['kind']>> = { '-': 'removed', '+': 'added' };
 
-interface Hunk {
-  /** The number of old and new lines before the hunk. */
-  readonly oldBefore: number;
-  readonly newBefore: number;
-  readonly edits: readonly Edit[];
-}
-
-function hunksOf(edits: readonly Edit[]): readonly Hunk[] {
-  const hunks: Hunk[] = [];
-  let at = 0;
-  let oldBefore = 0;
-  let newBefore = 0;
-  const pass = (to: number): void => {
-    for (; at < to; at++) {
-      const kind = edits[at]?.kind;
-      if (kind !== 'added') oldBefore += 1;
-      if (kind !== 'removed') newBefore += 1;
-    }
-  };
-  for (let first = nextChange(edits, 0); first !== -1; first = nextChange(edits, at)) {
-    pass(Math.max(at, first - context));
-    let end = first + 1;
-    for (let next = nextChange(edits, end); next !== -1 && next - end <= 2 * context; next = nextChange(edits, end)) {
-      end = next + 1;
-    }
-    const to = Math.min(edits.length, end + context);
-    hunks.push({ oldBefore, newBefore, edits: edits.slice(at, to) });
-    pass(to);
-  }
-  return hunks;
-}
-
-function nextChange(edits: readonly Edit[], from: number): number {
-  for (let at = from; at < edits.length; at++) if (edits[at]?.kind !== 'same') return at;
-  return -1;
-}
-
-function heading({ oldBefore, newBefore, edits }: Hunk): string {
-  const olds = edits.filter((edit) => edit.kind !== 'added').length;
-  const news = edits.filter((edit) => edit.kind !== 'removed').length;
-  return `@@ -${span(oldBefore, olds)} +${span(newBefore, news)} @@`;
+/** Shows texts that differ in too many lines as one removed and one added block. */
+function replacement(before: string, after: string): StructuredPatchHunk {
+  const signed = (sign: string, text: string): string[] =>
+    (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map((line) => sign + line.replace('\n', ''));
+  const [removed, added] = [signed('-', before), signed('+', after)];
+  return { oldStart: 1, oldLines: removed.length, newStart: 1, newLines: added.length, lines: [...removed, ...added] };
 }
 
 /** Formats a line range. An empty range refers to the line before it. */
-function span(before: number, count: number): string {
-  const start = count === 0 ? before : before + 1;
-  return count === 1 ? String(start) : `${start},${count}`;
-}
-
-const signs = { same: ' ', removed: '-', added: '+' } as const;
-
-function shown({ kind, line }: Edit): readonly DiffLine[] {
-  const text = `${signs[kind]}${line.replace(/\n$/, '')}`;
-  return line.endsWith('\n')
-    ? [{ kind, text }]
-    : [
-        { kind, text },
-        { kind, text: '\\ No newline at end of file' },
-      ];
+function span(start: number, count: number): string {
+  return count === 1 ? String(start) : `${count === 0 ? start - 1 : start},${count}`;
 }

@@ -1,6 +1,4 @@
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lineEdits } from '../../../src/report/line-edits.ts';
 import { unifiedDiff } from '../../../src/report/unified-diff.ts';
 
 const diff = (before: string, after: string): readonly string[] =>
@@ -52,34 +50,8 @@ describe('unifiedDiff', () => {
   });
 
   it('gives up on the smallest diff of texts that have next to nothing in common', () => {
-    const before = Array.from({ length: 3000 }, (_, index) => `a${index}`);
-    const after = Array.from({ length: 3000 }, (_, index) => `b${index}`);
-    expect(lineEdits(before, after)).toHaveLength(6000);
-  });
-});
-
-const lines = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 12 });
-
-function longestCommon(a: readonly string[], b: readonly string[]): number {
-  const [first, ...rest] = a;
-  const [other, ...others] = b;
-  if (first === undefined || other === undefined) return 0;
-  if (first === other) return 1 + longestCommon(rest, others);
-  return Math.max(longestCommon(rest, b), longestCommon(a, others));
-}
-
-describe('lineEdits', () => {
-  it('leads from the old lines to the new ones with the fewest edits', () => {
-    fc.assert(
-      fc.property(lines, lines, (before, after) => {
-        const edits = lineEdits(before, after);
-        expect(edits.filter((edit) => edit.kind !== 'added').map((edit) => edit.line)).toEqual(before);
-        expect(edits.filter((edit) => edit.kind !== 'removed').map((edit) => edit.line)).toEqual(after);
-        if (before.length < 9 && after.length < 9) {
-          expect(edits.filter((edit) => edit.kind === 'same')).toHaveLength(longestCommon(before, after));
-        }
-      }),
-      { numRuns: 500 },
-    );
+    const lines = diff(numbers(1, 3000), numbers(3001, 6000));
+    expect(lines.slice(2, 4)).toEqual(['@@ -1,3000 +1,3000 @@', '-1']);
+    expect(lines).toHaveLength(6003);
   });
 });
