@@ -36,12 +36,9 @@ export const suites: readonly Suite[] = [
   suite('system', 'demo', 'k8s/demo'),
   suite('system', 'never-empty', 'lab/never-empty'),
   suite('system', 'modules', 'lab/laws'),
-  suite('system', 'placements', 'lab/bootstrap', 'lab/migrate-balancers'),
   // These two need programs that must be downloaded or installed, which `npm test` never does.
   suite('system', 'ansible', 'cli/ansible-modules', ...unrecorded.map((name) => `oracle/${name}`)),
   suite('system', 'package', 'cli/package', 'cli/nodes', 'cli/collect'),
-  // It checks the shipped playbooks some 1,200 times.
-  suite('system', 'mutation', 'property/mutation'),
   suite('system', 'adopt', 'k8s/adopt'),
   suite('system', 'stories', 'k8s/stories'),
 
@@ -57,6 +54,9 @@ export const suites: readonly Suite[] = [
   suite('all', 'secrets', 'k8s/secrets'),
   suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
   ...machines,
+  // It checks the shipped playbooks some 1,200 times.
+  suite('all', 'mutation', 'property/mutation'),
+  suite('all', 'placements', 'lab/bootstrap', 'lab/migrate-balancers'),
   suite('all', 'running-cluster', 'lab/running-cluster'),
   suite('all', 'lifecycle', 'lab/lifecycle'),
   suite('all', 'membership', 'lab/membership'),

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { deployWorkload } from '../../../src/lab/clients/workload.ts';
 import { standaloneDropIn } from '../../../src/module/kubernetes.ts';
 import type { Cluster } from '../../rig/cluster.ts';
+import { selection } from '../../rig/selection.ts';
 import type { Recap } from '../../rig/shipped.ts';
 import { altered, backUp, type Key, newKey, reading, savedBy } from '../backups.ts';
 import { namesOf } from '../final-state.ts';
@@ -23,7 +24,7 @@ import {
   succeeds,
 } from '../operator.ts';
 import { type Story, standard, versions } from '../story.ts';
-import { reversible } from './reversible.ts';
+import { killed, reversible } from './reversible.ts';
 
 /** The fewest live API servers that the guards have seen behind the balancer of any node. */
 const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
@@ -110,7 +111,7 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
 export const upgrade: Story = {
   playbook: 'upgrade',
   drains: 'w1',
-  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version',
+  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version; test:all also kills it once',
   upgrades: true,
   stops: standard.control,
   tolerates: leaderElection,
@@ -118,11 +119,12 @@ export const upgrade: Story = {
     await expectHandEditStopsUpgrade(cluster);
     await measured(async () => {
       const saved = await savedBy(async () => {
+        if (selection.tier === 'all') await killed('upgrade.yml', versions.newer);
         const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         set({ kubernetes_version: versions.newer });
         expect(lowestMargin(ran)).toBeGreaterThan(0);
       });
-      expect(saved).toHaveLength(1);
+      expect(saved).not.toEqual([]);
     });
     for (const host of standard.control) {
       const answer = await kubectl(cluster, host, `--server=https://${cluster.address(host)}:6443 get --raw=/version`);
