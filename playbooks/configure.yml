@@ -90,8 +90,11 @@
 - name: Replace a kube-vip that has other settings
   hosts: control_plane
   serial: 1
-  roles:
-    - role: kube_vip
+  tasks:
+    - name: Replace kube-vip
+      include_role:
+        name: kube_vip
+        tasks_from: replace
       when: hlb_cluster.lb_placement == 'kube_vip'
 
 - name: Configure the workers

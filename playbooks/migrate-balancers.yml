@@ -33,7 +33,7 @@
         state: "{{ node_state }}"
       register: migration
 
-- name: Check the new image
+- name: Fetch the new image or package
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   any_errors_fatal: true
   tasks:
@@ -48,6 +48,12 @@
         name: balancer
         tasks_from: image
       when: migration.due and 'static_pod' in [migration.from, hlb_cluster.lb_placement]
+
+    - name: Install the packages of the service
+      import_role:
+        name: balancer
+        tasks_from: packages
+      when: migration.due and hlb_cluster.lb_placement != 'static_pod'
 
 - name: Replace the balancers
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"

@@ -1,4 +1,4 @@
-import { file, unit } from '../host/ask.ts';
+import { file, glob, unit } from '../host/ask.ts';
 import type { FactOf, Observation } from '../host/observation.ts';
 import { findApiBackend } from './api-backend.ts';
 import { linesWith, parseConfig } from './parse.ts';
@@ -7,6 +7,8 @@ import { linesWith, parseConfig } from './parse.ts';
 export const packagedService = {
   unit: unit('haproxy.service'),
   config: file('/etc/haproxy/haproxy.cfg', { contentLimit: 256 * 1024, exact: true }),
+  /** Some units also load a folder such as conf.d. */
+  further: glob('/etc/haproxy/*/*.cfg'),
 } as const;
 
 export const packagedQueries: readonly Observation[] = Object.values(packagedService);
@@ -23,7 +25,7 @@ export function isPackagedBalancer(known: Known, port: number): boolean {
     return false;
   const source = { path: packagedService.config.path, text: new TextDecoder().decode(config.content) };
   const [sections, api] = [parseConfig(source), findApiBackend(source, port)];
-  if (!sections.ok || !api.ok) return false;
+  if (!sections.ok || !api.ok || known(packagedService.further)?.matches.length !== 0) return false;
   const { frontend, backend } = api.value;
   return sections.value.every((section) => {
     const binds = linesWith(section, 'bind');

@@ -95,6 +95,10 @@ describe('a restart and a removal of control planes lose no request', skipFor(no
         expectNoLoss(measurement, placement.tolerates);
       };
       await underClients(namesOf(standard), () => changes('restart-control-plane.yml', '-e', 'restart_all=true'));
+      if (placement.name === 'kube-vip') {
+        set({ kube_vip_services: true });
+        await underClients(namesOf(standard), () => changes('configure.yml'));
+      }
       expect(await exits(0, 'plan')).toContain('No pending changes');
       const leaving = await placement.leaving(cluster);
       const staying = namesOf(standard).filter((host) => host !== leaving);

@@ -4,7 +4,7 @@ import { clusterOn } from '../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, noLabReason, type TestLab } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
-import { onlyInAll, selection, skipFor } from '../rig/selection.ts';
+import { skipFor } from '../rig/selection.ts';
 import { expectChanges, play, shipped } from '../rig/shipped.ts';
 
 const reason = noLabReason();
@@ -79,16 +79,15 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     await lab.down();
   });
 
-  it('makes a cluster with the balancer on a host of its own; in test:all, hlb apply replaces one that runs as root', async () => {
+  it('makes a cluster with the balancer on a host of its own, and hlb apply replaces one that runs as root', async () => {
     const lab = await bootstraps(
       'external',
       { controlPlanes: 1, balancers: 1 },
       (one) => `${one.hosts.find((host) => host.group === 'balancers')?.address}:16443`,
     );
-    if (selection.tier === 'all')
-      await dropsRoot(lab, 'lb1', lab.hosts.find(({ name }) => name === 'lb1')?.address ?? '', {
-        lb_placement: 'external',
-      });
+    await dropsRoot(lab, 'lb1', lab.hosts.find(({ name }) => name === 'lb1')?.address ?? '', {
+      lb_placement: 'external',
+    });
     await lab.down();
   });
 
@@ -118,7 +117,7 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     await lab.down();
   });
 
-  it('makes a cluster whose control planes share an address by kube-vip', onlyInAll, async () => {
+  it('makes a cluster whose control planes share an address by kube-vip', async () => {
     const lab = await bootstraps(
       'kube_vip',
       { controlPlanes: 3 },

@@ -33,7 +33,7 @@ spec:
   - args: [manager]
     env:
     - {name: vip_nodename, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-${env.join('')}    image: ghcr.io/kube-vip/kube-vip:v1.2.4
+${env.join('')}    image: ghcr.io/kube-vip/kube-vip:v1.2.3
     imagePullPolicy: IfNotPresent
     name: kube-vip
     securityContext: {capabilities: {add: [NET_ADMIN, NET_RAW], drop: [ALL]}}

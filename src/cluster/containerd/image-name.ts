@@ -13,4 +13,4 @@ export const isImageName = (name: string): boolean => /^\w[\w.:/@-]*$/.test(name
 
 /** Tags that never move, so that a node that joins later runs the same program as the others. */
 export const haproxyTag = '3.2.26';
-export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.4';
+export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.3';

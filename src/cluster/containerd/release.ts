@@ -37,7 +37,9 @@ export function containerdDownloads(
   const runc = plainVersion(node.runc_version);
   const download = (program: Release['program'], of: string, project: string, name: string, list: string) => {
     const folder = `https://github.com/${project}/releases/download/v${of}`;
-    const checksum = node.containerd_checksums[name] ?? `${folder}/${list}`;
+    // If only the usual archive is pinned, the download fails instead of trusting the release.
+    const pinned = node.containerd_checksums[name] ?? node.containerd_checksums[name.replace('-static', '')];
+    const checksum = pinned ?? `${folder}/${list}`;
     return { program, version: of, url: `${folder}/${name}`, checksum };
   };
   // The usual archive needs glibc 2.35, and RHEL 9 has 2.34: https://github.com/containerd/containerd/releases/tag/v2.1.0

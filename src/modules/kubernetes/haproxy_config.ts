@@ -63,8 +63,8 @@ function closedBinds(p: Params, current: string | undefined): readonly string[] 
 }
 
 function planFor(p: Params, seen: Seen, running: Running): Plan {
-  const single = foreignFile(p, seen);
-  if (single !== undefined) return planForForeign(p, seen, single, running);
+  const theirs = foreignFile(p, seen);
+  if (theirs !== undefined) return planForForeign(p, seen, theirs, running);
   return running === undefined ? planForStopped(p, seen) : planForRunning(p, seen, running);
 }
 
@@ -77,10 +77,10 @@ function loading(p: Params, seen: Seen): Plan {
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
 /** Plans for a balancer that hlb cannot reload, such as a pod that mounts its configuration as a single file. */
-function planForForeign(p: Params, seen: Seen, single: string, running: Running): Plan {
+function planForForeign(p: Params, seen: Seen, theirs: string, running: Running): Plan {
   if (!p.migrate) {
     const what = p.placement === 'static_pod' ? `Pod "${p.pod}"` : 'The service haproxy';
-    return refuse(`${what} is not hlb's: it reads "${single}", and cannot load hlb's configuration`, {
+    return refuse(`${what} is not hlb's: it reads "${theirs}", and cannot load hlb's configuration`, {
       help: 'Run playbooks/migrate-balancers.yml: node by node, hlb replaces it by its own, while a stand-in keeps the port open',
     });
   }

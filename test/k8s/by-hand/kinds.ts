@@ -120,7 +120,7 @@ const haproxy: Kind = {
   beforeJoin: startBalancerPod,
 };
 
-export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.4';
+export const kubeVipImage = 'ghcr.io/kube-vip/kube-vip:v1.2.3';
 export const vipOf = (cluster: Cluster): string => cluster.address('cp1').replace(/\d+$/, '250');
 
 /** As "kube-vip manifest pod" prints it. The last volume has the runtime of the double. */

@@ -262,6 +262,15 @@ describe('the programs of containerd', () => {
     expect(after['/etc/systemd/system/containerd.service']).toContain('ExecStart=/usr/local/bin/containerd');
   });
 
+  it('are never trusted by their release alone if the inventory pins that version', () => {
+    const node = {
+      ...vars,
+      runc_version: '1.4.3',
+      containerd_checksums: { 'containerd-2.3.4-linux-amd64.tar.gz': 'ab' },
+    };
+    expect(containerdDownloads(node, 'amd64', true)[0]?.checksum).toBe('ab');
+  });
+
   it('have the checksum of the inventory, or that of their release', () => {
     const node = { ...vars, runc_version: '1.4.3', containerd_checksums: { 'runc.amd64': 'ab' } };
     expect(containerdDownloads(node, 'amd64', false).map(({ checksum }) => checksum)).toEqual([

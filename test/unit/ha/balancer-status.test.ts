@@ -94,6 +94,7 @@ function factsOf(host: Host): Facts {
     const missing: FileFact = { exists: false, parentMissing: true };
     if (asked.kind === 'file')
       return files[asked.path] ?? (asked.path.endsWith('/haproxy.cfg') ? file : undefined) ?? missing;
+    if (asked.kind === 'glob') return { matches: Object.keys(files).filter((path) => path.includes('/conf.d/')) };
     if (asked.kind === 'http') return asked.url.endsWith('/hlb-config') ? served : servers;
     if (asked.kind !== 'haproxy') return runs;
     const told = sockets[asked.socket];

@@ -4,7 +4,7 @@
 
 - name: Test that haproxy of the image starts
   command:
-    argv: [ctr, --namespace, k8s.io, run, --rm, "{{ hlb_cluster.lb_image }}", hlb-image-test, haproxy, -v]
+    argv: [ctr, --address=/run/containerd/containerd.sock, --namespace=k8s.io, run, --rm, "{{ hlb_cluster.lb_image }}", hlb-image-test, haproxy, -v]
   changed_when: false
 
 # An adopted node may lack it, since the package of kubelet no longer depends on it.

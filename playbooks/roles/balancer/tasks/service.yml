@@ -1,26 +1,5 @@
-- name: Look for a haproxy that is already installed
-  stat:
-    path: /usr/sbin/haproxy
-  register: balancer_program
-
-- name: Keep installations from restarting the balancer
-  package_restarts: {}
-
-- name: Install haproxy, and socat for its socket
-  host_packages:
-    names: [haproxy, socat]
-
-# A service that was there before is the operator's, and keeps running beside the balancer.
-- name: Disable the haproxy service of the new package
-  systemd:
-    name: haproxy
-    state: stopped
-    enabled: false
-  when: not balancer_program.stat.exists
-
-# The role "system" does not run on separate balancers, nor when a balancer becomes a service.
-- name: Let firewalld and SELinux pass the balancer's connections
-  node_system: {}
+- name: Install haproxy
+  import_tasks: packages.yml
 
 - name: Let the user haproxy read the configuration, whatever the umask
   file:

@@ -6,7 +6,7 @@
 
 # kube-vip removes the address some seconds before another one wins the election. After an interrupted run, the copy expires.
 - name: Keep answering at the shared address until it has moved
-  command: ip address replace {{ kube_vip_shared }} dev lo valid_lft 60 preferred_lft 0
+  command: ip address replace {{ kube_vip_shared }} dev lo valid_lft {{ (60 * hlb_cluster.timeout_factor) | int }} preferred_lft 0
   when: kube_vip_address.stdout != ''
   disrupts: nothing
 
@@ -16,14 +16,13 @@
     name: kube-vip
     state: absent
     if_interrupted: "{{ kube_vip_lasting_manifest if kube_vip_returns else omit }}"
-  register: kube_vip_yielded
   vars:
     kube_vip_lasting_manifest: "{{ lookup('template', kube_vip_template) }}"
 
 # The answer has the address of the server that gives it.
 - name: Wait until another API server answers at the shared address
   command: kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=3s get --raw=/api
-  environment: {NO_PROXY: "*"}
+  environment: {NO_PROXY: "*", KUBERC: "off"}
   delegate_to: "{{ kube_vip_witness }}"
   register: kube_vip_answer
   until: kube_vip_answer is success and '"' ~ hlb_node.node_address | ansible.utils.ipwrap ~ ':' not in kube_vip_answer.stdout
@@ -40,4 +39,4 @@
 - name: Wait until the watches of all nodes have reconnected
   wait_for:
     timeout: 35
-  when: kube_vip_yielded is changed
+  when: kube_vip_stops_api

@@ -38,7 +38,7 @@
     }
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
-  environment: {NO_PROXY: "*"}
+  environment: {NO_PROXY: "*", KUBERC: "off"}
   register: network_dns
   changed_when: "'deleted' in network_dns.stdout"
   disrupts: nothing

@@ -15,7 +15,7 @@
   register: network_images
 
 - name: Import the images into containerd
-  command: ctr --namespace=k8s.io images import {{ item.dest }}
+  command: ctr --address=/run/containerd/containerd.sock --namespace=k8s.io images import {{ item.dest }}
   loop: "{{ network_images.results | selectattr('changed') | list }}"
   loop_control:
     label: "{{ item.dest }}"

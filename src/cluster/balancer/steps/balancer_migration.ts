@@ -77,6 +77,10 @@ export default defineStep({
     }
     const moves = p.state.joined && p.state.endpoint !== p.endpoint;
     const uses = `The node reaches the API at ${p.state.endpoint}, and the inventory says ${p.endpoint}`;
+    if (p.state.foreign_balancer && p.state.balancer === 'service' && (moves || p.placement !== 'service'))
+      return refuse(`hlb can take over the service haproxy only as it is, at ${p.state.endpoint}`, {
+        help: 'Run this with "lb_placement: service" and that port in "lb_port", and change them afterwards',
+      });
     if (moves && p.state.balancer === '')
       return refuse(`${uses}. It has no balancer to replace`, { help: 'Run move-endpoint.yml' });
     return plan([], {

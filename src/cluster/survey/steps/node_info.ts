@@ -106,6 +106,12 @@ const readsCertificates = (p: Params, seen: Seen): boolean =>
   p.gather.includes('certificates') && p.node.is_control_plane && hasJoined(seen.maybe);
 const readsVersions = (p: Params, seen: Seen): boolean => p.gather.includes('versions') && hasJoined(seen.maybe);
 
+const mayHaveService = ({ cluster }: Params, seen: Seen): boolean =>
+  cluster.lb_placement === 'service' ||
+  (cluster.lb_placement === 'static_pod' &&
+    seen.maybe(podManifest)?.exists === false &&
+    usedEndpoint(seen.maybe(running)?.stdout ?? '').startsWith('127.'));
+
 const usedEndpoint = (text: string): string => /^server: https:\/\/(\S+)/m.exec(text)?.[1] ?? '';
 
 /** Each answer that is still missing counts as good, so that a healthy host is asked nothing more. */
@@ -137,7 +143,7 @@ export default defineStep({
     running,
     podManifest,
     serviceConfig,
-    ...(p.cluster.lb_placement === 'service' ? packagedQueries : []),
+    ...(mayHaveService(p, seen) ? packagedQueries : []),
     file(standIn.socket),
     restoreMarkQuery,
     kubeVipManifest,
@@ -156,7 +162,7 @@ export default defineStep({
   result: (p, seen, _plan, _done, _inputs, { now }): NodeState => {
     const isControlPlane = seen(apiManifest).exists;
     const isJoined = hasJoined(seen.maybe);
-    const isPackaged = isPackagedBalancer(seen.maybe, p.cluster.lb_port);
+    const isPackaged = isPackagedBalancer(seen.maybe, Number(usedEndpoint(seen(running).stdout).split(':').at(-1)));
     const isService = isPackaged || seen(serviceConfig).exists;
     const restoring = restoreMarkOf(seen);
     const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');

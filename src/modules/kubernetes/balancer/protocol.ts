@@ -144,7 +144,10 @@ export function queries(p: Params, seen: Seen): readonly Observation[] {
   if (p.placement === 'static_pod' && seen.maybe(containers(p.pod)) === undefined) return first;
   if (p.placement !== 'static_pod' && seen.maybe(unit(p.unit)) === undefined) return first;
   const running = runningOf(p, seen);
-  if (running === undefined && p.placement === 'service') return [...first, servedQuery(p), ...packagedQueries];
+  if (running === undefined && p.placement === 'service') {
+    const loaded = foreignFile(p, seen) === undefined ? [] : loadedQueries(p, seen);
+    return [...first, servedQuery(p), ...packagedQueries, ...loaded];
+  }
   // A balancer may answer although no container or service of it was found.
   if (running === undefined) return foreignFile(p, seen) === undefined ? [...first, servedQuery(p)] : first;
   // If the old pod has a stats socket, it is not at the path that the next pod uses.
