@@ -45,7 +45,7 @@
   hosts: control_plane
   any_errors_fatal: true
   tasks:
-    - name: Replace the key if it is due
+    - name: Replace the key if it is pending
       when: encryption_plan.due
       block:
         - name: Wait until every API server can read the new key

@@ -26,7 +26,7 @@
         names: [age]
       when: hlb_cluster.backup_hours > 0 and own_age.stdout == ''
 
-    - name: Set the timer, and make a backup if one is due
+    - name: Set the timer, and make a backup if one is pending
       backup_schedule:
         state: applied
       # The hook may hold a password.

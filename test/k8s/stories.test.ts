@@ -114,7 +114,7 @@ describe('on real Kubernetes', skipFor(noKubernetesReason()), () => {
     if (to === 'no cluster') return;
     log('checking the final state');
     await listHosts(cluster.lab, to);
-    await expectCluster(cluster, to);
+    if (selection.tier === 'all' || story.isReadOnly !== true) await expectCluster(cluster, to);
     checked = { cluster, hosts: to };
     if (from === 'new hosts') await noteRuntime(to);
     judge(story, observed);

@@ -26,6 +26,7 @@ async function leaveOutOfService(cluster: Cluster): Promise<void> {
 
 const doctor: Story = {
   playbook: 'doctor',
+  isReadOnly: true,
   does: 'finds nothing missing, as `hlb doctor`; the story also checks `hlb kubeconfig`',
   run: async ({ cluster, measured }) => {
     // The hosts share the disk of this machine, which may be almost full.
@@ -54,6 +55,7 @@ async function fastest(...args: readonly string[]): Promise<number> {
 
 const due: Story = {
   playbook: 'due',
+  isReadOnly: true,
   does: 'finds a node that needs a reboot, as `hlb plan`',
   run: async ({ cluster, measured }) => {
     await cluster.ok('cp1', 'touch /run/reboot-required');

@@ -2,7 +2,7 @@
 maintenance_operation: ""
 # A file of tasks that run before the operation, while the node still serves.
 maintenance_preparation: ""
-# Whether the operation is due on this node. If not, the role only puts the node back into service after an interrupted run.
+# Whether the operation is pending on this node. If not, the role only puts the node back into service after an interrupted run.
 maintenance_due: true
 # Whether to evict the pods of the node first. Static pods stay, so a control plane keeps serving.
 maintenance_evicts: false

@@ -2,7 +2,7 @@
 # Run it in a guarded rollout; docs/guide/maintenance.md has an example, and defaults/main.yml lists the inputs.
 
 # The operation may change what "maintenance_due" reads.
-- name: Record whether the operation is due
+- name: Record whether the operation is pending
   set_fact:
     maintenance_is_due: "{{ maintenance_due | bool }}"
     maintenance_drained: false

@@ -294,7 +294,7 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
     ...(one.target === 'coredns' ? [['coredns-patches', patchesHash(sources)] as const] : []),
   ]);
   const all = [...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)];
-  return plan(all, all.length === 0 ? { why: 'no setting of the cluster is due' } : {});
+  return plan(all, all.length === 0 ? { why: 'no setting of the cluster is pending' } : {});
 }
 
 /** "kubeadm upgrade" would skip this without a word while a mirror pod is out of date. Its code is that of "kubeadm init". */

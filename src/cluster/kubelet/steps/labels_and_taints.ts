@@ -69,7 +69,7 @@ function planFor(p: Params, comparison: NodeComparison): Plan {
   ].join('\n  ');
   const changes = changesOf(p, comparison);
   return plan(changes, {
-    ...(changes.length === 0 ? { why: 'no label or taint is due' } : {}),
+    ...(changes.length === 0 ? { why: 'no label or taint is pending' } : {}),
     warnings: edits.length === 0 ? [] : [`${found}. ${help}`],
   });
 }

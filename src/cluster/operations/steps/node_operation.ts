@@ -55,7 +55,7 @@ export default defineStep({
     'Reports whether a renewal, a restart, an upgrade or a reboot is due on this node, by the rules of `hlb plan`',
   params,
   returns: z.object({
-    due: z.boolean().meta({ description: 'Whether the operation is due' }),
+    due: z.boolean().meta({ description: 'Whether the operation is pending' }),
     components: z.array(z.string()).meta({ description: 'The static pods whose restart is due now' }),
     cluster_version: z.string().meta({ description: 'For `upgrade`: the version in the configuration of the cluster' }),
     kubelet_version: z.string().meta({ description: 'For `upgrade`: the version of the running kubelet' }),
@@ -65,7 +65,7 @@ export default defineStep({
   plan: (p, seen, _inputs, context) => {
     const decision = decide(p, seen, context);
     if (!decision.ok) return refuse(decision.error);
-    return plan([], { why: decision.value.due ? 'the operation is due' : 'the operation is not due' });
+    return plan([], { why: decision.value.due ? 'the operation is pending' : 'the operation is not pending' });
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
     const decision = decide(p, seen, context);
