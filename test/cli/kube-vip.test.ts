@@ -6,7 +6,7 @@ import { bin, type HlbRig, lines, setupHlb } from '../rig/hlb.ts';
 import { needs } from '../rig/selection.ts';
 import { isRoot } from '../rig/users.ts';
 
-/** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl and ip. */
+/** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl, kubectl and ip. */
 async function project(file: string): Promise<HlbRig> {
   const rig = await setupHlb({
     hosts: lines(
@@ -22,6 +22,7 @@ async function project(file: string): Promise<HlbRig> {
       '  module_defaults: {static_pod: {directory: "{{ playbook_dir }}/manifests"}}',
       '  tasks:',
       `    - import_role: {name: kube_vip, tasks_from: ${file}}`,
+      '      vars: {kube_vip_witness: cp1, kube_vip_stops_api: false}',
     ),
     addresses: '',
   });
@@ -35,9 +36,10 @@ async function project(file: string): Promise<HlbRig> {
   const json = `-json\\ address*) echo '${links}' ;; -json*) echo [] ;;`;
   await rig.write(
     'bin/ip',
-    `#!/bin/sh\ncase $* in ${json} *show*) cat ${shown} ;; *) echo "$*" >${shown} ;; esac\n`,
+    `#!/bin/sh\ncase $* in ${json} *show*) cat ${shown} ;; *) echo "$*" >>${rig.dir}/calls ;; esac\n`,
     0o755,
   );
+  await rig.write('bin/kubectl', `#!/bin/sh\necho asked >>${rig.dir}/calls\n`, 0o755);
   const env = {
     PATH: `${join(rig.dir, 'bin')}:${process.env['PATH']}`,
     ANSIBLE_ROLES_PATH: join(import.meta.dirname, '../../playbooks/roles'),
@@ -46,7 +48,7 @@ async function project(file: string): Promise<HlbRig> {
 }
 
 describe('the role kube_vip', () => {
-  it('asks no API server on a control plane that has left the cluster before', async () => {
+  it('can hand over the address in check mode', async () => {
     const { hlb } = await project('yield');
     const { code, stdout } = await hlb(['play', 'play.yml', '-i', 'hosts', '--check']);
     expect(code, stdout).toBe(0);
@@ -60,16 +62,16 @@ describe('the role kube_vip', () => {
     expect(await hlb(['inventory', '-i', 'prod', '--graph'])).toMatchObject({ code: 0, stderr: '' });
   });
 
-  it.each(['remove_address', 'yield'])(
-    'removes the address that a killed kube-vip has left, in %s.yml',
-    async (file) => {
-      const { hlb, read, write } = await project(file);
-      await write('addresses', '2: host0    inet 10.9.9.9/32 scope global host0\n');
-      const { code, stdout } = await hlb(['play', 'play.yml', '-i', 'hosts']);
-      expect(code, stdout).toBe(0);
-      expect(await read('addresses')).toBe('address delete 10.9.9.9/32 dev host0\n');
-    },
-  );
+  it.each([
+    ['remove_address', ''],
+    ['yield', 'address replace 10.9.9.9 dev lo valid_lft 60 preferred_lft 0\nasked\n'],
+  ])('removes the address that a killed kube-vip has left, in %s.yml', async (file, before) => {
+    const { hlb, read, write } = await project(file);
+    await write('addresses', '2: host0    inet 10.9.9.9/32 scope global host0\n');
+    const { code, stdout } = await hlb(['play', 'play.yml', '-i', 'hosts']);
+    expect(code, stdout).toBe(0);
+    expect(await read('calls')).toBe(`${before}address delete 10.9.9.9/32 dev host0\n`);
+  });
 });
 
 describe('hlb plan', () => {

@@ -101,7 +101,7 @@
 - dnf: { name: tree }
   skip: the lab's hosts are Debian
 - static_pod: { name: law }
-  elsewhere: test/lab/bootstrap.test.ts
+  story: bootstrap
 - kubelet_standalone: {}
   story: bootstrap
 - kubeadm_init: {}

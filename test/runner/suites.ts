@@ -36,6 +36,7 @@ export const suites: readonly Suite[] = [
   suite('system', 'demo', 'k8s/demo'),
   suite('system', 'never-empty', 'lab/never-empty'),
   suite('system', 'modules', 'lab/laws'),
+  suite('system', 'balancers', 'lab/migrate-balancers'),
   // These two need programs that must be downloaded or installed, which `npm test` never does.
   suite('system', 'ansible', 'cli/ansible-modules', ...unrecorded.map((name) => `oracle/${name}`)),
   suite('system', 'package', 'cli/package', 'cli/nodes', 'cli/collect'),
@@ -56,7 +57,7 @@ export const suites: readonly Suite[] = [
   ...machines,
   // It checks the shipped playbooks some 1,200 times.
   suite('all', 'mutation', 'property/mutation'),
-  suite('all', 'placements', 'lab/bootstrap', 'lab/migrate-balancers'),
+  suite('all', 'placements', 'lab/bootstrap'),
   suite('all', 'running-cluster', 'lab/running-cluster'),
   suite('all', 'lifecycle', 'lab/lifecycle'),
   suite('all', 'membership', 'lab/membership'),

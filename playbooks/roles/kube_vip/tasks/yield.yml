@@ -30,6 +30,7 @@
   delay: 1
   changed_when: false
   disrupts: nothing
+  when: not ansible_check_mode
 
 - name: Remove the shared address from this host
   import_tasks: remove_address.yml

@@ -2,6 +2,7 @@ why: the configuration is as it should be; the balancer does not run
 rounds: 2
 params: { placement: service, servers: [{ name: cp1, address: 192.0.2.11 }] }
 host:
+  - {ask: {kind: glob}, fact: {matches: []}}
   - { ask: { kind: unit }, fact: { activeState: inactive } }
   - { ask: { kind: http }, fact: { status: 0 } }
   - ask: { kind: file }

@@ -1,6 +1,7 @@
 rounds: 2
 params: { placement: service, servers: [{ name: cp1, address: 192.0.2.11 }], other_ports: [16443, 17443] }
 host:
+  - {ask: {kind: glob}, fact: {matches: []}}
   - { ask: { kind: unit }, fact: { activeState: inactive } }
   - { ask: { kind: http }, fact: { status: 0 } }
   - { ask: { kind: file }, fact: { exists: false, parentMissing: true } }
