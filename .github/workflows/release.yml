@@ -16,7 +16,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
       - name: Compare the tag with package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
@@ -25,18 +25,14 @@ jobs:
       - run: npm run check
       # npm accepts a provenance only for the repository that the package names.
       - run: npm pkg set repository.type=git repository.url="git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      - run: npm pack
-      - run: npm run check:types -- hlb-*.tgz
+      - run: npm run release
+      - name: Run the archive for Linux
+        run: tar -xzf dist/release/hlb-*-linux-x64.tar.gz -C "$RUNNER_TEMP" && "$RUNNER_TEMP"/hlb-*-linux-x64/hlb --version
+      - run: npm run check:types -- dist/release/hlb-*.tgz
       - uses: actions/upload-artifact@v4
         with:
-          name: package
-          path: hlb-*.tgz
-          if-no-files-found: error
-      - run: tools/standalone.sh
-      - uses: actions/upload-artifact@v4
-        with:
-          name: standalone
-          path: hlb-*-linux-x64.tar.gz
+          name: release
+          path: dist/release
           if-no-files-found: error
 
   attach:
@@ -47,8 +43,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v5
         with:
-          name: standalone
-      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes hlb-*.tar.gz
+          name: release
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes ./*
         env:
           GH_TOKEN: ${{ github.token }}
 
@@ -66,5 +62,5 @@ jobs:
           node-version: 24
       - uses: actions/download-artifact@v5
         with:
-          name: package
+          name: release
       - run: npm publish --provenance --access public ./hlb-*.tgz

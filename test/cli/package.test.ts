@@ -1,7 +1,16 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { publint } from 'publint';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -31,6 +40,25 @@ async function names(entry: string): Promise<readonly string[]> {
   const script = `console.log(JSON.stringify(Object.keys(await import(${JSON.stringify(entry)})).sort()))`;
   const { stdout } = await execute('node', ['--input-type=module', '-e', script], { cwd: dir });
   return JSON.parse(stdout);
+}
+
+/** Returns a folder like that of a release of Node. Its program starts this machine's Node, which is slow to compress. */
+async function nodeMirror(): Promise<string> {
+  const mirror = mkdtempSync(join(dir, 'mirror-'));
+  for (const platform of ['linux-x64', 'darwin-arm64']) {
+    const name = `node-v24.0.0-${platform}`;
+    mkdirSync(join(mirror, name, 'bin'), { recursive: true });
+    writeFileSync(join(mirror, name, 'bin/node'), `#!/bin/sh\nexec '${process.execPath}' "$@"\n`, { mode: 0o755 });
+    writeFileSync(join(mirror, name, 'LICENSE'), platform);
+    await execute('tar', ['-czf', `${name}.tar.gz`, name], { cwd: mirror });
+  }
+  await execute('sh', ['-c', 'sha256sum *.tar.gz >SHASUMS256.txt'], { cwd: mirror });
+  return mirror;
+}
+
+async function release(mirror: string, out: string): Promise<void> {
+  const words = ['--out', out, '--node-mirror', `file://${mirror}`, 'linux-x64', 'darwin-arm64'];
+  await execute(join(root, 'tools/release.sh'), words);
 }
 
 describe('the package', () => {
@@ -84,7 +112,9 @@ describe('the package', () => {
     );
     const options = ['--strict', '--target', 'es2022', '--module', 'nodenext', '--types', 'node'];
     await execute(join(root, 'node_modules', '.bin', 'tsc'), [...options, 'modules/login_banner.ts'], { cwd: dir });
-    const { stdout } = await execute('node', ['--test', 'modules/login_banner.test.js'], { cwd: dir });
+    const { stdout } = await execute('node', ['--test', '--test-reporter=tap', 'modules/login_banner.test.js'], {
+      cwd: dir,
+    });
     expect(stdout).toContain('# fail 0');
     expect(stdout).toMatch(/# pass 1\d/);
   });
@@ -102,13 +132,24 @@ describe('the package', () => {
     expect(stdout).toBe('site.yml:4:24 Nothing defines the variable "word"\nlocalhost ok\n0\n');
   });
 
-  it('runs on a machine without Node, from the archive that contains Node', async () => {
-    const folder = join(dir, 'standalone');
+  it('is not released with a Node whose checksum is wrong', async () => {
+    const [mirror, out] = [await nodeMirror(), join(dir, 'refused')];
+    copyFileSync(join(mirror, 'node-v24.0.0-linux-x64.tar.gz'), join(mirror, 'node-v24.0.0-darwin-arm64.tar.gz'));
+    await expect(release(mirror, out)).rejects.toThrow(/Expected the checksum \w+ for .*darwin-arm64/);
+    expect(existsSync(out)).toBe(false);
+  });
+
+  it('is released with checksums, and in archives that need no Node in PATH', async () => {
+    const folder = join(dir, 'release');
     const programs = join(folder, 'bin');
     mkdirSync(programs, { recursive: true });
-    const archive = (await execute(join(root, 'tools', 'standalone.sh'), [folder])).stdout.trim();
-    await execute('tar', ['-xzf', archive, '-C', folder]);
-    symlinkSync(join(folder, basename(archive, '.tar.gz'), 'hlb'), join(programs, 'hlb'));
+    await release(await nodeMirror(), folder);
+    const sh = async (script: string): Promise<string> =>
+      (await execute('sh', ['-ec', script], { cwd: folder })).stdout;
+    expect((await sh('sha256sum --check SHA256SUMS')).match(/: OK$/gm)).toHaveLength(4);
+    expect(await sh('tar -xzOf hlb-*-darwin-arm64.tar.gz --wildcards "*/node/LICENSE"')).toBe('darwin-arm64');
+    await sh('tar -xzf hlb-*-linux-x64.tar.gz; ln -s "$PWD"/hlb-*-linux-x64/hlb bin');
+    expect(await sh('find . -name "*.node"'), 'code for only one platform').toBe('');
     for (const name of ['sh', 'cat', 'dirname', 'readlink', 'echo']) symlinkSync(`/bin/${name}`, join(programs, name));
     const words = ['run', 'localhost', '-i', 'localhost,', '-e', 'ansible_connection=local', '-a', 'echo here'];
     const { stdout } = await execute(join(programs, 'hlb'), words, { env: { PATH: programs, HOME: folder } });
