@@ -94,7 +94,8 @@ describe('the compiled code of a command', () => {
     const newer = Array.from({ length: 37 }, (_, index) => `${index}`.padStart(16, '0') + '-v20.0.0-x64-play-work');
     for (const name of newer) writeFileSync(join(dir, name), 'of another version');
     await explain();
-    const kept = files().map((path) => path.slice(dir.length + 1).replace(/^[0-9a-f]{16}-v20.[1-9][\d.]*-\w+-/, ''));
+    const ofThisNode = new RegExp(`^[0-9a-f]{16}-${process.version}-${process.arch}-`);
+    const kept = files().map((path) => path.slice(dir.length + 1).replace(ofThisNode, ''));
     expect(kept.sort()).toEqual([...newer, 'explain-main', 'explain-work', 'hlb-main', 'notes.txt'].sort());
   });
 
