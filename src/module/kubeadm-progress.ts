@@ -3,7 +3,7 @@ import type { FileQuery, Observation } from '../host/observation.ts';
 import type { Seen } from './define.ts';
 import { adminKubeconfig, bootstrapKubeconfig, kubeletConfig, kubeletKubeconfig } from './kubernetes.ts';
 
-/** Recognizes a `kubeadm init` or `join` that has begun on a host and has not finished. */
+/** Recognizes a `kubeadm init` or `join` that has not finished. It runs again without a reset, which could lose data. */
 
 /**
  * hlb writes `init` or `join` into this file before kubeadm starts, and removes it when kubeadm has succeeded. It is in a

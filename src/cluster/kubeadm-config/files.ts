@@ -120,7 +120,7 @@ function volumeFor(file: string, readOnly: boolean): Volume {
 
 /**
  * Returns the patches of a node: the operator's, and hlb's own for what kubeadm's cluster-wide configuration cannot
- * hold. kubeadm applies them in the order of their names, so those with "~" come last.
+ * hold. kubeadm applies them in the order of their names, so those with "~" come last. Unlike edits, they survive upgrades.
  * https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/#patches
  */
 export function patchesOf(

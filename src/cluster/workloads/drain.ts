@@ -18,7 +18,7 @@ import {
   type WorkloadState,
 } from './state.ts';
 
-// A drain reads the pods again and again. These rules decide what it does next.
+// These rules decide the next step of a drain. `kubectl drain` knows only budgets, and a temporary one would outlast a kill.
 
 export interface BatchView extends WorkloadState {
   readonly nodes: readonly DrainedNode[];
