@@ -8,7 +8,7 @@
 # After an interrupted run, run it again.
 # If any host of the inventory belongs to a cluster, the others join it, regardless of their order. A reinstalled control
 # plane comes back this way.
-# inventory/example.yml describes the groups "control_plane" and "workers", and all settings.
+# "hlb init" writes the groups "control_plane" and "workers", and "hlb doc settings" lists all settings.
 
 - operation:
     danger: safe

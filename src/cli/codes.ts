@@ -25,7 +25,7 @@ export const cliCodes = {
   'cli/module-invalid': {
     title: 'A file of modules/ exports no module',
     explanation:
-      'The default export must be the result of defineModule, and have the name of the file: "export default defineModule({ name, summary, examples, params, returns, convergence, observe, plan, result })". The guide docs/guide/writing-a-module.md shows one.',
+      'The default export must be the result of defineModule, and have the name of the file: "export default defineModule({ name, summary, examples, params, returns, convergence, observe, plan, result })". The types of "hlb/module" describe these fields.',
   },
   'cli/module-taken': {
     title: 'Two modules have the same name',

@@ -73,7 +73,7 @@ async function loadOne(
       typeof imported === 'object' && imported !== null && 'default' in imported ? imported.default : undefined;
   } catch (error) {
     const [message = ''] = messageOf(error).split('\n');
-    const help = 'Modules import "hlb/module", "zod" and their own files; see docs/guide/writing-a-module.md';
+    const help = 'Modules import "hlb/module", "zod" and their own files';
     return problem(
       'cli/module-unreadable',
       `Module "${name}" does not load: ${message.replace(/^Error transforming [^:]*: /, '')}`,

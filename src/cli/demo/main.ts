@@ -175,7 +175,7 @@ function printNext(inventory: string, pods: string | undefined): void {
         [`${command} lab down --name ${name}`, 'remove the hosts'],
       ]
     : [['npm run demo -- --keep', 'the same, but the hosts keep running']];
-  const all = [...choices, ['see docs/guide/first-cluster.md', 'a cluster of your own hosts']];
+  const all = [...choices, [`${command} init prod`, 'a cluster of your own hosts']];
   print('', `The demo took ${seconds()} s. Next:`, ...all.map(([what = '', why]) => `  ${what.padEnd(48)}${why}`));
   if (pods !== undefined) print('', 'The cluster keeps running. Paste this to see its pods:', `  ${pods}`);
 }

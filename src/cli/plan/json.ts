@@ -4,7 +4,7 @@ import type { RolloutPreview } from '../../engine/rollout/dry-run.ts';
 import type { Judged } from '../../engine/rollout/guards.ts';
 
 /**
- * Converts previews to the format of `hlb plan --json` (docs/guide/plan.md). The format is stable: fields may be added,
+ * Converts previews to the format of `hlb plan --json`. The format is stable: fields may be added,
  * but not renamed.
  */
 export function planJson(rollouts: readonly RolloutPreview[]): JsonObject {

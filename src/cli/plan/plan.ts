@@ -108,7 +108,7 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
       return refuse([{ ...problem('cli/no-plan', message), ...(at === undefined ? {} : { at }) }]);
     }
     if (rollouts.value.length === 0) {
-      const help = '"hlb play --check" shows what any playbook would change; docs/guide/plan.md says what is previewed';
+      const help = '"hlb play --check" shows what any playbook would change; "hlb doc rolling" describes rollouts';
       return refuse([
         problem('cli/no-rollout', 'No play, role or block with "rolling" has a host of the inventory', help),
       ]);

@@ -3,7 +3,7 @@ import type { ClusterStatus, NodeStatus } from '../../ha/cluster-status.ts';
 import { marginText, weakestJson } from '../../ha/margin.ts';
 
 /**
- * Converts a status to the format of `hlb status --json` (docs/guide/status.md). The format is stable: fields may be
+ * Converts a status to the format of `hlb status --json`. The format is stable: fields may be
  * added, but not renamed.
  */
 export function statusJson(status: ClusterStatus, now: number): JsonObject {

@@ -4,7 +4,7 @@ import type { Rule } from '../judge/rule.ts';
 export const kubesprayTrace = '/etc/kubernetes/kubelet.env';
 
 export const kubesprayReason =
-  "Kubespray has made this cluster, and hlb changes no such cluster: its kubelets read Kubespray's files instead of kubeadm's, its programs are no packages, and its etcd and balancers are Kubespray's own. Keep using Kubespray, or move the workloads to a new cluster: docs/guide/from-kubespray.md";
+  "Kubespray has made this cluster, and hlb changes no such cluster: its kubelets read Kubespray's files instead of kubeadm's, its programs are no packages, and its etcd and balancers are Kubespray's own. Keep using Kubespray, or move the workloads to a new cluster";
 
 export const ofKubespray: Rule = ({ state }) =>
   state.kubespray === true

@@ -20,7 +20,7 @@ export function noControlPlane(host: Installation): { readonly message: string; 
   if (other !== undefined && !has(host, 'joined'))
     return {
       message: `runs ${other}, and hlb manages only clusters of kubeadm`,
-      help: `Keep the tools of ${other} for this cluster; see docs/guide/when-not-hlb.md`,
+      help: `Keep the tools of ${other} for this cluster`,
     };
   if (hasApiServer(host))
     return {

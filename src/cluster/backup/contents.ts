@@ -4,7 +4,7 @@ import { filesOfOperator } from '../kubeadm-config/needed-files.ts';
 import { ClusterModel } from '../settings/model.ts';
 import { count, text } from '../survey/state.ts';
 
-/** What a backup contains, and how long it is kept. docs/guide/backups.md describes the format. */
+/** What a backup contains, and how long it is kept. */
 
 export const backupFormat = 1;
 

@@ -205,7 +205,7 @@ function nothingLeft(views: readonly NodeView[], all: readonly string[]): readon
   const reason = 'no control plane with the data of etcd answers. Bring them back. If they are lost for good';
   return areNew
     ? onAll({ playbook, reason: `${reason}, replace them in the inventory, and restore a backup` })
-    : onAll({ reason: `${reason}, see docs/guide/runbook.md#etcd-has-no-quorum` });
+    : onAll({ reason: `${reason}, see "hlb doc restore-cluster.yml"` });
 }
 
 /** Reports whether a control plane has another etcd than the one that was asked. A member that was removed ends instead. */

@@ -55,7 +55,7 @@ function dataText(host: Reached): string {
 
 const allData = (hosts: readonly Reached[]): string => hosts.map(dataText).join('; ');
 
-/** Decides from which control plane etcd is rebuilt after the loss of its quorum, and what happens to the others. */
+/** Chooses whose database is restored. Unlike `--force-new-cluster`, a restore raises the revision and rejects old members. */
 export function recoveryOf(input: RecoveryInput): Recovery | Refusal {
   const reached = input.controlPlanes.flatMap((host): readonly Reached[] => {
     const state = input.states.get(host.name);
@@ -125,7 +125,7 @@ function chosen(input: RecoveryInput, reached: readonly Reached[]): Reached | Re
   if (newest === undefined) {
     return {
       message: `No control plane has data to recover from: ${allData(reached) || 'none answers'}`,
-      help: 'Bring one back, or restore a backup; see docs/guide/lost-quorum.md',
+      help: 'Bring one back, or restore a backup; see "hlb restore --help"',
     };
   }
   const working = candidates.filter(({ quorum }) => quorum);

@@ -1,6 +1,6 @@
 import type { System } from './state.ts';
 
-/** The operating systems that hlb knows. docs/guide/systems.md says what was run on each. */
+/** The operating systems that hlb knows. */
 
 export interface KnownSystem {
   /** As `ansible_distribution`. */

@@ -195,7 +195,6 @@ function downtimeOf(view: RolloutView): string | undefined {
   return `The API will be down whenever etcd restarts on ${namesOf(voters)}${each}, since one member of two has no quorum. ${rest}`;
 }
 
-/** docs/guide/graceful-maintenance.md explains these. */
 function forClients(view: RolloutView): Verdict {
   const { cluster } = view;
   const downtime = downtimeOf(view);

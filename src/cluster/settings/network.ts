@@ -12,7 +12,9 @@ export const network = {
       topic: 'Network',
       description:
         'bridge: the standard CNI plugins and routes, for nodes on one network. cilium, calico or flannel: their charts. none: you install a plugin. Otherwise a manifest or a chart (.tgz) as a URL or a file beside the inventory, an oci:// chart, or a chart of "network_plugin_repository".',
-      change: applied('bootstrap.yml gives it to a cluster that has no plugin. It never replaces a plugin.'),
+      change: applied(
+        'bootstrap.yml gives it to a cluster that has no plugin. It never replaces a plugin. To change the plugin, uninstall the old one with its file in /etc/cni/net.d, run bootstrap.yml with "-e network_proof_image=", and restart all pods, which have no network until then. To uninstall the bridge, run "systemctl disable --now hlb-pod-network && hlb-pod-network remove" on every node, then "kubectl delete clusterrolebinding,clusterrole hlb:pod-network".',
+      ),
       example: 'bridge',
     }),
     network_plugin_version: setting(

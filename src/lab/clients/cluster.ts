@@ -29,7 +29,7 @@ interface ClusterClients {
 const pace = { everyMs: 500, slowMs: 1000, limitMs: patienceMs };
 const firstAnswerSeconds = 90;
 
-/** Runs the clients of docs/guide/lab-clients.md during the work. Needs `deployWorkload` first. Throws if the work does. */
+/** Runs the lab's clients during the work. Needs `deployWorkload` first. Throws if the work does. */
 export async function measure(
   lab: Pick<LabName, 'name'>,
   options: ClusterClientOptions,

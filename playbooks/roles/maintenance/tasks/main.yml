@@ -1,5 +1,5 @@
 # Takes a node out of service, runs an operation that stops the node or its API server, and puts the node back.
-# Run it in a guarded rollout; docs/guide/maintenance.md has an example, and defaults/main.yml lists the inputs.
+# Run it in a guarded rollout, as reboot-nodes.yml does with the role reboot. defaults/main.yml lists the inputs.
 
 # The operation may change what "maintenance_due" reads.
 - name: Record whether the operation is pending

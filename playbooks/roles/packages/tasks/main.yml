@@ -1,4 +1,4 @@
-# Installs Kubernetes packages with the version of the inventory, and holds them. docs/guide/packages.md says from where.
+# Installs Kubernetes packages with the version of the inventory, and holds them.
 - name: Keep installations from restarting containerd, kubelet and the balancer
   package_restarts: {}
 

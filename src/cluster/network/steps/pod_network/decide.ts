@@ -32,8 +32,7 @@ export type Decision =
 
 /** Written by playbooks/roles/network/files/hlb-pod-network. */
 const bridgeFile = '10-hlb-bridge.conflist';
-export const guide = 'docs/guide/network.md';
-const orAnother = `or name another plugin in "network_plugin": ${guide}`;
+const orAnother = 'or name another plugin in "network_plugin"; "hlb doc network_plugin" lists them';
 export const refused = (message: string, help: string): Refused => ({ kind: 'refused', message, help });
 const hasBridge = (host: NodeNetwork): boolean => host.cni_files.includes(bridgeFile);
 
@@ -60,7 +59,7 @@ export function bridgeProblem(
   if (bridged === undefined && running?.hasBridge !== true) return undefined;
   return refused(
     `"network_plugin" is ${plugin}, but ${bridged ?? 'the cluster'} runs the pod network "bridge", and a node can have only one`,
-    `Set "network_plugin: bridge", or remove the bridge first: ${guide}#change-the-plugin`,
+    'Set "network_plugin: bridge", or remove the bridge first; "hlb doc network_plugin" has the steps',
   );
 }
 
@@ -83,7 +82,7 @@ function proxyProblem(spec: NetworkSpec, running: RunningNetwork | undefined): R
     ? refused(`${needs}, but "kube_proxy" or "kubeadm_skip_phases" leaves it out`, `Turn kube-proxy on, ${orAnother}`)
     : refused(
         `${needs}, but the cluster was created without it`,
-        `Add kube-proxy (${guide}#clusters-of-earlier-versions), or set "network_plugin: none"`,
+        'Add kube-proxy, or set "network_plugin: none". To add it, remove "proxy.disabled" from the ClusterConfiguration in the ConfigMap kubeadm-config, and pass that document to "kubeadm init phase addon kube-proxy --config"',
       );
 }
 
@@ -168,7 +167,7 @@ function neighbourProblem(hosts: readonly NodeNetwork[], nodes: readonly Address
     if (twin !== undefined) {
       return refused(
         `${host.node_name} and ${twin.name} would both be Nodes with the address ${twin.address}`,
-        `Set "node_address" of each host to an address of its own. If ${twin.name} is gone, remove it first: docs/guide/membership.md#a-machine-that-will-not-come-back`,
+        `Set "node_address" of each host to an address of its own. If ${twin.name} is gone, remove it first with "hlb remove --dead"`,
       );
     }
   }

@@ -4,7 +4,7 @@ import type { Work } from '../../../judge/finding.ts';
 import type { JsonObject } from '../../../../core/value.ts';
 import { textAt } from '../../../../modules/lib/kube-objects.ts';
 import { cniDirectory, type NodeNetwork } from '../../host/node-network.ts';
-import { bridgeProblem, futureNodes, guide, otherPlugin, overlapProblem, type Refused, refused } from './decide.ts';
+import { bridgeProblem, futureNodes, otherPlugin, overlapProblem, type Refused, refused } from './decide.ts';
 import type { RunningPlugin } from './running.ts';
 
 /** Decides about a plugin that comes as a chart or a manifest. */
@@ -57,7 +57,7 @@ export function dueWork(spec: PluginSpec, running: RunningPlugin): readonly Work
   if (!isRunning(spec, running) && !isKnown)
     return refused(
       `"network_plugin" is ${name}, but the cluster has another plugin, or one that was installed in another way: ${evidence}`,
-      `hlb never installs a second one. Set "network_plugin: none" to keep it, or see ${guide}#change-the-plugin`,
+      'hlb never installs a second one. Set "network_plugin: none" to keep it, or see "hlb doc network_plugin"',
     );
   const moved =
     record === undefined || record.origin === origin ? [] : [pluginWork(`the network plugin ${name} has changed`)];
