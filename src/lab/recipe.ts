@@ -215,14 +215,14 @@ export interface Recipe {
  * Returns the recipe of hosts. Those for real Kubernetes are as an operator gets them, and bootstrap.yml installs the rest.
  * Those for the test doubles have everything installed, since tests create them by the dozen.
  */
-export function recipeOf(debian: DebianRelease, doubles: boolean): Recipe {
+export function recipeOf(debian: DebianRelease, doubles: boolean, offered = optionalPackages): Recipe {
   const suite = debianSuites[debian];
   if (!doubles)
     return {
       suite,
       packages: basePackages,
       files: commonFiles,
-      script: setupScript([...nodePackages, ...optionalPackages, ...samplePackages]),
+      script: setupScript([...nodePackages, ...offered, ...samplePackages]),
     };
   return {
     suite,

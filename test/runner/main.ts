@@ -22,14 +22,16 @@ const packages =
 
 const print = (...lines: readonly string[]): void => void process.stdout.write(`${lines.join('\n')}\n`);
 
-function prepareMachine(): void {
+function prepareMachine(chosen: readonly Suite[]): void {
   const reason = noKubernetesReason();
   if (reason !== undefined)
     throw new Error(`These tests need a lab with real Kubernetes, but ${reason}. "npm test" runs without one`);
   const isInstalled = (name: string): boolean =>
     spawnSync('dpkg-query', ['--show', '--showformat=${db:Status-Status}', name], { encoding: 'utf8' }).stdout ===
     'installed';
-  const missing = packages.filter((name) => !isInstalled(name));
+  const missing = [...new Set([...packages, ...chosen.flatMap((suite) => suite.packages ?? [])])].filter(
+    (name) => !isInstalled(name),
+  );
   if (missing.length === 0) return;
   print(`Installing the Debian packages that the tests need: ${missing.join(', ')}`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
@@ -74,7 +76,7 @@ async function main(): Promise<number> {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const [tier, named] = [Tier.parse(positionals[0]), positionals.slice(1)];
   const chosen = chosenSuites(tier, named).map(({ name }) => name);
-  if (tier !== 'quick') prepareMachine();
+  if (tier !== 'quick') prepareMachine(chosenSuites(tier, named));
   if (values.keep === true) process.env['HLB_KEEP_LAB'] = '1';
 
   const commit = tier === 'all' ? cleanCommit(project) : undefined;

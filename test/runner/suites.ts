@@ -8,6 +8,8 @@ export interface Suite {
   readonly tier: Tier;
   /** Paths or patterns, relative to the project. A file that one suite names is left out of the patterns of the others. */
   readonly files: readonly string[];
+  /** Debian packages that are installed only for this suite. */
+  readonly packages?: readonly string[];
 }
 
 export const project = join(import.meta.dirname, '..', '..');
@@ -63,7 +65,11 @@ export const suites: readonly Suite[] = [
   suite('all', 'membership', 'lab/membership'),
   suite('all', 'kills', 'lab/killed'),
   suite('all', 'faults', 'lab/faults'),
-  suite('all', 'lab', 'lab/lab', 'lab/machines', 'lab/vagrant'),
+  { ...suite('all', 'lab', 'lab/lab', 'lab/machines', 'lab/vagrantfile'), packages: ['vagrant'] },
+  {
+    ...suite('all', 'vagrant', 'vagrant/vagrant'),
+    packages: 'vagrant vagrant-libvirt libvirt-daemon-system qemu-system-x86 qemu-utils dnsmasq-base'.split(' '),
+  },
   suite('all', 'doubles', 'lab/contract-*'),
   { name: 'benchmarks/lifecycle', tier: 'all', files: ['bench/lifecycle.test.ts'] },
   { name: 'benchmarks', tier: 'all', files: ['bench/*.test.ts'] },

@@ -29,7 +29,11 @@ const crictlDouble = [
     path: '/usr/lib/systemd/system/hlb-crictl.service',
     text: '[Service]\nExecStart=/usr/bin/crictl --serve\nRestart=always\n\n[Install]\nWantedBy=multi-user.target\n',
   },
-  { path: '/DEBIAN/postinst', text: '#!/bin/sh\nexec systemctl enable --quiet --now hlb-crictl\n', mode: 0o755 },
+  {
+    path: '/DEBIAN/postinst',
+    text: '#!/bin/sh\nsystemctl enable --quiet hlb-crictl && systemctl start hlb-crictl\n',
+    mode: 0o755,
+  },
 ];
 
 /**

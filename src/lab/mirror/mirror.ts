@@ -46,8 +46,11 @@ ip link set host0 address 02:00:00:00:00:02 up
 shift 3
 exec "$@"`;
 
-/** Starts the mirror of a lab as a detached process. */
-export async function startMirror({ index, versions, proxy, rhelLike }: LabState, files: LabFiles): Promise<ProcessId> {
+/** Writes the mirror's indexes and settings. Returns the command line that serves them. */
+export async function mirrorProgram(
+  { index, versions, proxy, rhelLike }: Pick<LabState, 'index' | 'versions' | 'proxy' | 'rhelLike'>,
+  files: LabFiles,
+): Promise<readonly string[]> {
   const packages = new Map(versions.map((version) => [version, packagesOf(files, version)]));
   const served = {
     ...(await repositoryFiles(packages, files.mirror)),
@@ -58,14 +61,15 @@ export async function startMirror({ index, versions, proxy, rhelLike }: LabState
   const address = labNetwork(index).mirror;
   const settings: MirrorSettings = { address, names, proxy, files: served, ...(await mirrorCertificate(files, names)) };
   put(files.mirror, 'settings.json', JSON.stringify(settings));
-  const device = `hlb${index}-${mirrorName}`;
-  const program = [
-    process.execPath,
-    join(packageRoot(), 'dist/bundle/lab-mirror.js'),
-    join(files.mirror, 'settings.json'),
-  ];
+  return [process.execPath, join(packageRoot(), 'dist/bundle/lab-mirror.js'), join(files.mirror, 'settings.json')];
+}
+
+/** Starts the mirror of a lab as a detached process. */
+export async function startMirror(state: LabState, files: LabFiles): Promise<ProcessId> {
+  const { index } = state;
+  const [device, address] = [`hlb${index}-${mirrorName}`, labNetwork(index).mirror];
   const connect = ['unshare', '--net', 'sh', '-c', connectScript, 'sh', device, bridgeName(index), address];
-  return supervise(files, mirrorName, device, [...connect, ...program]);
+  return supervise(files, mirrorName, device, [...connect, ...(await mirrorProgram(state, files))]);
 }
 
 function accepts(host: string, port: number): Promise<boolean> {

@@ -5,18 +5,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { installScript, sharedFolder } from '../../src/lab/kubernetes/preinstalled.ts';
 import { run } from '../../src/lab/run.ts';
 import { labHosts } from '../../src/lab/shape.ts';
-import { noLabReason } from '../rig/lab.ts';
-import { skipFor } from '../rig/selection.ts';
+import { requires } from '../rig/selection.ts';
 
-// Machines cannot be booted where there is no hardware virtualization: what can be tested is that Vagrant takes the file.
-
-const there = await run('vagrant', ['--version']).then(
-  ({ code }) => code === 0,
-  () => false,
-);
-const reason = there ? undefined : noLabReason();
-
-describe('the Vagrantfile', skipFor(reason), () => {
+// test/vagrant boots machines, but not those of the default lab or of the official boxes.
+describe('the Vagrantfile', requires('vagrant'), () => {
   let dir = '';
   const vagrant = (words: readonly string[], env: Readonly<Record<string, string>> = {}) =>
     run('vagrant', words, {
@@ -28,15 +20,8 @@ describe('the Vagrantfile', skipFor(reason), () => {
       },
     });
 
-  beforeAll(async () => {
+  beforeAll(() => {
     dir = mkdtempSync(join(tmpdir(), 'hlb-vagrant-'));
-    if (there) return;
-    // Another suite may be at it already.
-    const patient = ['-o', 'DPkg::Lock::Timeout=120'];
-    const installed = await run('apt-get', [...patient, 'install', '-y', '-q', '--no-install-recommends', 'vagrant'], {
-      env: { DEBIAN_FRONTEND: 'noninteractive' },
-    });
-    expect(installed).toMatchObject({ code: 0 });
   });
   afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
