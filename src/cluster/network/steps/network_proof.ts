@@ -33,8 +33,9 @@ const removal = (p: Params): Change =>
 
 function start(p: Params, nodes: readonly string[]): readonly Change[] {
   const kubectl = (...words: readonly string[]): string => quoteAll(kubectlWords(p.kubeconfig, words));
+  // To validate a List, kubectl fetches all of OpenAPI within 32 s, which a slow API server needs longer to build.
   // If the cluster admits only some of the pods, those are removed again.
-  const create = `${kubectl('create', '--filename=-')} || { ${kubectl('delete', 'pods', ...ours)}; exit 1; }`;
+  const create = `${kubectl('create', '--filename=-', '--validate=false')} || { ${kubectl('delete', 'pods', ...ours)}; exit 1; }`;
   return [
     // Those of a run that was killed.
     removal(p),
