@@ -29,12 +29,21 @@ function writeSettings(): void {
     timeout_factor: 5,
     // The machines have no time server.
     doctor_clock_seconds: 30,
-    kubeadm_config: { controllerManager: alone, scheduler: alone, encryptionAlgorithm: 'ECDSA-P256' },
+    kubeadm_config: {
+      // These two controllers watch every resource.
+      controllerManager: {
+        extraArgs: { ...alone.extraArgs, controllers: '*,bootstrapsigner,-garbagecollector,-resourcequota' },
+      },
+      scheduler: alone,
+      encryptionAlgorithm: 'ECDSA-P256',
+    },
   };
   const settings = {
     kubernetes_key_fingerprints: [signingFingerprint(files.mirror)],
     pod_subnet: labSubnets.pods,
     service_subnet: labSubnets.services,
+    // The mirror has no release archive.
+    containerd_version: '',
     // The lab's image of etcd has Debian's version.
     allow: ['unsupported/etcd'],
     ...(isEmulated() ? slow : {}),
