@@ -42,7 +42,7 @@ export const maintenance = {
       topic: 'Maintenance',
       description:
         'For slow machines: multiplies the time limits of waits, commands, guards, SSH, and "kubeadm init" and "join", and the number of retries.',
-      change: nextRun,
+      change: applied('The next run uses it, and configure.yml adapts the startup probes of the control plane.'),
     }),
     renew_within: setting(integer(0).default(90), {
       topic: 'Maintenance',
