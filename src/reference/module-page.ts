@@ -50,7 +50,7 @@ function parameterParts(parameters: readonly Parameter[]): readonly Part[] {
   if (parameters.length === 0) return [];
   return [
     { kind: 'heading', text: 'Parameters' },
-    { kind: 'table', head: ['name', 'takes', 'meaning'], rows: parameters.map(parameterRow) },
+    { kind: 'table', head: ['name', 'type', 'meaning'], rows: parameters.map(parameterRow) },
   ];
 }
 

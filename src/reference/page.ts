@@ -5,7 +5,7 @@ export interface Page {
 }
 
 export type Part =
-  | { readonly kind: 'heading' | 'text'; readonly text: string }
+  | { readonly kind: 'heading' | 'subheading' | 'text'; readonly text: string }
   | { readonly kind: 'code'; readonly language: string; readonly text: string }
   | { readonly kind: 'table'; readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
 
@@ -18,6 +18,7 @@ function partText(part: Part): string {
   switch (part.kind) {
     case 'heading':
       return part.text.toUpperCase();
+    case 'subheading':
     case 'text':
       return part.text;
     case 'code':

@@ -19,48 +19,35 @@ export function settingsPage(): Page {
       },
       ...topics.flatMap((topic): Page['parts'] => [
         { kind: 'heading', text: topic },
-        {
-          kind: 'table',
-          head: ['setting', 'meaning', 'takes', 'another value on a running cluster'],
-          rows: all.filter((one) => one.topic === topic).map(settingRow),
-        },
+        ...all
+          .filter((one) => one.topic === topic)
+          .flatMap((one): Page['parts'] => [{ kind: 'subheading', text: one.name }, ...settingPage(one).parts]),
       ]),
     ],
   };
 }
 
 export function settingPage(setting: Setting): Page {
-  const [, description = '', takes = '', change = ''] = settingRow(setting);
-  const rows = [
-    ['takes', takes],
-    ['another value on a running cluster', change],
+  const { name, description, perHost, computedDefault, schema, change } = setting;
+  const facts = [
+    `- Type: ${typeText(setting)}${perHost ? '; per host' : ''}`,
+    `- Default: ${computedDefault ?? `\`${JSON.stringify(schema.parse(undefined))}\``}`,
+    `- If changed on a running cluster: ${change.kind === 'refused' ? 'Refused. ' : ''}${change.effect}`,
   ];
   return {
-    title: `setting ${setting.name}`,
+    title: `setting ${name}`,
     parts: [
       { kind: 'text', text: description },
-      { kind: 'table', head: [], rows },
+      { kind: 'text', text: facts.join('\n') },
     ],
   };
-}
-
-function settingRow(setting: Setting): readonly string[] {
-  const { name, description, perHost, computedDefault, schema, change } = setting;
-  const fallback = computedDefault ?? `\`${JSON.stringify(schema.parse(undefined))}\``;
-  const takes = [typeText(setting), ...(perHost ? ['per host'] : []), `default: ${fallback}`];
-  return [
-    `\`${name}\``,
-    description,
-    takes.join('; '),
-    change.kind === 'refused' ? `Refused. ${change.effect}` : change.effect,
-  ];
 }
 
 const asParameter = ({ schema }: Setting) => parametersOf({ params: z.object({ value: schema }) })[0];
 
 function typeText(setting: Setting): string {
   const { type = '', schema = {} } = asParameter(setting) ?? {};
-  // The fields of Kubernetes' configurations are too many for a cell.
+  // The fields of Kubernetes' configurations are too many to list.
   return schema['type'] === 'object' && schema['additionalProperties'] !== false ? 'mapping' : type;
 }
 

@@ -13,9 +13,9 @@ describe('hlb doc', () => {
   it('prints all settings, or one', async () => {
     const { hlb } = await setupHlb();
     expect((await hlb(['doc', 'settings'])).stdout).toMatch(
-      /^kubelet_config\n.*\n {4}mapping; per host; default: \{\}\n/m,
+      /^kubelet_config\n\n.*\n\n- Type: mapping; per host\n- Default: `\{\}`\n/m,
     );
-    expect((await hlb(['doc', 'api_port'])).stdout).toMatch(/^setting api_port\n.*default: 6443\n.*Refused\./s);
+    expect((await hlb(['doc', 'api_port'])).stdout).toMatch(/^setting api_port\n.*Default: `6443`\n.*Refused\./s);
   });
 
   it('prints everything that bears a name', async () => {

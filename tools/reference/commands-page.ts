@@ -1,21 +1,40 @@
-import type { Command } from 'commander';
+import type { Command, Option } from 'commander';
 import type { Page, Part } from '../../src/reference/page.ts';
+
+/** An option that this many commands share is described once. */
+const commonFrom = 14;
 
 /** Creates the reference page of the command line from the help texts. */
 export function commandsPage(program: Command): Page {
   const all = program.commands.flatMap((command) =>
     command.commands.length === 0 ? [command] : [command, ...command.commands],
   );
-  return { title: 'Command line', parts: all.flatMap(commandParts) };
+  const rows = all.flatMap(({ options }) => options.map(optionRow));
+  const common = new Map(
+    rows
+      .filter((row) => rows.filter((other) => other.join() === row.join()).length >= commonFrom)
+      .map((row) => [row.join(), row]),
+  );
+  const isCommon = (option: Option): boolean => common.has(optionRow(option).join());
+  return {
+    title: 'Command line',
+    parts: [
+      ...all.flatMap((command) => commandParts(command, isCommon)),
+      { kind: 'heading', text: 'Common options' },
+      { kind: 'table', head: ['option', 'meaning'], rows: [...common.values()] },
+    ],
+  };
 }
 
-function commandParts(command: Command): readonly Part[] {
+function optionRow({ flags, description, defaultValue }: Option): readonly string[] {
+  return [`\`${flags}\``, `${description}${defaultText(defaultValue)}`];
+}
+
+function commandParts(command: Command, isCommon: (option: Option) => boolean): readonly Part[] {
   const parent =
     command.parent?.parent === null || command.parent?.parent === undefined ? '' : `${command.parent.name()} `;
-  const options = command.options.map(({ flags, description, defaultValue }) => [
-    `\`${flags}\``,
-    `${description}${defaultText(defaultValue)}`,
-  ]);
+  const options = command.options.filter((one) => !isCommon(one)).map(optionRow);
+  const common = command.options.filter(isCommon).map(({ long }) => `\`${long}\``);
   const args = command.registeredArguments.map((argument) => [
     `\`${argument.name()}\``,
     `${argument.description}${defaultText(argument.defaultValue)}`,
@@ -25,6 +44,9 @@ function commandParts(command: Command): readonly Part[] {
     { kind: 'text', text: `${upperFirst(command.description())}.` },
     ...(args.length === 0 ? [] : [{ kind: 'table', head: ['argument', 'meaning'], rows: args } as const]),
     ...(options.length === 0 ? [] : [{ kind: 'table', head: ['option', 'meaning'], rows: options } as const]),
+    ...(common.length === 0
+      ? []
+      : [{ kind: 'text', text: `[Common options](#common-options): ${common.join(', ')}.` } as const]),
   ];
 }
 

@@ -32,6 +32,8 @@ function partMarkdown(part: Part): string {
   switch (part.kind) {
     case 'heading':
       return `## ${part.text}`;
+    case 'subheading':
+      return `### ${part.text}`;
     case 'text':
       return part.text;
     case 'code':

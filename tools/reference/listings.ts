@@ -71,7 +71,7 @@ function definitionsPage(title: string, text: string, all: readonly Described[])
 function keywordsPage(): Page {
   return {
     title: 'Keywords',
-    parts: [{ kind: 'table', head: ['keyword', 'where', 'takes', 'meaning'], rows: keywords.map(keywordRow) }],
+    parts: [{ kind: 'table', head: ['keyword', 'where', 'type', 'meaning'], rows: keywords.map(keywordRow) }],
   };
 }
 
@@ -90,10 +90,12 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   ok: 'All went well.',
   internal: 'A bug of hlb.',
   failed: 'A host failed.',
-  refused: 'Refused: by the gate or a check before an operation has changed anything, or by a guard before a batch.',
+  refused:
+    'A check, a guard or a lock refused the work, or it was not confirmed; earlier batches may have changed hosts. From `hlb plan`, `status` and `doctor`: something is broken, missing or would be refused.',
   unreachable: 'A host could not be reached, and none failed.',
   badInput: 'Bad input; nothing was connected to.',
-  pending: 'Changes are pending or cannot be known (`hlb play --check --exit-code`).',
+  pending:
+    'Work remains after `hlb apply` or a `--deadline`. With `--exit-code`: changes are pending or unknown, or there is drift.',
   interrupted: 'Interrupted.',
 };
 
