@@ -5,7 +5,7 @@
 #   hlb play defragment-etcd.yml -i inventory -e defragment_all=true
 #
 # It changes nothing unless etcd has that alarm, is near its quota or is fragmented. "defragment_all" defragments in any case.
-# With the alarm and "--allow api/downtime", it asks no guard, and leaves out the members that do not answer.
+# With the alarm and "--allow api/downtime", it runs without guards, and leaves out the members that do not answer.
 # After an interrupted run, run it again.
 
 - operation:

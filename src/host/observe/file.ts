@@ -54,7 +54,7 @@ function observeBatch(targets: readonly Target[], asked: readonly IdentityQuery[
       const names = targets.map((target, index) => reported.get(index) ?? rooted(target.path));
       const report = readFileReport(input, of, names);
       if (report === undefined)
-        return every.map((one) => failed(one, 'The host did not say what its files are', result));
+        return every.map((one) => failed(one, 'Cannot read the state of the files on the host', result));
       const { files, unclear } = report;
       const errors = fileErrors(utf8(result.stderr));
       const answers = targets.flatMap(({ queries }, index) =>

@@ -101,7 +101,7 @@ exec grep '' /dev/null "$@"`;
           lines.every((line) => line === '' || line.startsWith('/proc/sys/'))
         )
           return { observation, fact: { value: '' } };
-        return failed(observation, `The host did not say what "${observation.name}" is`, done);
+        return failed(observation, `Cannot read "${observation.name}" on the host`, done);
       });
     }),
   ];
