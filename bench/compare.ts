@@ -49,7 +49,7 @@ The ratios compare each time with the first one of \`ssh host sh < script\`, whi
 ${machine()}
 The hosts share its cores.
 The times are medians of ${rounds} runs in random order, and of ${ansibleRounds} for Ansible, which runs after the others and keeps its connections open between runs.
-With [\`ControlPersist\`](guide/transports.md#connections-that-stay-open), the connections are open before a run begins.
+With [\`ControlPersist\`](guide/inventory.md#reuse-connections), the connections are open before a run begins.
 
 ## On the same network
 

@@ -2,4 +2,4 @@ import { writeFileSync } from 'node:fs';
 import { capturesPage } from './captures/page.ts';
 
 /** `npm run docs:captures` runs the built hlb on terminals, and writes their contents into the guide. */
-writeFileSync('docs/guide/captures.md', await capturesPage());
+writeFileSync('docs/captures.md', await capturesPage());

@@ -4,7 +4,7 @@ import { failing, passing } from '../../tools/captures/runs.ts';
 import { setupHlb } from '../rig/hlb.ts';
 import { readPage } from '../unit/docs/pages.ts';
 
-const { fences } = readPage('docs/guide/captures.md');
+const { fences } = readPage('docs/captures.md');
 
 /** test/unit/report/live-lines.test.ts tests the live lines. */
 describe('the captures of the guide', () => {

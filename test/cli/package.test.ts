@@ -124,7 +124,7 @@ describe('the package', () => {
     mkdirSync(folder, { recursive: true });
     const play = '- hosts: all\n  gather_facts: false\n  tasks:\n    - debug: {msg: "{{ word }}"}\n';
     writeFileSync(join(folder, 'site.yml'), play);
-    const [program] = readPage('docs/guide/library.md').fences;
+    const program = readPage('docs/guide/writing-a-module.md').fences.find(({ text }) => text.includes("from 'hlb';"));
     writeFileSync(join(folder, 'program.ts'), program?.text ?? '');
     const options = ['--strict', '--target', 'es2022', '--module', 'nodenext', '--types', 'node'];
     await execute(join(root, 'node_modules', '.bin', 'tsc'), [...options, 'program.ts'], { cwd: folder });

@@ -9,7 +9,7 @@ import {
 import { degradedService, lostBy, type Measurement, missingTraffic } from '../../src/lab/clients/verdict.ts';
 import type { Figures } from '../runner/record.ts';
 
-/** Losses that an operation cannot avoid, and that docs/guide/graceful-maintenance.md announces. */
+/** Losses that an operation cannot avoid, and that docs/guide/safety.md announces. */
 export interface Tolerance {
   readonly counter: 'cut' | 'failed';
   /** The clients that may have them. Default: all. */

@@ -11,7 +11,7 @@ import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
 import { skipFor } from '../rig/selection.ts';
 
 // Follows the guides word for word, like a reader who has never used hlb: installs the package into an empty folder, then runs
-// their commands on a lab with real Kubernetes. Only replaces addresses, the user and the version.
+// their commands on a lab with real Kubernetes. Only replaces addresses, the user and the version, and confirms with --yes.
 
 const name = 'stranger';
 const [firstVersion, nextVersion] = ['1.33.4', '1.34.3'];
@@ -35,7 +35,10 @@ describe('a stranger', skipFor(reason), () => {
   function asHere(text: string): string {
     const addresses = Object.entries({ cp1: '192.0.2.11', cp2: '192.0.2.12', cp3: '192.0.2.13', w1: '192.0.2.21' });
     const moved = addresses.reduce((all, [host, address]) => all.replaceAll(address, cluster.address(host)), text);
-    return moved.replace('-u admin', '-u ops').replace(/(kubernetes_version=v)\S+/, `$1${nextVersion}`);
+    return moved
+      .replace('-u admin', '-u ops')
+      .replace(/(?<=hlb upgrade v)\S+/, nextVersion)
+      .replace('hlb apply', 'hlb apply --yes');
   }
 
   /** Runs commands in a shell. Returns their output, and fails if one of them fails. */
@@ -89,7 +92,7 @@ describe('a stranger', skipFor(reason), () => {
     expect(await types('hlb --version')).toMatch(/^\d+\.\d+\.\d+/);
   });
 
-  it('has a Service that answers after "Your first cluster"', async () => {
+  it('has a Service that answers after "Create a cluster"', async () => {
     const [init = '', ...others] = stepsOf('first-cluster.md');
     expect(await follows([init])).toEqual([expect.stringContaining('hlb doctor')]);
     save('group_vars/all/lab.yml', readFileSync(cluster.lab.vars, 'utf8'));
@@ -106,9 +109,7 @@ describe('a stranger', skipFor(reason), () => {
   it('reads the report in a browser, with the keyboard and on a phone', skipFor(noBrowserReason), async () => {
     const [, file = ''] = /^Wrote (\S+)$/m.exec(await types('hlb runs report')) ?? [];
     await inBrowser(`file://${join(folder, file)}`, async ({ evaluate, send, errors }) => {
-      expect(await evaluate('document.querySelector("h1").textContent')).toMatch(
-        /, Kubernetes v.*bootstrap.yml: passed$/,
-      );
+      expect(await evaluate('document.querySelector("h1").textContent')).toMatch(/, Kubernetes v.*hlb apply: passed$/);
       const shown = '[...document.querySelectorAll("details")].filter((one) => one.checkVisibility()).length';
       const all = Number(await evaluate(shown));
       for (const text of ['/', 'k', 'u', 'b', 'e', 'a', 'd', 'm']) {
@@ -138,7 +139,7 @@ describe('a stranger', skipFor(reason), () => {
   // The upgrade itself takes several minutes, and is a story of test/k8s.
   it('checks an upgrade', async () => {
     const [check = ''] = stepsOf('upgrading.md').flatMap((step) => step.split('\n'));
-    expect(check).toContain('hlb plan upgrade.yml');
+    expect(check).toContain('--dry-run');
     expect((await follows([check])).join('')).toContain(`Upgrade from v${firstVersion} to v${nextVersion}`);
   });
 });

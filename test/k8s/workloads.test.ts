@@ -216,7 +216,7 @@ const cases: Readonly<Record<string, readonly [string, (context: TestContext) =>
   storage: [
     'the conditions of the guide hold a run, and a budget is waited for until its operator lifts it',
     async () => {
-      const guide = readFileSync(join(import.meta.dirname, '../../docs/guide/graceful-maintenance.md'), 'utf8');
+      const guide = readFileSync(join(import.meta.dirname, '../../docs/guide/maintenance.md'), 'utf8');
       writeFileSync(join(projectFolder, 'conditions.yml'), /^maintenance_conditions:[^`]+/m.exec(guide)?.[0] ?? '');
       const words = 'reboot w3 -e @conditions.yml';
       await defineStores();

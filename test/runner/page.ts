@@ -93,7 +93,7 @@ ${table(['playbook', ...runHead, 'Kubernetes', 'what it does in the test'], runs
 
 ## What the clients saw
 
-[The lab's clients](guide/lab-clients.md) ran on the nodes that stayed up. That page explains each client and each count.
+[The lab's clients](lab-clients.md) ran on the nodes that stayed up. That page explains each client and each count.
 A cell has the number of requests, then the counts that are not zero. The figures come from one run.
 On two cores that also do other work, requests are slow, and a few run into their time limit.
 

@@ -56,6 +56,7 @@ export const suites: readonly Suite[] = [
   suite('all', 'keys', 'k8s/keys'),
   suite('all', 'secrets', 'k8s/secrets'),
   suite('all', 'guides', 'k8s/stranger', 'k8s/recipes'),
+  suite('all', 'site', 'site/site'),
   ...machines,
   // It checks the shipped playbooks some 1,200 times.
   suite('all', 'mutation', 'property/mutation'),

@@ -10,7 +10,7 @@ const sizes: readonly Size[] = [
 export async function capturesPage(): Promise<string> {
   const parts = [
     '# Runs on a terminal',
-    '[What a run prints](output.md) explains the parts.\n`npm run docs:captures` makes this page: it runs hlb on terminals of 80 x 24 and 140 x 40, and replaces times by fixed values.',
+    '[The playbook guide](guide/first-playbook.md#read-the-output-and-logs) explains the parts.\n`npm run docs:captures` makes this page: it runs hlb on terminals of 80 x 24 and 140 x 40, and replaces times by fixed values.',
     fence('yaml', playbook),
     '## A run that passes',
     'One host already has the right settings.',

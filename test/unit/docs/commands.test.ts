@@ -66,7 +66,7 @@ function isKnown(command: Command, option: string): boolean {
 }
 
 /** The playbooks that the guides ask the reader to write. Every other one must come with hlb. */
-const ownPlaybooks = new Set(['first.yml', 'hello.yml', 'motd.yml', 'site.yml']);
+const ownPlaybooks = new Set(['first.yml', 'motd.yml', 'site.yml']);
 const shipped = new Set(shippedPlaybooks(project).map((name) => `${name}.yml`));
 /** The playbook of each command that runs one without naming it. */
 const implied: Readonly<Record<string, string>> = {

@@ -49,10 +49,8 @@ describe('Pages', () => {
   });
 
   it('every exit code is documented', () => {
-    for (const path of ['docs/reference/exit-codes.md', 'docs/guide/errors.md']) {
-      const { prose } = readPage(path);
-      const told = [...prose.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
-      expect(told, path).toEqual(Object.values(exitCodes).toSorted((a, b) => a - b));
-    }
+    const { prose } = readPage('docs/reference/exit-codes.md');
+    const listed = [...prose.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
+    expect(listed).toEqual(Object.values(exitCodes).toSorted((a, b) => a - b));
   });
 });

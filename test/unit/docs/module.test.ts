@@ -21,7 +21,7 @@ async function moduleOf(text: string): Promise<Module> {
 }
 
 describe('the module of the guide', async () => {
-  const [source, ...others] = fences.filter(({ language }) => language === 'ts');
+  const [source, ...others] = fences.filter(({ text }) => text.includes('defineModule'));
   if (source === undefined) throw new Error('The guide has no module');
   const module = await moduleOf(source.text);
 

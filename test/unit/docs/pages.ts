@@ -22,8 +22,12 @@ export interface Page {
   readonly prose: string;
 }
 
-/** README.md, the first page of the site, and every guide. */
-export const pages: readonly Page[] = ['README.md', 'docs/index.md', ...pagesBelow('docs/guide')].map(readPage);
+const besideGuides = ['index', 'captures', 'json-output', 'lab-clients', 'public-trees'].map(
+  (name) => `docs/${name}.md`,
+);
+
+/** The pages whose examples, links and style are tested. */
+export const pages: readonly Page[] = ['README.md', ...besideGuides, ...pagesBelow('docs/guide')].map(readPage);
 
 export function pagesBelow(folder: string): readonly string[] {
   return readdirSync(join(project, folder), { recursive: true, encoding: 'utf8' })

@@ -98,7 +98,7 @@ describe('the live lines', () => {
       ],
       3,
     );
-    const shown = readPage('docs/guide/captures.md').fences.filter(({ text }) => text.includes(name));
+    const shown = readPage('docs/captures.md').fences.filter(({ text }) => text.includes(name));
     expect(shown.length).toBeGreaterThan(0);
     for (const { text } of shown)
       expect(text.replaceAll('⠹ ', ''), 'Run "npm run docs:captures"').toContain(`${lines.join('\n')}\n`);
