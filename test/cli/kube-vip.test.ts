@@ -22,7 +22,7 @@ async function project(file: string): Promise<HlbRig> {
       '  module_defaults: {static_pod: {directory: "{{ playbook_dir }}/manifests"}}',
       '  tasks:',
       `    - import_role: {name: kube_vip, tasks_from: ${file}}`,
-      '      vars: {kube_vip_witness: cp1, kube_vip_stops_api: false}',
+      '      vars: {kube_vip_witness: cp1}',
     ),
     addresses: '',
   });

@@ -54,7 +54,7 @@ const kubeVip: Placement = {
   endpoint: (cluster) => `${vipOf(cluster)}:6443`,
   leaving: holderOf,
   // The next holder resets the lasting connections: those of four nodes and the watch, in each of three moves.
-  tolerates: { counter: 'cut', kinds: ['balancer-http2', 'watch', 'write'], most: 60 },
+  tolerates: { counter: 'cut', kinds: ['balancer-http2', 'watch'], most: 15 },
 };
 
 const external: Placement = {

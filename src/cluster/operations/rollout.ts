@@ -212,7 +212,7 @@ function forClients(view: RolloutView): Verdict {
       'Clients can notice: a request at the moment when etcd changes its leader can fail with status 500',
     stopped.length > 0 &&
       cluster.lb_placement === 'kube_vip' &&
-      'Clients can notice: kube-vip resets the connections that are open when the shared address moves',
+      'Clients can notice: when the shared address moves, open connections are reset and new ones wait some seconds',
     abrupt.length > 0 &&
       `Clients can notice: the API server on ${namesOf(abrupt)} has no flags for a graceful shutdown yet, so its restart cuts open requests`,
   ];

@@ -7,5 +7,3 @@ kube_vip_returns: true
 kube_vip_shared: "{{ hlb_cluster.vip_address }}"
 # For yield.yml: another control plane.
 kube_vip_witness: "{{ hlb_survey.contact }}"
-# For yield.yml: whether the API server stops next.
-kube_vip_stops_api: true

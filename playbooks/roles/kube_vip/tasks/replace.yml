@@ -7,7 +7,6 @@
   vars:
     kube_vip_others: "{{ hlb_survey.ready | difference([inventory_hostname]) }}"
     kube_vip_witness: "{{ kube_vip_others | first | default(inventory_hostname) }}"
-    kube_vip_stops_api: false
   when: [not ansible_check_mode, not kube_vip_pod.same_content, kube_vip_others | length > 0]
 
 - name: Write the manifest of kube-vip

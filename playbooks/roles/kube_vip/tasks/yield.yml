@@ -4,11 +4,22 @@
 - name: Read the addresses of this host
   import_tasks: find_address.yml
 
-# kube-vip removes the address some seconds before another one wins the election. After an interrupted run, the copy expires.
-- name: Keep answering at the shared address until it has moved
-  command: ip address replace {{ kube_vip_shared }} dev lo valid_lft {{ (60 * hlb_cluster.timeout_factor) | int }} preferred_lft 0
+- name: Delay new connections until the shared address has moved
   when: kube_vip_address.stdout != ''
-  disrupts: nothing
+  block:
+    - name: Write the script for the handover
+      template:
+        src: handover.sh.j2
+        dest: /run/hlb-handover.sh
+        mode: "0600"
+
+    # A unit ends by itself after an interrupted run.
+    - name: Start the handover
+      shell: >-
+        systemctl stop hlb-handover; systemd-run --unit=hlb-handover --collect
+        --property='ExecStartPre=/bin/sh /run/hlb-handover.sh start' --property='ExecStopPost=/bin/sh /run/hlb-handover.sh stop'
+        /bin/sh /run/hlb-handover.sh expire
+      disrupts: nothing
 
 # kube-vip keeps the shared address for as long as it runs, even while the API server on its host is down.
 - name: Stop kube-vip, so that another control plane announces the shared address
@@ -35,9 +46,18 @@
 - name: Remove the shared address from this host
   import_tasks: remove_address.yml
 
-# An idle watch notices the move only when it sends a ping, after 30 s. Until then, kube-proxy would not learn that this API
-# server has left the Service "kubernetes": https://github.com/kubernetes/apimachinery/blob/v0.34.0/pkg/util/net/http.go
+# An idle watch would notice the move only at its next ping. Until then, kube-proxy would not learn that this API server has
+# left the Service "kubernetes". The task prints the connections that remain, as in a kernel without INET_DIAG_DESTROY.
+- name: Reset the connections that the move has broken, and end the handover
+  shell: >-
+    ss -Kt src {{ kube_vip_socket }} >/dev/null; systemctl stop hlb-handover; rm -f /run/hlb-handover.sh;
+    ss -Htn state established src {{ kube_vip_socket }}
+  vars:
+    kube_vip_socket: "'{{ kube_vip_shared | ansible.utils.ipwrap }}:{{ hlb_cluster.api_port }}'"
+  register: kube_vip_remaining
+  disrupts: nothing
+
+# A ping follows after 30 s, and times out after 15 s: https://github.com/kubernetes/apimachinery/blob/v0.34.0/pkg/util/net/http.go
 - name: Wait until the watches of all nodes have reconnected
   wait_for:
-    timeout: 35
-  when: kube_vip_stops_api
+    timeout: "{{ 50 if kube_vip_remaining.stdout | default('') else 5 }}"

@@ -76,7 +76,7 @@ describe('before a rollout', () => {
   it('each thing that clients can notice has a line where it applies', () => {
     expect(judged(3, {}).notices).toEqual(saying('changes its leader'));
     expect(judged(3, { abrupt: ['cp2'] }, { lb_placement: 'kube_vip' }).notices).toEqual(
-      saying('changes its leader', 'kube-vip resets', 'on cp2 has no flags'),
+      saying('changes its leader', 'shared address moves', 'on cp2 has no flags'),
     );
   });
 
