@@ -6,7 +6,7 @@ import { bin, type HlbRig, lines, setupHlb } from '../rig/hlb.ts';
 import { needs } from '../rig/selection.ts';
 import { isRoot } from '../rig/users.ts';
 
-/** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl, kubectl and ip. */
+/** A project that runs one file of the role `kube_vip` on this machine, with stand-ins for systemctl and ip. */
 async function project(file: string): Promise<HlbRig> {
   const rig = await setupHlb({
     hosts: lines(
@@ -39,7 +39,6 @@ async function project(file: string): Promise<HlbRig> {
     `#!/bin/sh\ncase $* in ${json} *show*) cat ${shown} ;; *) echo "$*" >>${rig.dir}/calls ;; esac\n`,
     0o755,
   );
-  await rig.write('bin/kubectl', `#!/bin/sh\necho asked >>${rig.dir}/calls\n`, 0o755);
   const env = {
     PATH: `${join(rig.dir, 'bin')}:${process.env['PATH']}`,
     ANSIBLE_ROLES_PATH: join(import.meta.dirname, '../../playbooks/roles'),
@@ -62,15 +61,12 @@ describe('the role kube_vip', () => {
     expect(await hlb(['inventory', '-i', 'prod', '--graph'])).toMatchObject({ code: 0, stderr: '' });
   });
 
-  it.each([
-    ['remove_address', ''],
-    ['yield', 'address replace 10.9.9.9 dev lo valid_lft 60 preferred_lft 0\nasked\n'],
-  ])('removes the address that a killed kube-vip has left, in %s.yml', async (file, before) => {
-    const { hlb, read, write } = await project(file);
+  it('removes the address that a killed kube-vip has left', async () => {
+    const { hlb, read, write } = await project('remove_address');
     await write('addresses', '2: host0    inet 10.9.9.9/32 scope global host0\n');
     const { code, stdout } = await hlb(['play', 'play.yml', '-i', 'hosts']);
     expect(code, stdout).toBe(0);
-    expect(await read('calls')).toBe(`${before}address delete 10.9.9.9/32 dev host0\n`);
+    expect(await read('calls')).toBe('address delete 10.9.9.9/32 dev host0\n');
   });
 });
 

@@ -15,6 +15,8 @@ function onService(params: object, facts: readonly object[]) {
         { ask: { kind: 'unit' }, fact: { activeState: 'active', properties: {} } },
         ...facts,
         { ask: { kind: 'file', path: '/etc/kubernetes/pki/ca.crt' }, fact: { exists: false } },
+        { ask: { kind: 'file', path: '/etc/haproxy/haproxy.cfg' }, fact: { exists: false } },
+        { ask: { kind: 'glob' }, fact: { matches: [] } },
         { ask: { kind: 'command' }, fact: { stdout: 'HAProxy version 2.6.12 2023/02/14\n' } },
         { ask: { kind: 'http' }, fact: { status: 0 } },
       ],
