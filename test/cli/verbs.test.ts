@@ -74,6 +74,12 @@ describe('a verb', () => {
     expect(restorationOf([{ kind: 'broken', playbook: 'restore-cluster.yml' }], 'a.age')).toBe('restore-cluster.yml');
   });
 
+  it('takes a healthy cluster back to an unnamed backup only if the operator is asked', () => {
+    expect(restorationOf([], undefined)).toBe('etcd-restore.yml');
+    expect(restorationOf([], undefined, { yes: true })).toBeUndefined();
+    expect(restorationOf([], 'a.db', { yes: true })).toBe('etcd-restore.yml');
+  });
+
   it('completes hosts, but runs no program of the project for that', async () => {
     const { hlb, write, dir } = await project();
     expect((await hlb(['completion', 'hosts'])).stdout).toBe(lines('cp1', 'cp2', 'w1'));

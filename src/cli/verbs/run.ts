@@ -103,10 +103,12 @@ export async function runVerb(
     playbook = chosen;
   }
   if (way === 'reversible' || way === 'undo') playbook = 'reversible-upgrade.yml';
-  const restoration = verb.name === 'restore' && typeof found === 'object' ? restorationOf(found.work, file) : playbook;
+  const restoration =
+    verb.name === 'restore' && typeof found === 'object' ? restorationOf(found.work, file, given) : playbook;
   if (restoration === undefined) {
-    const help = '"hlb plan" names the repair. To restore a backup anyway, name it: hlb restore FILE';
-    refuse([problem('cli/no-plan', 'The cluster is broken, and a repair may lose less data than a restore', help)]);
+    const help =
+      '"hlb plan" shows what is broken, and a repair that may lose less. To restore a backup anyway, name it: hlb restore FILE';
+    refuse([problem('cli/no-plan', 'The cluster may have newer data than any backup', help)]);
     return exitCodes.refused;
   }
   playbook = restoration;
@@ -147,14 +149,18 @@ function removalOf(hosts: readonly string[], { inventory, hasInventory }: Input)
   return problem('cli/host-list', 'Expected either workers or control planes, found both', 'Remove the workers first');
 }
 
-/** A broken cluster may still have newer data than any backup, so hlb drops that only if the operator names a file. */
+/**
+ * A broken cluster may still have newer data than any backup, so hlb drops that only if the operator names a file. The same
+ * holds for a healthy one with --yes: the command may be the repetition of a recovery that has succeeded.
+ */
 export function restorationOf(
   work: readonly Pick<DueWork, 'kind' | 'playbook'>[],
   file: string | undefined,
+  { yes }: Pick<PlayOptions, 'yes'> = {},
 ): string | undefined {
   const remedies = work.filter(({ kind }) => kind === 'broken').map(({ playbook }) => playbook);
   if (remedies.includes('restore-cluster.yml')) return 'restore-cluster.yml';
-  if (file !== undefined || remedies.length === 0) return 'etcd-restore.yml';
+  if (file !== undefined || (remedies.length === 0 && !yes)) return 'etcd-restore.yml';
   return remedies.find((one) => one === 'recover-quorum.yml');
 }
 

@@ -110,6 +110,7 @@ export const verbs: readonly Verb[] = [
     name: 'rotate encryption-key',
     summary: 'replace the key that encrypts Secrets in etcd',
     playbooks: ['rotate-encryption-key.yml'],
+    sets: { rotate_after: 0 },
     examples: { '': 'rewrite all Secrets with a new key' },
   },
   {
