@@ -12,6 +12,7 @@ import type { FileQuery } from '../../../host/observation.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Disrupts, Seen } from '../../../module/define.ts';
 import { manifestsDirectory } from '../../../module/kubernetes.ts';
+import { leavingService } from './leave-service.ts';
 
 export function manifestQueryOf(component: Component): FileQuery {
   return file(`${manifestsDirectory}/${component}.yaml`, { contentLimit: 64 * 1024 });
@@ -186,6 +187,7 @@ export function stopping(all: readonly Component[], seconds: number): readonly C
         .map(pathsOf)
         .map(({ running, away }) => `[ ! -e ${running} ] || mv -f ${running} ${away} || exit`);
       return [
+        ...(some.includes('kube-apiserver') ? [leavingService] : []),
         runShell(moves.join('\n'), { summary: `stop ${some.join(', ')}` }),
         ...some.map((one) => stopped(one, seconds)),
         forgetting(some),

@@ -9,6 +9,34 @@ changes:
     summary: restart kube-apiserver
     do:
       - kind: run
+        env: {}
+        detach: false
+        summary: take an API server without a graceful shutdown out of its Service
+        allowed: any
+        quiet: true
+        shell: |-
+          manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
+          [ -e $manifest ] && ! grep -q -e '--shutdown-delay-duration=[1-9]' $manifest || exit 0
+          address=$(sed -n 's/^ *- --advertise-address=//p' $manifest)
+          slice() { kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=3s --namespace=default "$@" endpointslice/kubernetes; }
+          listed=$(slice get --output='jsonpath={range .endpoints[*]}{.addresses[0]}{"\n"}{end}') || exit 0
+          line=$(echo "$listed" | grep -nxF "$address" | cut -d : -f 1)
+          [ -n "$line" ] && [ "$listed" != "$address" ] || exit 0
+          c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^etcd$') || exit
+          c=$(printf '%s\n' "$c" | head -n 1)
+          [ "$c" ] || { echo 'no etcd container runs here' >&2; exit 1; }
+          etcd=https://127.0.0.1:2379
+          ! grep -qs -e '--listen-client-urls=.*//\[::1]:2379' /etc/kubernetes/manifests/etcd.yaml || etcd='https://[::1]:2379'
+          e() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s exec "$c" etcdctl --endpoints="$etcd" --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key --dial-timeout=2s --command-timeout=3s "$@"; }
+          lease=/registry/masterleases/$address
+          revision() { e get "$lease" --write-out=fields | grep '^"ModRevision"'; }
+          first=$(revision) || exit 0
+          for _ in $(seq 24); do [ "$(revision)" = "$first" ] || break; sleep 0.5; done
+          e del "$lease" || exit 0
+          at=/endpoints/$((line - 1))
+          slice patch --type=json --patch="$(printf '[{"op":"test","path":"%s/addresses/0","value":"%s"},{"op":"remove","path":"%s"}]' $at "$address" $at)"
+          sleep 3
+      - kind: run
         shell: "[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml || exit"
         summary: stop kube-apiserver
       - kind: wait-until

@@ -79,8 +79,9 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
 
   it('saves the manifest and the certificate before it replaces them, and writes the record last', async () => {
     const { changes, disrupts } = await on({ wanted: 'flagAndName' }, { state: 'applied', part: 'kube-apiserver' });
-    expect(stepsOf(changes[0]?.['do']).slice(0, 9)).toEqual([
+    expect(stepsOf(changes[0]?.['do']).slice(0, 10)).toEqual([
       'save the configuration of kube-apiserver',
+      'take an API server without a graceful shutdown out of its Service',
       'stop kube-apiserver',
       'wait until kube-apiserver has stopped',
       'remove the ended containers of kube-apiserver',
