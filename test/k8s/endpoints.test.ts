@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { measure } from '../../src/lab/clients/cluster.ts';
 import type { ClientReport } from '../../src/lab/clients/report.ts';
@@ -34,6 +34,18 @@ async function holderOf(cluster: Cluster): Promise<string> {
     if ((await cluster.ok(host, `ip -o address show to ${vipOf(cluster)}`)) !== '') holders.push(host);
   expect(holders, 'the hosts that have the shared address').toHaveLength(1);
   return holders.join();
+}
+
+/** The restart must fail and say why, while the holder goes on answering. */
+async function restartWithoutSuccessor(cluster: Cluster): Promise<void> {
+  const holder = await holderOf(cluster);
+  const others = standard.control.filter((host) => host !== holder);
+  const signal = (name: string) =>
+    Promise.all(others.map((host) => cluster.ok(host, `kill -${name} $(pidof kube-vip)`)));
+  await signal('STOP');
+  expect(await exits(2, `restart ${holder}`)).toContain('Expected another kube-vip to take over');
+  await vi.waitFor(async () => expect(await holderOf(cluster)).toBe(holder), { timeout: 30_000, interval: 1000 });
+  await signal('CONT');
 }
 
 const kubeVip: Placement = {
@@ -98,6 +110,7 @@ describe('a restart and a removal of control planes lose no request', skipFor(no
       if (placement.name === 'kube-vip') {
         set({ kube_vip_services: true });
         await underClients(namesOf(standard), () => changes('configure.yml'));
+        await underClients(namesOf(standard), () => restartWithoutSuccessor(cluster));
       }
       expect(await exits(0, 'plan')).toContain('No pending changes');
       const leaving = await placement.leaving(cluster);

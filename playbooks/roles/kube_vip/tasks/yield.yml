@@ -32,16 +32,28 @@
 
 # The answer has the address of the server that gives it.
 - name: Wait until another API server answers at the shared address
-  command: kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=3s get --raw=/api
+  shell: |
+    deadline=$(($(date +%s) + {{ kube_vip_move_seconds }}))
+    while [ "$(date +%s)" -lt $deadline ]; do
+      answer=$(kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=3s get --raw=/api) &&
+        ! echo "$answer" | grep -qF '"{{ hlb_node.node_address | ansible.utils.ipwrap }}:' && exit
+      sleep 0.5
+    done
+    exit 1
   environment: {NO_PROXY: "*", KUBERC: "off"}
   delegate_to: "{{ kube_vip_witness }}"
   register: kube_vip_answer
-  until: kube_vip_answer is success and '"' ~ hlb_node.node_address | ansible.utils.ipwrap ~ ':' not in kube_vip_answer.stdout
-  retries: 60
-  delay: 1
+  failed_when: false
   changed_when: false
   disrupts: nothing
   when: not ansible_check_mode
+
+- name: Check that the shared address has moved
+  fail:
+    msg: >-
+      Expected another kube-vip to take over {{ kube_vip_shared }} within {{ kube_vip_move_seconds }} s, found none.
+      See "crictl logs" of the container kube-vip on the other control planes
+  when: kube_vip_answer.rc | default(0) != 0
 
 - name: Remove the shared address from this host
   import_tasks: remove_address.yml

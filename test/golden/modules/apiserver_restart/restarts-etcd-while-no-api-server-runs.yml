@@ -11,8 +11,6 @@ changes:
     summary: restart etcd, kube-apiserver
     do:
       - kind: run
-        env: {}
-        detach: false
         summary: take an API server without a graceful shutdown out of its Service
         allowed: any
         quiet: true
@@ -21,9 +19,11 @@ changes:
           [ -e $manifest ] && ! grep -q -e '--shutdown-delay-duration=[1-9]' $manifest || exit 0
           address=$(sed -n 's/^ *- --advertise-address=//p' $manifest)
           slice() { kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=3s --namespace=default "$@" endpointslice/kubernetes; }
-          listed=$(slice get --output='jsonpath={range .endpoints[*]}{.addresses[0]}{"\n"}{end}') || exit 0
-          line=$(echo "$listed" | grep -nxF "$address" | cut -d : -f 1)
-          [ -n "$line" ] && [ "$listed" != "$address" ] || exit 0
+          has_others() {
+          listed=$(slice get --output='jsonpath={range .endpoints[*]}{.addresses[0]}{"\n"}{end}') &&
+          line=$(echo "$listed" | grep -nxF "$address" | cut -d : -f 1) && [ -n "$line" ] && [ "$listed" != "$address" ]
+          }
+          has_others || exit 0
           c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^etcd$') || exit
           c=$(printf '%s\n' "$c" | head -n 1)
           [ "$c" ] || { echo 'no etcd container runs here' >&2; exit 1; }
@@ -33,8 +33,8 @@ changes:
           lease=/registry/masterleases/$address
           revision() { e get "$lease" --write-out=fields | grep '^"ModRevision"'; }
           first=$(revision) || exit 0
-          for _ in $(seq 24); do [ "$(revision)" = "$first" ] || break; sleep 0.5; done
-          e del "$lease" || exit 0
+          for _ in $(seq 24); do now=$(revision) || exit 0; [ "$now" = "$first" ] || break; sleep 0.5; done
+          has_others && e del "$lease" || exit 0
           at=/endpoints/$((line - 1))
           slice patch --type=json --patch="$(printf '[{"op":"test","path":"%s/addresses/0","value":"%s"},{"op":"remove","path":"%s"}]' $at "$address" $at)"
           sleep 3
