@@ -1,4 +1,5 @@
 import { command, file } from '../host/ask.ts';
+import { fileText } from '../host/content.ts';
 import type { FileQuery, Observation } from '../host/observation.ts';
 import type { Seen } from './define.ts';
 import { adminKubeconfig, bootstrapKubeconfig, kubeletConfig, kubeletKubeconfig } from './kubernetes.ts';
@@ -33,8 +34,7 @@ type Known = Seen['maybe'];
 const has = (known: Known, query: FileQuery): boolean => known(query)?.exists === true;
 
 export function markOf(known: Known): 'init' | 'join' | undefined {
-  const fact = known(markQuery);
-  const text = fact?.exists === true ? new TextDecoder().decode(fact.content).trim() : '';
+  const text = fileText(known(markQuery))?.trim();
   return text === 'init' || text === 'join' ? text : undefined;
 }
 

@@ -41,11 +41,10 @@ function isLikelyMode(bits: number): boolean {
 export function parseMode(value: string | number): ModeSpec {
   if (typeof value === 'number')
     return { kind: 'octal', bits: value, ...(!isLikelyMode(value) && { isDecimal: true }) };
-  const written = value;
-  if (written === 'preserve') return { kind: 'preserve' };
-  return octal.test(written)
-    ? { kind: 'octal', bits: Number.parseInt(written.replace('o', ''), 8) }
-    : { kind: 'symbolic', text: written };
+  if (value === 'preserve') return { kind: 'preserve' };
+  return octal.test(value)
+    ? { kind: 'octal', bits: Number.parseInt(value.replace('o', ''), 8) }
+    : { kind: 'symbolic', text: value };
 }
 
 /** Returns a warning for each decimal mode among parsed parameters. As in Ansible, the file gets the bits of the number. */
@@ -77,7 +76,6 @@ export function resolveMode(spec: ModeSpec, current: number, isDirectory: boolea
     case 'preserve':
       return source;
     case 'symbolic':
-    default:
       return applySymbolic(spec.text, current, isDirectory);
   }
 }

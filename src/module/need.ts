@@ -107,11 +107,7 @@ export interface TreeInput {
   readonly files: readonly (FileInput & { readonly relative: string; readonly origin: Origin })[];
   readonly links: readonly { readonly relative: string; readonly target: string; readonly origin: Origin }[];
 }
-export interface TemplateInput {
-  readonly path: string;
-  /** Permission bits of the template on the controller. */
-  readonly mode: number;
-  readonly content: Content;
+export interface TemplateInput extends FileInput {
   readonly sha1: string;
   readonly md5: string;
 }

@@ -1,21 +1,17 @@
 import type { DataObject } from '../core/value.ts';
 import type { Change } from '../host/change.ts';
 import type { Plan, Stage } from './define.ts';
-import type { Effect } from './effect.ts';
 
-interface Rest {
-  readonly effects?: readonly Effect[];
-  readonly then?: Stage;
-  readonly unknown?: string;
-  readonly why?: string;
-  readonly skip?: boolean;
-  readonly warnings?: readonly string[];
-}
+type Rest = Partial<Omit<Extract<Plan, { kind: 'plan' }>, 'kind' | 'changes'>>;
 
 /** Returns a plan. Without changes, the host is already in the desired state. */
 export function plan(changes: readonly Change[], rest: Rest = {}): Plan {
   return { kind: 'plan', changes, effects: [], warnings: [], ...rest };
 }
+
+/** Returns a plan that says `why` if it has no changes. */
+export const planOr = (changes: readonly Change[], why: string): Plan =>
+  plan(changes, changes.length === 0 ? { why } : {});
 
 export type Refusal = Extract<Plan, { readonly kind: 'refuse' }>;
 

@@ -13,7 +13,7 @@ const cluster = {
 };
 
 /** Parameters of Ansible's modules that hlb does not support, with the reason or an alternative. */
-const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+export const refusedParameters: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   apt: { policy_rc_d: 'Write /usr/sbin/policy-rc.d with the copy module before, and remove it after' },
   assemble: { decrypt: vault },
   dnf: {
@@ -90,12 +90,7 @@ const refused: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 /** Returns why a module does not support a parameter of Ansible's; undefined if Ansible does not have it either. */
 export function refusedParameter(module: string, parameter: string): string | undefined {
-  return refused[module]?.[parameter];
-}
-
-/** Returns the unsupported parameters of a module, for the test that compares the modules with Ansible's. */
-export function refusedParametersOf(module: string): readonly string[] {
-  return Object.keys(refused[module] ?? {});
+  return refusedParameters[module]?.[parameter];
 }
 
 /** The values with which switches that hlb lacks ask for what it does anyway. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { aliasesOf } from '../../src/module/arguments.ts';
 import type { Module } from '../../src/module/define.ts';
 import { parametersOf } from '../../src/module/params-schema.ts';
-import { refusedParametersOf } from '../../src/module/refused-parameters.ts';
+import { refusedParameters } from '../../src/module/refused-parameters.ts';
 import { builtinModules } from '../../src/modules/registry.ts';
 import { runCommand } from '../rig/ansible.ts';
 import { ansibleAnswers } from '../rig/recordings.ts';
@@ -109,7 +109,7 @@ describe('modules that bear a name of Ansible', () => {
     const options = optionsOf(name, test);
     const all = Object.entries(options).filter(([option]) => !freeForms.has(option));
     const missing = all.filter(([option]) => !names.has(option)).map(([option]) => option);
-    expect(missing.sort()).toEqual([...refusedParametersOf(module.name)].sort());
+    expect(missing.sort()).toEqual(Object.keys(refusedParameters[module.name] ?? {}).sort());
     const aliases = all.flatMap(([option, { aliases: theirs = [] }]) =>
       theirs.filter((alias) => names.has(option) && names.get(alias) !== names.get(option)),
     );

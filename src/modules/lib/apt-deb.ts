@@ -4,16 +4,11 @@ import { hashOf } from '../../host/content.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
 import { removePath } from '../../module/change.ts';
 import type { Context, Plan, Seen } from '../../module/define.ts';
-import { plan, refuse, staged } from '../../module/plan.ts';
+import { plan, planOr, refuse, staged } from '../../module/plan.ts';
 import { aptGet } from './apt.ts';
 import type { AptParams } from './apt-params.ts';
 
 const isUrl = (deb: string): boolean => /^[a-z]+:\/\//.test(deb);
-
-/** Returns the path of the package file; for a URL, the path to which it is downloaded until it is installed. */
-function localPath(deb: string): string {
-  return isUrl(deb) ? `/var/cache/apt/archives/hlb-${hashOf('sha256', deb).slice(0, 16)}.deb` : deb;
-}
 
 /** Asks for name, version and architecture, one per line. */
 const fieldsQuery = (path: string): CommandQuery =>
@@ -38,7 +33,7 @@ function fileQueries(path: string, seen: Seen): readonly Observation[] {
 /** Plans the installation of a package file. A URL is downloaded first, because its content is unknown until then. */
 export function planDeb(deb: string, p: AptParams, seen: Seen, context: Context): Plan {
   if (!isUrl(deb)) return planFile(deb, p, seen, false);
-  const path = localPath(deb);
+  const path = `/var/cache/apt/archives/hlb-${hashOf('sha256', deb).slice(0, 16)}.deb`;
   if (context.check) return plan([], { unknown: 'the package has to be fetched before anything is known of it' });
   const download: Change = {
     kind: 'download',
@@ -60,9 +55,7 @@ function planFile(path: string, p: AptParams, seen: Seen, isFetched: boolean): P
   if (fields.code !== 0 || name === '') return refuse(`Unable to install package: ${fields.stderr.trim()}`);
   const fact = seen(pkg(name, 'apt'));
   const cleanup = isFetched ? [{ ...removePath(path), quiet: true }] : [];
-  if (fact.installed && fact.version === version) {
-    return plan(cleanup, cleanup.length === 0 ? { why: `${name} ${version} is installed` } : {});
-  }
+  if (fact.installed && fact.version === version) return planOr(cleanup, `${name} ${version} is installed`);
   const target = path.startsWith('/') || path.startsWith('~') ? path : `./${path}`;
   return plan([
     { ...aptGet(['install', target], p), ...(target.startsWith('~') ? { expandsHome: true } : {}) },

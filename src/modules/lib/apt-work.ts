@@ -3,7 +3,7 @@ import type { Change } from '../../host/change.ts';
 import type { CommandQuery, Observation, PackageFact } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
 import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, planOr, refuse } from '../../module/plan.ts';
 import { type AptPackage, aptGet, parsePackage, simulation, wouldChange } from './apt.ts';
 import { debQueries, planDeb } from './apt-deb.ts';
 import type { AptParams } from './apt-params.ts';
@@ -24,17 +24,15 @@ function upgradeOf(p: AptParams): readonly string[] {
   return upgradeWords[p.upgrade];
 }
 
-const autoremoveWords = (p: AptParams): readonly string[] => [p.purge ? '--purge' : '', 'autoremove'].filter(Boolean);
-
 /** Returns the words of the apt-get run whose effect can only be determined by a simulation. */
-function simulated(p: AptParams): readonly (readonly string[])[] {
+function simulated(p: AptParams): readonly string[] | undefined {
   const upgrade = upgradeOf(p);
-  if (upgrade.length > 0) return [upgrade];
-  if (p.state === 'build-dep' && p.package.length > 0) return [['build-dep', ...p.package]];
-  if (p.state === 'fixed') return [['-f', 'install']];
-  if (p.package.length > 0 || p.deb !== undefined) return [];
-  if (p.autoremove) return [autoremoveWords(p)];
-  return p.autoclean && !p.clean ? [['autoclean']] : [];
+  if (upgrade.length > 0) return upgrade;
+  if (p.state === 'build-dep' && p.package.length > 0) return ['build-dep', ...p.package];
+  if (p.state === 'fixed') return ['-f', 'install'];
+  if (p.package.length > 0 || p.deb !== undefined) return undefined;
+  if (p.autoremove) return p.purge ? ['--purge', 'autoremove'] : ['autoremove'];
+  return p.autoclean && !p.clean ? ['autoclean'] : undefined;
 }
 
 /** apt-get exits with 100 and a reason if it cannot do what is requested. */
@@ -65,7 +63,6 @@ const packageQuery = (one: AptPackage, p: AptParams): ReturnType<typeof pkg> =>
 
 /** Returns the requested packages, with patterns replaced by the matching names. */
 function packagesOf(p: AptParams, seen: Seen): readonly AptPackage[] {
-  if (simulated(p).length > 0) return [];
   return p.package.map(parsePackage).flatMap((one) => {
     if (!isGlob(one.name)) return [one];
     const lines = (seen.maybe(namesQuery(one.name, p))?.stdout ?? '').split('\n');
@@ -88,12 +85,12 @@ function needsTrial(one: AptPackage, p: AptParams, fact: PackageFact | undefined
 }
 
 export function aptQueries(p: AptParams, seen: Seen): readonly Observation[] {
+  const words = simulated(p);
+  const ofDeb = p.deb === undefined ? [] : debQueries(p.deb, seen);
+  if (words !== undefined) return [simulationQuery(words, p), ...ofDeb];
   const packages = packagesOf(p, seen);
   return [
-    ...simulated(p).map((words) => simulationQuery(words, p)),
-    ...(simulated(p).length > 0
-      ? []
-      : p.package.map(parsePackage).flatMap(({ name }) => (isGlob(name) ? [namesQuery(name, p)] : []))),
+    ...p.package.map(parsePackage).flatMap(({ name }) => (isGlob(name) ? [namesQuery(name, p)] : [])),
     ...packages.map((one) => packageQuery(one, p)),
     ...(p.state === 'absent' && p.purge ? packages.map((one) => leftoverQuery(one.name)) : []),
     ...(p.state === 'absent'
@@ -101,7 +98,7 @@ export function aptQueries(p: AptParams, seen: Seen): readonly Observation[] {
       : packages
           .filter((one) => needsTrial(one, p, seen.maybe(packageQuery(one, p))))
           .map((one) => simulationQuery(['install', one.spec], p))),
-    ...(p.deb === undefined ? [] : debQueries(p.deb, seen)),
+    ...ofDeb,
   ];
 }
 
@@ -112,7 +109,7 @@ export function aptEdit(p: AptParams, seen: Seen, context: Context): Plan {
     : p.autoclean
       ? [{ ...aptGet(['autoclean'], p), quiet: true }]
       : [];
-  const [words] = simulated(p);
+  const words = simulated(p);
   if (words !== undefined) return planSimulated(words, p, seen, cleaning);
   if (p.deb !== undefined) return planDeb(p.deb, p, seen, context);
   return p.state === 'absent' ? planRemoval(p, seen, cleaning) : planInstallation(p, seen, context, cleaning);
@@ -121,15 +118,11 @@ export function aptEdit(p: AptParams, seen: Seen, context: Context): Plan {
 function planSimulated(words: readonly string[], p: AptParams, seen: Seen, cleaning: readonly Change[]): Plan {
   const fact = seen(simulationQuery(words, p));
   if (fact.code !== 0) return refuse(`apt-get ${words.join(' ')} cannot work: ${fact.stderr.trim()}`);
-  if (!wouldChange(fact.stdout)) return done(cleaning, 'apt-get has nothing to do');
+  if (!wouldChange(fact.stdout)) return planOr(cleaning, 'apt-get has nothing to do');
   return plan([
     aptGet(p.autoremove && words[0] !== 'autoremove' ? ['--auto-remove', ...words] : words, p),
     ...cleaning,
   ]);
-}
-
-function done(cleaning: readonly Change[], why: string): Plan {
-  return plan(cleaning, cleaning.length === 0 ? { why } : {});
 }
 
 function planRemoval(p: AptParams, seen: Seen, cleaning: readonly Change[]): Plan {
@@ -137,7 +130,7 @@ function planRemoval(p: AptParams, seen: Seen, cleaning: readonly Change[]): Pla
     const leftover = p.purge && seen(leftoverQuery(one.name)).stdout === 'config-files';
     return seen(packageQuery(one, p)).installed || leftover;
   });
-  if (gone.length === 0) return done(cleaning, 'none of the packages is installed');
+  if (gone.length === 0) return planOr(cleaning, 'none of the packages is installed');
   const options = [...(p.purge ? ['--purge'] : []), ...(p.autoremove ? ['--auto-remove'] : [])];
   return plan([aptGet(['remove', ...options, ...gone.map((one) => one.name)], p), ...cleaning]);
 }
@@ -152,7 +145,7 @@ function planInstallation(p: AptParams, seen: Seen, context: Context, cleaning: 
     if (needed) missing.push(one);
   }
   const rest = [...markManual(p, seen), ...cleaning];
-  if (missing.length === 0) return done(rest, 'the packages are as asked');
+  if (missing.length === 0) return planOr(rest, 'the packages are as asked');
   const options = [...(p.only_upgrade ? ['--only-upgrade'] : []), ...(p.autoremove ? ['--auto-remove'] : [])];
   return plan([aptGet(['install', ...options, ...missing.map((one) => one.spec)], p), ...rest]);
 }
@@ -197,7 +190,7 @@ function isRight(one: AptPackage, fact: PackageFact, p: AptParams): boolean {
 /** Returns what upgrades and removals disrupt. Installing a new package disrupts nothing. */
 export function editDisrupts(p: AptParams, planned: Plan, seen: Seen): readonly Disrupts[] {
   if (planned.kind !== 'plan' || planned.changes.length === 0) return ['nothing'];
-  const [words] = simulated(p);
+  const words = simulated(p);
   if (words !== undefined) {
     const { stdout } = seen(simulationQuery(words, p));
     // For a new package, apt-get prints no old version in brackets.

@@ -4,19 +4,7 @@ import type { FileQuery } from '../../host/observation.ts';
 import { quoteAll } from '../../host/quote.ts';
 import { run, runShell } from '../../module/change.ts';
 import type { Seen } from '../../module/define.ts';
-
-/** The options that change what apt-get does. */
-export interface AptOptions {
-  readonly default_release: string | undefined;
-  readonly install_recommends: boolean | undefined;
-  readonly force: boolean;
-  readonly dpkg_options: string;
-  readonly fail_on_autoremove: boolean;
-  readonly allow_unauthenticated: boolean;
-  readonly allow_downgrade: boolean;
-  readonly allow_change_held_packages: boolean;
-  readonly lock_timeout: number;
-}
+import type { AptParams } from './apt-params.ts';
 
 export const aptEnvironment = {
   DEBIAN_FRONTEND: 'noninteractive',
@@ -27,7 +15,7 @@ export const aptEnvironment = {
 } as const;
 
 /** Returns the options that determine which packages apt-get selects. */
-function choosing(o: AptOptions): readonly string[] {
+function choosing(o: AptParams): readonly string[] {
   return [
     ...(o.default_release === undefined ? [] : ['-t', o.default_release]),
     ...(o.install_recommends === undefined
@@ -40,7 +28,7 @@ function choosing(o: AptOptions): readonly string[] {
 }
 
 /** Returns an apt-get run that changes packages. It runs detached from the connection, because it takes long. */
-export function aptGet(words: readonly string[], o: AptOptions): Run {
+export function aptGet(words: readonly string[], o: AptParams): Run {
   const dpkg = o.dpkg_options
     .split(',')
     .filter((option) => option !== '')
@@ -64,7 +52,7 @@ export function aptGet(words: readonly string[], o: AptOptions): Run {
 }
 
 /** Returns a command that simulates apt-get and changes nothing. */
-export function simulation(words: readonly string[], o: AptOptions): readonly string[] {
+export function simulation(words: readonly string[], o: AptParams): readonly string[] {
   return ['apt-get', '-s', '-q', ...choosing(o), ...words];
 }
 

@@ -27,33 +27,27 @@ const contextHelp = 'Part of the SELinux context; ignored on a host without SELi
 /** The parameters `mode`, `owner` and `group` of every module that writes files. */
 export const attributeParams = {
   mode: optional(mode(), 'Permission bits: octal text such as "0644", or symbolic such as "u=rw,g=r,o="'),
-  ...ownerParams(),
+  owner: optional(text(), 'Name or number of the user that owns it'),
+  group: optional(text(), 'Name or number of the group that owns it'),
+  seuser: optional(text(), contextHelp),
+  serole: optional(text(), contextHelp),
+  setype: optional(text(), contextHelp),
+  selevel: optional(text(), contextHelp),
+  unsafe_writes: withDefault(
+    bool(),
+    false,
+    'Write into a file that cannot be replaced in one step, such as /etc/hosts of a container; a reader may see half of it',
+  ),
 };
 
 /** The same for modules with a source file whose mode they can preserve. */
 export const attributeParamsOfCopies = {
+  ...attributeParams,
   mode: optional(
     mode({ preserve: true }),
     'Permission bits: octal text such as "0644", symbolic such as "u=rw,g=r,o=", or "preserve" for the bits of the source',
   ),
-  ...ownerParams(),
 };
-
-function ownerParams() {
-  return {
-    owner: optional(text(), 'Name or number of the user that owns it'),
-    group: optional(text(), 'Name or number of the group that owns it'),
-    seuser: optional(text(), contextHelp),
-    serole: optional(text(), contextHelp),
-    setype: optional(text(), contextHelp),
-    selevel: optional(text(), contextHelp),
-    unsafe_writes: withDefault(
-      bool(),
-      false,
-      'Write into a file that cannot be replaced in one step, such as /etc/hosts of a container; a reader may see half of it',
-    ),
-  };
-}
 
 /** Extracts the attributes from the parameters of a module. */
 export function attributesOf(p: AttributeParams): AttributeParams {

@@ -4,7 +4,7 @@ import { file, glob } from '../../host/ask.ts';
 import { type ChangeOutcome, type Run, wordEnd } from '../../host/change.ts';
 import type { FileQuery, Observation } from '../../host/observation.ts';
 import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
-import { durationText, momentText, outcomeFields, outputReturns } from '../../module/output.ts';
+import { durationText, momentText, outcomeFields } from '../../module/output.ts';
 import { bool, optional, path, text, withDefault } from '../../module/params.ts';
 import { plan } from '../../module/plan.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
@@ -19,13 +19,7 @@ export const commandParams = {
   strip_empty_ends: withDefault(bool(), true, 'Remove empty lines from the end of the output'),
 };
 
-export interface CommandParams {
-  readonly chdir: string | undefined;
-  readonly creates: string | undefined;
-  readonly removes: string | undefined;
-  readonly stdin: string | undefined;
-  readonly stdin_add_newline: boolean;
-  readonly strip_empty_ends: boolean;
+export interface CommandParams extends z.output<z.ZodObject<typeof commandParams>> {
   /**
    * Skips the check that `chdir` exists, so that `creates` and `removes` apply even if it does not, as with `script`.
    */
@@ -35,7 +29,6 @@ export interface CommandParams {
 /** The result of a command, for `returns`. */
 export const commandReturns = {
   cmd: z.union([z.string(), z.array(z.string())]).meta({ description: 'What was run' }),
-  ...outputReturns,
   rc: z.int().meta({ description: 'Exit code' }),
   stdout: z.string().meta({ description: 'Standard output without trailing newlines' }),
   stdout_lines: z.array(z.string()).meta({ description: 'Standard output as lines' }),
@@ -69,8 +62,10 @@ function lacksPlace(p: CommandParams, seen: Seen): boolean {
   return !found.exists || found.type !== 'directory';
 }
 
+type Idle = { readonly stdout: string; readonly msg: string };
+
 /** Returns why the command need not run; undefined if it must run. */
-function idleReason(p: CommandParams, seen: Seen): { readonly stdout: string; readonly msg: string } | undefined {
+function idleReason(p: CommandParams, seen: Seen): Idle | undefined {
   if (lacksPlace(p, seen)) return undefined;
   if (p.creates !== undefined && seen(glob(patternOf(p, p.creates))).matches.length > 0) {
     return { stdout: `skipped, since ${p.creates} exists`, msg: `Did not run command since '${p.creates}' exists` };
@@ -151,16 +146,12 @@ function startedLine(words: readonly string[], reported: string): string {
   return (made.length === words.length ? made : words).map(shellQuote).join(' ');
 }
 
-function heldOnHost(p: CommandParams): { readonly stdout: string; readonly msg: string } {
+function heldOnHost(p: CommandParams): Idle {
   const reason = p.creates === undefined ? `${p.removes ?? ''} does not exist` : `${p.creates} exists`;
   return { stdout: `skipped, since ${reason}`, msg: `Did not run command since ${reason}` };
 }
 
-function idleResult(
-  cmd: string | readonly string[],
-  idle: { readonly stdout: string; readonly msg: string },
-): JsonObject {
-  const { stdout, msg } = idle;
+function idleResult(cmd: string | readonly string[], { stdout, msg }: Idle): JsonObject {
   return { cmd, rc: 0, stdout, stdout_lines: [stdout], stderr: '', stderr_lines: [], ...never, msg };
 }
 

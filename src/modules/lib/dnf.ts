@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import type { JsonObject } from '../../core/value.ts';
 import { command, pkg } from '../../host/ask.ts';
-import type { Change, ChangeOutcome, Run } from '../../host/change.ts';
-import type { CommandQuery, Observation } from '../../host/observation.ts';
+import type { ChangeOutcome, Run } from '../../host/change.ts';
+import type { CommandQuery, Observation, PackageFact } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
 import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
 import { outcomeFields, outputReturns } from '../../module/output.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, planOr, refuse } from '../../module/plan.ts';
 import { type Listing, listQueries, listResult } from './dnf-list.ts';
 import { packagesDisrupt, packagesIn } from './package-disrupts.ts';
 
@@ -75,11 +75,6 @@ export function dnfQueries(spec: DnfSpec): readonly Observation[] {
   ];
 }
 
-/** Updates the package index. This does not count as a change. */
-export function dnfRefresh(context: Context): readonly Change[] {
-  return context.check ? [] : [run(['dnf', '-q', 'makecache', '--refresh'], { detach: true, quiet: true })];
-}
-
 /** Reports whether dnf would change something. With --assumeno it exits with 1 in that case. */
 function wouldAct(spec: DnfSpec, words: readonly string[], seen: Seen): boolean {
   const { code, stdout, stderr } = seen(trialQuery(spec, words));
@@ -94,12 +89,12 @@ function dnf(spec: DnfSpec, words: readonly string[]): Run {
 /** Plans the installation, upgrade or removal of packages. */
 export function planDnf(spec: DnfSpec, seen: Seen, context: Context): Plan {
   if (spec.list !== undefined) return plan([], { why: 'the task only lists' });
-  const first = spec.updateCache ? dnfRefresh(context) : [];
-  const done = (why: string): Plan => plan(first, first.length === 0 ? { why } : {});
+  const refresh = run(['dnf', '-q', 'makecache', '--refresh'], { detach: true, quiet: true });
+  const first = spec.updateCache && !context.check ? [refresh] : [];
   if (isUpgrade(spec)) {
     const { code, stderr } = seen(updatesQuery(spec));
     if (code !== 0 && code !== 100) return refuse(`dnf check-update failed: ${stderr.trim()}`);
-    return code === 0 ? done('every package is the newest') : plan([...first, dnf(spec, ['upgrade'])]);
+    return code === 0 ? planOr(first, 'every package is the newest') : plan([...first, dnf(spec, ['upgrade'])]);
   }
   const concerned: string[] = [];
   for (const name of spec.name) {
@@ -116,15 +111,12 @@ export function planDnf(spec: DnfSpec, seen: Seen, context: Context): Plan {
   }
   if (concerned.length === 0) {
     const orphans = spec.autoremove && spec.name.length === 0 && wouldAct(spec, autoremoveWords, seen);
-    return orphans ? plan([...first, dnf(spec, autoremoveWords)]) : done('the packages are as asked');
+    return orphans ? plan([...first, dnf(spec, autoremoveWords)]) : planOr(first, 'the packages are as asked');
   }
   return plan([...first, dnf(spec, [verb(spec), ...concerned])]);
 }
 
-function isMissing(
-  spec: DnfSpec,
-  fact: { readonly installed: boolean; readonly version?: string; readonly candidate?: string },
-): boolean {
+function isMissing(spec: DnfSpec, fact: PackageFact): boolean {
   if (!fact.installed) return true;
   return spec.state === 'latest' && fact.candidate !== undefined && fact.candidate !== fact.version;
 }

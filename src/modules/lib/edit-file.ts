@@ -42,8 +42,6 @@ export interface Edited {
   readonly msg: string;
 }
 
-const noSuchFile: Edited = { text: '', msg: '' };
-
 /** Returns the content of a file as a string, without loss of bytes that are not UTF-8. */
 export function editableText(fact: FileFact): string {
   return fact.exists && fact.content !== undefined ? textOf(fact.content) : '';
@@ -122,7 +120,7 @@ export function editFields(
   const fact = seen.maybe(editQuery(spec.path));
   if (fact === undefined || obstacle(spec, fact) !== undefined) return {};
   const edited = edit(editableText(fact));
-  const { msg } = typeof edited === 'string' ? noSuchFile : edited;
+  const msg = typeof edited === 'string' ? '' : edited.msg;
   const owned = !isEmpty(fact.exists ? differingAttributes(spec.attributes, fact) : unlikeNew(spec.attributes, seen));
   const more = owned ? 'ownership, perms or SE linux context changed' : '';
   return { msg: [msg, more].filter((part) => part !== '').join(' and ') };

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import type { JsonObject } from '../../core/value.ts';
 import type { Attributes, Change, ChangeOutcome, Content, FillFile } from '../../host/change.ts';
 import type { FileFact } from '../../host/observation.ts';
+import type { FileInput } from '../../module/need.ts';
 import {
   type AttributeParams,
   attributeFields,
@@ -148,12 +149,6 @@ export function backupFields(done: readonly ChangeOutcome[]): { readonly backup_
 }
 
 /** Returns `checksum` and `md5sum`, as far as they were computed. */
-export function checksumFields({
-  sha1,
-  md5,
-}: {
-  readonly sha1?: string | undefined;
-  readonly md5?: string | undefined;
-}): JsonObject {
+export function checksumFields({ sha1, md5 }: Pick<FileInput, 'sha1' | 'md5'>): JsonObject {
   return { ...(sha1 === undefined ? {} : { checksum: sha1 }), ...(md5 === undefined ? {} : { md5sum: md5 }) };
 }

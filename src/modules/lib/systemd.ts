@@ -12,11 +12,11 @@ export interface UnitSpec {
   readonly state: 'reloaded' | 'restarted' | 'started' | 'stopped' | undefined;
   readonly enabled: boolean | undefined;
   readonly masked: boolean | undefined;
-  readonly daemonReload: boolean;
-  readonly daemonReexec: boolean;
+  readonly daemon_reload: boolean;
+  readonly daemon_reexec: boolean;
   readonly scope: 'system' | 'user' | 'global';
-  readonly noBlock: boolean;
-  readonly force?: boolean;
+  readonly no_block: boolean;
+  readonly force: boolean;
 }
 
 /** The result for a unit, for `returns`. */
@@ -42,28 +42,25 @@ function act(spec: UnitSpec, verb: Systemctl['verb']): Change {
     verb,
     scope: spec.scope,
     ...(spec.name === undefined || forDaemon ? {} : { unit: queryOf(spec, spec.name).name }),
-    ...(spec.noBlock && !forDaemon ? { noBlock: true } : {}),
-    ...(spec.force === true && !forDaemon ? { force: true } : {}),
+    ...(spec.no_block && !forDaemon ? { noBlock: true } : {}),
+    ...(spec.force && !forDaemon ? { force: true } : {}),
     ...(forDaemon ? { quiet: true } : {}),
   };
 }
 
 export function planUnit(spec: UnitSpec, seen: Seen, context: Context): Plan {
   const first: Change[] = [
-    ...(spec.daemonReload ? [act(spec, 'daemon-reload')] : []),
-    ...(spec.daemonReexec ? [act(spec, 'daemon-reexec')] : []),
+    ...(spec.daemon_reload ? [act(spec, 'daemon-reload')] : []),
+    ...(spec.daemon_reexec ? [act(spec, 'daemon-reexec')] : []),
   ];
   const { name } = spec;
   if (name === undefined) return plan(first, { why: 'reading unit files again does not count as a change' });
   const query = queryOf(spec, name);
   const fact = seen(query);
   const onlyMask = spec.enabled === undefined && spec.state === undefined;
-  if (fact.loadState === 'not-found' && !onlyMask) {
-    // The unit file may be new, and systemd sees it only after the reload.
-    if (first.length > 0 && !context.check) {
-      return staged(first, { observe: () => [query], plan: (now) => planKnown(spec, now(query), [], context) });
-    }
-    return missing(name, context);
+  // The unit file may be new, and systemd sees it only after the reload.
+  if (fact.loadState === 'not-found' && !onlyMask && first.length > 0 && !context.check) {
+    return staged(first, { observe: () => [query], plan: (now) => planKnown(spec, now(query), [], context) });
   }
   return planKnown(spec, fact, first, context);
 }
@@ -141,12 +138,8 @@ function bootActs({ enabled, masked, name = '' }: UnitSpec, fact: UnitFact): rea
   }
 }
 
-function isRunning(activeState: string): boolean {
-  return activeState === 'active' || activeState === 'activating' || activeState === 'reloading';
-}
-
 function verbFor(state: UnitSpec['state'], activeState: string): Systemctl['verb'] | undefined {
-  const running = isRunning(activeState);
+  const running = ['active', 'activating', 'reloading'].includes(activeState);
   switch (state) {
     case undefined:
       return undefined;
@@ -157,7 +150,6 @@ function verbFor(state: UnitSpec['state'], activeState: string): Systemctl['verb
     case 'restarted':
       return running ? 'restart' : 'start';
     case 'reloaded':
-    default:
       return running ? 'reload' : 'start';
   }
 }
@@ -174,6 +166,9 @@ export function unitFields(spec: UnitSpec, seen: Seen): JsonObject {
   };
 }
 
+const hasVerb = (planned: Plan, verbs: readonly Systemctl['verb'][]): boolean =>
+  planned.kind === 'plan' && planned.changes.some((one) => one.kind === 'systemctl' && verbs.includes(one.verb));
+
 /** Units that can be stopped without an effect on an API server or its balancer. */
 const bystanders =
   /^(.*\.timer|apparmor|apt-daily.*|atd|auditd|chrony|chronyd|cron|crond|dnf-.*|fail2ban|filebeat|fluent-bit|fluentd|fstrim|irqbalance|logrotate|man-db|node[_-]exporter|ntp|ntpd|ntpsec|postfix|prometheus-.*|promtail|rsyslog|smartd|snapd|snmpd|ssh|sshd|sysstat|systemd-journald|systemd-timesyncd|unattended-upgrades|zabbix-agent.*)(\.service|\.socket)?$/;
@@ -186,12 +181,7 @@ const balancers = /haproxy|^keepalived$/;
  * containers survive a restart of the kubelet. An unknown unit counts as disrupting the node.
  */
 export function unitDisrupts(spec: UnitSpec, planned: Plan): readonly Disrupts[] {
-  const stops =
-    planned.kind === 'plan' &&
-    planned.changes.some(
-      (change) => change.kind === 'systemctl' && ['stop', 'restart', 'reload'].includes(change.verb),
-    );
-  return stops ? stopDisrupts(spec) : ['nothing'];
+  return hasVerb(planned, ['stop', 'restart', 'reload']) ? stopDisrupts(spec) : ['nothing'];
 }
 
 /** Returns the most that a task with this request can disrupt. */
@@ -211,11 +201,7 @@ function stopDisrupts(spec: UnitSpec): readonly Disrupts[] {
 
 /** A balancer that starts or reloads uses the servers in its configuration file, whoever wrote it. */
 export function unitLists(spec: UnitSpec, planned: Plan): Listing | undefined {
-  if (!lists(spec) || planned.kind !== 'plan') return undefined;
-  const loads = planned.changes.some(
-    (change) => change.kind === 'systemctl' && ['start', 'restart', 'reload'].includes(change.verb),
-  );
-  return loads ? 'file' : undefined;
+  return lists(spec) && hasVerb(planned, ['start', 'restart', 'reload']) ? 'file' : undefined;
 }
 
 export function unitMayList(spec: UnitSpec | undefined): Listing | undefined {

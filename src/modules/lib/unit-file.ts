@@ -17,11 +17,7 @@ export function unitName() {
     .refine((name) => /^[A-Za-z0-9:_.@\\-]+$/.test(name), {
       error: 'Expected the name of a unit, such as kubelet.service',
     })
-    .transform(withSuffix);
-}
-
-export function withSuffix(name: string): string {
-  return suffix.test(name) ? name : `${name}.service`;
+    .transform((name) => (suffix.test(name) ? name : `${name}.service`));
 }
 
 /** The sections of a unit file, whose settings have one value or several. */

@@ -10,7 +10,6 @@ import {
   unitMayList,
   unitQueries,
   unitReturns,
-  type UnitSpec,
 } from './systemd.ts';
 
 /** The parameters of `systemd`, which `service` shares. */
@@ -53,21 +52,15 @@ export function checkUnit(p: UnitParams, context: z.RefinementCtx): void {
   context.addIssue({ code: 'custom', message, path: [] });
 }
 
-function unitSpec(p: UnitParams): UnitSpec {
-  const { name, state, enabled, masked, scope, force } = p;
-  const { daemon_reload: daemonReload, daemon_reexec: daemonReexec, no_block: noBlock } = p;
-  return { name, state, enabled, masked, scope, force, daemonReload, daemonReexec, noBlock };
-}
-
 /** All that `systemd` and `service` do. */
 export const unitModule = {
   returns: z.object(unitReturns),
   convergence: (p) => (p.state === 'restarted' || p.state === 'reloaded' ? 'always' : 'converges'),
-  observe: (p) => unitQueries(unitSpec(p)),
-  plan: (p, seen, _inputs, context) => planUnit(unitSpec(p), seen, context),
-  result: (p, seen) => unitFields(unitSpec(p), seen),
-  disrupts: (p, planned) => unitDisrupts(unitSpec(p), planned),
-  mayDisrupt: (p) => unitMayDisrupt(p === undefined ? undefined : unitSpec(p)),
-  lists: (p, _seen, planned) => unitLists(unitSpec(p), planned),
-  mayList: (p) => unitMayList(p === undefined ? undefined : unitSpec(p)),
+  observe: unitQueries,
+  plan: (p, seen, _inputs, context) => planUnit(p, seen, context),
+  result: unitFields,
+  disrupts: unitDisrupts,
+  mayDisrupt: unitMayDisrupt,
+  lists: (p, _seen, planned) => unitLists(p, planned),
+  mayList: unitMayList,
 } satisfies Partial<ModuleDefinition<UnitParams>>;
