@@ -1,6 +1,5 @@
 import type { CodeEntry } from '../core/diagnostic.ts';
 import { codes as exprCodes } from '../expr/codes.ts';
-import { haCodes } from '../ha/codes.ts';
 import { clusterCodes } from '../cluster/settings/codes.ts';
 import { collectCodes } from '../collect/codes.ts';
 import { inventoryCodes } from '../inventory/codes.ts';
@@ -15,7 +14,6 @@ export function explanations(): ReadonlyMap<string, CodeEntry> {
   const all: Readonly<Record<string, CodeEntry>> = {
     ...cliCodes,
     ...exprCodes,
-    ...haCodes,
     ...inventoryCodes,
     ...clusterCodes,
     ...collectCodes,

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { someOf } from '../core/some-of.ts';
-import type { JsonObject } from '../core/value.ts';
 import { marginQueries, nameOf } from '../ha/cluster-view.ts';
 import {
   marginOf,
@@ -52,7 +51,6 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-/** Checks that every node of the cluster keeps enough live API servers during a batch. */
 export default defineGuard({
   name: 'api_backends',
   summary: 'Allows a batch only if the balancer of every node keeps enough live API servers',
@@ -120,21 +118,25 @@ function verdictOn(p: Params, situation: Situation, observed: Observed, away: Re
   );
   const healthy = new Set([...observed.view.healthy].filter((name) => !away.has(name)));
   const gaps = gapsIn(situation, observed);
-  const [gap, ...moreGaps] = gaps;
-  if (gap !== undefined && !p.allow_gap) {
+  if (gaps.length > 0 && !p.allow_gap) {
     return refusal(
       `${gaps.join(', ')} would be without a balancer, with 0 backends, while it is replaced, restarted or made to listen elsewhere`,
       'Change its servers with haproxy_config, which hands the listener over, or accept the gap with "allow_gap: true"',
     );
   }
-  if (moreGaps.length > 0)
-    return refusal(`${gaps.length} nodes would be without a balancer at once: ${gaps.join(', ')}`);
+  if (gaps.length > 1) return refusal(`${gaps.length} nodes would be without a balancer at once: ${gaps.join(', ')}`);
   const staying = nodes.filter((node) => !isApart(situation, observed, node, away, gaps));
-  if (staying.length === 0 && nodes.length === 0) {
+  if (nodes.length === 0) {
     return refusal('No node has a balancer that counts', 'Check "nodes", and the groups of the inventory');
   }
   const margin = marginOf(staying, observed.view.healthy, away, p.min);
-  const numbers = numbersOf(p, margin, staying, observed, away);
+  const numbers = {
+    min: p.min,
+    nodes: staying.length,
+    healthy: [...observed.view.healthy],
+    away: [...away],
+    weakest: weakestJson(margin),
+  };
   if (!margin.safe) {
     const problem =
       endpointRefusal(staying, observed, away, p.min) ?? marginRefusal(p, margin, observed, away, situation);
@@ -151,10 +153,7 @@ function verdictOn(p: Params, situation: Situation, observed: Observed, away: Re
   return { verdict: 'pass', message: `${awayText(away)}${marginText(margin)}${left}`, numbers };
 }
 
-interface Problem {
-  readonly message: string;
-  readonly help?: string;
-}
+type Problem = Pick<GuardVerdict, 'message' | 'help'>;
 
 /** Returns the nodes whose kubelet uses a balancer, except unreachable ones that `allow_unknown` names. */
 function countedNodes(
@@ -226,18 +225,15 @@ function listProblem(
   for (const [name, { lists, problem: unanswered }] of situation.disruptions) {
     const seen = nodeNamed(observed, name);
     if (seen === undefined || observed.apart.has(name)) continue;
+    // The current list of a node in `allow_unknown` is not known, only its next one.
+    const isLeftOut = seen.loaded === 'unknown' && p.allow_unknown.includes(name);
+    const node = isLeftOut ? { name, loaded: new Set<string>() } : seen;
     for (const listed of lists) {
-      if (typeof listed === 'string') {
-        const problem = untoldProblem(name, listed, observed, unanswered);
-        if (problem !== undefined) return problem;
-        continue;
-      }
-      const names = namesOf(listed, observed);
-      // The current list of a node in `allow_unknown` is not known, only its next one.
-      const isLeftOut = seen.loaded === 'unknown' && p.allow_unknown.includes(name);
-      const node = isLeftOut ? { name, loaded: new Set<string>() } : seen;
-      const step = stepTo(node, names);
-      if (!mayLoad(step, node, healthy, p.min).safe) return loadRefusal(step, node, observed, healthy, p.min);
+      const problem =
+        typeof listed === 'string'
+          ? untoldProblem(name, listed, observed, unanswered)
+          : loadProblem(stepTo(node, namesOf(listed, observed)), node, observed, healthy, p.min);
+      if (problem !== undefined) return problem;
     }
   }
   return undefined;
@@ -259,8 +255,7 @@ function untoldProblem(
     return { message, help: 'Give "servers" of haproxy_config without results of tasks that run in the rollout' };
   // The balancer of this host runs as a pod, so the service is a different haproxy.
   if (cluster.balancers.get(name)?.placement === 'static_pod') return undefined;
-  const answer = answers.get(name);
-  const { servedHash, fileHash } = (answer?.kind === 'answered' ? answer.status.balancer : undefined) ?? {};
+  const { servedHash, fileHash } = answers.get(name)?.status?.balancer ?? {};
   if (listed === 'file' && servedHash !== undefined && servedHash === fileHash) return undefined;
   return {
     message: `${message}: a service of haproxy would read a configuration that ${listed === 'file' ? 'it does not serve now' : 'a task of the rollout may have changed'}`,
@@ -280,15 +275,9 @@ function undoProblem(p: Params, names: readonly string[], now: Observed, then: O
     // The node has too few live API servers already, so there is nothing to lose. The host itself checks the former
     // servers.
     if (isSame || !marginOf([node], now.view.healthy, new Set(), p.min).safe) continue;
-    const made: LoadStep = {
-      phase: 'expand',
-      node: name,
-      from: [...former],
-      to: loaded === 'unknown' ? [] : [...loaded],
-    };
-    const step = undoOf(made);
-    if (!mayLoad(step, node, now.view.healthy, p.min).safe)
-      return loadRefusal(step, node, now, now.view.healthy, p.min);
+    const made = stepTo({ name, loaded: former }, loaded === 'unknown' ? [] : [...loaded]);
+    const problem = loadProblem(undoOf(made), node, now, now.view.healthy, p.min);
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }
@@ -331,9 +320,9 @@ function orderProblem(
     const to = lists.flatMap((one) => (typeof one === 'string' ? [] : [namesOf(one, observed)]));
     return node !== undefined && to.some((names) => stepTo(node, names).phase === 'contract');
   });
-  if (!shrinks) return undefined;
   // Before the first change, only the reachability of the new list can be checked. The order is checked for each batch.
-  const waiting = moment === 'rollout' ? undefined : transition.steps.find((step) => step.phase === 'expand');
+  if (!shrinks || moment === 'rollout') return undefined;
+  const waiting = transition.steps.find((step) => step.phase === 'expand');
   if (waiting !== undefined) {
     const missing = waiting.to.filter((name) => !waiting.from.includes(name)).join(', ');
     return {
@@ -343,8 +332,8 @@ function orderProblem(
   }
   for (const node of nodes) {
     const step: LoadStep = { phase: 'contract', node: node.name, from: [], to: desired };
-    if (moment !== 'rollout' && !mayLoad(step, node, healthy, p.min).safe)
-      return loadRefusal(step, node, observed, healthy, p.min);
+    const problem = loadProblem(step, node, observed, healthy, p.min);
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }
@@ -354,13 +343,15 @@ function namesOf(servers: readonly ListedServer[], { cluster }: Observed): reado
   return servers.map((one) => nameOf(cluster, one));
 }
 
-function loadRefusal(
+function loadProblem(
   step: LoadStep,
   node: NodeView,
   observed: Observed,
   healthy: ReadonlySet<string>,
   least: number,
-): Problem {
+): Problem | undefined {
+  const { safe, weakest } = mayLoad(step, node, healthy, least);
+  if (safe) return undefined;
   const { up } = node;
   const states = step.to.map((name) => {
     const state = stateText(name, observed);
@@ -369,7 +360,7 @@ function loadRefusal(
       ? `${name} not up on this node`
       : `${name} ready`;
   });
-  const keeps = mayLoad(step, node, healthy, least).weakest?.keeps.length ?? 0;
+  const keeps = weakest?.keeps.length ?? 0;
   const from = step.from.length === 0 ? '' : ` instead of ${step.from.join(', ')}`;
   return {
     message: `Node ${step.node} would list ${step.to.join(', ') || 'no server'}${from} and keep ${keeps} of ${step.to.length} live backends, needs ${least}: ${states.join(', ')}`,
@@ -441,20 +432,4 @@ function leftOut(p: Params, { view, apart }: Observed): string {
     ...(apart.size === 0 ? [] : [`not joined yet: ${[...apart].join(', ')}`]),
   ];
   return parts.length === 0 ? '' : `; ${parts.join('; ')}`;
-}
-
-function numbersOf(
-  p: Params,
-  verdict: MarginVerdict,
-  nodes: readonly NodeView[],
-  { view }: Observed,
-  away: ReadonlySet<string>,
-): JsonObject {
-  return {
-    min: p.min,
-    nodes: nodes.length,
-    healthy: [...view.healthy],
-    away: [...away],
-    weakest: weakestJson(verdict),
-  };
 }

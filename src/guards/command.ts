@@ -30,11 +30,7 @@ export default defineGuard({
   variables: [],
   observe: (p, cluster) => new Map(cluster.match(p.from).map((host) => [host, [query(p)]])),
   verdict: (p, situation) => {
-    const {
-      hosts,
-      bad,
-      text: why,
-    } = complaintsOf(p.from, situation, (facts) => {
+    const { hosts, bad, why } = complaintsOf(p.from, situation, (facts) => {
       const fact = factOf(facts, query(p));
       if (fact === undefined) return `it did not end within ${p.timeout} s`;
       if (p.rc.includes(fact.code)) return undefined;

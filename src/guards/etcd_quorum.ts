@@ -14,7 +14,6 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-/** Checks that etcd keeps its quorum while the batch is unavailable. */
 export default defineGuard({
   name: 'etcd_quorum',
   summary: 'Allows a batch only if etcd keeps its quorum without the members that the batch disrupts',
@@ -46,6 +45,5 @@ function verdictOn(p: Params, situation: Situation, observed: Observed): GuardVe
   if (quorum.safe && !isLost)
     return { verdict: 'pass', message, numbers, ...(left < quorum.quorum && { downtime: true }) };
   if (isLost) return { verdict: 'refuse', message, help: 'Bring the members of etcd back first', numbers };
-  const help = needsDowntime(members, away) ? downtimeHelp : undefined;
-  return { verdict: 'refuse', message, numbers, ...(help === undefined ? {} : { help }) };
+  return { verdict: 'refuse', message, numbers, ...(needsDowntime(members, away) && { help: downtimeHelp }) };
 }

@@ -7,7 +7,8 @@ import { factOf, problemOf } from '../host/facts.ts';
 import type { CommandFact } from '../host/observation.ts';
 import { type Cluster, type HostSnapshot, defineGuard, type Snapshot } from '../module/guard.ts';
 import { filledText, int, list, withDefault } from '../module/params.ts';
-import { hostNamed, machineVariables, settledWork, unknownHostProblem } from './cluster/machines.ts';
+import { hostNamed, machineVariables, settledWork, unknownHostRefusal } from './cluster/machines.ts';
+import { factsOf } from './cluster/observed.ts';
 import { refusal } from './cluster/refusal.ts';
 
 const params = z.strictObject({
@@ -30,7 +31,6 @@ const nodesQuery = command(
   { timeoutMs: 15_000, answers: 'any' },
 );
 
-/** Checks the readiness of the nodes, as kubectl lists them. */
 export default defineGuard({
   name: 'nodes_ready',
   summary: 'Allows a batch only if few enough nodes of the cluster are not ready, including those of the batch',
@@ -46,8 +46,8 @@ export default defineGuard({
   verdict: (p, given) => {
     const settled = settledWork(given);
     const { cluster, snapshot, disruptions } = settled.situation;
-    const unknownHost = unknownHostProblem(settled, ['node']);
-    if (unknownHost !== undefined) return refusal(unknownHost.message, unknownHost.help);
+    const unknownHost = unknownHostRefusal(settled, ['node']);
+    if (unknownHost !== undefined) return unknownHost;
     const nodes = nodesOf(p.from, cluster, snapshot);
     if (nodes === undefined) {
       return refusal(
@@ -103,8 +103,7 @@ interface Node {
 /** Returns the nodes as reported by the first host that answered; undefined if none did. */
 function nodesOf(from: string, cluster: Cluster, snapshot: Snapshot): readonly Node[] | undefined {
   for (const host of cluster.match(from)) {
-    const status = snapshot.get(host);
-    const fact = status?.kind === 'seen' ? factOf(status.facts, nodesQuery) : undefined;
+    const fact = factOf(factsOf(snapshot, host), nodesQuery);
     if (fact?.code === 0) return nodesIn(fact);
   }
   return undefined;

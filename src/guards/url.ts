@@ -38,7 +38,7 @@ export default defineGuard({
   variables: [],
   observe: (p, cluster) => new Map(cluster.match(p.from).map((host) => [host, [query(p)]])),
   verdict: (p, situation) => {
-    const { hosts, bad, text } = complaintsOf(p.from, situation, (facts) => {
+    const { hosts, bad, why } = complaintsOf(p.from, situation, (facts) => {
       const fact = factOf(facts, query(p));
       if (fact === undefined || fact.status === 0)
         return `no answer${fact?.error === undefined ? '' : ` (${fact.error})`}`;
@@ -49,7 +49,7 @@ export default defineGuard({
     });
     const good = hosts.length - bad.length;
     const least = p.least ?? hosts.length;
-    const message = `${p.url} is healthy from ${good} of ${hosts.length} hosts (${least} required)${text}`;
+    const message = `${p.url} is healthy from ${good} of ${hosts.length} hosts (${least} required)${why}`;
     const passes = hosts.length > 0 && good >= least;
     return { verdict: passes ? 'pass' : 'refuse', message, numbers: { hosts: hosts.length, good, least } };
   },

@@ -21,6 +21,6 @@ export const defaultPlace: BalancerPlace = {
   unit: 'haproxy-apiserver-lb.service',
 };
 
-export function socketOf({ placement }: BalancerPlace): string {
+export function socketOf({ placement }: Pick<BalancerPlace, 'placement'>): string {
   return `${layoutOf(placement).socketDirectory}/${socketName}`;
 }

@@ -72,11 +72,11 @@ export function backendQueries(place: BalancerPlace, facts: Facts): readonly Obs
  */
 function isSilent(place: BalancerPlace, facts: Facts): boolean {
   const served = factOf(facts, servedQuery(place));
-  return served !== undefined && hashIn(textOf(served)) === undefined;
+  return served !== undefined && hashIn(answerText(served)) === undefined;
 }
 
 export function balancerStatus(place: BalancerPlace, facts: Facts): BalancerStatus {
-  const served = hashIn(textOf(factOf(facts, servedQuery(place))));
+  const served = hashIn(answerText(factOf(facts, servedQuery(place))));
   const config = configText(place, facts);
   const container = containerOf(place, facts);
   const serving = foreignFile(place, facts) === undefined ? unit(place.unit) : packagedService.unit;
@@ -87,7 +87,7 @@ export function balancerStatus(place: BalancerPlace, facts: Facts): BalancerStat
     ? loadedBackends({
         port: place.port,
         writtenByHlb: served !== undefined,
-        servers: textOf(factOf(facts, serversQuery(place))),
+        servers: answerText(factOf(facts, serversQuery(place))),
         socket: answers,
         config,
         startedAt: container?.createdAt ?? startOf(service?.properties['ActiveEnterTimestamp']),
@@ -189,6 +189,6 @@ function hashIn(text: string | undefined): string | undefined {
   return text !== undefined && /^[0-9a-f]{64}$/.test(text) ? text : undefined;
 }
 
-function textOf(fact: HttpFact | undefined): string | undefined {
+export function answerText(fact: HttpFact | undefined): string | undefined {
   return fact?.status === 200 ? new TextDecoder().decode(fact.body).trim() : undefined;
 }

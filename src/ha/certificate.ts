@@ -1,5 +1,6 @@
 import { createHash, X509Certificate } from 'node:crypto';
 import { file } from '../host/ask.ts';
+import { fileText } from '../host/content.ts';
 import type { FileFact } from '../host/observation.ts';
 
 /** The path where kubeadm stores the cluster's CA on every node, including workers. */
@@ -14,7 +15,7 @@ export const ofThisCluster = { verifyTls: true, caFile: clusterCa, serverName: '
 
 /** Returns the PEM text of a CA; empty if there is none. */
 export function caText(fact: FileFact | undefined): string {
-  const text = fact?.exists === true && fact.content !== undefined ? new TextDecoder().decode(fact.content) : '';
+  const text = fileText(fact) ?? '';
   return certificateFingerprints(text).length > 0 ? text : '';
 }
 

@@ -131,7 +131,7 @@ export function clusterStatus(input: StatusInput): ClusterStatus {
 function nodeStatus(node: string, placement: string, { cluster, answers, apart }: StatusInput): NodeStatus {
   const answer = answers.get(node);
   const common = { node, placement, apart: apart.has(node) };
-  const balancer = answer?.kind === 'answered' ? answer.status.balancer : undefined;
+  const balancer = answer?.status?.balancer;
   if (balancer === undefined) {
     const reason = answer?.kind === 'unreachable' ? answer.reason : 'not asked';
     return { ...common, problem: `cannot be asked: ${reason}`, running: false, backends: [], reloadFailed: false };
@@ -182,10 +182,7 @@ function vipStatus(
   address: string,
   { answers, apart }: StatusInput,
 ): { readonly status: NonNullable<ClusterStatus['vip']>; readonly isWrong: boolean } {
-  const asked = servers.map(({ name }) => {
-    const answer = answers.get(name);
-    return { name, vip: answer?.kind === 'answered' ? answer.status.vip : undefined };
-  });
+  const asked = servers.map(({ name }) => ({ name, vip: answers.get(name)?.status?.vip }));
   const where = (what: 'running' | 'holds'): readonly string[] =>
     asked.filter(({ vip }) => vip?.[what] === true).map(({ name }) => name);
   const status = { address, announcers: where('running'), holders: where('holds') };

@@ -13,7 +13,7 @@ import {
 import { caText, certificateFingerprints, clusterCaQuery, clustersByCa } from './certificate.ts';
 import type { Cluster } from './cluster.ts';
 import type { Server } from './config.ts';
-import { type EtcdStatus, type EtcdMember, etcdStatus, etcdQuery, memberNames } from './etcd-status.ts';
+import { type EtcdStatus, etcdStatus, etcdQuery, memberNames } from './etcd-status.ts';
 import type { LoadedBackend } from './loaded-backends.ts';
 import type { NodeView } from './margin.ts';
 import {
@@ -46,7 +46,7 @@ export interface HostStatus {
 /** The state of a host, or the reason why it is unreachable. */
 export type HostAnswer =
   | { readonly kind: 'answered'; readonly status: HostStatus }
-  | { readonly kind: 'unreachable'; readonly reason: string };
+  | { readonly kind: 'unreachable'; readonly reason: string; readonly status?: undefined };
 
 /**
  * Returns the observations for one host, all in one round trip. Called again with the new facts, like a module's
@@ -145,10 +145,7 @@ const serverOn = ({ apiServers }: Cluster, host: string): Server | undefined =>
  * inventory does not.
  */
 export function serversToAsk(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly Server[] {
-  const silent = cluster.apiServers.filter(({ name }) => {
-    const answer = answers.get(name);
-    return answer?.kind !== 'answered' || answer.status.ready === undefined;
-  });
+  const silent = cluster.apiServers.filter(({ name }) => answers.get(name)?.status?.ready === undefined);
   return [...silent, ...unknownHostsIn(cluster, answers)];
 }
 
@@ -156,8 +153,7 @@ export function serversToAsk(cluster: Cluster, answers: ReadonlyMap<string, Host
 function unknownHostsIn(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly Server[] {
   const unknownHosts = new Map<string, Server>();
   for (const [host, answer] of answers) {
-    if (answer.kind !== 'answered') continue;
-    for (const backend of answer.status.balancer?.backends ?? []) {
+    for (const backend of answer.status?.balancer?.backends ?? []) {
       if (backend.address === undefined || backend.port === undefined) continue;
       const name = nameOf(cluster, backend, host);
       const { address, port } = backend;
@@ -185,10 +181,7 @@ export function nameOf(cluster: Cluster, backend: LoadedBackend, host?: string):
  * if two are equally common, the one that comes first in the inventory.
  */
 export function foreignHosts(answers: ReadonlyMap<string, HostAnswer>): ReadonlySet<string> {
-  const hosts = [...answers].map(([name, answer]) => {
-    const ca = answer.kind === 'answered' ? answer.status.ca : undefined;
-    return [name, ca ?? []] as const;
-  });
+  const hosts = [...answers].map(([name, { status }]) => [name, status?.ca ?? []] as const);
   const [, ...others] = clustersByCa(hosts).toSorted((one, other) => other.length - one.length);
   return new Set(others.flat());
 }
@@ -199,9 +192,7 @@ export interface ClusterView {
   /** The names of the API servers that return 200 at their own /readyz. */
   readonly healthy: ReadonlySet<string>;
   readonly ready: ReadonlyMap<string, ReadyStatus>;
-  readonly etcd:
-    | { readonly kind: 'members'; readonly members: readonly EtcdMember[] }
-    | Extract<EtcdStatus, { kind: 'unknown' }>;
+  readonly etcd: EtcdStatus;
 }
 
 /**
@@ -216,12 +207,11 @@ export function clusterView(
   const ready = new Map(others);
   const foreign = foreignHosts(answers);
   for (const { name } of cluster.apiServers) {
-    const answer = answers.get(name);
-    if (answer?.kind !== 'answered' || answer.status.ready === undefined) continue;
-    const isForeign = foreign.has(name);
+    const own = answers.get(name)?.status?.ready;
+    if (own === undefined) continue;
     ready.set(
       name,
-      isForeign ? { ready: false, foreign: true, error: 'the CA on its host is another one' } : answer.status.ready,
+      foreign.has(name) ? { ready: false, foreign: true, error: 'the CA on its host is another one' } : own,
     );
   }
   return {
@@ -234,8 +224,7 @@ export function clusterView(
 
 function nodesOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly NodeView[] {
   const nodes = [...cluster.balancers.keys()].map((host): NodeView => {
-    const answer = answers.get(host);
-    const backends = answer?.kind === 'answered' ? answer.status.balancer?.backends : undefined;
+    const backends = answers.get(host)?.status?.balancer?.backends;
     if (backends === undefined) return { name: host, loaded: 'unknown' };
     const loaded = new Set(backends.map((one) => nameOf(cluster, one, host)));
     const asked = backends.every((one) => one.up !== undefined);
@@ -247,14 +236,10 @@ function nodesOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): re
 
 /** Returns a view for each use of another endpoint than hlb's. A balancer that the node has cannot make up for it. */
 function otherWays(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): readonly NodeView[] {
-  const used = new Map(
-    [...answers].flatMap(([host, answer]) =>
-      answer.kind === 'answered' && answer.status.used !== undefined ? [[host, answer.status.used] as const] : [],
-    ),
-  );
-  const wayOf = waysOf({ apiServers: cluster.apiServers, failsOver: cluster.failsOver === true }, used);
+  const used = new Map([...answers].map(([host, { status }]) => [host, status?.used ?? []]));
+  const wayOf = waysOf(cluster, used);
   return cluster.hosts.flatMap((name): readonly NodeView[] => {
-    const endpoints = used.get(name);
+    const endpoints = answers.get(name)?.status?.used;
     if (endpoints === undefined) return cluster.hasNoBalancer ? [{ name, loaded: 'unknown' }] : [];
     return endpoints.map((one) => {
       const through = wayOf(name, one);
@@ -268,21 +253,17 @@ function otherWays(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): 
  * one list with those hosts as its servers.
  */
 function sharedAddress(cluster: Cluster, vip: string, answers: ReadonlyMap<string, HostAnswer>): NodeView {
-  const looks = cluster.apiServers.flatMap(({ name }) => {
-    const answer = answers.get(name);
-    return answer?.kind === 'answered' && answer.status.vip?.running !== undefined
-      ? [{ name, vip: answer.status.vip }]
-      : [];
-  });
-  if (looks.length === 0) return { name: vip, loaded: 'unknown' };
-  return { name: vip, loaded: new Set(looks.flatMap((one) => (one.vip.running === true ? [one.name] : []))) };
+  const names = cluster.apiServers.map(({ name }) => name);
+  const runs = (name: string) => answers.get(name)?.status?.vip?.running;
+  if (names.every((name) => runs(name) === undefined)) return { name: vip, loaded: 'unknown' };
+  return { name: vip, loaded: new Set(names.filter(runs)) };
 }
 
 /**
  * Returns the members from the first control plane that reports them. All control planes report the same list, because
  * reading it requires a quorum.
  */
-function etcdOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): ClusterView['etcd'] {
+function etcdOf(cluster: Cluster, answers: ReadonlyMap<string, HostAnswer>): EtcdStatus {
   const looks = cluster.apiServers.flatMap(({ name }) => {
     const answer = answers.get(name);
     if (answer?.kind !== 'answered')

@@ -26,7 +26,7 @@ export interface BalancerConfig {
   readonly bind: string;
   readonly port: number;
   /** Other addresses to listen on, such as `127.0.0.1:16443`, for clients that still use an old address. */
-  readonly formerBinds?: readonly string[];
+  readonly formerBinds?: readonly string[] | undefined;
   /** The port of /healthz and /hlb-config, always on the loopback address. */
   readonly healthPort: number;
   /** The path of the stats socket, as haproxy sees it. */
@@ -40,7 +40,7 @@ export interface BalancerConfig {
    */
   readonly aliveStatuses: readonly number[];
   /** The path of the cluster's CA, as haproxy sees it. If absent, certificates are not verified. */
-  readonly caFile?: string;
+  readonly caFile?: string | undefined;
   /** The path of `sessionsScript`, as haproxy sees it. If absent, a server that is down keeps its sessions. */
   readonly scriptFile?: string;
 }

@@ -1,9 +1,10 @@
-import { placeText } from '../core/source.ts';
+import type { Source } from '../core/source.ts';
 import { findApiBackend } from './api-backend.ts';
 import { backendName } from './config.ts';
 import { linesWith, parseConfig } from './parse.ts';
 import { parseServersState } from './servers-state.ts';
 import { isUp, parseStat } from './stats.ts';
+import { problemText } from './words.ts';
 
 /** One server that a running haproxy has loaded behind the API port. */
 export interface LoadedBackend {
@@ -28,9 +29,7 @@ export interface SocketAnswers {
   readonly state: string;
 }
 
-export interface ConfigFile {
-  readonly path: string;
-  readonly text: string;
+export interface ConfigFile extends Source {
   /** The last change of content, name or attributes, in milliseconds since the epoch. */
   readonly changedAt: number;
 }
@@ -59,11 +58,8 @@ export interface Loaded {
  */
 export function loadedBackends(evidence: LoadedEvidence): Loaded {
   const { writtenByHlb, socket, servers, config, startedAt } = evidence;
-  const found = writtenByHlb || config === undefined ? undefined : findApiBackend(source(config), evidence.port);
-  if (found?.ok === false) {
-    const { message, at } = found.error;
-    return unknown(`${message}${at === undefined ? '' : ` (${placeText(at)})`}`);
-  }
+  const found = writtenByHlb || config === undefined ? undefined : findApiBackend(config, evidence.port);
+  if (found?.ok === false) return unknown(problemText(found.error));
   const name = writtenByHlb ? backendName : found?.value.backend;
   if (name === undefined) return unknown('hlb did not write its configuration and cannot read it');
   const reported = socket === undefined ? [] : fromSocket(socket, name);
@@ -73,12 +69,12 @@ export function loadedBackends(evidence: LoadedEvidence): Loaded {
     return unknown('it answers neither on its socket nor on /hlb-servers');
   if (startedAt === undefined || startedAt <= config.changedAt)
     return unknown('it has no stats socket, and its file may have changed since it was loaded');
-  return { backends: found.value.servers.map(({ name: server, address, port }) => ({ name: server, address, port })) };
+  return { backends: found.value.servers };
 }
 
 /** Returns the stats socket that a configuration names, as haproxy sees it. */
 export function statsSocketOf(config: ConfigFile): string | undefined {
-  const sections = parseConfig(source(config));
+  const sections = parseConfig(config);
   if (!sections.ok) return undefined;
   const named = sections.value
     .filter((section) => section.kind === 'global')
@@ -88,7 +84,6 @@ export function statsSocketOf(config: ConfigFile): string | undefined {
   return named.find((path) => path.startsWith('/'));
 }
 
-const source = ({ path, text }: ConfigFile) => ({ path, text });
 const unknown = (problem: string): Loaded => ({ backends: undefined, problem });
 
 function fromSocket({ stat, state }: SocketAnswers, backend: string): readonly LoadedBackend[] {

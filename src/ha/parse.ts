@@ -1,7 +1,7 @@
-import type { Diagnostic } from '../core/diagnostic.ts';
-import { err, ok, type Result } from '../core/result.ts';
+import { endpointText } from '../core/address.ts';
+import { ok, type Result } from '../core/result.ts';
 import type { Source } from '../core/source.ts';
-import { type Line, linesOf, problem, type Word } from './words.ts';
+import { type Line, linesOf, type Problem, problem } from './words.ts';
 
 /** One section of an haproxy configuration. */
 export interface Section {
@@ -40,16 +40,14 @@ const sectionKinds = new Set([
 const proxyKinds = new Set(['frontend', 'backend', 'listen']);
 
 /** Parses any haproxy configuration into sections. The error names the first line that cannot be interpreted. */
-export function parseConfig(source: Source): Result<readonly Section[], Diagnostic> {
+export function parseConfig(source: Source): Result<readonly Section[], Problem> {
   const lines = linesOf(source);
   if (!lines.ok) return lines;
   const sections: Open[] = [];
   for (const line of lines.value) {
     const [word] = line;
     if (/^\.(if|elif|else|endif)$/.test(word.text))
-      return err(
-        problem('ha/environment', `"${word.text}" is decided when haproxy starts, so it cannot be known`, word.at),
-      );
+      return problem(`"${word.text}" is decided when haproxy starts, so it cannot be known`, word.at);
     if (word.text.startsWith('.')) continue;
     const current = sections.at(-1);
     if (sectionKinds.has(word.text)) {
@@ -57,7 +55,7 @@ export function parseConfig(source: Source): Result<readonly Section[], Diagnost
       if (!section.ok) return section;
       sections.push(section.value);
     } else if (current === undefined) {
-      return err(problem('ha/outside-section', `Expected a section such as "global" before "${word.text}"`, word.at));
+      return problem(`Expected a section such as "global" before "${word.text}"`, word.at);
     } else {
       current.lines.push(line);
     }
@@ -69,17 +67,14 @@ interface Open extends Section {
   readonly lines: Line[];
 }
 
-function opened(header: Line, before: readonly Section[]): Result<Open, Diagnostic> {
+function opened(header: Line, before: readonly Section[]): Result<Open, Problem> {
   const [kind, second] = header;
   const unnamed = second === undefined || (kind.text === 'defaults' && second.text === 'from');
   const name = unnamed ? '' : second.text;
   if (proxyKinds.has(kind.text)) {
-    if (name === '') return err(problem('ha/section-name', `Expected a name after "${kind.text}"`, kind.at));
-    const twin = before.find((one) => one.name === name && sameRole(one.kind, kind.text));
-    if (twin !== undefined && second !== undefined) {
-      const message = `Expected a name of its own, found "${name}" again`;
-      return err(problem('ha/section-name', message, second.at, [{ message: 'The first one', at: twin.header[0].at }]));
-    }
+    if (name === '') return problem(`Expected a name after "${kind.text}"`, kind.at);
+    const isTaken = before.some((one) => one.name === name && sameRole(one.kind, kind.text));
+    if (isTaken && second !== undefined) return problem(`Expected a name of its own, found "${name}" again`, second.at);
   }
   const from = header.findIndex((word, index) => index > 0 && word.text === 'from');
   const wanted = from === -1 ? undefined : header[from + 1];
@@ -87,7 +82,7 @@ function opened(header: Line, before: readonly Section[]): Result<Open, Diagnost
   const inherited =
     wanted === undefined ? lastUnless(kind.text, defaults) : defaults.find((one) => one.name === wanted.text);
   if (wanted !== undefined && inherited === undefined)
-    return err(problem('ha/section-name', `There is no "defaults ${wanted.text}" before this line`, wanted.at));
+    return problem(`There is no "defaults ${wanted.text}" before this line`, wanted.at);
   return ok({ kind: kind.text, name, header, lines: [], defaults: inherited });
 }
 
@@ -107,23 +102,33 @@ export function linesWith(section: Section, keyword: string): readonly Line[] {
   return [...inherited, ...section.lines.filter(([word]) => word.text === keyword)];
 }
 
-/** Parses the address and the ports of a `bind` argument, such as `:6443` or `*:30000-30100`. */
-export function boundRange(
-  word: Word,
-): { readonly address: string; readonly first: number; readonly last: number } | undefined {
-  const [, before = '', low = '', high = ''] = /^(.*:)(\d+)-(\d+)$/.exec(word.text) ?? [word.text, word.text];
-  const place = endpointOf({ ...word, text: `${before}${low}` });
+/** Parses the ports of a `bind` argument, such as `:6443` or `*:30000-30100`. */
+export function boundRange(text: string): { readonly first: number; readonly last: number } | undefined {
+  const [, before = '', low = '', high = ''] = /^(.*:)(\d+)-(\d+)$/.exec(text) ?? [text, text];
+  const place = endpointOf(`${before}${low}`);
   if (place === undefined) return undefined;
   const last = high === '' ? place.port : Number(high);
-  return last < place.port || last > 65535 ? undefined : { address: place.address, first: place.port, last };
+  return last < place.port || last > 65535 ? undefined : { first: place.port, last };
 }
 
 /** Parses an address with a port, such as `10.0.0.1:6443`, `[::1]:6443`, `::1:6443`, `*:16443` or `ipv4@cp1:6443`. */
-export function endpointOf(word: Word): { readonly address: string; readonly port: number } | undefined {
-  const match = /^(?:ipv[46]@)?(.*):(\d+)$/.exec(word.text);
+export function endpointOf(text: string): { readonly address: string; readonly port: number } | undefined {
+  const match = /^(?:ipv[46]@)?(.*):(\d+)$/.exec(text);
   const [, host = '', digits = ''] = match ?? [];
   const port = Number(digits);
   const address = host.replace(/^\[(.*)\]$/, '$1');
   if (match === null || /[@/$]/.test(address) || port < 1 || port > 65535) return undefined;
   return { address, port };
+}
+
+/** Returns the addresses on which haproxy listens with a configuration; none if they cannot be determined. */
+export function listenersIn(source: Source): readonly string[] {
+  const sections = parseConfig(source);
+  if (!sections.ok) return [];
+  return sections.value
+    .filter(({ kind }) => kind === 'frontend' || kind === 'listen')
+    .flatMap((section) => linesWith(section, 'bind'))
+    .flatMap(([, word]) => word?.text.split(',') ?? [])
+    .flatMap((text) => endpointOf(text) ?? [])
+    .map(({ address, port }) => endpointText(address, port));
 }

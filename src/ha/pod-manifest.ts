@@ -1,4 +1,5 @@
 import { file } from '../host/ask.ts';
+import { fileText } from '../host/content.ts';
 import type { FileFact } from '../host/observation.ts';
 import { configName, podLayout } from './layout.ts';
 
@@ -12,8 +13,7 @@ export const manifestQuery = (pod: string) =>
  * and a reload serves the old content without an error. Other pods mount a directory, but not the one for hlb's sockets.
  */
 export function mountedFile(manifest: FileFact | undefined): string | undefined {
-  if (manifest?.exists !== true || manifest.content === undefined) return undefined;
-  const found = new TextDecoder().decode(manifest.content).matchAll(/\bpath:\s*["']?(\/[^\s"',}]*[^\s"',}/])/g);
+  const found = (fileText(manifest) ?? '').matchAll(/\bpath:\s*["']?(\/[^\s"',}]*[^\s"',}/])/g);
   const paths = Array.from(found, ([, path = '']) => path);
   const single = paths.find((path) => path.endsWith('.cfg'));
   if (single !== undefined || paths.includes(podLayout.socketDirectory)) return single;

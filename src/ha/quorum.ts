@@ -96,11 +96,7 @@ export function spareMembers(members: readonly Member[]): number {
 /** Returns how many of the voting members of etcd must agree: https://etcd.io/docs/v3.6/faq/#what-is-failure-tolerance */
 export const majorityOf = (voting: number): number => Math.floor(voting / 2) + 1;
 
-function countsOf(members: readonly Member[]): {
-  readonly voters: readonly Member[];
-  readonly voting: number;
-  readonly quorum: number;
-} {
+function countsOf(members: readonly Member[]) {
   const voters = members.filter((member) => !member.learner);
   return { voters, voting: voters.length, quorum: majorityOf(voters.length) };
 }

@@ -43,20 +43,21 @@ function simulateOne(
   assumption: Exclude<Assumption, { kind: 'loaded' }>,
 ): ClusterView {
   const { kind, host } = assumption;
-  const nodes = (change: (node: NodeView) => NodeView, which = (node: NodeView) => node.name === host) =>
-    view.nodes.map((node) => (which(node) ? change(node) : node));
   switch (kind) {
     case 'unasked':
-      return { ...view, nodes: nodes(({ name }) => ({ name, loaded: 'unknown' })) };
+      return {
+        ...view,
+        nodes: view.nodes.map((node) => (node.name === host ? { name: host, loaded: 'unknown' } : node)),
+      };
     case 'api-down':
       return {
         ...view,
         healthy: new Set([...view.healthy].filter((server) => server !== host)),
-        ready: withReady(view, host, { ready: false, error: 'supposed to be down' }),
-        nodes: nodes((node) => withUp(node, host, false), isListing(host)),
+        ready: new Map(view.ready).set(host, { ready: false, error: 'supposed to be down' }),
+        nodes: view.nodes.map((node) => withUp(node, host, false)),
       };
     case 'etcd-down':
-      return { ...view, etcd: withMember(view, host, { healthy: false, problem: 'supposed to be down' }) };
+      return { ...view, etcd: withMember(view, host, 'supposed to be down') };
     case 'up':
       return upAgain(cluster, view, host);
   }
@@ -70,38 +71,25 @@ function upAgain(cluster: Cluster, view: ClusterView, host: string): ClusterView
       const all = cluster.apiServers.map((server) => server.name);
       return { name: host, loaded: new Set(all), up: new Set(all.filter((server) => healthy.has(server))) };
     }
-    return isServer && isListing(host)(node) ? withUp(node, host, true) : node;
+    return isServer ? withUp(node, host, true) : node;
   });
   if (!isServer) return { ...view, nodes };
-  const etcd = withMember(view, host, { healthy: true, problem: undefined });
-  return { ...view, healthy, ready: withReady(view, host, { ready: true, status: 200 }), nodes, etcd };
+  const etcd = withMember(view, host);
+  return { ...view, healthy, ready: new Map(view.ready).set(host, { ready: true, status: 200 }), nodes, etcd };
 }
 
-const isListing =
-  (server: string) =>
-  ({ loaded }: NodeView): boolean =>
-    loaded !== 'unknown' && loaded.has(server);
-
 function withUp(node: NodeView, server: string, isUp: boolean): NodeView {
-  if (node.up === undefined) return node;
+  if (node.up === undefined || node.loaded === 'unknown' || !node.loaded.has(server)) return node;
   const others = [...node.up].filter((one) => one !== server);
   return { ...node, up: new Set(isUp ? [...others, server] : others) };
 }
 
-function withReady(view: ClusterView, host: string, status: { ready: boolean; status?: number; error?: string }) {
-  return new Map([...view.ready, [host, status] as const]);
-}
-
-function withMember(
-  { etcd }: ClusterView,
-  host: string,
-  { healthy, problem }: { healthy: boolean; problem: string | undefined },
-): ClusterView['etcd'] {
+function withMember({ etcd }: ClusterView, host: string, problem?: string): ClusterView['etcd'] {
   if (etcd.kind === 'unknown') return etcd;
   const members = etcd.members.map((member): EtcdMember => {
     if (member.name !== host || member.learner) return member;
     const { problem: _, ...rest } = member;
-    return { ...rest, healthy, ...(problem === undefined ? {} : { problem }) };
+    return problem === undefined ? { ...rest, healthy: true } : { ...rest, healthy: false, problem };
   });
   return { kind: 'members', members };
 }

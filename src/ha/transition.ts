@@ -38,11 +38,11 @@ export function transitionOf(situation: Situation): Transition {
   if (alive.length < least) return { kind: 'refused', reason: 'dead', nodes: all };
   const expansions = nodes.flatMap((node): LoadStep[] => {
     const { from, union } = listsOf(node, desired);
-    return sameSet(from, union) ? [] : [{ phase: 'expand', node: node.name, from, to: union }];
+    return from.length === union.length ? [] : [{ phase: 'expand', node: node.name, from, to: union }];
   });
   const contractions = nodes.flatMap((node): LoadStep[] => {
     const { union } = listsOf(node, desired);
-    return sameSet(union, desired) ? [] : [{ phase: 'contract', node: node.name, from: union, to: desired }];
+    return union.length === desired.length ? [] : [{ phase: 'contract', node: node.name, from: union, to: desired }];
   });
   return { kind: 'steps', steps: [...expansions, ...contractions] };
 }
@@ -70,9 +70,4 @@ export function undoOf(step: LoadStep): LoadStep {
 function listsOf(node: NodeView, desired: readonly string[]) {
   const from = node.loaded === 'unknown' ? [] : [...node.loaded];
   return { from, union: [...new Set([...from, ...desired])] };
-}
-
-function sameSet(one: readonly string[], other: readonly string[]): boolean {
-  const set = new Set(one);
-  return set.size === new Set(other).size && other.every((item) => set.has(item));
 }

@@ -3,6 +3,7 @@ import { endpointText, hostOfEndpoint, isLoopback, plainAddress, sameAddress } f
 import { addTo } from '../core/lists-by-key.ts';
 import { command } from '../host/ask.ts';
 import type { CommandFact, CommandQuery } from '../host/observation.ts';
+import type { Cluster } from './cluster.ts';
 import type { Server } from './config.ts';
 import { curlError, defineRequest, limitSeconds, obstacleIn, readEndpoint } from './node-client.ts';
 
@@ -136,11 +137,7 @@ export interface Through {
   readonly problem?: string;
 }
 
-export interface Behind {
-  readonly apiServers: readonly Server[];
-  /** The setting `endpoint_fails_over`. */
-  readonly failsOver: boolean;
-}
+type Behind = Pick<Cluster, 'apiServers' | 'failsOver'>;
 
 /** Splits the name that an API server gives itself, such as "[fd00::1]:6443". */
 export const placeOfServer = (text: string) => ({

@@ -1,5 +1,5 @@
 import { command, containers } from '../host/ask.ts';
-import { type Facts, factOf, problemOf } from '../host/facts.ts';
+import { type Facts, factOf } from '../host/facts.ts';
 import type { Observation } from '../host/observation.ts';
 
 /** The observed state of kube-vip on one control plane. */
@@ -11,7 +11,6 @@ export interface VipStatus {
   readonly running: boolean | undefined;
   /** True if the host's interface has the shared address now; undefined if it cannot be determined. */
   readonly holds: boolean | undefined;
-  readonly problem?: string;
 }
 
 const pod = 'kube-vip';
@@ -26,10 +25,8 @@ export const addressQuery = (address: string) =>
 export function vipStatus(address: string, facts: Facts): VipStatus {
   const found = factOf(facts, containers(pod));
   const addresses = factOf(facts, addressQuery(address));
-  const problem = problemOf(facts, containers(pod))?.message;
   return {
     running: found?.containers.some((one) => one.state === 'running'),
     holds: addresses === undefined ? undefined : addresses.stdout.trim() !== '',
-    ...(problem === undefined ? {} : { problem }),
   };
 }

@@ -1,7 +1,5 @@
-import type { Diagnostic } from '../core/diagnostic.ts';
 import { err, ok, type Result } from '../core/result.ts';
-import type { Location, Source } from '../core/source.ts';
-import type { HaCode } from './codes.ts';
+import { type Location, placeText, type Source } from '../core/source.ts';
 
 /** One word of an haproxy configuration, without quotes and escapes. */
 export interface Word {
@@ -12,16 +10,21 @@ export interface Word {
 /** The words of one line; never empty. */
 export type Line = readonly [Word, ...Word[]];
 
-export function problem(code: HaCode, message: string, at: Location, related?: Diagnostic['related']): Diagnostic {
-  return { code, severity: 'error', message, at, ...(related === undefined ? {} : { related }) };
+/** Why the servers of a configuration cannot be determined. */
+export interface Problem {
+  readonly message: string;
+  readonly at: Location;
 }
+
+export const problem = (message: string, at: Location) => err({ message, at });
+export const problemText = ({ message, at }: Problem): string => `${message} (${placeText(at)})`;
 
 /**
  * Splits an haproxy configuration into words by haproxy's rules (section "Quoting and escaping" of its manual): an
  * unquoted, unescaped `#` starts a comment, quotes may occur within a word, and a line never continues on the next one.
  * https://docs.haproxy.org/3.2/configuration.html#2.2
  */
-export function linesOf(source: Source): Result<readonly Line[], Diagnostic> {
+export function linesOf(source: Source): Result<readonly Line[], Problem> {
   const lines: Line[] = [];
   let start = 0;
   for (const raw of source.text.split('\n')) {
@@ -36,7 +39,7 @@ export function linesOf(source: Source): Result<readonly Line[], Diagnostic> {
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
-function wordsOf(source: Source, offset: number, line: string): Result<readonly Word[], Diagnostic> {
+function wordsOf(source: Source, offset: number, line: string): Result<readonly Word[], Problem> {
   const place = (start: number, end: number): Location => ({ source, start: offset + start, end: offset + end });
   const words: Word[] = [];
   let text = '';
@@ -64,20 +67,19 @@ function wordsOf(source: Source, offset: number, line: string): Result<readonly 
       const escape = escapeAt(line, at, quote !== undefined);
       if (escape === undefined) {
         const message = 'A backslash ends the line, and haproxy does not continue lines';
-        return err(problem('ha/trailing-backslash', message, place(at, at + 1)));
+        return problem(message, place(at, at + 1));
       }
       text += escape.text;
       at += escape.length;
     } else if (char === '$' && quote?.char === '"') {
       const message = 'This value comes from the environment of the haproxy process, so it cannot be known';
-      return err(problem('ha/environment', message, place(at, line.length)));
+      return problem(message, place(at, line.length));
     } else {
       text += char;
       at++;
     }
   }
-  if (quote !== undefined)
-    return err(problem('ha/open-quote', `Expected ${quote.char} before the end of the line`, place(quote.at, at)));
+  if (quote !== undefined) return problem(`Expected ${quote.char} before the end of the line`, place(quote.at, at));
   endWord(at);
   return ok(words);
 }

@@ -1,8 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { endpointText } from '../../src/core/address.ts';
 import { findApiBackend } from '../../src/ha/api-backend.ts';
 import { type BalancerConfig, configHash, renderConfig } from '../../src/ha/config.ts';
 import { marginOf } from '../../src/ha/margin.ts';
+import { listenersIn } from '../../src/ha/parse.ts';
 import { type Member, quorumOf, removalOf, spareMembers } from '../../src/ha/quorum.ts';
 import { transitionOf } from '../../src/ha/transition.ts';
 
@@ -43,16 +45,13 @@ describe('a balancer configuration', () => {
     fc.assert(
       fc.property(config, (made) => {
         fc.pre(made.port !== made.healthPort);
-        const found = findApiBackend({ path: 'haproxy.cfg', text: renderConfig(made) }, made.port);
+        const source = { path: 'haproxy.cfg', text: renderConfig(made) };
+        const found = findApiBackend(source, made.port);
         if (!found.ok) throw new Error(found.error.message);
-        const servers = found.value.servers.map((one) => ({ name: one.name, address: one.address, port: one.port }));
         // The order of the servers makes no difference, so that the same ones in another order cause no reload.
         const byName = (one: { name: string }, other: { name: string }): number => (one.name < other.name ? -1 : 1);
-        expect({ servers: servers.toSorted(byName), bind: found.value.bind, port: found.value.port }).toEqual({
-          servers: made.servers.toSorted(byName),
-          bind: made.bind,
-          port: made.port,
-        });
+        expect(found.value.servers.toSorted(byName)).toEqual(made.servers.toSorted(byName));
+        expect(listenersIn(source)).toContain(endpointText(made.bind, made.port));
       }),
     );
   });
@@ -90,8 +89,8 @@ describe('a balancer configuration', () => {
         const text = words.join('');
         const found = findApiBackend({ path: 'haproxy.cfg', text }, 1);
         if (found.ok) return;
-        expect(found.error.at?.start).toBeLessThanOrEqual(text.length);
-        expect(found.error.at?.end).toBeLessThanOrEqual(text.length);
+        expect(found.error.at.start).toBeLessThanOrEqual(text.length);
+        expect(found.error.at.end).toBeLessThanOrEqual(text.length);
       }),
     );
   });

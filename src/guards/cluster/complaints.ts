@@ -6,7 +6,7 @@ export interface Complaints {
   readonly hosts: readonly string[];
   readonly bad: readonly string[];
   /** ` (w1: exit code 1)`; empty if there are no problems. */
-  readonly text: string;
+  readonly why: string;
 }
 
 /** Collects the problems of the hosts that match a pattern. A host without facts counts as a problem. */
@@ -22,5 +22,5 @@ export function complaintsOf(
     const wrong = status.kind === 'unreachable' ? status.reason : complaint(status.facts);
     return wrong === undefined ? [] : [`${host}: ${wrong}`];
   });
-  return { hosts, bad, text: bad.length === 0 ? '' : ` (${bad.join('; ')})` };
+  return { hosts, bad, why: bad.length === 0 ? '' : ` (${bad.join('; ')})` };
 }

@@ -7,8 +7,10 @@ import {
   type ClusterHost,
   combineDisruptions,
   type Disruption,
+  type GuardVerdict,
   type Situation,
 } from '../../module/guard.ts';
+import { refusal } from './refusal.ts';
 
 /** The variables that identify the machine of a host. */
 export const machineVariables = ['node_address', 'ansible_host', 'ansible_port'] as const;
@@ -38,19 +40,16 @@ export function settledWork(given: Situation): Settled {
   return { situation: { ...given, disruptions: combineDisruptions(parts) }, unknownHosts };
 }
 
-/** Returns why work on an unknown host must be refused. `what` lists the disruptions that the guard counts. */
-export function unknownHostProblem(
-  { unknownHosts }: Settled,
-  what: readonly Disrupts[],
-): { readonly message: string; readonly help: string } | undefined {
+/** Refuses work on an unknown host. `what` lists the disruptions that the guard counts. */
+export function unknownHostRefusal({ unknownHosts }: Settled, what: readonly Disrupts[]): GuardVerdict | undefined {
   for (const [name, { disrupts, lists }] of unknownHosts) {
     const counted = what.filter((one) => disrupts.has(one));
     if (counted.length === 0 && lists.length === 0) continue;
     const takes = counted.length === 0 ? 'loads a list of servers' : `may disrupt the ${counted.join(' and the ')}`;
-    return {
-      message: `A task that ${takes} is delegated to "${name}", which is neither the name nor the address of a host of the inventory`,
-      help: 'Put that host into the inventory, or say "disrupts: nothing" on the task where it disrupts nothing',
-    };
+    return refusal(
+      `A task that ${takes} is delegated to "${name}", which is neither the name nor the address of a host of the inventory`,
+      'Put that host into the inventory, or say "disrupts: nothing" on the task where it disrupts nothing',
+    );
   }
   return undefined;
 }

@@ -107,10 +107,10 @@ function clusterAsSeen(inventory: Cluster, snapshot: Snapshot): Result<Observed,
     if (best !== undefined) others.set(server.name, best);
   }
   const apart = cluster.hosts.filter((host) => {
-    const answer = answers.get(host);
-    if (answer?.kind !== 'answered' || answer.status.balancer?.running === true) return false;
+    const status = answers.get(host)?.status;
+    if (status === undefined || status.balancer?.running === true) return false;
     // External balancers never have a kubelet. They count as joined once they have a configuration.
-    if (cluster.balancers.get(host)?.placement === 'external') return answer.status.balancer?.fileHash === undefined;
+    if (cluster.balancers.get(host)?.placement === 'external') return status.balancer?.fileHash === undefined;
     return factOf(factsOf(snapshot, host), joined)?.exists === false;
   });
   const unfinished = cluster.hosts.flatMap((host): readonly Unfinished[] => {
@@ -155,9 +155,7 @@ export function serversTaken(
 
 /** Returns the servers that any balancer lists, each once. */
 const listedIn = perObject((answers: Observed['answers']): readonly LoadedBackend[] => {
-  const all = [...answers.values()].flatMap((answer) =>
-    answer.kind === 'answered' ? (answer.status.balancer?.backends ?? []) : [],
-  );
+  const all = [...answers.values()].flatMap(({ status }) => status?.balancer?.backends ?? []);
   return [...new Map(all.map((one) => [`${one.name} ${one.address} ${one.port}`, one])).values()];
 });
 
@@ -187,7 +185,7 @@ function askersOf(answers: Observed['answers']): readonly string[] {
   return able.slice(0, askers).map(([host]) => host);
 }
 
-function factsOf(snapshot: Snapshot, host: string): Facts {
+export function factsOf(snapshot: Snapshot, host: string): Facts {
   const status = snapshot.get(host);
   return status?.kind === 'seen' ? status.facts : new Map();
 }

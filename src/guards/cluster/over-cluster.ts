@@ -4,7 +4,7 @@ import { perObject } from '../../core/memo.ts';
 import type { hostQueries } from '../../ha/cluster-view.ts';
 import type { Disrupts } from '../../module/define.ts';
 import type { Cluster, GuardDefinition, GuardVerdict, Situation } from '../../module/guard.ts';
-import { machineVariables, settledWork, unknownHostProblem } from './machines.ts';
+import { machineVariables, settledWork, unknownHostRefusal } from './machines.ts';
 import { clusterQuestions, type Observed, observedCluster } from './observed.ts';
 import { refusal } from './refusal.ts';
 
@@ -49,8 +49,8 @@ export function overCluster<Params extends { readonly patience: number }>({
       const { situation } = settled;
       const observed = observedCluster(situation.cluster, situation.snapshot, situation.assumed);
       if (!observed.ok) return refusal(`Cannot determine the cluster's topology from the inventory: ${observed.error}`);
-      const unknownHost = unknownHostProblem(settled, counts);
-      if (unknownHost !== undefined) return refusal(unknownHost.message, unknownHost.help);
+      const unknownHost = unknownHostRefusal(settled, counts);
+      if (unknownHost !== undefined) return unknownHost;
       return judge(p, situation, observed.value);
     },
     patience: (p) => p.patience,

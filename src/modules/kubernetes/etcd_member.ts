@@ -98,7 +98,6 @@ interface Etcd extends Leadership {
 function etcdOf(seen: Seen): Etcd | string {
   const look = etcdLookOf(seen(etcdQuery));
   if (look.kind === 'unknown') return look.reason;
-  if (look.members.length === 0) return 'it listed no member';
   const status = seen(statusQuery);
   const leadership = status.code === 0 ? leadershipIn(status.stdout) : undefined;
   if (leadership === undefined)

@@ -127,21 +127,22 @@ u snapshot status "$part" -w json || exit
 mv -f -- "$part" ${quote(p.path)}`;
 }
 
-const optionsOf = (p: Params) => ({
-  detach: true,
-  timeoutMs: p.timeout * 1000,
-  touches: ['etcd', `file:${folderOf(p)}`],
-});
+const savingWith = (p: Params, script: string): Plan =>
+  plan([
+    runShell(script, {
+      detach: true,
+      timeoutMs: p.timeout * 1000,
+      touches: ['etcd', `file:${folderOf(p)}`],
+      summary: `save a snapshot of etcd to ${p.path}`,
+    }),
+  ]);
 
 const apiServer = manifestQueryOf('kube-apiserver');
 
 function planWithoutMember(p: Params, seen: Seen): Plan {
   if (!seen(apiServer).exists)
     return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
-  if (p.state === 'saved')
-    return plan([
-      runShell(savingExternal(p.path), { ...optionsOf(p), summary: `save a snapshot of etcd to ${p.path}` }),
-    ]);
+  if (p.state === 'saved') return savingWith(p, savingExternal(p.path));
   return refuse(`The API server of this host uses an external etcd, for which only "state: saved" works`, {
     help: 'Use etcdutl on the hosts of that etcd',
   });
@@ -156,8 +157,7 @@ function planFor(p: Params, seen: Seen, etcd: Member): Plan {
   const runs = seen(containers('etcd')).containers.some((one) => one.name === 'etcd' && one.state === 'running');
   if (!runs && p.source === 'member')
     return refuse('etcd does not run here', { help: 'Save the snapshot on a control plane whose etcd is healthy' });
-  const script = p.source === 'member' ? saving(p, etcd, dataInPod(seen)) : savingFromDisk(p, etcd);
-  return plan([runShell(script, { ...optionsOf(p), summary: `save a snapshot of etcd to ${p.path}` })]);
+  return savingWith(p, p.source === 'member' ? saving(p, etcd, dataInPod(seen)) : savingFromDisk(p, etcd));
 }
 
 function shown(p: Params, stdout: string): JsonObject {

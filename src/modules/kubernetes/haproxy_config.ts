@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { endpointText } from '../../core/address.ts';
+import { answerText } from '../../ha/balancer-status.ts';
 import { bindsIn, configHash, parseVersion, renderConfig } from '../../ha/config.ts';
-import { configName } from '../../ha/layout.ts';
-import { listenersIn, listenersOf } from '../../ha/listeners.ts';
+import { listenersIn } from '../../ha/parse.ts';
 import { port } from '../../host/ask.ts';
 import type { Observation } from '../../host/observation.ts';
 
@@ -16,7 +16,6 @@ import {
   currentText,
   examine,
   firstFiles,
-  onHost,
   prepareMigration,
   queries,
   reloadWarnings,
@@ -35,13 +34,8 @@ import {
 function settled(p: Params, seen: Seen): Params {
   const current = currentText(p, seen);
   const found = serversOf(p, seen, current);
-  const complete = withCa(p, seen, current);
-  const formerBinds = keptBinds(p, current);
-  return {
-    ...complete,
-    ...(found.kind === 'servers' ? { servers: [...found.servers] } : {}),
-    ...(formerBinds.length === 0 ? {} : { formerBinds }),
-  };
+  const servers = found.ok ? [...found.value] : p.servers;
+  return { ...withCa(p, seen, current), servers, formerBinds: keptBinds(p, current) };
 }
 
 /** Returns where the current configuration listens for clients on the same address, but on another port. */
@@ -62,16 +56,15 @@ function closedBinds(p: Params, current: string | undefined): readonly string[] 
   return otherPorts(p, current).filter((one) => !kept.includes(one));
 }
 
-function planFor(p: Params, seen: Seen, running: Running): Plan {
-  const theirs = foreignFile(p, seen);
-  if (theirs !== undefined) return planForForeign(p, seen, theirs, running);
-  return running === undefined ? planForStopped(p, seen) : planForRunning(p, seen, running);
-}
-
 function loading(p: Params, seen: Seen): Plan {
   const found = serversOf(p, seen, currentText(p, seen));
-  if (found.kind !== 'unknown') return planFor(settled(p, seen), seen, runningOf(p, seen));
-  return refuse(found.reason, { help: 'Repair the balancer of this node first, or give the whole list in "servers"' });
+  if (!found.ok)
+    return refuse(found.error, { help: 'Repair the balancer of this node first, or give the whole list in "servers"' });
+  const next = settled(p, seen);
+  const running = runningOf(p, seen);
+  const theirs = foreignFile(p, seen);
+  if (theirs !== undefined) return planForForeign(next, seen, theirs, running);
+  return running === undefined ? planForStopped(next, seen) : planForRunning(next, seen, running);
 }
 
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
@@ -113,8 +106,7 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
       help: 'Run playbooks/move-endpoint.yml: it serves both ports until nothing uses the old one',
     });
   }
-  const served = seen(servedQuery(p));
-  const serves = served.status === 200 && new TextDecoder().decode(served.body).trim() === configHash(configOf(p));
+  const serves = answerText(seen(servedQuery(p))) === configHash(configOf(p));
   if (serves && isCurrent(p, seen)) return plan([], { why: 'the balancer serves this configuration' });
   return plan([...examine(p, container), ...trial(p, seen), update(p, seen, container)], {
     warnings: [...reloadWarnings(p, seen), ...(listensElsewhere(p, seen) ? [elsewhere(p)] : [])],
@@ -127,9 +119,9 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
  * available.
  */
 function listensElsewhere(p: Params, seen: Seen): boolean {
-  const text = currentText(p, seen);
-  const before = (text === undefined ? undefined : listenersIn({ path: configPath(p), text })) ?? [];
-  const { api, health } = listenersOf(configOf(p));
+  const text = currentText(p, seen) ?? '';
+  const before = listenersIn({ path: configPath(p), text });
+  const [api, health] = [endpointText(p.bind, p.port), endpointText('127.0.0.1', p.health_port)];
   const isFree = otherPorts(p, text).length > 0 && p.port >= 1024 && seen.maybe(port(p.port))?.listeners.length === 0;
   // The health port is free if nothing answers there.
   return (!before.includes(api) && !isFree) || (!before.includes(health) && seen(servedQuery(p)).status !== 0);
@@ -146,7 +138,7 @@ function portQueries(p: Params, seen: Seen): readonly Observation[] {
 }
 
 const elsewhere = (p: Params): string =>
-  `haproxy does not listen on ${listenersOf(configOf(p)).api} yet, and no process can hand this port over, so the node may be without its balancer for seconds`;
+  `haproxy does not listen on ${endpointText(p.bind, p.port)} yet, and no process can hand this port over, so the node may be without its balancer for seconds`;
 
 const foreignHelp = 'Fix the file there, or move it away if it is not the balancer of the API';
 
@@ -179,7 +171,7 @@ export default defineModule({
     const made = p.state === 'compared' ? loading(p, seen) : undefined;
     return {
       due: made !== undefined && (made.kind === 'refuse' || made.changes.length > 0),
-      path: onHost(p, configName),
+      path: configPath(p),
       hash: configHash(configOf(own)),
       servers: own.servers.map((one) => one.name),
     };

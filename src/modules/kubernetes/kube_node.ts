@@ -5,7 +5,7 @@ import type { JsonObject } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { defineModule, type Plan } from '../../module/define.ts';
 import { bool, choice, dict, filledText, list, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse, staged } from '../../module/plan.ts';
+import { plan, planOr, refuse, staged } from '../../module/plan.ts';
 import {
   cordonMark as mark,
   internalAddresses,
@@ -98,17 +98,15 @@ function uncordon(p: Params, node: Node): readonly Change[] {
   ];
 }
 
-const planned = (changes: readonly Change[], why: string): Plan => plan(changes, changes.length === 0 ? { why } : {});
-
 function planFor(p: Params, node: Node): Plan {
   const own = settings(p, node);
-  if (p.state === 'present') return planned(own, `node ${p.name} is as it should be`);
+  if (p.state === 'present') return planOr(own, `node ${p.name} is as it should be`);
   if (p.state === 'uncordoned') {
     const kept = p.only_own && node.spec.unschedulable && !isOwn(node);
     const why = kept ? `somebody else has cordoned node ${p.name}` : `node ${p.name} takes pods`;
-    return planned([...own, ...uncordon(p, node)], why);
+    return planOr([...own, ...uncordon(p, node)], why);
   }
-  return planned([...own, ...cordon(p, node)], `node ${p.name} is cordoned already`);
+  return planOr([...own, ...cordon(p, node)], `node ${p.name} is cordoned already`);
 }
 
 /** A finalizer may belong to a controller, so hlb leaves it. A kubelet can also set one, which nothing ever removes. */

@@ -73,11 +73,11 @@ const params = z
 type Params = z.output<typeof params>;
 
 const configPath = '/etc/kubernetes/.hlb-join.yaml';
-const kubeconfig = file(kubeletKubeconfig);
 const bootstrap = file(bootstrapKubeconfig);
 const dropIn = file(standaloneDropIn);
 const etcdManifest = file(`${manifestsDirectory}/etcd.yaml`);
 const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
+const joinFiles = [file(kubeletKubeconfig), bootstrap, apiManifest, etcdManifest];
 
 /** https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-JoinConfiguration */
 function configOf(p: Params): string {
@@ -105,7 +105,7 @@ function configOf(p: Params): string {
  */
 function passedPhases(seen: Seen): readonly string[] {
   if (isRegistered(seen.maybe)) return ['preflight', 'kubelet-start'];
-  return [kubeconfig, bootstrap, apiManifest, etcdManifest].some((one) => seen(one).exists) ? ['preflight'] : [];
+  return joinFiles.some((one) => seen(one).exists) ? ['preflight'] : [];
 }
 
 const startKubelet: Change = { kind: 'systemctl', verb: 'start', unit: 'kubelet.service', scope: 'system' };
@@ -172,7 +172,7 @@ export default defineModule({
         },
       );
     }
-    const left = [kubeconfig, bootstrap, apiManifest, etcdManifest].filter((one) => seen(one).exists);
+    const left = joinFiles.filter((one) => seen(one).exists);
     if (left.length > 0 && unfinishedOf(seen.maybe) !== 'join') {
       return refuse(
         `The host has files of a cluster, but not from an unfinished join: ${left.map(({ path }) => path).join(', ')}`,

@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { attempt, command, containers, file, silence, unit } from '../../host/ask.ts';
-import { contentOf } from '../../host/content.ts';
+import type { Change } from '../../host/change.ts';
+import { contentOf, fileText } from '../../host/content.ts';
 import { crictlWords } from '../../host/crictl.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { removePath, writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { kubeletConfig, manifestsDirectory } from '../../module/kubernetes.ts';
-import type { Inputs, Need } from '../../module/need.ts';
+import type { Inputs } from '../../module/need.ts';
 import { bool, choice, filledText, float, optional, path, required, text, withDefault } from '../../module/params.ts';
 import { plan, refuse } from '../../module/plan.ts';
 import { podDisrupts } from '../../module/pod-manifests.ts';
@@ -68,13 +69,8 @@ function manifestPath(p: Params): string {
   return `${p.directory.replace(/\/+$/, '')}/${p.name}.yaml`;
 }
 
-function needOf(p: Params): readonly (Need & { kind: 'template' })[] {
-  return p.template === undefined ? [] : [manifestTemplate(p.template)];
-}
-
 function contentFor(p: Params, inputs: Inputs): ReturnType<typeof contentOf> {
-  const [need] = needOf(p);
-  return need === undefined ? contentOf(p.content ?? '') : inputs(need).content;
+  return p.template === undefined ? contentOf(p.content ?? '') : inputs(manifestTemplate(p.template)).content;
 }
 
 /**
@@ -93,7 +89,7 @@ function namesakes(p: Params): CommandQuery {
   });
 }
 
-function unknownHosts(p: Params, seen: Seen): readonly string[] {
+function otherManifests(p: Params, seen: Seen): readonly string[] {
   return seen(namesakes(p))
     .stdout.split('\n')
     .filter((line) => line !== '' && line !== manifestPath(p));
@@ -101,14 +97,9 @@ function unknownHosts(p: Params, seen: Seen): readonly string[] {
 
 const manifestQuery = (p: Params) => file(manifestPath(p), { hashes: ['sha256'], contentLimit: 64 * 1024 });
 
-function manifestText(p: Params, seen: Seen): string {
-  const fact = seen(manifestQuery(p));
-  return fact.exists ? new TextDecoder().decode(fact.content) : '';
-}
-
 function hasContent(p: Params, seen: Seen, inputs: Inputs): boolean {
   const current = seen(manifestQuery(p));
-  const hashes = current.exists ? [current.hashes.sha256, contentOf(withoutPin(manifestText(p, seen))).sha256] : [];
+  const hashes = current.exists ? [current.hashes.sha256, contentOf(withoutPin(fileText(current) ?? '')).sha256] : [];
   return hashes.includes(contentFor(p, inputs).sha256);
 }
 
@@ -122,7 +113,7 @@ function pinning(p: Params, seen: Seen): Plan {
   const [sandbox, ...others] = running.fact.sandboxes.filter(({ ready }) => ready);
   if (sandbox === undefined || others.length > 0)
     return refuse(`Expected one running pod "${p.name}", found ${sandbox === undefined ? 'none' : 'several'}`);
-  const manifest = manifestText(p, seen);
+  const manifest = fileText(seen(manifestQuery(p))) ?? '';
   if (manifest.includes(sandbox.uid)) return plan([], { why: 'the manifest has the UID of the pod' });
   const pinned = manifest.replace(/^metadata:\n( +)/m, `$&uid: "${sandbox.uid}" ${pinComment}\n$1`);
   if (pinned === manifest) return refuse(`Expected a line "metadata:" in ${manifestPath(p)}, found none`);
@@ -144,7 +135,7 @@ export default defineModule({
     same_content: z.boolean().meta({ description: 'Whether the manifest had this content before, whatever its mode' }),
   }),
   convergence: () => 'converges',
-  needs: (p) => needOf(p),
+  needs: (p) => (p.template === undefined ? [] : [manifestTemplate(p.template)]),
   observe: (p) => [manifestQuery(p), namesakes(p), kubelet, kubeletConfiguration, runningQuery(p)],
   plan: (p, seen, inputs) => {
     if (p.state === 'pinned') return pinning(p, seen);
@@ -157,7 +148,7 @@ export default defineModule({
       const names = new Set(running?.fact.containers.map(({ name }) => name));
       return plan([removePath(manifestPath(p)), ...[...names].map((name) => stopped(name, p.timeout))]);
     }
-    const others = unknownHosts(p, seen);
+    const others = otherManifests(p, seen);
     if (others.length > 0) {
       return refuse(`Pod "${p.name}" is also declared in ${others.map((one) => `"${one}"`).join(', ')}`, {
         help: 'kubelet starts a pod for every file that is not a dot file: remove the other one, or move it out of the folder',
@@ -176,21 +167,18 @@ export default defineModule({
     }
     // The balancer of hlb may replace one whose container has another name.
     const keptName = p.name === defaultPlace.pod ? defaultPlace.container : (container?.name ?? '');
+    const ready: Change = {
+      kind: 'wait-until',
+      until: { kind: 'container', pod: p.name, container: keptName, stableMs: 3000 },
+      timeoutMs: p.timeout * 1000,
+      intervalMs: 1000,
+      summary: `wait until the pod ${p.name} has one ready sandbox`,
+      onTimeout: crictlWords('ps', '-a'),
+    };
     return plan([
       { kind: 'make-directory', path: p.directory, parents: true },
       writeFile(manifestPath(p), content, { mode: 0o600 }),
-      ...(follows
-        ? [
-            {
-              kind: 'wait-until',
-              until: { kind: 'container', pod: p.name, container: keptName, stableMs: 3000 },
-              timeoutMs: p.timeout * 1000,
-              intervalMs: 1000,
-              summary: `wait until the pod ${p.name} has one ready sandbox`,
-              onTimeout: crictlWords('ps', '-a'),
-            } as const,
-          ]
-        : []),
+      ...(follows ? [ready] : []),
     ]);
   },
   result: (p, seen, _plan, _done, inputs) => ({

@@ -287,7 +287,7 @@ export const targets: Readonly<Record<string, Target>> = {
     read: (text) => {
       const source: Source = { path: 'haproxy.cfg', text };
       for (const result of [parseConfig(source), findApiBackend(source, 6443)])
-        if (!result.ok) expectPlaces([result.error], source);
+        if (!result.ok) expectPlaces([{ code: 'ha/config', severity: 'error', ...result.error }], source);
       parseServersState(text);
       parseStat(text);
     },

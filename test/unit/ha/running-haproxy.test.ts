@@ -13,6 +13,7 @@ import {
   parseVersion,
   renderConfig,
 } from '../../../src/ha/config.ts';
+import { listenersIn } from '../../../src/ha/parse.ts';
 import { parseServersState } from '../../../src/ha/servers-state.ts';
 import { isUp, parseStat } from '../../../src/ha/stats.ts';
 import { askHaproxy as ask } from '../../rig/haproxy-socket.ts';
@@ -92,7 +93,8 @@ describe('a running haproxy with two dead servers', needs('haproxy', binary !== 
     const text = renderConfig({ ...config, bind: '::', formerBinds: ['[fd00::9]:17443'] });
     writeFileSync(path, text);
     execFileSync(haproxy, ['-c', '-f', path], { stdio: 'pipe' });
-    expect(findApiBackend({ path, text }, config.port)).toMatchObject({ ok: true, value: { bind: '::' } });
+    expect(findApiBackend({ path, text }, config.port)).toMatchObject({ ok: true });
+    expect(listenersIn({ path, text })).toContain(`[::]:${config.port}`);
   });
 
   it('says that its servers are down, in each of its tables', async () => {

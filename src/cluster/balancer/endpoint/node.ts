@@ -12,30 +12,30 @@ import { flag, NodeState, text } from '../../survey/state.ts';
 /** Lists the endpoints of a move, the new one too. It exists from before the first change of a move until after the last. */
 export const moveFile = `${hlbDirectory}/moving-endpoints`;
 
-export const MoveCluster = z.object(
-  ClusterModel.pick({
-    api_port: true,
-    endpoint: true,
-    kubeadm_config: true,
-    lb_placement: true,
-    lb_port: true,
-    vip_address: true,
-    vip_name: true,
-  }).shape,
-);
-export const MoveNode = z.object(
-  NodeModel.pick({
-    allow: true,
-    is_control_plane: true,
-    is_node: true,
-    lb_health_port: true,
-    node_address: true,
-    runs_balancer: true,
-  }).shape,
-);
-export const MoveState = z.object(
-  NodeState.pick({ api_ready: true, balancer: true, endpoint_answers: true, joined: true, problem: true }).shape,
-);
+export const MoveCluster = ClusterModel.pick({
+  api_port: true,
+  endpoint: true,
+  kubeadm_config: true,
+  lb_placement: true,
+  lb_port: true,
+  vip_address: true,
+  vip_name: true,
+});
+export const MoveNode = NodeModel.pick({
+  allow: true,
+  is_control_plane: true,
+  is_node: true,
+  lb_health_port: true,
+  node_address: true,
+  runs_balancer: true,
+});
+export const MoveState = NodeState.pick({
+  api_ready: true,
+  balancer: true,
+  endpoint_answers: true,
+  joined: true,
+  problem: true,
+});
 
 export interface MovingHost {
   readonly cluster: z.output<typeof MoveCluster>;

@@ -9,7 +9,7 @@ import { contentOf } from '../../../host/content.ts';
 import { run, writeFile } from '../../../module/change.ts';
 import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { choice, filledText, int, optional, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { plan, planOr, refuse } from '../../../module/plan.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z
@@ -33,10 +33,9 @@ type Params = z.output<typeof params>;
 
 const { socketDirectory } = podLayout;
 const balancerSocket = `${socketDirectory}/${socketName}`;
-const healthUrl = (port: number): string => `http://127.0.0.1:${port}/healthz`;
-const hasLiveServer = (port: number): Condition => answersAt(healthUrl(port));
+const healthUrl = `http://127.0.0.1:${standIn.healthPort}/healthz`;
 
-const standInHealth = http(healthUrl(standIn.healthPort));
+const standInHealth = http(healthUrl);
 const standInUnit = unit(standIn.name);
 const standInSocket = file(standIn.socket);
 /** Looks for a listening socket (flag 00010000). Its file alone may be left over from an earlier pod. */
@@ -132,7 +131,7 @@ function start(p: Params, seen: Seen): Plan {
     startUnit(p, beside?.rule),
     {
       kind: 'wait-until',
-      until: hasLiveServer(standIn.healthPort),
+      until: answersAt(healthUrl),
       summary: 'wait until the stand-in has a live API server',
       timeoutMs: 60_000,
       intervalMs: 500,
@@ -155,7 +154,7 @@ function stop(p: Params, seen: Seen, context: Context): Plan {
     ...(seen(standInUnit).activeState === 'active' ? [stopUnit('--no-block')] : []),
     ...(seen(standInSocket).exists ? [{ kind: 'remove', path: standIn.socket, recursive: false } as const] : []),
   ];
-  return plan(changes, changes.length === 0 ? { why: 'no stand-in runs' } : {});
+  return planOr(changes, 'no stand-in runs');
 }
 
 /** Has no interim state: after an interrupted run, the stand-in may be the only balancer of the node. */

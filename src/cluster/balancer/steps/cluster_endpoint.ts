@@ -26,16 +26,14 @@ const params = z.strictObject({
   nodes: withDefault(list(filledText()), [], 'With `compared`: the names of the Nodes that move'),
   former: withDefault(list(filledText()), [], 'The endpoints that the nodes leave'),
   cluster: clusterParam(
-    z.object(
-      ClusterModel.pick({
-        api_port: true,
-        control_plane_endpoint: true,
-        endpoint: true,
-        lb_placement: true,
-        return_seconds: true,
-        skipped_nodes: true,
-      }).shape,
-    ),
+    ClusterModel.pick({
+      api_port: true,
+      control_plane_endpoint: true,
+      endpoint: true,
+      lb_placement: true,
+      return_seconds: true,
+      skipped_nodes: true,
+    }),
   ),
   node: nodeParam(z.object({ node_address: z.string() })),
 });

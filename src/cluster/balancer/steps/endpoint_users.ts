@@ -18,7 +18,7 @@ const params = z.strictObject({
     'Whether they are about to close: a connection then fails the task, and is otherwise a warning',
   ),
   cluster: clusterParam(z.object({ api_port: ClusterModel.shape.api_port })),
-  node: nodeParam(z.object(NodeModel.pick({ is_control_plane: true, node_address: true }).shape)),
+  node: nodeParam(NodeModel.pick({ is_control_plane: true, node_address: true })),
 });
 type Params = z.output<typeof params>;
 

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
+import { answersAt } from '../../../host/condition.ts';
 import { fileText } from '../../../host/content.ts';
 import {
   endpointOfServer,
@@ -67,7 +68,7 @@ function resolveQueries({ cluster }: Params) {
 /** An endpoint that hlb does not run must work before the move. The certificates may lack its name so far. */
 function endpointQueries({ cluster, state }: Params) {
   const url = `https://${cluster.endpoint}/readyz`;
-  const answers = { kind: 'http', url, statuses: [200, 401], ...ofThisCluster, timeoutMs: 3000 } as const;
+  const answers = answersAt(url, { statuses: [200, 401], ...ofThisCluster });
   return cluster.lb_placement === 'none' && state.joined ? [wait(answers, { timeoutMs: 10_000 })] : [];
 }
 

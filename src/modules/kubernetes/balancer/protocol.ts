@@ -1,6 +1,7 @@
 import { endpointText } from '../../../core/address.ts';
+import { socketOf } from '../../../ha/balancer-place.ts';
+import { answerText } from '../../../ha/balancer-status.ts';
 import { caText, clusterCaQuery, ofThisCluster } from '../../../ha/certificate.ts';
-import { sameChecks } from '../../../ha/checks.ts';
 import {
   type BalancerConfig,
   configHash,
@@ -12,21 +13,12 @@ import {
   sessionsScript,
   supportFile,
 } from '../../../ha/config.ts';
-import {
-  candidateName,
-  configName,
-  layoutOf,
-  masterSocketName,
-  previousName,
-  socketName,
-  stateName,
-} from '../../../ha/layout.ts';
+import { candidateName, configName, layoutOf, masterSocketName, previousName, stateName } from '../../../ha/layout.ts';
 import { isPackagedBalancer, packagedQueries, packagedService } from '../../../ha/packaged-service.ts';
 import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
 import { statesFor } from '../../../ha/servers-state.ts';
 import type { SupportFile } from '../../../ha/stale-sessions.ts';
 import { failedReloads } from '../../../ha/stats.ts';
-import { undoOf } from '../../../ha/transition.ts';
 import { command, containers, file, haproxy, http, unit } from '../../../host/ask.ts';
 import type { Change, Transaction, WaitUntil } from '../../../host/change.ts';
 import { answersAt } from '../../../host/condition.ts';
@@ -36,30 +28,28 @@ import type { ContainersFact, Observation } from '../../../host/observation.ts';
 import { run, writeFile } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
 import type { Params } from './params.ts';
-import { backendIn, loadedQueries } from './servers.ts';
+import { listedIn, loadedQueries } from './servers.ts';
 
-/** Returns the requested configuration. */
 export function configOf(p: Params): BalancerConfig {
-  const { inside, socketDirectory } = layoutOf(p.placement);
+  const { inside } = layoutOf(p.placement);
   return {
     servers: p.servers,
     bind: p.bind,
     port: p.port,
-    ...(p.formerBinds === undefined ? {} : { formerBinds: p.formerBinds }),
+    formerBinds: p.formerBinds,
     healthPort: p.health_port,
-    socket: `${socketDirectory}/${socketName}`,
+    socket: socketOf(p),
     stateFile: `${inside}/${stateName}`,
     maxConnections: p.max_connections,
     aliveStatuses: p.alive_statuses,
     scriptFile: `${inside}/${sessionsScript.name}`,
-    ...caOf(p),
+    caFile: caPath(p),
   };
 }
 
-function caOf(p: Params): Pick<BalancerConfig, 'caFile'> {
-  if (!p.validate_certs) return {};
-  if (p.ca_file !== undefined) return { caFile: p.ca_file };
-  return p.ca === undefined ? {} : { caFile: inHaproxy(p, caFile(p.ca).name) };
+function caPath(p: Params): string | undefined {
+  if (!p.validate_certs) return undefined;
+  return p.ca_file ?? (p.ca === undefined ? undefined : inHaproxy(p, caFile(p.ca).name));
 }
 
 const caFile = (pem: string): SupportFile => supportFile('ca', 'crt', pem);
@@ -86,13 +76,11 @@ function supportFiles(p: Params): readonly Change[] {
 const placeOf = ({ address, port }: Server): string => endpointText(address, port);
 
 /** Returns the path of a file in the balancer's directory, as the host sees it. */
-export const onHost = (p: Params, name: string): string => `${layoutOf(p.placement).directory}/${name}`;
+const onHost = (p: Params, name: string): string => `${layoutOf(p.placement).directory}/${name}`;
 const inHaproxy = (p: Params, name: string): string => `${layoutOf(p.placement).inside}/${name}`;
 
-/** Asks for the current configuration file. */
 export const configQuery = (p: Params) => file(onHost(p, configName), { hashes: ['sha256'], contentLimit: 256 * 1024 });
-const stateQuery = (p: Params) =>
-  haproxy(`${layoutOf(p.placement).socketDirectory}/${socketName}`, ['show servers state']);
+const stateQuery = (p: Params) => haproxy(socketOf(p), ['show servers state']);
 const masterSocket = (p: Params) => `${layoutOf(p.placement).socketDirectory}/${masterSocketName}`;
 const masterQuery = (p: Params) => file(masterSocket(p));
 const processesQuery = (p: Params) => haproxy(masterSocket(p), ['show proc']);
@@ -100,10 +88,6 @@ const processesQuery = (p: Params) => haproxy(masterSocket(p), ['show proc']);
 export const servedQuery = (p: Params) => http(`http://127.0.0.1:${p.health_port}/hlb-config`);
 
 export type Container = ContainersFact['containers'][number];
-
-function containerOf(p: Params, fact: ContainersFact | undefined): Container | undefined {
-  return fact?.containers.find((one) => one.name === p.container && one.state === 'running');
-}
 
 /**
  * Runs a command in the balancer's container, so that the same binary as in use reports its version and validates the
@@ -113,16 +97,14 @@ function inPlace(container: Container | undefined, argv: readonly string[]): rea
   return container === undefined ? argv : crictlWords('exec', container.id, ...argv);
 }
 
-/**
- * The running balancer, which must be reloaded after a change; undefined if none runs. `container` is undefined for a
- * service.
- */
+/** The running balancer, which must be reloaded after a change. `container` is undefined for a service. */
 export type Running = { readonly container: Container | undefined } | undefined;
 
-/** Returns the running balancer. */
 export function runningOf(p: Params, seen: Seen): Running {
   if (p.placement === 'static_pod') {
-    const container = containerOf(p, seen(containers(p.pod)));
+    const container = seen(containers(p.pod)).containers.find(
+      (one) => one.name === p.container && one.state === 'running',
+    );
     return container === undefined ? undefined : { container };
   }
   return seen(unit(p.unit)).activeState === 'active' ? { container: undefined } : undefined;
@@ -182,6 +164,9 @@ export function versionQuery(container: Container | undefined) {
   return command(inPlace(container, ['haproxy', '-v']), { answers: [{ code: 0, says: '^HA-?Proxy version ' }] });
 }
 
+const validating = (container: Container | undefined, argv: readonly string[]): Change =>
+  run(inPlace(container, argv), { summary: 'have haproxy check the next configuration', touches: [], quiet: true });
+
 function reload(p: Params, container: Container | undefined): Change {
   if (container === undefined) return { kind: 'systemctl', verb: 'reload', unit: p.unit, scope: 'system' };
   return run(['kill', '-USR2', String(container.pid)], {
@@ -211,14 +196,25 @@ function loaded(p: Params, hash: string, container: Container | undefined): Wait
 
 export const currentText = (p: Params, seen: Seen): string | undefined => fileText(seen(configQuery(p)));
 
-/** Reports whether the results of the former health checks are still valid for the next configuration. */
-function isFollowed(p: Params, former: string | undefined): boolean {
-  const found = former === undefined ? undefined : backendIn(p, former);
-  if (former === undefined || found?.ok !== true) return false;
+/** Returns the lines that configure haproxy's health checks, in order. */
+function checksOf(text: string): string {
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => /^(option httpchk|http-check|default-server)\b/.test(line))
+    .join('\n');
+}
+
+/**
+ * Reports whether the results of the former health checks are still valid for the next configuration. haproxy keeps the
+ * states of servers across a reload: if the new checks cannot pass, for example because of another `ca_file`, the servers
+ * stay up until `fall` checks have failed.
+ */
+function isFollowed(p: Params, former = ''): boolean {
   const word = (server: Server): string => `${server.name} ${placeOf(server)}`;
   const next = new Set(p.servers.map(word));
-  const stays = found.value.servers.some((one) => next.has(word(one)));
-  return stays && sameChecks(former, renderConfig(configOf(p)));
+  const stays = listedIn(p, former).some((one) => next.has(word(one)));
+  return stays && checksOf(former) === checksOf(renderConfig(configOf(p)));
 }
 
 /**
@@ -232,8 +228,9 @@ function looks(p: Params, former: string | undefined): number {
 /** Waits until at least `min_up` servers are up and the API answers through the balancer. */
 function alive(p: Params, times: number): readonly WaitUntil[] {
   if (p.min_up === 0) return [];
+  const enough = Array.from({ length: p.servers.length - p.min_up + 1 }, (_, index) => p.min_up + index);
   const up = answersAt(`http://127.0.0.1:${p.health_port}/hlb-servers`, {
-    search: `^(${numbersFrom(p.min_up, p.servers.length)}) `,
+    search: `^(${enough.join('|')}) `,
     timeoutMs: 1000,
   });
   const address = p.bind === '0.0.0.0' || p.bind === '*' ? '127.0.0.1' : p.bind === '::' ? '::1' : p.bind;
@@ -249,10 +246,6 @@ function alive(p: Params, times: number): readonly WaitUntil[] {
   ];
 }
 
-function numbersFrom(least: number, most: number): string {
-  return Array.from({ length: most - least + 1 }, (_, index) => String(least + index)).join('|');
-}
-
 /**
  * Writes the next configuration under a name that haproxy does not load and validates it with the binary in use. An
  * invalid configuration goes no further.
@@ -263,11 +256,7 @@ export function examine(p: Params, container: Container | undefined): readonly C
     { kind: 'remove', path: onHost(p, previousName), recursive: false, quiet: true },
     ...supportFiles(p),
     writeFile(onHost(p, candidateName), contentOf(renderConfig(configOf(p))), { mode: 0o644, quiet: true }),
-    run(inPlace(container, ['haproxy', '-c', '-f', inHaproxy(p, candidateName)]), {
-      summary: 'have haproxy check the next configuration',
-      touches: [],
-      quiet: true,
-    }),
+    validating(container, ['haproxy', '-c', '-f', inHaproxy(p, candidateName)]),
   ];
 }
 
@@ -300,7 +289,7 @@ export function trial(p: Params, seen: Seen): readonly Change[] {
 function hostFileOf(p: Params): string | undefined {
   const { placement } = p;
   const { inside, directory } = layoutOf(placement);
-  const { caFile: path } = caOf(p);
+  const path = caPath(p);
   if (path === undefined || placement !== 'static_pod') return path;
   return path.startsWith(`${inside}/`) ? directory + path.slice(inside.length) : undefined;
 }
@@ -313,8 +302,7 @@ export function update(p: Params, seen: Seen, container: Container | undefined):
   const before = seen(configQuery(p));
   const former = currentText(p, seen);
   const [states = ''] = seen(stateQuery(p)).answers;
-  const served = seen(servedQuery(p));
-  const oldHash = served.status === 200 ? new TextDecoder().decode(served.body).trim() : undefined;
+  const oldHash = answerText(seen(servedQuery(p)));
   const keep: Change = {
     kind: 'copy-path',
     from: onHost(p, configName),
@@ -351,19 +339,16 @@ export function update(p: Params, seen: Seen, container: Container | undefined):
  * directly, or if the former configuration is still loaded because the reload failed.
  */
 function undoIf(p: Params, text: string | undefined, oldHash: string | undefined): Pick<Transaction, 'undoIf'> {
-  const former = text === undefined ? undefined : backendIn(p, text);
-  if (p.min_up === 0 || former?.ok !== true) return {};
-  const { servers } = former.value;
-  const names = (list: readonly Server[]): readonly string[] => list.map((one) => one.name);
-  const { to } = undoOf({ phase: 'contract', node: p.bind, from: names(servers), to: names(p.servers) });
-  const ready = servers.filter((one) => to.includes(one.name)).map((server) => isReady(p, placeOf(server), 3000));
+  const servers = listedIn(p, text);
+  if (p.min_up === 0 || servers.length === 0) return {};
+  const ready = servers.map((server) => isReady(p, placeOf(server), 3000));
   const alive = { kind: 'count', least: p.min_up, of: ready } as const;
   const until =
     oldHash === undefined ? alive : ({ kind: 'count', least: 1, of: [servesHash(p, oldHash), alive] } as const);
   return {
     undoIf: {
       kind: 'wait-until',
-      summary: `wait until at least ${p.min_up} of the former API servers ${names(servers).join(', ')} answer`,
+      summary: `wait until at least ${p.min_up} of the former API servers ${servers.map(({ name }) => name).join(', ')} answer`,
       until,
       timeoutMs: 10_000,
       intervalMs: 500,
@@ -385,20 +370,10 @@ const lookAtArgument = 'printf %s "$1" >/tmp/hlb.cfg && haproxy -c -f /tmp/hlb.c
  * and writes the files that the next manifest mounts.
  */
 export function prepareMigration(p: Params, container: Container | undefined): readonly Change[] {
+  if (container === undefined) return firstFiles(p);
   // The container does not see the files that the configuration refers to either.
   const { scriptFile: _, caFile: __, ...config } = configOf(p);
-  const text = renderConfig(config);
-  const look: readonly Change[] =
-    container === undefined
-      ? []
-      : [
-          run(crictlWords('exec', container.id, 'sh', '-c', lookAtArgument, 'sh', text), {
-            summary: 'have haproxy check the next configuration',
-            touches: [],
-            quiet: true,
-          }),
-        ];
-  return [...look, ...firstFiles(p)];
+  return [validating(container, ['sh', '-c', lookAtArgument, 'sh', renderConfig(config)]), ...firstFiles(p)];
 }
 
 /** Writes all files of a balancer that has not run with this directory yet. */

@@ -1,11 +1,12 @@
 import { isLoopback, sameAddress } from '../../../core/address.ts';
-import { placeText } from '../../../core/source.ts';
+import { err, ok, type Result } from '../../../core/result.ts';
 import { findApiBackend } from '../../../ha/api-backend.ts';
-import { type BalancerPlace, defaultPlace } from '../../../ha/balancer-place.ts';
+import type { BalancerPlace } from '../../../ha/balancer-place.ts';
 import { balancerQueries, balancerStatus, hidesBackends } from '../../../ha/balancer-status.ts';
 import { bindsIn, type Server, writtenHash } from '../../../ha/config.ts';
 import { configName, layoutOf } from '../../../ha/layout.ts';
 import type { LoadedBackend } from '../../../ha/loaded-backends.ts';
+import { problemText } from '../../../ha/words.ts';
 import { command } from '../../../host/ask.ts';
 import type { Facts } from '../../../host/facts.ts';
 import { keyOf } from '../../../host/key.ts';
@@ -13,22 +14,7 @@ import type { CommandQuery, Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
 import type { Params } from './params.ts';
 
-/** The servers of the next configuration, or the reason why they cannot be determined. */
-export type Servers =
-  | { readonly kind: 'servers'; readonly servers: readonly Server[] }
-  | { readonly kind: 'unknown'; readonly reason: string };
-
-function placeOf(p: Params): BalancerPlace {
-  return {
-    ...defaultPlace,
-    placement: p.placement,
-    port: p.port,
-    healthPort: p.health_port,
-    pod: p.pod,
-    container: p.container,
-    unit: p.unit,
-  };
-}
+const placeOf = (p: Params): BalancerPlace => ({ ...p, healthPort: p.health_port });
 
 /** Returns the observations that show which servers the running balancer has loaded. Empty without `keep_loaded`. */
 export function loadedQueries(p: Params, seen: Seen): readonly Observation[] {
@@ -47,26 +33,22 @@ export function loadedQueries(p: Params, seen: Seen): readonly Observation[] {
  * Returns the requested servers and, with `keep_loaded`, those that the running balancer lists. If a listed server has
  * the name of a requested one but another address, it gets a new name.
  */
-export function serversOf(p: Params, seen: Seen, current: string | undefined): Servers {
-  if (!p.keep_loaded) return { kind: 'servers', servers: p.servers };
+export function serversOf(p: Params, seen: Seen, current: string | undefined): Result<readonly Server[], string> {
+  if (!p.keep_loaded) return ok(p.servers);
   const place = placeOf(p);
   const facts = factsOf(seen, loadedQueries(p, seen));
   const { running, backends, problem } = balancerStatus(place, facts);
   // The successor of a balancer gets clients only when one of its servers is live, so it needs none of the old list.
-  if (!running || (p.migrate && hidesBackends(place, facts))) return { kind: 'servers', servers: p.servers };
+  if (!running || (p.migrate && hidesBackends(place, facts))) return ok(p.servers);
   if (backends === undefined)
-    return {
-      kind: 'unknown',
-      reason: `Which servers the balancer lists cannot be determined: ${problem ?? 'it does not say'}`,
-    };
-  const listed = current === undefined ? [] : listedIn(p, current);
+    return err(`Which servers the balancer lists cannot be determined: ${problem ?? 'it does not say'}`);
+  const listed = listedIn(p, current);
   const isAt = (one: Server) => (other: Server) => sameAddress(one.address, other.address) && one.port === other.port;
   const servers: Server[] = [];
   // Keeps the order of the running balancer, so that an unchanged list does not cause a reload.
   for (const backend of backends) {
     const found = addressOf(backend, listed);
-    if (found === undefined)
-      return { kind: 'unknown', reason: `The balancer lists "${backend.name}", and does not report its address` };
+    if (found === undefined) return err(`The balancer lists "${backend.name}", and does not report its address`);
     const wanted = p.servers.find(isAt(found));
     // It is a second way to the API server of this host, which a drain by name would leave open.
     if (p.migrate && wanted === undefined && isLoopback(found.address)) continue;
@@ -74,17 +56,18 @@ export function serversOf(p: Params, seen: Seen, current: string | undefined): S
     servers.push(wanted ?? (taken ? { ...found, name: `${found.name}-before` } : found));
   }
   servers.push(...p.servers.filter((one) => !servers.some(isAt(one))));
-  return { kind: 'servers', servers };
+  return ok(servers);
 }
 
 /** Finds the backend in the current configuration, which may listen on another port than the next one. */
-export function backendIn(p: Params, current: string): ReturnType<typeof findApiBackend> {
+function backendIn(p: Params, current: string): ReturnType<typeof findApiBackend> {
   const [bind] = bindsIn(current);
   const port = Number(bind?.slice(bind.lastIndexOf(':') + 1)) || p.port;
   return findApiBackend({ path: configPath(p), text: current }, port);
 }
 
-function listedIn(p: Params, current: string): readonly Server[] {
+/** Returns the servers of the current configuration; none if there is no such file, or it cannot be interpreted. */
+export function listedIn(p: Params, current = ''): readonly Server[] {
   const found = backendIn(p, current);
   return found.ok ? found.value.servers : [];
 }
@@ -92,7 +75,7 @@ function listedIn(p: Params, current: string): readonly Server[] {
 /** Prefers the address in the file, which may be a host name. The process reports only resolved addresses. */
 function addressOf({ name, address, port }: LoadedBackend, listed: readonly Server[]): Server | undefined {
   const line = listed.find((one) => one.name === name);
-  if (line !== undefined) return { name, address: line.address, port: line.port };
+  if (line !== undefined) return line;
   return address === undefined || port === undefined ? undefined : { name, address, port };
 }
 
@@ -104,8 +87,7 @@ export function foreignProblem(p: Params, current: string | undefined): string |
   if (current === undefined || writtenHash(current) !== undefined) return undefined;
   const found = backendIn(p, current);
   if (found.ok) return undefined;
-  const { message, at } = found.error;
-  return `hlb did not write ${configPath(p)} and cannot determine which servers it has: ${message}${at === undefined ? '' : ` (${placeText(at)})`}`;
+  return `hlb did not write ${configPath(p)} and cannot determine which servers it has: ${problemText(found.error)}`;
 }
 
 export function configPath(p: Params): string {

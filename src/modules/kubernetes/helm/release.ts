@@ -64,7 +64,6 @@ export function releaseOf(p: Params, ask: Ask): Result<Release | null, string> |
 }
 
 export interface Work {
-  readonly release: Release | null;
   /** The arguments of helm; none if the release is as wanted. */
   readonly words: readonly string[];
   readonly diffs: readonly Diff[];
@@ -91,7 +90,7 @@ export function workOf(p: Params, ask: Ask, diff: boolean): Result<Work, string>
   const task = { p, ask, diff };
   const release = found.value;
   const status = release?.listed.status ?? 'uninstalled';
-  const idle: Work = { release, words: [], diffs: [], hasUpdated: false };
+  const idle: Work = { words: [], diffs: [], hasUpdated: false };
   if (p.release_state === 'absent')
     return status === 'uninstalled' ? ok(idle) : removal(task, { ...idle, words: uninstallWords(p) });
   if (status.startsWith('pending') || status === 'uninstalling')
