@@ -17,7 +17,7 @@ export const aptReturns = {
 
 /** Returns the observations for `apt`, and for `package` on hosts with apt. */
 export function aptObservations(p: AptParams, seen: Seen): readonly Observation[] {
-  return [...(p.update_cache ? cacheQueries : []), ...aptQueries(p, seen)];
+  return [...(p.update_cache || p.cache_valid_time > 0 ? cacheQueries : []), ...aptQueries(p, seen)];
 }
 
 /**

@@ -25,7 +25,7 @@ export function packagesIn(planned: Plan): readonly string[] {
   return planned.changes.flatMap((change): readonly string[] => {
     if (change.kind !== 'run' || !('argv' in change.command)) return [];
     const { argv } = change.command;
-    const at = argv.findIndex((word) => ['install', 'remove', 'build-dep'].includes(word));
+    const at = argv.findIndex((word) => ['install', 'upgrade', 'remove', 'build-dep'].includes(word));
     return at === -1 ? [] : argv.slice(at + 1).filter((word) => !word.startsWith('-'));
   });
 }
