@@ -9,7 +9,7 @@ export const foreignBalancer: Rule = (view) =>
   hasForeignBalancer(view)
     ? {
         playbook: 'migrate-balancers.yml',
-        reason: 'hlb has not taken over its balancer yet. The port stays open meanwhile',
+        reason: 'hlb has not taken over its balancer yet. The takeover ends long-lived connections',
       }
     : undefined;
 
