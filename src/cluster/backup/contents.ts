@@ -23,11 +23,7 @@ export const OpenedBackup = z.object({
   id: text('With `opened`: a checksum of all its content'),
   endpoint: text('With `opened`: the address at which the nodes reached the API'),
   authorities: count('With `opened`: the number of certificates in its ca.crt'),
-  manifest: BackupManifest.meta({
-    description: `With \`opened\`: ${Object.keys(BackupManifest.shape)
-      .map((name) => `\`${name}\``)
-      .join(', ')}`,
-  }),
+  manifest: BackupManifest,
 });
 export type OpenedBackup = z.output<typeof OpenedBackup>;
 
@@ -39,9 +35,12 @@ export const authorityFiles: readonly string[] = [
 ].map((name) => `/etc/kubernetes/pki/${name}`);
 
 /** The fields of `hlb_cluster` that a backup depends on. */
-export const BackupCluster = z.object(
-  ClusterModel.pick({ backup_recipients: true, cluster_name: true, encryption_file: true, kubeadm_config: true }).shape,
-);
+export const BackupCluster = ClusterModel.pick({
+  backup_recipients: true,
+  cluster_name: true,
+  encryption_file: true,
+  kubeadm_config: true,
+});
 export type BackupCluster = z.output<typeof BackupCluster>;
 
 /** Returns the files and folders of a backup. A folder that a component may write to holds its logs, and is left out. */

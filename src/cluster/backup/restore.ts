@@ -1,14 +1,14 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
 import { type BackupCluster, keysFileOf, type OpenedBackup } from './contents.ts';
 import { ClusterModel } from '../settings/model.ts';
-import type { NodeState, RestoreMark } from '../survey/state.ts';
+import { flag, type RestoreMark, text } from '../survey/state.ts';
 import { addressesRefusal, settingsRefusal } from '../membership/running-settings.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
 import type { Finding } from '../judge/finding.ts';
 import { nodeNamesRefusal } from '../kubelet/rules.ts';
-import { RuleCluster, type RuleNode } from '../judge/rule.ts';
+import { type NodeView, RuleCluster } from '../judge/rule.ts';
 
 /** When restore-cluster.yml may build new control planes from a backup. */
 
@@ -17,19 +17,13 @@ export const restoreMarkFile = '/etc/kubernetes/hlb/restoring.json';
 
 export const RestoreCluster = RuleCluster.extend(ClusterModel.pick({ balancer_hosts: true, workers: true }).shape);
 
-interface Host {
-  readonly node: RuleNode;
-  readonly state: NodeState;
-}
+type Host = Pick<NodeView, 'node' | 'state'>;
 
-export interface Restore {
-  /** The control plane that gets the data. The others join it. */
-  readonly first: string;
-  /** The backup of an interrupted run; empty if none has begun. */
-  readonly file: string;
-  /** Whether `first` has become a control plane. */
-  readonly is_created: boolean;
-}
+export const Restore = z.object({
+  first: text('The control plane that gets the data. The others join it'),
+  file: text('The backup of an interrupted run; empty if none has begun'),
+  is_created: flag('Whether `first` has become a control plane'),
+});
 
 const markedOf = (hosts: readonly Host[]): Host | undefined => hosts.find(({ state }) => state.restoring !== undefined);
 
@@ -55,7 +49,7 @@ function livingRefusal(cluster: RuleCluster, hosts: readonly Host[], marked: Hos
 export function judgeRestore(
   cluster: z.output<typeof RestoreCluster>,
   hosts: readonly Host[],
-): Result<Restore, Refusal> {
+): Result<z.output<typeof Restore>, Refusal> {
   const marked = markedOf(hosts);
   const first = marked ?? hosts.find(({ node }) => node.is_control_plane);
   // Only the workers can show a control plane that still lives, and the API evicts the pods of one that does not reach it.

@@ -1,6 +1,6 @@
 import { createPrivateKey, sign, verify, X509Certificate } from 'node:crypto';
 import { z } from 'zod';
-import { err, ok, type Result } from '../../core/result.ts';
+import { err, ok, type Result, tried } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
 import { certificateFingerprints, clusterCa } from '../../ha/certificate.ts';
 import type { Content } from '../../host/change.ts';
@@ -70,17 +70,9 @@ function damageOf(archive: Archive, { encryption_file }: BackupManifest): string
 
 /** Only a signature shows that: a key file can contain the public numbers of any certificate beside made-up private ones. */
 function isKeyOf(certificate: string, key: string): boolean {
-  try {
-    const message = Buffer.from('hlb backup');
-    return verify(
-      null,
-      message,
-      new X509Certificate(certificate).publicKey,
-      sign(null, message, createPrivateKey(key)),
-    );
-  } catch {
-    return false;
-  }
+  const message = Buffer.from('hlb backup');
+  const signature = () => sign(null, message, createPrivateKey(key));
+  return tried(() => verify(null, message, new X509Certificate(certificate).publicKey, signature())) === true;
 }
 
 const anotherBackup = 'Name another backup with "-e snapshot=FILE"';

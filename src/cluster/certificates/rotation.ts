@@ -74,14 +74,12 @@ export interface RotationInput {
   readonly balancers: readonly string[];
 }
 
-export interface Rotation {
-  /** False if an earlier run has begun. */
-  readonly begins: boolean;
-  /** The control plane that has the new CA, or makes it. */
-  readonly holder: string;
-  /** The hosts that still take part. */
-  readonly hosts: readonly string[];
-}
+export const Rotation = z.object({
+  begins: flag('False if an earlier run has begun the rotation'),
+  holder: text('The control plane that has the new CA, or makes it'),
+  hosts: z.array(z.string()).meta({ description: 'The hosts that still take part' }),
+});
+export type Rotation = z.output<typeof Rotation>;
 
 const namesOf = (hosts: readonly RotatingHost[]): string => someOf(hosts.map(({ node }) => node.name));
 

@@ -4,7 +4,9 @@ import { hashOf } from '../../host/content.ts';
 
 /** https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#rotating-a-decryption-key */
 
-const Keys = z.strictObject({ keys: z.array(z.strictObject({ name: z.string(), secret: z.string() })).min(1) });
+const Key = z.strictObject({ name: z.string(), secret: z.string() });
+type Key = z.output<typeof Key>;
+const Keys = z.strictObject({ keys: z.array(Key).min(1) });
 const Provider = z.union([
   z.strictObject({ secretbox: Keys }),
   z.strictObject({ aescbc: Keys }),
@@ -36,11 +38,6 @@ export function configurationOf(providers: readonly Provider[]): unknown {
     kind: 'EncryptionConfiguration',
     resources: [{ resources: ['secrets'], providers }],
   };
-}
-
-export interface Key {
-  readonly name: string;
-  readonly secret: string;
 }
 
 const providerOf = (key: Key): Provider => ({ secretbox: { keys: [{ name: key.name, secret: key.secret }] } });

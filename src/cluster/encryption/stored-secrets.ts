@@ -1,6 +1,7 @@
 import { createDecipheriv } from 'node:crypto';
 import { xsalsa20poly1305 } from '@noble/ciphers/salsa.js';
 import { z } from 'zod';
+import { tried } from '../../core/result.ts';
 
 /** Whether an API server could read what etcd stores: https://github.com/kubernetes/apiserver/tree/v0.34.0/pkg/storage/value/encrypt */
 
@@ -33,14 +34,9 @@ function decrypt(kind: string, secret: Buffer, { key, value }: Stored): Uint8Arr
 }
 
 function decrypts(kind: string, secret: string, stored: Stored): boolean {
-  try {
-    // An object is stored as protobuf with this magic number, or as JSON.
-    return /^(k8s|\{")/.test(
-      Buffer.from(decrypt(kind, Buffer.from(secret, 'base64'), stored)).toString('latin1', 0, 3),
-    );
-  } catch {
-    return false;
-  }
+  const plain = tried(() => decrypt(kind, Buffer.from(secret, 'base64'), stored));
+  // An object is stored as protobuf with this magic number, or as JSON.
+  return plain !== undefined && /^(k8s|\{")/.test(Buffer.from(plain).toString('latin1', 0, 3));
 }
 
 /**

@@ -27,16 +27,15 @@ export interface RecoveryInput {
   readonly survivor: string;
 }
 
-export interface Recovery {
-  readonly survivor: string;
-  /** False if its etcd has a quorum, as after an interrupted recovery. */
-  readonly rebuilds: boolean;
-  /** The control planes that answer, and will be stopped and reset. */
-  readonly fenced: readonly string[];
-  readonly lost: readonly string[];
-  /** What will happen, and which writes can be lost. */
-  readonly lines: readonly string[];
-}
+const names = (description: string) => z.array(z.string()).meta({ description });
+
+export const Recovery = z.object({
+  survivor: text('The control plane whose data stays'),
+  rebuilds: flag('False if its etcd has a quorum, as after an interrupted recovery'),
+  fenced: names('The other control planes that answer, and will be stopped and reset'),
+  lost: names('The control planes that do not answer'),
+  lines: names('What will happen, and which writes can be lost'),
+});
 
 interface Reached extends EtcdData {
   readonly name: string;
@@ -56,7 +55,7 @@ function dataText(host: Reached): string {
 const allData = (hosts: readonly Reached[]): string => hosts.map(dataText).join('; ');
 
 /** Chooses whose database is restored. Unlike `--force-new-cluster`, a restore raises the revision and rejects old members. */
-export function recoveryOf(input: RecoveryInput): Recovery | Refusal {
+export function recoveryOf(input: RecoveryInput): z.output<typeof Recovery> | Refusal {
   const reached = input.controlPlanes.flatMap((host): readonly Reached[] => {
     const state = input.states.get(host.name);
     return state === undefined || 'unreachable' in state ? [] : [{ ...host, ...state }];

@@ -52,7 +52,7 @@ export function membershipOf({ controlPlanes, hosts, endpoint }: MembershipInput
     const states = members
       .filter(([name]) => controlPlanes.includes(name))
       .map(([name, { problem }]) => `${name}: ${problem}`);
-    const unasked = controlPlanes.filter((name) => !hosts.has(name)).map((name) => `${name}: not asked`);
+    const unasked = unknown.map((name) => `${name}: not asked`);
     return refused(
       `${someOf(members.map(([name]) => name))} ${members.length === 1 ? 'belongs' : 'belong'} to a cluster, and no API server of the inventory is ready (${[...states, ...unasked].join('; ') || 'no control plane belongs to it'})`,
       'Bring one control plane back first ("crictl ps -a" and "journalctl -u kubelet" there say why it is down). If all are lost, run restore-cluster.yml. To give the cluster up, run "kubeadm reset" on each of its hosts',

@@ -186,20 +186,15 @@ export function admitStep(view: BatchView): Step {
 /** Returns a line such as `Workloads: 14 moved, 1 interrupted as announced (shop/cart, 12 s)`. */
 export function recapOf({ moved, downSince, downSeconds }: Progress, { keeps }: Announced): string {
   const down = Object.keys({ ...downSeconds, ...downSince });
-  const part = (how: string, ids: readonly string[]): readonly string[] => {
+  const part = (how: string, isAnnounced: boolean): readonly string[] => {
+    const ids = down.filter((id) => (keeps[id] === 0) === isAnnounced);
     const each = ids.map((id) => `${titleOfId(id)}, ${id in downSince ? 'not ready yet' : `${downSeconds[id]} s`}`);
     return ids.length === 0 ? [] : [`${ids.length} interrupted ${how} (${someOf(each)})`];
   };
   return [
     `Workloads: ${moved.filter((id) => !down.includes(id)).length} moved`,
     ...(down.length === 0 ? ['none interrupted'] : []),
-    ...part(
-      'as announced',
-      down.filter((id) => keeps[id] === 0),
-    ),
-    ...part(
-      'outside the plan',
-      down.filter((id) => keeps[id] !== 0),
-    ),
+    ...part('as announced', true),
+    ...part('outside the plan', false),
   ].join(', ');
 }

@@ -46,18 +46,12 @@ const listOf = (some: readonly Evicted[]): string =>
   someOf(some.map(({ pod, node }) => `${titleOf(pod)} on ${node.name}`));
 
 /** Judges the pods that lose something when they are evicted, which the operator has to allow. */
-function losses(
-  pods: readonly Evicted[],
-  code: Code,
-  text: { readonly what: string; readonly remedy: string },
-): Verdict {
-  const [allowed, refused] = [
-    pods.filter(({ node }) => allows(node, code)),
-    pods.filter(({ node }) => !allows(node, code)),
-  ];
+function losses(pods: readonly Evicted[], code: Code, what: string, remedy: string): Verdict {
+  const allowed = pods.filter(({ node }) => allows(node, code));
+  const refused = pods.filter(({ node }) => !allows(node, code));
   return {
-    obstacles: refused.length === 0 ? [] : [`${text.what}: ${listOf(refused)}\n  ${text.remedy} "--allow ${code}"`],
-    notices: allowed.length === 0 ? [] : [`${text.what}, as ${code} allows: ${listOf(allowed)}`],
+    obstacles: refused.length === 0 ? [] : [`${what}: ${listOf(refused)}\n  ${remedy} "--allow ${code}"`],
+    notices: allowed.length === 0 ? [] : [`${what}, as ${code} allows: ${listOf(allowed)}`],
   };
 }
 
@@ -217,16 +211,15 @@ export function judgeDrains(view: DrainView): Verdict & { readonly announced: An
     losses(
       evicted.filter(({ pod }) => pod.owner === undefined),
       'drain/unmanaged-pods',
-      {
-        what: 'A drain deletes pods without a controller for good',
-        remedy: 'Delete them yourself. To let hlb delete them, add',
-      },
+      'A drain deletes pods without a controller for good',
+      'Delete them yourself. To let hlb delete them, add',
     ),
     losses(
       // The reset of a removed host deletes that data anyway.
       evicted.filter(({ pod }) => pod.hasEmptyDir && view.afterwards !== 'removed'),
       'drain/emptydir-data',
-      { what: 'A drain deletes the data of pods with an emptyDir', remedy: 'If they can do without that data, add' },
+      'A drain deletes the data of pods with an emptyDir',
+      'If they can do without that data, add',
     ),
     ...budgetVerdicts(evicted, view, impact),
     ...slowPods(all, view),

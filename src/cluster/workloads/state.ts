@@ -9,12 +9,13 @@ export const surgeLabel = `${recordPrefix}surge`;
 /** "true" or "false" on a Deployment overrides the setting `drain_surge`. */
 export const surgeAnnotation = 'hlb/surge';
 
+export const text = z.string().default('');
+export const names = z.array(z.string()).default([]);
+
 export const Labels = z.record(z.string(), z.string());
 type Labels = Readonly<z.output<typeof Labels>>;
 
-const Expressions = z
-  .array(z.object({ key: z.string(), operator: z.string(), values: z.array(z.string()).default([]) }))
-  .default([]);
+const Expressions = z.array(z.object({ key: z.string(), operator: z.string(), values: names })).default([]);
 export const Selector = z.object({ matchLabels: Labels.default({}), matchExpressions: Expressions });
 export type Selector = z.output<typeof Selector>;
 
@@ -53,47 +54,80 @@ export interface Pod {
   readonly tolerations: readonly Readonly<Record<'key' | 'operator' | 'value' | 'effect', string>>[];
 }
 
-export interface Budget {
-  readonly namespace: string;
-  readonly name: string;
-  /** Null selects no pod, and an empty selector all pods of the namespace. */
-  readonly selector: Selector | null;
-  readonly evictsUnhealthy: boolean;
-  readonly allowed: number;
-  readonly healthy: number;
-  readonly needed: number;
-  readonly expected: number;
-}
+const number = z.int().default(0);
+export const Budget = z
+  .object({
+    metadata: z.object({ namespace: z.string(), name: z.string() }),
+    spec: z.object({
+      selector: Selector.nullish(),
+      unhealthyPodEvictionPolicy: z.string().optional(),
+    }),
+    status: z
+      .object({ disruptionsAllowed: number, currentHealthy: number, desiredHealthy: number, expectedPods: number })
+      .prefault({}),
+  })
+  .transform(({ metadata, spec, status }) => ({
+    ...metadata,
+    /** Null selects no pod, and an empty selector all pods of the namespace. */
+    selector: spec.selector ?? null,
+    evictsUnhealthy: spec.unhealthyPodEvictionPolicy === 'AlwaysAllow',
+    allowed: status.disruptionsAllowed,
+    healthy: status.currentHealthy,
+    needed: status.desiredHealthy,
+    expected: status.expectedPods,
+  }));
+export type Budget = z.output<typeof Budget>;
 
 /** A Deployment, a ReplicaSet or a StatefulSet. */
-export interface Controller {
-  readonly id: string;
-  readonly uid: string;
-  readonly replicas: number;
-  readonly matchLabels: Labels;
-  readonly recreates: boolean;
-  /** Whether it creates a pod only when those with lower ordinals are ready. */
-  readonly isOrdered: boolean;
-  readonly surge: string | undefined;
-}
+export const Controller = z
+  .object({
+    kind: z.string(),
+    metadata: z.object({ namespace: text, name: text, uid: text, annotations: Labels.default({}) }),
+    spec: z.object({
+      replicas: number,
+      podManagementPolicy: text,
+      selector: Selector,
+      strategy: z.object({ type: text }).optional(),
+    }),
+  })
+  .transform(({ kind, metadata, spec }) => ({
+    id: `${kind}/${titleOf(metadata)}`,
+    uid: metadata.uid,
+    replicas: spec.replicas,
+    matchLabels: spec.selector.matchLabels,
+    /** Whether it creates a pod only when those with lower ordinals are ready. */
+    isOrdered: spec.podManagementPolicy === 'OrderedReady',
+    recreates: spec.strategy?.type === 'Recreate',
+    surge: metadata.annotations[surgeAnnotation],
+  }));
+export type Controller = z.output<typeof Controller>;
 
-export interface Volume {
-  /** As namespace/name. */
-  readonly claim: string;
-  readonly isShared: boolean;
-  readonly nodeTerms: NodeTerms;
-}
+export const Reference = z.object({ namespace: text, name: text });
+export const Volume = z
+  .object({
+    spec: z.object({
+      claimRef: Reference.prefault({}),
+      accessModes: names,
+      nodeAffinity: z.object({ required: z.object({ nodeSelectorTerms: NodeTerms }) }).optional(),
+    }),
+  })
+  .transform(({ spec }) => ({
+    claim: titleOf(spec.claimRef),
+    isShared: spec.accessModes.some((mode) => mode.endsWith('Many')),
+    nodeTerms: spec.nodeAffinity?.required.nodeSelectorTerms ?? [],
+  }));
+export type Volume = z.output<typeof Volume>;
 
 /** What the plan of a run has announced. Workloads are named as by `idOf`. */
 export const Announced = z.object({
   /** Identifies the plan by its time, in seconds since the epoch. */
   at: z.number().default(0),
-  nodes: z.array(z.string()).default([]),
+  nodes: names,
   /** The workloads that lose ready pods, with the number that they keep. 0 is an interruption. */
   keeps: z.record(z.string(), z.int()).default({}),
   /** No two of these nodes may be in one batch. */
-  apart: z.array(z.string()).default([]),
-  surged: z.array(z.string()).default([]),
+  apart: names,
+  surged: names,
 });
 export type Announced = z.output<typeof Announced>;
 
@@ -101,10 +135,10 @@ export type Announced = z.output<typeof Announced>;
 export const Progress = z.object({
   plan: z.number().default(0),
   /** The nodes that have `pendingTaint`. */
-  pending: z.array(z.string()).default([]),
+  pending: names,
   /** By workload, the number of pods that must be ready again. */
   owed: z.record(z.string(), z.int()).default({}),
-  moved: z.array(z.string()).default([]),
+  moved: names,
   downSince: z.record(z.string(), z.number()).default({}),
   downSeconds: z.record(z.string(), z.number()).default({}),
 });

@@ -8,6 +8,7 @@ import { quote, quoteAll } from '../../../host/quote.ts';
 import type { Seen } from '../../../module/define.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { dataInPod, defaultData, keysOnHost, memberOf, needsChecksum } from '../../etcd/host/etcd-files.ts';
+import { fileText } from '../../../host/content.ts';
 
 export const layoutQueries = (['etcd', 'kube-apiserver'] as const).flatMap((one) => [
   manifestQueryOf(one),
@@ -60,7 +61,5 @@ tar -czf backup.tar.gz manifest.json SHA256SUMS etcd.db files) || exit`;
 
 export const restoreMarkQuery = file(restoreMarkFile, { contentLimit: 8192 });
 
-export function restoreMarkOf(seen: Seen): RestoreMark | undefined {
-  const fact = seen(restoreMarkQuery);
-  return fact.exists ? RestoreMark.safeParse(parseGoJson(new TextDecoder().decode(fact.content))).data : undefined;
-}
+export const restoreMarkOf = (seen: Seen): RestoreMark | undefined =>
+  RestoreMark.safeParse(parseGoJson(fileText(seen(restoreMarkQuery)) ?? '')).data;

@@ -46,7 +46,6 @@ const params = z
       'After the loss of all control planes: the `ca` of `node_info` for each host, by name',
     ),
     keep: optional(int({ min: 1 }), "With `fetched`: how many of hlb's backups stay in the folder. Default: all"),
-    timeout: withDefault(int({ min: 1 }), 600, 'Time limit in seconds'),
     cluster: clusterParam(BackupCluster.extend({ inventory_dir: z.string() })),
   })
   .refine((p) => p.file !== '' || (p.state !== 'fetched' && !readsFile(p.state)), {
@@ -88,9 +87,7 @@ function packed(p: Params, seen: Seen): Plan {
     });
   }
   const summary = 'pack the snapshot, the keys and the files of the control plane';
-  return plan([
-    runShell(packing(p.path, p.cluster, layoutOf(seen)), { detach: true, timeoutMs: p.timeout * 1000, summary }),
-  ]);
+  return plan([runShell(packing(p.path, p.cluster, layoutOf(seen)), { detach: true, timeoutMs: 600_000, summary })]);
 }
 
 function fetching(p: Params, seen: Seen): Plan {

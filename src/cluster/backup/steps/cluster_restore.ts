@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { BackupCluster, keysFileOf, OpenedBackup } from '../contents.ts';
 import { ClusterModel } from '../../settings/model.ts';
 import { imageConfiguration } from '../../offline/kubeadm.ts';
-import { backupRefusal, judgeRestore, RestoreCluster, restoreMarkFile } from '../restore.ts';
+import { backupRefusal, judgeRestore, Restore, RestoreCluster, restoreMarkFile } from '../restore.ts';
 import { RuleNode } from '../../judge/rule.ts';
 import { NodeState } from '../../survey/state.ts';
 import { endpointText } from '../../../core/address.ts';
@@ -15,7 +15,7 @@ import { quote, quoteAll } from '../../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
 import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, int, optional, required, text, withDefault } from '../../../module/params.ts';
+import { choice, optional, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../host/backup-archive.ts';
 import { answersOfHosts, clusterParam, computed, nodeParam } from '../../../modules/lib/cluster-params.ts';
@@ -38,7 +38,6 @@ const params = z.strictObject({
   ),
   file: withDefault(text(), '', 'With `begun`: the backup on the controller, for the next run'),
   image: withDefault(text(), '', 'With `data_restored`: the result of `image_pulled`'),
-  timeout: withDefault(int({ min: 1 }), 900, 'Time limit in seconds'),
   cluster: clusterParam(
     RestoreCluster.extend(BackupCluster.shape).extend(
       ClusterModel.pick({ kubeadm_skip_phases: true, kube_proxy: true }).shape,
@@ -86,7 +85,7 @@ ${staging(snapshot, { image, name, peer, data })}
 ${swapping(data, keptPath(data, context))}
 rm -rf -- ${quote(stagedIn(data))}`;
   const summary = `restore the backup of ${backup.manifest.created} into ${data}`;
-  return plan([runShell(script, { detach: true, timeoutMs: p.timeout * 1000, summary })]);
+  return plan([runShell(script, { detach: true, timeoutMs: 900_000, summary })]);
 }
 
 function pulling(p: Params): Plan {
@@ -94,16 +93,16 @@ function pulling(p: Params): Plan {
 image=$(kubeadm config images list --config "$config" | grep '/etcd[:@][^/]*$') || exit
 ${crictl} inspecti "$image" >/dev/null 2>&1 || ${crictl} pull "$image" >&2 || exit
 echo "$image"`;
-  return plan([runShell(script, { detach: true, timeoutMs: p.timeout * 1000, summary: 'pull the image of etcd' })]);
+  return plan([runShell(script, { detach: true, timeoutMs: 900_000, summary: 'pull the image of etcd' })]);
 }
 
 /** If etcd had started without the data, the API server would have created its namespaces after the backup. */
-function confirming(p: Params, { manifest }: OpenedBackup): Plan {
+function confirming({ manifest }: OpenedBackup): Plan {
   const get = quoteAll(kubectlWords(adminKubeconfig, ['get']));
   const script = `found=$(${get} namespace kube-system '--output=jsonpath={.metadata.creationTimestamp}') || exit
 expr "$found" '<' ${quote(manifest.created)} >/dev/null || { echo "The API does not serve the backup: its cluster was created at $found" >&2; exit 1; }
 ${get} secrets --all-namespaces >/dev/null`;
-  return plan([runShell(script, { timeoutMs: p.timeout * 1000, summary: 'read the restored data through the API' })]);
+  return plan([runShell(script, { timeoutMs: 900_000, summary: 'read the restored data through the API' })]);
 }
 
 /** The mark ties an interrupted restore to its backup, and makes `hlb plan` list it. */
@@ -111,12 +110,7 @@ export default defineStep({
   name: 'cluster_restore',
   summary: 'Checks and marks the restore of a cluster that has lost all control planes, and gives a new one the data',
   params,
-  returns: z.object({
-    first: z.string().optional().meta({ description: 'With `checked`: the control plane that gets the data' }),
-    file: z.string().optional().meta({ description: 'With `checked`: the backup of an interrupted run, or empty' }),
-    image: z.string().optional().meta({ description: 'With `image_pulled`: the image of etcd' }),
-    is_created: z.boolean().optional().meta({ description: 'With `checked`: whether kubeadm has finished on `first`' }),
-  }),
+  returns: Restore.extend({ image: z.string().meta({ description: 'With `image_pulled`: that of etcd' }) }).partial(),
   convergence: (p) =>
     p.state === 'checked' ? 'reads' : ['image_pulled', 'confirmed'].includes(p.state) ? 'always' : 'converges',
   observe: (p) => {
@@ -135,7 +129,7 @@ export default defineStep({
     if (p.state === 'finished') return plan(seen(restoreMarkQuery).exists ? [removePath(restoreMarkFile)] : []);
     if (p.state === 'image_pulled') return pulling(p);
     if (p.backup === undefined) return refuse(`The state "${p.state}" needs "backup"`);
-    if (p.state === 'confirmed') return confirming(p, p.backup);
+    if (p.state === 'confirmed') return confirming(p.backup);
     return p.state === 'begun' ? beginning(p, p.backup, seen) : restoringData(p, p.backup, seen, context);
   },
   result: (p, _seen, _plan, [done]) => {

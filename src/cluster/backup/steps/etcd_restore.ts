@@ -48,7 +48,6 @@ const params = z.strictObject({
     'With `staged`: a text that is the same on each host and new for each restore. It gives the cluster a new id, so that it rejects former members',
   ),
   versions: withDefault(dict(int()), {}, 'With `confirmed`: the result of `tested`'),
-  timeout: withDefault(int({ min: 1 }), 600, 'Time limit in seconds'),
 });
 type Params = z.output<typeof params>;
 
@@ -60,13 +59,13 @@ function nextKeys(p: Params, seen: Seen): string {
   return present === '' && p.image === '' ? '' : p.keys || present;
 }
 
-const running = (p: Params, script: string, summary: string): Plan =>
-  plan([runShell(script, { detach: true, timeoutMs: p.timeout * 1000, summary })]);
+const running = (script: string, summary: string): Plan =>
+  plan([runShell(script, { detach: true, timeoutMs: 600_000, summary })]);
 
-function confirming({ versions, timeout }: Params, seen: Seen): string {
+function confirming({ versions }: Params, seen: Seen): string {
   const flag = (name: string): string => flagIn(manifestText('kube-apiserver', seen) ?? '', name) ?? '';
   const server = `--server=https://${endpointText(flag('advertise-address'), flag('secure-port'))}`;
-  const get = quoteAll(kubectlWords(adminKubeconfig, [server, `--request-timeout=${timeout}s`, 'get']));
+  const get = quoteAll(kubectlWords(adminKubeconfig, [server, '--request-timeout=600s', 'get']));
   // While no controller manager renews the Lease, the old data has the same versions. Only a restore raises the revision.
   const raised = Math.max(...Object.values(versions)) + revisionBump;
   return `check() {
@@ -84,19 +83,19 @@ ${get} secrets --all-namespaces >/dev/null`;
 function planFor(p: Params, seen: Seen, etcd: Member, context: Context): Plan {
   const keys = keysOnHost(seen);
   if (p.state === 'cleaned') return plan([removePath(stagedIn(etcd.data))]);
-  if (p.state === 'reverted') return running(p, reverting(etcd.data, keys), `put the old data back into ${etcd.data}`);
+  if (p.state === 'reverted') return running(reverting(etcd.data, keys), `put the old data back into ${etcd.data}`);
   if (p.state === 'swapped') {
     const script = swapping(etcd.data, keptPath(etcd.data, context), { from: p.keys, to: keys });
-    return running(p, script, `replace the data in ${etcd.data}`);
+    return running(script, `replace the data in ${etcd.data}`);
   }
   if (p.state === 'confirmed') {
     if (Object.keys(p.versions).length === 0) return refuse('Expected an object to compare in "versions", found none');
-    return running(p, confirming(p, seen), 'read the restored data through the API');
+    return running(confirming(p, seen), 'read the restored data through the API');
   }
   const listed = p.initial_cluster[etcd.name] ?? 'not there';
   if (listed !== etcd.peer)
     return refuse(`The member of this host is ${etcd.name} at ${etcd.peer}, and in "initial_cluster" it is ${listed}`);
-  return running(p, staging(p, etcd), `restore ${p.path} beside the data in ${etcd.data}`);
+  return running(staging(p, etcd), `restore ${p.path} beside the data in ${etcd.data}`);
 }
 
 function resultOfTest(p: Params, seen: Seen, stdout: string) {
@@ -145,7 +144,7 @@ export default defineStep({
     const etcd = memberOf(seen);
     const image = p.image || etcd?.image;
     if (p.state === 'tested' && image !== undefined)
-      return running(p, reading(p.path, image), `read ${p.path} with a scratch etcd`);
+      return running(reading(p.path, image), `read ${p.path} with a scratch etcd`);
     if (etcd === undefined)
       return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
     return planFor(p, seen, etcd, context);

@@ -1,8 +1,7 @@
 import { z } from 'zod';
-import { RotatingHost, type Rotation, rotationOf } from '../rotation.ts';
+import { RotatingHost, Rotation, rotationOf } from '../rotation.ts';
 import { ClusterModel } from '../../settings/model.ts';
 import type { Refusal } from '../../membership/create-or-join.ts';
-import { flag, text } from '../../survey/state.ts';
 import { required } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { apiParam, clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
@@ -14,9 +13,7 @@ const params = z.strictObject({
     'For each host: `node` is its `hlb_node`, `state` the result of `node_info`, and `found` that of `cluster_ca`',
   ),
   api: apiParam('The result of `cluster_info`, with the Nodes'),
-  cluster: clusterParam(
-    z.object(ClusterModel.pick({ balancer_hosts: true, control_planes: true, workers: true }).shape),
-  ),
+  cluster: clusterParam(ClusterModel.pick({ balancer_hosts: true, control_planes: true, workers: true })),
 });
 
 function decide({ hosts, api: { nodes }, cluster }: z.output<typeof params>): Rotation | Refusal {
@@ -31,11 +28,7 @@ export default defineStep({
   name: 'ca_rotation',
   summary: "Decides whether a rotation of the cluster's CA begins or continues, and on which hosts",
   params,
-  returns: z.object({
-    begins: flag('False if an earlier run has begun the rotation'),
-    holder: text('The control plane that has the new CA, or makes it'),
-    hosts: z.array(z.string()).meta({ description: 'The hosts that still take part' }),
-  }),
+  returns: Rotation,
   plan: (p) => {
     const found = decide(p);
     return 'message' in found

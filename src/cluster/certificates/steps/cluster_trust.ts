@@ -7,7 +7,7 @@ import type { Change } from '../../../host/change.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
 import type { Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, filledText, int, list, required, withDefault } from '../../../module/params.ts';
+import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -18,7 +18,6 @@ const params = z.strictObject({
     '`listed` finds the pods that mount the CA. `published` writes the CAs of this control plane into cluster-info and extension-apiserver-authentication, and fails until every namespace has them. `restarted` replaces the pods that do not know them yet',
   ),
   keep_pods_in: withDefault(list(filledText()), [], 'Namespaces whose pods are not restarted'),
-  timeout: withDefault(int({ min: 1 }), 600, 'Seconds that each workload may take to replace its pods'),
 });
 type Params = z.output<typeof params>;
 
@@ -55,6 +54,9 @@ const patching = (namespace: string, object: string, patch: object, summary: str
     { summary },
   );
 
+const settingCas = (namespace: string, name: string, data: object): Change =>
+  patching(namespace, `configmap/${name}`, { data }, `set the CAs in ${name}`);
+
 /** The controller manager copies its CAs into every namespace, and signs cluster-info again. */
 function publishing(seen: Seen): Plan {
   const own = caText(seen(clusterCaQuery));
@@ -74,33 +76,22 @@ function publishing(seen: Seen): Plan {
   const clients = kubectlObject(seen(delegated), ConfigMap);
   if (!clients.ok) return refuse(`kubectl did not show the ConfigMap ${authentication}: ${clients.error}`);
   // The API servers add their CAs there, and remove one only when it expires.
-  const accepted = clients.value?.data['client-ca-file'];
+  const accepted = clients.value?.data['client-ca-file'] ?? own;
   const changes = [
-    ...(kubeconfig === stored
-      ? []
-      : [patching('kube-public', 'configmap/cluster-info', { data: { kubeconfig } }, 'set the CAs in cluster-info')]),
-    ...(accepted === undefined || idOf(accepted) === idOf(own)
-      ? []
-      : [
-          patching(
-            'kube-system',
-            `configmap/${authentication}`,
-            { data: { 'client-ca-file': own } },
-            `set the CAs in ${authentication}`,
-          ),
-        ]),
+    ...(kubeconfig === stored ? [] : [settingCas('kube-public', 'cluster-info', { kubeconfig })]),
+    ...(idOf(accepted) === idOf(own) ? [] : [settingCas('kube-system', authentication, { 'client-ca-file': own })]),
   ];
   return plan(changes, changes.length === 0 ? { why: 'the cluster publishes these CAs' } : {});
 }
 
 /** It also waits for a workload that has the mark, since an interrupted run may have set it a moment ago. */
-function restarting({ namespace, object, trusts }: Workload, mark: string, seconds: number): readonly Change[] {
+function restarting({ namespace, object, trusts }: Workload, mark: string): readonly Change[] {
   const patch = { spec: { template: { metadata: { annotations: { [trustMark]: mark } } } } };
   return [
     ...(trusts === mark ? [] : [patching(namespace, object, patch, `restart ${object} in ${namespace}`)]),
-    kubectlRun(adminKubeconfig, [`--namespace=${namespace}`, 'rollout', 'status', object, `--timeout=${seconds}s`], {
+    kubectlRun(adminKubeconfig, [`--namespace=${namespace}`, 'rollout', 'status', object, '--timeout=600s'], {
       summary: `wait for ${object} in ${namespace}`,
-      timeoutMs: (seconds + 30) * 1000,
+      timeoutMs: 630_000,
     }),
   ];
 }
@@ -127,7 +118,7 @@ export default defineStep({
       .map((one) => one.slice(0, 8))
       .toSorted()
       .join('-');
-    return plan(readers.value.workloads.flatMap((one) => restarting(one, mark, p.timeout)));
+    return plan(readers.value.workloads.flatMap((one) => restarting(one, mark)));
   },
   result: (p, seen) => {
     const readers = p.state === 'published' ? undefined : readersOf(p, seen);

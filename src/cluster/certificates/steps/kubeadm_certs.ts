@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { quote } from '../../../host/quote.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Plan } from '../../../module/define.ts';
-import { bool, int, optional, withDefault } from '../../../module/params.ts';
+import { bool, int, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import {
   type Certificate,
@@ -16,21 +16,15 @@ import {
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
-  renew_within: optional(
-    int({ min: 0 }),
-    'Renew the certificates that expire within this number of days; when left out, nothing is renewed',
-  ),
+  renew_within: withDefault(int({ min: 0 }), 0, 'Renew the certificates that expire within this number of days'),
   force: withDefault(bool(), false, 'Renew the certificates regardless of when they expire'),
-  timeout: withDefault(int({ min: 1 }), 120, 'Seconds that each call of kubeadm may take'),
 });
 type Params = z.output<typeof params>;
 
 const dayOf = (one: Certificate): string => one.expirationDate?.slice(0, 10) ?? 'an unknown day';
 
-function isDue(p: Params, one: Certificate, now: number): boolean {
-  if (one.missing) return false;
-  return p.force || (p.renew_within !== undefined && daysLeft(one, now) <= p.renew_within);
-}
+const isDue = (p: Params, one: Certificate, now: number): boolean =>
+  !one.missing && (p.force || daysLeft(one, now) <= p.renew_within);
 
 function planFor(p: Params, found: Expiration, now: number): Plan {
   const all = found.certificates.filter((one) => isDue(p, one, now));
@@ -60,7 +54,7 @@ function planFor(p: Params, found: Expiration, now: number): Plan {
       runShell(`${each}\n${expirationWords.join(' ')}`, {
         summary: `renew ${names.join(', ')}`,
         detach: true,
-        timeoutMs: calls.length * p.timeout * 1000,
+        timeoutMs: calls.length * 120_000,
         touches: ['file:/etc/kubernetes'],
       }),
     ],
@@ -74,7 +68,7 @@ export default defineStep({
   summary: 'Renews the certificates of a control plane that expire soon; restarts nothing',
   params,
   returns: z.object({ renewed: z.array(z.string()).meta({ description: 'Names of the renewed certificates' }) }),
-  convergence: (p) => (p.force ? 'always' : p.renew_within === undefined ? 'reads' : 'converges'),
+  convergence: (p) => (p.force ? 'always' : 'converges'),
   observe: () => [expirationQuery],
   plan: (p, seen, _inputs, context) => {
     const found = expirationOf(seen(expirationQuery));

@@ -9,15 +9,10 @@ import type { Context, Seen } from '../../../module/define.ts';
 import { bool, filledText, list, optional, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam } from '../../../modules/lib/cluster-params.ts';
-import {
-  kubeconfigParam,
-  kubectlObject,
-  kubectlQuery,
-  kubectlRun,
-  kubectlWords,
-} from '../../../modules/lib/kubectl.ts';
+import { kubectlList, kubectlQuery, kubectlRun, kubectlWords } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { contentOf, contentQuery } from './kubelet_certificates/request-content.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
 
 const Node = NodeModel.pick({ name: true, node_name: true, node_address: true, node_ips: true }).extend({
   is_control_plane: z.boolean().default(false),
@@ -26,11 +21,10 @@ const Node = NodeModel.pick({ name: true, node_name: true, node_address: true, n
 type Node = z.output<typeof Node>;
 
 const params = z.strictObject({
-  cluster: clusterParam(z.object(ClusterModel.pick({ endpoint: true, vip_address: true, service_subnet: true }).shape)),
+  cluster: clusterParam(ClusterModel.pick({ endpoint: true, vip_address: true, service_subnet: true })),
   nodes: required(z.unknown().pipe(z.array(Node)), '`hlb_node` of every node of the inventory'),
   hosts: optional(list(filledText()), 'The hosts whose requests and certificates count; by default all nodes'),
   approve: withDefault(bool(), true, 'If false, it only lists the pending requests in `findings`'),
-  kubeconfig: kubeconfigParam,
 });
 type Params = z.output<typeof params>;
 
@@ -43,13 +37,13 @@ const Request = z.object({
 type Request = z.output<typeof Request>;
 const RequestList = z.object({ items: z.array(Request) });
 
-const requestsQuery = (p: Params) =>
-  kubectlQuery(p.kubeconfig, ['get', 'csr', `--field-selector=spec.signerName=${servingSigner}`, '--output=json']);
+const ofSigner = `--field-selector=spec.signerName=${servingSigner}`;
+const requestsQuery = kubectlQuery(adminKubeconfig, ['get', 'csr', ofSigner, '--output=json']);
 
 /** The API server reaches a kubelet only if that has a certificate. "kubectl logs" and "exec" take the same path. */
-function servingQuery(p: Params, node: Node, seconds: number) {
+function servingQuery(node: Node, seconds: number) {
   const argv = ['--request-timeout=5s', 'get', `--raw=/api/v1/nodes/${node.node_name}/proxy/healthz`];
-  return wait({ kind: 'command', argv: kubectlWords(p.kubeconfig, argv), code: 0 }, { timeoutMs: seconds * 1000 });
+  return wait({ kind: 'command', argv: kubectlWords(adminKubeconfig, argv), code: 0 }, { timeoutMs: seconds * 1000 });
 }
 const secondsAfterApproval = 30;
 
@@ -60,9 +54,9 @@ const mustServe = (p: Params, { check }: Context): readonly Node[] => (p.approve
 
 /** Returns the requests without a decision: those of the chosen nodes, and those of users outside the inventory. */
 function pendingRequests(p: Params, seen: Seen): readonly { request: Request; node: Node | undefined }[] {
-  const fact = seen.maybe(requestsQuery(p));
-  const requests = fact === undefined ? undefined : kubectlObject(fact, RequestList);
-  return (requests?.ok === true ? (requests.value?.items ?? []) : [])
+  const fact = seen.maybe(requestsQuery);
+  const requests = fact === undefined ? undefined : kubectlList(fact, RequestList);
+  return (requests?.ok === true ? requests.value.items : [])
     .filter(({ status }) => status.conditions.length === 0)
     .map((request) => ({ request, node: p.nodes.find((one) => userOf(one) === request.spec.username) }))
     .filter(({ node }) => node === undefined || isChosen(p, node));
@@ -101,7 +95,7 @@ function findingOf({ name, node, rejection }: Verdict, { host }: Context): Findi
 function failures(p: Params, seen: Seen, context: Context): readonly string[] {
   const all = verdicts(p, seen);
   return mustServe(p, context).flatMap((node) => {
-    const { met, last } = seen.maybe(servingQuery(p, node, secondsAfterApproval)) ?? seen(servingQuery(p, node, 0));
+    const { met, last } = seen.maybe(servingQuery(node, secondsAfterApproval)) ?? seen(servingQuery(node, 0));
     if (met) return [];
     const rejection = all.find((one) => one.node === node && one.rejection !== undefined)?.rejection;
     return rejection === undefined
@@ -123,17 +117,17 @@ export default defineStep({
     requesters(p).length === 0
       ? []
       : [
-          requestsQuery(p),
-          ...mustServe(p, context).map((node) => servingQuery(p, node, 0)),
+          requestsQuery,
+          ...mustServe(p, context).map((node) => servingQuery(node, 0)),
           ...pendingRequests(p, seen).flatMap(
             ({ request, node }) => (node && contentQuery(request.spec.request)) ?? [],
           ),
         ],
   plan: (p, seen) => {
     if (requesters(p).length === 0) return plan([], { why: 'no kubelet has serverTLSBootstrap' });
-    const requests = kubectlObject(seen(requestsQuery(p)), RequestList);
-    if (!requests.ok || requests.value === undefined) {
-      return refuse(`kubectl did not list the certificate requests: ${requests.ok ? 'no output' : requests.error}`, {
+    const requests = kubectlList(seen(requestsQuery), RequestList);
+    if (!requests.ok) {
+      return refuse(`kubectl did not list the certificate requests: ${requests.error}`, {
         help: 'Delegate this task to a control plane whose API server is ready',
       });
     }
@@ -144,10 +138,14 @@ export default defineStep({
     if (matching.length === 0) return plan([], { why: 'no pending request matches the inventory', warnings });
     const nodes = requesters(p).filter((node) => matching.some((one) => one.node === node));
     // A kubelet chooses the name of its request, and the API accepts one such as "--server=evil.example".
-    const approval = kubectlRun(p.kubeconfig, ['certificate', 'approve', '--', ...matching.map(({ name }) => name)], {
-      summary: `approve the serving certificates of ${nodes.map(({ name }) => name).join(', ')}`,
-    });
-    const observe = () => nodes.map((node) => servingQuery(p, node, secondsAfterApproval));
+    const approval = kubectlRun(
+      adminKubeconfig,
+      ['certificate', 'approve', '--', ...matching.map(({ name }) => name)],
+      {
+        summary: `approve the serving certificates of ${nodes.map(({ name }) => name).join(', ')}`,
+      },
+    );
+    const observe = () => nodes.map((node) => servingQuery(node, secondsAfterApproval));
     return plan([approval], { warnings, then: { observe, plan: () => plan([]) } });
   },
   result: (p, seen, _plan, _done, _inputs, context) => {

@@ -11,7 +11,7 @@ import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Context, Seen } from '../../../module/define.ts';
-import { choice, int, withDefault } from '../../../module/params.ts';
+import { choice, withDefault } from '../../../module/params.ts';
 import { plan } from '../../../module/plan.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import {
@@ -32,9 +32,7 @@ const params = z.strictObject({
     'inspected',
     '`inspected` only reports. `fenced` stops kubelet and the control plane, and moves its manifests and the data of etcd into another folder, so that not even a reboot starts the member again',
   ),
-  timeout: withDefault(int({ min: 1 }), 600, 'Time limit in seconds'),
 });
-type Params = z.output<typeof params>;
 
 /** The read waits for an election, so the status after it has a leader if there is a quorum. */
 const runningQuery = attempt(
@@ -57,12 +55,12 @@ exit 0`,
  * A member that starts without a quorum answers no client, and locks its database, so etcdutl reads a copy. Nothing is
  * written to it meanwhile.
  */
-function diskQuery({ timeout }: Params, { image, data }: Member) {
+function diskQuery({ image, data }: Member) {
   const script = `d=$(mktemp -d /var/tmp/hlb-etcd.XXXXXX) || exit
 trap 'rm -rf -- "$d"' EXIT
 ${etcdutlFunction(image, ['/var/tmp'])}
 cp -- ${quote(databaseIn(data))} "$d/db" && u snapshot status "$d/db" -w json`;
-  return attempt(command(['/bin/sh', '-c', script], { timeoutMs: timeout * 1000, answers: 'any' }));
+  return attempt(command(['/bin/sh', '-c', script], { timeoutMs: 600_000, answers: 'any' }));
 }
 
 const Endpoints = z.array(
@@ -109,11 +107,11 @@ const manifests = components.flatMap((one) => [manifestQueryOf(one), stoppedQuer
 const dataOf = (seen: Seen): string => memberOf(seen)?.data ?? defaultData;
 const memberQuery = (seen: Seen) => file(`${dataOf(seen)}/member`);
 
-function revisionOnDisk(p: Params, seen: Seen): EtcdData['revision'] {
+function revisionOnDisk(seen: Seen): EtcdData['revision'] {
   if (!seen(memberQuery(seen)).exists) return answered(0);
   const member = memberOf(seen);
   if (member === undefined) return unanswered('the host has no manifest of etcd');
-  const found = seen(diskQuery(p, member));
+  const found = seen(diskQuery(member));
   if (!found.answered) return unanswered(found.reason);
   const status = statusIn(found.fact.stdout);
   return status === undefined ? unanswered(complaintOf(found.fact)) : answered(status.revision);
@@ -148,19 +146,19 @@ export default defineStep({
     if (first.some((one) => seen.maybe(one) === undefined)) return first;
     const member = memberOf(seen);
     const readsDisk = p.state === 'inspected' && member !== undefined && runningOf(seen) === undefined;
-    return [...first, memberQuery(seen), ...(readsDisk ? [diskQuery(p, member)] : [])];
+    return [...first, memberQuery(seen), ...(readsDisk ? [diskQuery(member)] : [])];
   },
   plan: (p, seen, _inputs, context) => {
     if (p.state === 'inspected') return plan([], { why: 'the data was only read' });
     if (remainsOf(seen).length === 0) return plan([], { why: 'the host has no control plane' });
     const summary = `stop the control plane, and move the data of etcd to ${keptOf(seen, context)}`;
-    return plan([runShell(fencing(seen, context), { detach: true, timeoutMs: p.timeout * 1000, summary })]);
+    return plan([runShell(fencing(seen, context), { detach: true, timeoutMs: 600_000, summary })]);
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
     if (p.state === 'fenced') return remainsOf(seen).length === 0 ? {} : { kept: keptOf(seen, context) };
     const silent = { written_at: '', cluster_id: '', quorum: false, members: [] };
     return {
-      ...(runningOf(seen) ?? { ...silent, revision: revisionOnDisk(p, seen) }),
+      ...(runningOf(seen) ?? { ...silent, revision: revisionOnDisk(seen) }),
       ca: [...certificateFingerprints(caText(seen(clusterCaQuery)))],
     };
   },

@@ -4,7 +4,7 @@ import type { EtcdStorage } from '../../survey/state.ts';
 import { etcdctlFunction } from '../../../ha/etcdctl.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Plan } from '../../../module/define.ts';
-import { choice, int, withDefault } from '../../../module/params.ts';
+import { choice, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { storageOf, storageQuery } from '../host/etcd-storage.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -15,19 +15,18 @@ const params = z.strictObject({
     'checked',
     '`checked` only reports. `compacted` drops the old revisions on all members. `defragmented` shrinks the database of this host, which blocks its member meanwhile. `disarmed` ends the alarm NOSPACE if all members are below the quota',
   ),
-  timeout: withDefault(int({ min: 1 }), 600, 'Seconds that a compaction or a defragmentation may take'),
 });
 type Params = z.output<typeof params>;
 
-function etcdctl({ timeout }: Params, summary: string, script: (e: string) => string): Plan {
-  const whole = `${etcdctlFunction()}\n${script(`e --command-timeout=${timeout}s`)}`;
-  return plan([runShell(whole, { summary, timeoutMs: (timeout + 10) * 1000, touches: ['etcd'] })]);
-}
+const e = 'e --command-timeout=600s';
 
-function disarming(p: Params, { no_space: isArmed, members, quota }: EtcdStorage): Plan {
+const etcdctl = (summary: string, script: string): Plan =>
+  plan([runShell(`${etcdctlFunction()}\n${script}`, { summary, timeoutMs: 610_000, touches: ['etcd'] })]);
+
+function disarming({ no_space: isArmed, members, quota }: EtcdStorage): Plan {
   if (!isArmed) return plan([], { why: 'etcd has no alarm NOSPACE' });
   const full = members.find(({ size }) => size >= quota);
-  if (full === undefined) return etcdctl(p, 'disarm the alarm NOSPACE', (e) => `${e} alarm disarm`);
+  if (full === undefined) return etcdctl('disarm the alarm NOSPACE', `${e} alarm disarm`);
   return refuse(`Expected less than the quota of ${sizeText(quota)} on ${full.address}, found ${sizeText(full.size)}`, {
     help: 'Delete objects, such as Events, which works in spite of the alarm. Then run this again',
   });
@@ -40,15 +39,13 @@ function planFor(p: Params, storage: EtcdStorage): Plan {
     case 'compacted':
       // Without writes the revision stays, so an interrupted run may have compacted it.
       return etcdctl(
-        p,
         `compact etcd to revision ${storage.revision}`,
-        (e) =>
-          `said=$(${e} compact --physical ${storage.revision} 2>&1) || case $said in *'has been compacted'*) ;; *) echo "$said" >&2; exit 1;; esac`,
+        `said=$(${e} compact --physical ${storage.revision} 2>&1) || case $said in *'has been compacted'*) ;; *) echo "$said" >&2; exit 1;; esac`,
       );
     case 'defragmented':
-      return etcdctl(p, 'defragment the member of etcd', (e) => `${e} defrag`);
+      return etcdctl('defragment the member of etcd', `${e} defrag`);
     case 'disarmed':
-      return disarming(p, storage);
+      return disarming(storage);
   }
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { RuleCluster } from '../../judge/rule.ts';
-import { EtcdData, recoveryOf } from '../survivor.ts';
+import { EtcdData, Recovery, recoveryOf } from '../survivor.ts';
 import { Unreachable } from '../../survey/state.ts';
 import { filledText, list, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
@@ -20,20 +20,12 @@ const params = z.strictObject({
 const decide = ({ cluster, hosts, lost, survivor }: z.output<typeof params>) =>
   recoveryOf({ controlPlanes: cluster.control_planes, states: new Map(Object.entries(hosts)), lost, survivor });
 
-const names = (description: string) => z.array(z.string()).meta({ description });
-
 /** Sends nothing to the host. */
 export default defineStep({
   name: 'etcd_survivor',
   summary: 'Decides from which control plane etcd is rebuilt after the loss of its quorum',
   params,
-  returns: z.object({
-    survivor: z.string().meta({ description: 'The control plane whose data stays' }),
-    rebuilds: z.boolean().meta({ description: 'Whether its etcd must be rebuilt; false if it has a quorum' }),
-    fenced: names('The other control planes that answer, and must be stopped and reset'),
-    lost: names('The control planes that do not answer'),
-    lines: names('Sentences that say what will happen, and which writes can be lost'),
-  }),
+  returns: Recovery,
   plan: (p) => {
     const found = decide(p);
     return 'message' in found

@@ -10,7 +10,7 @@ import {
   preflightFlag,
   standaloneDropIn,
 } from '../../../module/kubernetes.ts';
-import { filledText, float, int, list, path, required, withDefault } from '../../../module/params.ts';
+import { filledText, int, list, path, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { apiServerReady, ignoredErrorsParam, markedScript, marking, skipFlag } from '../host/kubeadm-run.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -21,7 +21,6 @@ const params = z.strictObject({
   api_port: withDefault(int({ min: 1, max: 65535 }), 6443, 'Port of the API server'),
   skip_phases: withDefault(list(filledText()), [], 'Phases of kubeadm to leave out, such as "addon/kube-proxy"'),
   ignore_preflight_errors: ignoredErrorsParam,
-  timeout: withDefault(float(), 600, 'Seconds'),
 });
 type Params = z.output<typeof params>;
 
@@ -81,7 +80,7 @@ function initialise(p: Params, passed: readonly string[]): Change {
   const flags = [...skipFlag([...passed, ...p.skip_phases]), ...preflightFlag(p.ignore_preflight_errors)];
   return runShell(markedScript([...argv, ...flags]), {
     detach: true,
-    timeoutMs: p.timeout * 1000,
+    timeoutMs: 600_000,
     summary: `kubeadm init --config ${p.config}`,
   });
 }

@@ -3,19 +3,20 @@ import type { ClusterModel } from '../../settings/model.ts';
 import { type Answer, answered, unanswered } from '../../survey/state.ts';
 import {
   amountOf,
-  type Budget,
-  type Controller,
+  Budget,
+  Controller,
   idOf,
   isEvictable,
   Labels,
+  names,
   NodeTerms,
   type Pod,
   Progress,
-  Selector,
-  surgeAnnotation,
+  Reference,
   surgeLabel,
+  text,
   titleOf,
-  type Volume,
+  Volume,
   type WorkloadState,
 } from '../state.ts';
 import { addTo } from '../../../core/lists-by-key.ts';
@@ -74,8 +75,6 @@ function get<T>(ask: Ask, what: string, schema: z.ZodType<T>, ...words: readonly
   });
 }
 
-const text = z.string().default('');
-const names = z.array(z.string()).default([]);
 const json = <S extends z.ZodType>(schema: S) =>
   z.preprocess((value: string) => parseGoJson(value) ?? undefined, schema);
 /** JSONPath separates several results with a space. */
@@ -199,70 +198,6 @@ export function podsAt(
   });
 }
 
-const number = z.int().default(0);
-const BudgetObject = z
-  .object({
-    metadata: z.object({ namespace: z.string(), name: z.string() }),
-    spec: z.object({
-      selector: Selector.nullish(),
-      unhealthyPodEvictionPolicy: z.string().optional(),
-    }),
-    status: z
-      .object({ disruptionsAllowed: number, currentHealthy: number, desiredHealthy: number, expectedPods: number })
-      .prefault({}),
-  })
-  .transform(
-    ({ metadata, spec, status }): Budget => ({
-      ...metadata,
-      selector: spec.selector ?? null,
-      evictsUnhealthy: spec.unhealthyPodEvictionPolicy === 'AlwaysAllow',
-      allowed: status.disruptionsAllowed,
-      healthy: status.currentHealthy,
-      needed: status.desiredHealthy,
-      expected: status.expectedPods,
-    }),
-  );
-
-const ControllerObject = z
-  .object({
-    kind: z.string(),
-    metadata: z.object({ namespace: text, name: text, uid: text, annotations: Labels.default({}) }),
-    spec: z.object({
-      replicas: number,
-      podManagementPolicy: text,
-      selector: Selector,
-      strategy: z.object({ type: text }).optional(),
-    }),
-  })
-  .transform(
-    ({ kind, metadata, spec }): Controller => ({
-      id: `${kind}/${titleOf(metadata)}`,
-      uid: metadata.uid,
-      replicas: spec.replicas,
-      matchLabels: spec.selector.matchLabels,
-      isOrdered: spec.podManagementPolicy === 'OrderedReady',
-      recreates: spec.strategy?.type === 'Recreate',
-      surge: metadata.annotations[surgeAnnotation],
-    }),
-  );
-
-const Reference = z.object({ namespace: text, name: text });
-const VolumeObject = z
-  .object({
-    spec: z.object({
-      claimRef: Reference.prefault({}),
-      accessModes: names,
-      nodeAffinity: z.object({ required: z.object({ nodeSelectorTerms: NodeTerms }) }).optional(),
-    }),
-  })
-  .transform(
-    ({ spec }): Volume => ({
-      claim: titleOf(spec.claimRef),
-      isShared: spec.accessModes.some((mode) => mode.endsWith('Many')),
-      nodeTerms: spec.nodeAffinity?.required.nodeSelectorTerms ?? [],
-    }),
-  );
-
 const Webhook = z.object({
   name: z.string(),
   failurePolicy: z.string().default('Fail'),
@@ -344,17 +279,15 @@ function progressOf(ask: Ask, now: number): Progress {
 }
 
 const budgetsAt = (ask: Ask): readonly Budget[] =>
-  get(ask, 'the disruption budgets', BudgetObject, '--raw=/apis/policy/v1/poddisruptionbudgets');
+  get(ask, 'the disruption budgets', Budget, '--raw=/apis/policy/v1/poddisruptionbudgets');
 
 /** Reads the whole cluster, once for a run. */
 export function readCluster(ask: Ask, conditions: Conditions, now: number) {
   const pods = podsAt(ask, {});
   return {
     pods,
-    controllers: get(ask, 'the workloads', ControllerObject, 'deployments,statefulsets', '--all-namespaces'),
-    volumes: pods.some(({ claims }) => claims.length > 0)
-      ? get(ask, 'the volumes', VolumeObject, 'persistentvolumes')
-      : [],
+    controllers: get(ask, 'the workloads', Controller, 'deployments,statefulsets', '--all-namespaces'),
+    volumes: pods.some(({ claims }) => claims.length > 0) ? get(ask, 'the volumes', Volume, 'persistentvolumes') : [],
     budgets: budgetsAt(ask),
     webhooks: requiredWebhooks(ask),
     unmet: unmetOf(ask, conditions),
@@ -384,7 +317,7 @@ export function readBatch(ask: Ask, nodes: readonly string[], conditions: Condit
   const found = [...byNamespace].map(([namespace, all]) => {
     const builtIn = all.filter((one) => /^(Deployment|ReplicaSet|StatefulSet)\//.test(one));
     const words = [...builtIn, `--namespace=${namespace}`, '--ignore-not-found'];
-    const controllers = builtIn.length === 0 ? [] : get(ask, 'the workloads', ControllerObject, ...words);
+    const controllers = builtIn.length === 0 ? [] : get(ask, 'the workloads', Controller, ...words);
     // The labels of a custom controller are unknown.
     const selectors = builtIn.length < all.length ? [''] : selectorsOf(controllers);
     return { controllers, pods: selectors.flatMap((labels) => podsAt(ask, { namespace, labels })) };

@@ -12,7 +12,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 import { type Ask, admissionErrors, podsAt, queriesOf, readBatch, readWith } from '../host/workloads.ts';
 import * as changes from './workloads/changes.ts';
 
-const Node = z.object(NodeModel.pick({ name: true, node_name: true, allow: true, drain_timeout: true }).shape);
+const Node = NodeModel.pick({ name: true, node_name: true, allow: true, drain_timeout: true });
 
 const params = z.strictObject({
   state: required(
@@ -22,7 +22,7 @@ const params = z.strictObject({
   nodes: withDefault(computed(z.array(Node)), [], 'The `hlb_node` of each node of the batch'),
   announced: withDefault(computed(Announced), Announced.parse({}), 'What `rollout_check` has returned as `announced`'),
   afterwards: withDefault(choice(afterDrain), 'returns', 'What becomes of the nodes'),
-  cluster: clusterParam(z.object(ClusterModel.pick({ maintenance_conditions: true, timeout_factor: true }).shape)),
+  cluster: clusterParam(ClusterModel.pick({ maintenance_conditions: true, timeout_factor: true })),
 });
 type Params = z.output<typeof params>;
 

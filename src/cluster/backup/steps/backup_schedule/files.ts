@@ -80,17 +80,11 @@ const timerText = ({ backup_hours: hours }: ScheduleCluster): string =>
     Install: { WantedBy: 'timers.target' },
   });
 
-export interface ScheduleFile {
-  readonly path: string;
-  readonly mode: number;
-  readonly text: (cluster: ScheduleCluster, layout: Layout) => string;
-}
-
 export const timerFile = `/etc/systemd/system/${timer}`;
 
-export const scheduleFiles: readonly ScheduleFile[] = [
+export const scheduleFiles = [
   { path: timerFile, mode: 0o644, text: timerText },
   { path: `/etc/systemd/system/${service}`, mode: 0o644, text: () => serviceText },
   { path: scriptFile, mode: 0o600, text: script },
-  { path: hookFile, mode: 0o600, text: ({ backup_hook }) => `${backup_hook}\n` },
+  { path: hookFile, mode: 0o600, text: ({ backup_hook }: ScheduleCluster) => `${backup_hook}\n` },
 ];
