@@ -3,10 +3,8 @@ import { arch, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fullImageName } from '../cluster/containerd/image-name.ts';
 import type { ClusterModel } from '../cluster/settings/model.ts';
-import { storedFiles } from '../cluster/offline/contents.ts';
-import { imageConfiguration } from '../cluster/offline/kubeadm.ts';
+import { type ImageList, storedFiles } from '../cluster/offline/contents.ts';
 import { kubeadmList, needsOf } from '../cluster/offline/needs.ts';
-import type { ImageList } from '../cluster/offline/parts.ts';
 import { pluginFile, pluginList } from '../cluster/offline/plugin.ts';
 import { imagesOf } from '../cluster/offline/select.ts';
 import type { Diagnostic } from '../core/diagnostic.ts';
@@ -14,8 +12,7 @@ import { collectDownload } from './downloads.ts';
 import { type Folder, openFolder, sha256Of } from './folder.ts';
 import { collectImage } from './images.ts';
 import type { Job, Target } from './job.ts';
-import { kubeadmImages } from './kubeadm-images.ts';
-import { collectPackages, localKubeadm } from './packages.ts';
+import { collectPackages, kubeadmImages } from './packages.ts';
 import { collectCharts, pluginImages } from './plugin.ts';
 import { diagnosticIn } from './problem.ts';
 import type { Tools } from './tools.ts';
@@ -27,13 +24,8 @@ async function collectList(folder: Folder, { key }: ImageList, list: () => Promi
 }
 
 /** Collects what the hosts need if they have one system and one version of Kubernetes. */
-async function collectFor(
-  tools: Tools,
-  folder: Folder,
-  job: Job,
-  cluster: ClusterModel,
-  target: Target,
-): Promise<void> {
+async function collectFor(tools: Tools, job: Job, cluster: ClusterModel, target: Target): Promise<void> {
+  const { folder } = tools;
   const file = pluginFile(cluster);
   const pluginChecksum = file === undefined ? undefined : await sha256Of(file);
   const needs = job.nodes.map((node) =>
@@ -41,19 +33,16 @@ async function collectFor(
   );
   for (const kubernetes of new Set(needs.map((one) => one.kubernetes))) {
     const names = needs.filter((one) => one.kubernetes === kubernetes).flatMap(({ packages }) => packages);
-    if (kubernetes !== '' || names.length > 0)
-      await collectPackages(tools, folder, { cluster, target, kubernetes, names });
+    if (kubernetes !== '' || names.length > 0) await collectPackages(tools, cluster, target, kubernetes, names);
   }
-  await collectList(folder, kubeadmList(cluster), async () =>
-    kubeadmImages(tools, await localKubeadm(tools, folder, cluster, target), imageConfiguration(cluster)),
-  );
-  await collectCharts(tools, folder, cluster);
+  await collectList(folder, kubeadmList(cluster), () => kubeadmImages(tools, cluster, target));
+  await collectCharts(tools, cluster);
   const ofPlugin = pluginList(cluster, pluginChecksum);
-  if (ofPlugin !== undefined) await collectList(folder, ofPlugin, () => pluginImages(tools, folder, cluster));
+  if (ofPlugin !== undefined) await collectList(folder, ofPlugin, () => pluginImages(tools, cluster));
   const downloads = new Map(needs.flatMap((one) => one.downloads).map((one) => [one.source, one]));
-  for (const download of downloads.values()) await collectDownload(tools, folder, download);
+  for (const download of downloads.values()) await collectDownload(tools, download);
   for (const name of new Set(needs.flatMap((one) => imagesOf(folder.contents(), one))))
-    await collectImage(tools, folder, name, target.system.architecture);
+    await collectImage(tools, name, target.system.architecture);
 }
 
 /** Adds to a folder what it lacks, and replaces what is damaged. Returns why it failed. */
@@ -62,15 +51,15 @@ export async function collect(
   given: Pick<Tools, 'env' | 'now' | 'signal' | 'say'>,
 ): Promise<Diagnostic | undefined> {
   const scratch = mkdtempSync(join(tmpdir(), 'hlb-collect-'));
-  const tools = { ...given, scratch, architecture: arch() === 'x64' ? 'amd64' : arch() };
   try {
     const folder = openFolder(job.folder);
+    const tools = { ...given, folder, scratch, architecture: arch() === 'x64' ? 'amd64' : arch() };
     const before = folder.contents().own_images;
     folder.record({ own_images: [...new Set([...before, ...job.images.map(fullImageName)])] });
     try {
       for (const target of job.targets)
         for (const version of job.versions)
-          await collectFor(tools, folder, job, { ...job.cluster, kubernetes_version: version }, target);
+          await collectFor(tools, job, { ...job.cluster, kubernetes_version: version }, target);
     } finally {
       // A misspelled name must not make the folder incomplete for good.
       const { own_images: own, images } = folder.contents();
@@ -84,8 +73,8 @@ export async function collect(
     return undefined;
   } catch (error) {
     const diagnostic = diagnosticIn(error);
-    if (diagnostic === undefined && !tools.signal.aborted) throw error;
-    return tools.signal.aborted ? undefined : diagnostic;
+    if (diagnostic === undefined && !given.signal.aborted) throw error;
+    return given.signal.aborted ? undefined : diagnostic;
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NeededFile } from '../cluster/offline/parts.ts';
+import type { NeededFile } from '../cluster/offline/contents.ts';
 import { downloadInFolder, downloadName } from '../cluster/offline/node.ts';
 import { withoutLogin } from '../core/address.ts';
-import { type Folder, sha256Of } from './folder.ts';
+import { sha256Of } from './folder.ts';
 import { failure } from './problem.ts';
 import { download, newDirectory, type Tools } from './tools.ts';
 
@@ -20,10 +20,10 @@ async function publishedChecksum(tools: Tools, list: string, name: string): Prom
 /** Saves a file unless the folder has it, and returns its path. `fetch` gets what is no URL, such as a chart of a repository. */
 export async function collectDownload(
   tools: Tools,
-  folder: Folder,
   { source, sha256, checksums }: NeededFile,
   fetch = (to: string): Promise<void> => download(tools, source, to),
 ): Promise<string> {
+  const { folder } = tools;
   const { downloads } = folder.contents();
   // The folder is carried to other machines, so it holds no password.
   const recorded = withoutLogin(source);

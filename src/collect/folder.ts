@@ -31,17 +31,7 @@ export async function sha256Of(path: string): Promise<string> {
 }
 
 /** An offline folder that is being filled. Its list is saved after each addition, so an interrupted run continues. */
-export interface Folder {
-  readonly path: string;
-  readonly contents: () => Contents;
-  readonly record: (change: Partial<Contents>) => void;
-  readonly isIntact: (files: readonly Stored[]) => Promise<boolean>;
-  /** Calls `fill` with the path of an empty directory. What is left there is removed afterwards. */
-  readonly withPartial: <T>(fill: (directory: string) => Promise<T>) => Promise<T>;
-  /** Moves a file or a directory to its place, and replaces what is there. */
-  readonly move: (from: string, to: string) => void;
-  readonly stored: (path: string) => Promise<Stored>;
-}
+export type Folder = ReturnType<typeof openFolder>;
 
 const textOf = (path: string): string | undefined => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
 
@@ -56,7 +46,7 @@ export function isOwnFolder(path: string): boolean {
 }
 
 /** If the list is damaged, nothing says where the files came from, and everything is collected again. */
-export function openFolder(path: string): Folder {
+export function openFolder(path: string) {
   mkdirSync(path, { recursive: true });
   let contents = parseContents(textOf(join(path, contentsFile)) ?? '') ?? noContents;
   const write = (name: string, text: string): void => {
@@ -76,24 +66,26 @@ export function openFolder(path: string): Folder {
     path,
     contents: () => contents,
     record,
-    isIntact: async (files) => {
+    isIntact: async (files: readonly Stored[]) => {
       for (const file of files) {
         const full = join(path, file.path);
         if (!existsSync(full) || (await sha256Of(full)) !== file.sha256) return false;
       }
       return true;
     },
-    withPartial: async (fill) => {
+    /** Calls `fill` with the path of an empty directory. What is left there is removed afterwards. */
+    withPartial: async <T>(fill: (directory: string) => Promise<T>) => {
       const directory = join(path, partial);
       rmSync(directory, { recursive: true, force: true });
       mkdirSync(directory);
       return fill(directory).finally(() => rmSync(directory, { recursive: true, force: true }));
     },
-    move: (from, to) => {
+    /** Moves a file or a directory to its place, and replaces what is there. */
+    move: (from: string, to: string) => {
       mkdirSync(dirname(join(path, to)), { recursive: true });
       rmSync(join(path, to), { recursive: true, force: true });
       renameSync(from, join(path, to));
     },
-    stored: async (file) => ({ path: file, sha256: await sha256Of(join(path, file)) }),
+    stored: async (file: string): Promise<Stored> => ({ path: file, sha256: await sha256Of(join(path, file)) }),
   };
 }

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { hashOf } from '../host/content.ts';
 import { parseGoJson } from '../host/go-json.ts';
-import type { Folder } from './folder.ts';
 import { failure } from './problem.ts';
 import { must, type Tools } from './tools.ts';
 
@@ -16,7 +15,8 @@ const fileOf = (name: string): string =>
  * Saves an image as an OCI archive that carries its full name, which `ctr images import` then gives it.
  * https://github.com/containers/image/blob/main/docs/containers-transports.5.md
  */
-export async function collectImage(tools: Tools, folder: Folder, name: string, architecture: string): Promise<void> {
+export async function collectImage(tools: Tools, name: string, architecture: string): Promise<void> {
+  const { folder } = tools;
   const { images } = folder.contents();
   const known = images.find((image) => image.name === name && image.architecture === architecture);
   if (known !== undefined && (await folder.isIntact([known.file]))) return;

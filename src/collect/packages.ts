@@ -1,16 +1,17 @@
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { ClusterModel } from '../cluster/settings/model.ts';
-import { setOf } from '../cluster/offline/select.ts';
+import { setOf, titleOf } from '../cluster/offline/select.ts';
 import { parseTarget } from '../cluster/offline/system.ts';
 import { heldPackages, kubernetesRepository } from '../cluster/machine/package-repository.ts';
 import { armored, publicKeysIn } from '../modules/lib/openpgp.ts';
-import type { Folder } from './folder.ts';
 import { type Target, toolOf } from './job.ts';
 import type { PackageRequest } from './package-tool.ts';
 import { failure } from './problem.ts';
-import { download, newDirectory, type Tools } from './tools.ts';
+import { download, must, newDirectory, type Tools } from './tools.ts';
 import { withoutLogin } from '../core/address.ts';
+import { fullImageName } from '../cluster/containerd/image-name.ts';
+import { imageConfiguration } from '../cluster/offline/kubeadm.ts';
 
 /** Downloads the key of the Kubernetes packages, and checks it by its fingerprint, as a node does. */
 async function trustedRepository(tools: Tools, cluster: ClusterModel, { system }: Target) {
@@ -52,26 +53,17 @@ async function requestOf(
 /** Collects a repository with these packages, those of Kubernetes unless `kubernetes` is empty, and all dependencies. */
 export async function collectPackages(
   tools: Tools,
-  folder: Folder,
-  {
-    cluster,
-    target,
-    kubernetes,
-    names: wanted,
-  }: {
-    readonly cluster: ClusterModel;
-    readonly target: Target;
-    readonly kubernetes: string;
-    readonly names: readonly string[];
-  },
+  cluster: ClusterModel,
+  target: Target,
+  kubernetes: string,
+  wanted: readonly string[],
 ): Promise<void> {
+  const { folder } = tools;
   const { system } = target;
   const known = setOf(folder.contents(), system.name, kubernetes);
   if (known !== undefined && wanted.every((name) => known.names.includes(name)) && (await folder.isIntact(known.files)))
     return;
-  tools.say(
-    kubernetes === '' ? `packages for ${system.name}` : `packages for ${system.name} with Kubernetes ${kubernetes}`,
-  );
+  tools.say(`packages for ${titleOf({ system: system.name, kubernetes })}`);
   const names = [...new Set([...(known?.names ?? []), ...wanted])].sort();
   const request = await (kubernetes === ''
     ? requestOf(tools, cluster, target, names, [])
@@ -95,12 +87,8 @@ export async function collectPackages(
 }
 
 /** Returns a kubeadm of the cluster's version that runs on this machine: from the folder, or else from the repository. */
-export async function localKubeadm(
-  tools: Tools,
-  folder: Folder,
-  cluster: ClusterModel,
-  target: Target,
-): Promise<string> {
+async function localKubeadm(tools: Tools, cluster: ClusterModel, target: Target): Promise<string> {
+  const { folder } = tools;
   const { distribution, version, family } = target.system;
   const own = parseTarget(`${distribution}-${version}-${tools.architecture}`);
   if (own === undefined)
@@ -122,4 +110,16 @@ export async function localKubeadm(
   const name = readdirSync(directory).find((one) => /^kubeadm[_-]\d/.test(one)) ?? 'kubeadm';
   await toolOf(system).unpack(tools, join(directory, name), unpacked);
   return join(unpacked, 'usr/bin/kubeadm');
+}
+
+export async function kubeadmImages(tools: Tools, cluster: ClusterModel, target: Target): Promise<readonly string[]> {
+  const kubeadm = await localKubeadm(tools, cluster, target);
+  const file = join(newDirectory(tools), 'kubeadm.yaml');
+  writeFileSync(file, imageConfiguration(cluster));
+  const printed = await must(tools, {
+    argv: [kubeadm, 'config', 'images', 'list', '--config', file],
+    failed: 'Cannot list the images of Kubernetes',
+    help: 'Check "imageRepository", "dns" and "etcd" in "kubeadm_config"',
+  });
+  return printed.trim().split('\n').map(fullImageName);
 }

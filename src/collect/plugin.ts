@@ -6,14 +6,13 @@ import type { ClusterModel } from '../cluster/settings/model.ts';
 import { type Chart, chartReference, helmDownload, isUrl, pluginSource } from '../cluster/network/source.ts';
 import { chartArchive, pulledCharts } from '../cluster/offline/plugin.ts';
 import { collectDownload } from './downloads.ts';
-import type { Folder } from './folder.ts';
 import { isInstalled, must, newDirectory, type Tools } from './tools.ts';
 
 /** Returns this machine's helm, or else unpacks the one that nodes get. */
-async function localHelm(tools: Tools, folder: Folder, cluster: ClusterModel): Promise<string> {
+async function localHelm(tools: Tools, cluster: ClusterModel): Promise<string> {
   const archive = helmDownload(cluster, tools.architecture);
   if (archive === undefined || isInstalled('helm', tools.env)) return 'helm';
-  const file = await collectDownload(tools, folder, { source: archive.url, sha256: archive.sha256 });
+  const file = await collectDownload(tools, { source: archive.url, sha256: archive.sha256 });
   const cwd = newDirectory(tools);
   const member = `linux-${tools.architecture}/helm`;
   await must(tools, {
@@ -25,8 +24,8 @@ async function localHelm(tools: Tools, folder: Folder, cluster: ClusterModel): P
   return join(cwd, member);
 }
 
-function pulled(tools: Tools, folder: Folder, helm: string, chart: Chart, name: string): Promise<string> {
-  return collectDownload(tools, folder, { source: chartArchive(chart, name) }, async (to) => {
+function pulled(tools: Tools, helm: string, chart: Chart, name: string): Promise<string> {
+  return collectDownload(tools, { source: chartArchive(chart, name) }, async (to) => {
     const { ref, repo } = chartReference(chart, name);
     const cwd = newDirectory(tools);
     await must(tools, {
@@ -40,11 +39,11 @@ function pulled(tools: Tools, folder: Folder, helm: string, chart: Chart, name: 
 }
 
 /** Saves the charts that the network plugin takes from a repository. */
-export async function collectCharts(tools: Tools, folder: Folder, cluster: ClusterModel): Promise<void> {
+export async function collectCharts(tools: Tools, cluster: ClusterModel): Promise<void> {
   const chart = pluginSource(cluster);
   if (chart.kind !== 'chart') return;
-  const helm = await localHelm(tools, folder, cluster);
-  for (const name of pulledCharts(chart)) await pulled(tools, folder, helm, chart, name);
+  const helm = await localHelm(tools, cluster);
+  for (const name of pulledCharts(chart)) await pulled(tools, helm, chart, name);
 }
 
 /** Finds the images of containers, and those in the objects of an operator. */
@@ -56,15 +55,9 @@ function imagesIn(value: unknown): readonly string[] {
 }
 
 /** `given` is the chart's archive; empty if it comes from a repository. */
-async function rendered(
-  tools: Tools,
-  folder: Folder,
-  cluster: ClusterModel,
-  chart: Chart,
-  given: string,
-): Promise<string> {
-  const helm = await localHelm(tools, folder, cluster);
-  const file = given || (await pulled(tools, folder, helm, chart, chart.name));
+async function rendered(tools: Tools, cluster: ClusterModel, chart: Chart, given: string): Promise<string> {
+  const helm = await localHelm(tools, cluster);
+  const file = given || (await pulled(tools, helm, chart, chart.name));
   const values = join(newDirectory(tools), 'values.json');
   writeFileSync(values, JSON.stringify(chart.values));
   const options = [
@@ -80,13 +73,12 @@ async function rendered(
 }
 
 /** Lists the images in the manifest of the network plugin, or in its chart with the values of the inventory. */
-export async function pluginImages(tools: Tools, folder: Folder, cluster: ClusterModel): Promise<readonly string[]> {
+export async function pluginImages(tools: Tools, cluster: ClusterModel): Promise<readonly string[]> {
   const source = pluginSource(cluster);
   if (!('location' in source)) return [];
   const { location } = source;
-  const given = isUrl(location) ? await collectDownload(tools, folder, { source: location }) : location;
-  const text =
-    source.kind === 'manifest' ? readFileSync(given, 'utf8') : await rendered(tools, folder, cluster, source, given);
+  const given = isUrl(location) ? await collectDownload(tools, { source: location }) : location;
+  const text = source.kind === 'manifest' ? readFileSync(given, 'utf8') : await rendered(tools, cluster, source, given);
   const objects = parseAllDocuments(text, { uniqueKeys: false }).filter(
     (one) => one.get('kind') !== 'CustomResourceDefinition',
   );

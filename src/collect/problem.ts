@@ -2,9 +2,7 @@ import { z } from 'zod';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import type { collectCodes } from './codes.ts';
 
-export type CollectCode = keyof typeof collectCodes;
-
-export const problem = (code: CollectCode, message: string, help: string): Diagnostic => ({
+export const problem = (code: keyof typeof collectCodes, message: string, help: string): Diagnostic => ({
   code,
   severity: 'error',
   message,

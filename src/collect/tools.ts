@@ -4,9 +4,11 @@ import { withoutLogin } from '../core/address.ts';
 import { lastLines } from '../core/last-lines.ts';
 import { runProgram } from '../system/run-program.ts';
 import { failure } from './problem.ts';
+import { type Folder } from './folder.ts';
 
 /** What the steps of a collection use of this machine. */
 export interface Tools {
+  readonly folder: Folder;
   readonly env: NodeJS.ProcessEnv;
   readonly signal: AbortSignal;
   /** Of this machine, such as amd64. */

@@ -99,17 +99,11 @@ export function unreachableHost(host: LostHost): Work {
       reason: `${cause}. It is not in the cluster: take it out of the inventory, or bring a machine up there`,
     };
   const reason = `${cause}. Bring it back, or take it out of the cluster if its machine is gone`;
-  const allow = `host/lost=${node.name}`;
-  if (node.is_control_plane)
-    return { kind: 'broken', playbook: 'remove-control-plane.yml', limit: node.name, allow, reason };
   if (!node.is_node) return { kind: 'broken', reason };
-  return {
-    kind: 'broken',
-    playbook: 'remove-worker.yml',
-    limit: node.name,
-    allow,
-    reason: reason + skipping(node),
-  };
+  const removal = { kind: 'broken', limit: node.name, allow: `host/lost=${node.name}` } as const;
+  return node.is_control_plane
+    ? { ...removal, playbook: 'remove-control-plane.yml', reason }
+    : { ...removal, playbook: 'remove-worker.yml', reason: reason + skipping(node) };
 }
 
 /** The rules of due work are silent without their facts, which must not be read as "nothing is due". */

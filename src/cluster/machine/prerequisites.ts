@@ -117,18 +117,13 @@ export function bootFiles(
   ];
 }
 
-export interface Unmet {
-  readonly reason: string;
-  /** False for the operator's own kernel parameters, which kubelet or a network plugin may change as well. */
-  readonly essential: boolean;
-}
-
 export const wrongSysctls = (node: PrerequisiteNode, { sysctls }: InEffect): readonly (readonly [string, string])[] =>
   Object.entries(node.node_sysctls)
     .map(([name, value]) => [name, sysctlValue(value)] as const)
     .filter(([name, value]) => sysctls[name] !== value);
 
-export function unmetPrerequisites(node: PrerequisiteNode, found: InEffect): readonly Unmet[] {
+/** The operator's own kernel parameters are not `essential`: kubelet or a network plugin may change them as well. */
+export function unmetPrerequisites(node: PrerequisiteNode, found: InEffect) {
   return [
     ...found.unloaded_modules.map((name) => ({ essential: true, reason: `the kernel module ${name} is not loaded` })),
     ...wrongSysctls(node, found).map(([name, value]) => ({

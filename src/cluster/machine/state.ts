@@ -3,13 +3,12 @@ import { z } from 'zod';
 import { sameAddress } from '../../core/address.ts';
 import { Selection } from '../offline/selection.ts';
 import { InEffect } from './prerequisites.ts';
-import { clockOffset, count, flag, text, unfinished } from '../survey/state.ts';
+import { clockOffset, count, flag, text } from '../survey/state.ts';
 import { Intrusion } from './intrusion.ts';
 
 /** The clock, size, disks and name of a machine. */
 export const Basics = z.object({
   joined: flag('Whether its kubelet has joined a cluster, and kubeadm has finished'),
-  unfinished,
   clock_offset: clockOffset,
   can_ntp: flag('Whether systemd has a service that sets the clock'),
   fullest_disk: z.object({ path: z.string(), free_percent: z.int() }).nullable().meta({
@@ -70,17 +69,10 @@ export const Occupants = z.object({
 export type Occupants = z.output<typeof Occupants>;
 
 export const ContainerdState = z.object({
-  containerd: z
-    .object({
-      installed: z.string(),
-      wanted: z.string(),
-      problem: z.string(),
-      intrusions: z.array(Intrusion),
-    })
-    .meta({
-      description:
-        'The `installed` and the `wanted` version of containerd, each empty if there is none or it is unknown; the `problem` that keeps hlb from using it; and the `intrusions` that configuring it needs',
-    }),
+  installed: text('The version of containerd; empty if there is none, or it is unknown'),
+  wanted: text('The version that it must get; empty if that is unknown'),
+  problem: text('What keeps hlb from using it'),
+  intrusions: z.array(Intrusion),
 });
 export type ContainerdState = z.output<typeof ContainerdState>;
 
@@ -102,16 +94,21 @@ export type Network = z.output<typeof Network>;
 export const ownAddress = (own: readonly HostAddress[], wanted: readonly string[]): HostAddress | undefined =>
   wanted.map((address) => own.find((one) => sameAddress(one.address, address))).find((one) => one !== undefined);
 
-const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
+export const familyOf = (address: string): 'ipv4' | 'ipv6' => (address.includes(':') ? 'ipv6' : 'ipv4');
 
-/** Reports whether an address is on the network of one of the host's addresses. */
-export function isOnNetwork({ address, prefix }: Omit<HostAddress, 'interface'>, other: string): boolean {
-  const family = isIP(address);
-  if (family === 0 || family !== isIP(other) || prefix < 0 || prefix > (family === 6 ? 128 : 32)) return false;
+/** A range without a prefix is one address, as `ip route` prints it. What is no range, such as an ipset, contains none. */
+export function contains(range: string, address: string): boolean {
+  const bits = familyOf(range) === 'ipv6' ? 128 : 32;
+  const [first = '', prefix = String(bits)] = range.split('/');
+  if (isIP(first) === 0 || isIP(first) !== isIP(address) || !/^\d+$/.test(prefix) || Number(prefix) > bits)
+    return false;
   const network = new BlockList();
-  network.addSubnet(address, prefix, familyOf(address));
-  return network.check(other, familyOf(other));
+  network.addSubnet(first, Number(prefix), familyOf(first));
+  return network.check(address, familyOf(address));
 }
+
+export const isOnNetwork = ({ address, prefix }: Omit<HostAddress, 'interface'>, other: string): boolean =>
+  contains(`${address}/${prefix}`, other);
 
 /**
  * Returns the interface on which kube-vip must announce an address: the one on its network, or else that of the node.
@@ -163,7 +160,6 @@ export const System = z.object({
   version: text('As `ansible_distribution_version`, such as 13.1 or 26.04'),
   family: z.enum(['debian', 'rhel', 'other']).meta({ description: 'debian has apt, and rhel has dnf' }),
   architecture: text('As in the names of images and downloads, such as amd64 or arm64'),
-  kernel: text('The release of the running kernel'),
   cgroup_version: z.literal([1, 2]),
   selinux: z.enum(['enforcing', 'permissive', 'disabled']).meta({
     description: 'enforcing if SELinux enforces its policy now, or will after a reboot',
@@ -187,7 +183,7 @@ export const MachineState = z.object({
   ...Basics.shape,
   boot: Boot,
   occupants: Occupants,
-  ...ContainerdState.shape,
+  containerd: ContainerdState,
   network: Network,
   packages: Packages,
   system: System,

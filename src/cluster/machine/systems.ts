@@ -1,15 +1,7 @@
 import type { System } from './state.ts';
 
-/** The operating systems that hlb knows. */
-
-export interface KnownSystem {
-  /** As `ansible_distribution`. */
-  readonly distribution: string;
-  readonly title: string;
-  readonly releases: readonly string[];
-}
-
-export const knownSystems: readonly KnownSystem[] = [
+/** `distribution` is as `ansible_distribution`. */
+export const knownSystems = [
   { distribution: 'Debian', title: 'Debian', releases: ['12', '13'] },
   { distribution: 'Ubuntu', title: 'Ubuntu', releases: ['22.04', '24.04', '26.04'] },
   { distribution: 'Rocky', title: 'Rocky Linux', releases: ['9', '10'] },

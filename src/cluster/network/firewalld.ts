@@ -1,4 +1,4 @@
-import { type Firewalld, isOnNetwork, type Zone } from '../machine/state.ts';
+import { contains, familyOf, type Firewalld, type Zone } from '../machine/state.ts';
 import type { MachineCluster, MachineNode } from '../machine/inputs.ts';
 import { neededPorts } from './ports.ts';
 import { commaSeparated } from '../settings/types.ts';
@@ -14,14 +14,6 @@ export interface FirewalldWork {
   /** Arguments of firewall-offline-cmd, which changes the permanent configuration. */
   readonly commands: readonly (readonly string[])[];
   readonly reloads: boolean;
-}
-
-const familyOf = (address: string): 'ipv4' | 'ipv6' => (address.includes(':') ? 'ipv6' : 'ipv4');
-
-/** A source may also be a hardware address or an ipset, which contain no address here. */
-function contains(source: string, address: string): boolean {
-  const [network = '', length = familyOf(source) === 'ipv6' ? '128' : '32'] = source.split('/');
-  return /^\d+$/.test(length) && isOnNetwork({ address: network, prefix: Number(length) }, address);
 }
 
 /** Returns the zones through which other nodes arrive. A zone of their source comes before that of the interface. */

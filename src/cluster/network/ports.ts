@@ -4,13 +4,16 @@ import { externalEtcd } from '../settings/types.ts';
 
 /** The ports that the hosts of a cluster need of each other, and which host tests which of them. */
 
-export const PortCluster = z
-  .object(ClusterModel.pick({ api_port: true, lb_placement: true, lb_port: true, network_plugin: true }).shape)
-  .extend({
-    api_servers: ClusterModel.shape.api_servers.default([]),
-    pod_subnet: ClusterModel.shape.pod_subnet.default(''),
-    external_etcd: externalEtcd.nullish(),
-  });
+export const PortCluster = ClusterModel.pick({
+  api_port: true,
+  lb_placement: true,
+  lb_port: true,
+  network_plugin: true,
+}).extend({
+  api_servers: ClusterModel.shape.api_servers.default([]),
+  pod_subnet: ClusterModel.shape.pod_subnet.default(''),
+  external_etcd: externalEtcd.nullish(),
+});
 export type PortCluster = z.output<typeof PortCluster>;
 
 const Protocol = z.enum(['tcp', 'udp']);
@@ -67,23 +70,11 @@ export interface NeededPort {
  * https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements#network-requirements
  * https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md#firewalls
  */
-const pluginPorts: ReadonlyMap<string, readonly (readonly [number, NeededPort['protocol']])[]> = new Map([
-  [
-    'cilium',
-    [
-      [8472, 'udp'],
-      [4240, 'tcp'],
-    ],
-  ],
-  [
-    'calico',
-    [
-      [4789, 'udp'],
-      [5473, 'tcp'],
-    ],
-  ],
-  ['flannel', [[8472, 'udp']]],
-]);
+const pluginPorts: Readonly<Record<string, { readonly udp: number; readonly tcp?: number }>> = {
+  cilium: { udp: 8472, tcp: 4240 },
+  calico: { udp: 4789, tcp: 5473 },
+  flannel: { udp: 8472 },
+};
 
 const certain = (port: number, of: string, from: NeededPort['from']): NeededPort => ({
   port,
@@ -99,9 +90,10 @@ export function neededPorts(cluster: PortCluster, host: Roles): readonly NeededP
     certain(cluster.api_port, 'API server', 'all'),
     ...(cluster.external_etcd ? [] : [2379, 2380]).map((port) => certain(port, 'etcd', 'control_planes')),
   ];
-  const ofPlugin = (pluginPorts.get(cluster.network_plugin) ?? []).map(
-    ([port, protocol]): NeededPort => ({ port, protocol, of: cluster.network_plugin, from: 'nodes', isCertain: false }),
-  );
+  const ofPlugin = (['udp', 'tcp'] as const).flatMap((protocol): readonly NeededPort[] => {
+    const port = pluginPorts[cluster.network_plugin]?.[protocol];
+    return port === undefined ? [] : [{ port, protocol, of: cluster.network_plugin, from: 'nodes', isCertain: false }];
+  });
   return [
     ...(host.is_control_plane ? ofControlPlane : []),
     ...(host.is_node ? [certain(10_250, 'kubelet', 'control_planes'), ...ofPlugin] : []),

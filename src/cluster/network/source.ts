@@ -1,5 +1,5 @@
 import { basename, resolve } from 'node:path';
-import { z } from 'zod';
+import type { z } from 'zod';
 import { endpointText, hostOfEndpoint } from '../../core/address.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
@@ -9,28 +9,26 @@ import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
 /** What `network_plugin` and the settings beside it ask for. */
 
 /** The fields of `hlb_cluster` that decide the pod network. */
-export const NetworkCluster = z.object(
-  ClusterModel.pick({
-    control_planes: true,
-    endpoint: true,
-    helm_archive: true,
-    inventory_dir: true,
-    kube_proxy: true,
-    kube_proxy_config: true,
-    kubeadm_config: true,
-    kubeadm_skip_phases: true,
-    network_plugin: true,
-    network_plugin_repository: true,
-    network_plugin_values: true,
-    network_plugin_version: true,
-    offline_folder: true,
-    pod_subnet: true,
-    service_subnet: true,
-    vip_address: true,
-    vip_name: true,
-    workers: true,
-  }).shape,
-);
+export const NetworkCluster = ClusterModel.pick({
+  control_planes: true,
+  endpoint: true,
+  helm_archive: true,
+  inventory_dir: true,
+  kube_proxy: true,
+  kube_proxy_config: true,
+  kubeadm_config: true,
+  kubeadm_skip_phases: true,
+  network_plugin: true,
+  network_plugin_repository: true,
+  network_plugin_values: true,
+  network_plugin_version: true,
+  offline_folder: true,
+  pod_subnet: true,
+  service_subnet: true,
+  vip_address: true,
+  vip_name: true,
+  workers: true,
+});
 export type NetworkCluster = z.output<typeof NetworkCluster>;
 
 export interface Chart {
@@ -154,22 +152,9 @@ const helm = {
   ]),
 };
 
-export interface PluginFile {
-  readonly url: string;
-  readonly sha256?: string;
-}
-
 /** Returns the archive for a host that has no helm; undefined if hlb knows none for the architecture. */
-export function helmDownload(cluster: NetworkCluster, architecture: string): Required<PluginFile> | undefined {
+export function helmDownload(cluster: NetworkCluster, architecture: string) {
   const sha256 = helm.sha256.get(architecture);
   const url = `https://get.helm.sh/helm-${helm.version}-linux-${architecture}.tar.gz`;
   return cluster.helm_archive ?? (sha256 === undefined ? undefined : { url, sha256 });
-}
-
-/** Lists the files that a control plane downloads for the plugin, apart from the charts of a repository and images. */
-export function pluginDownloads(cluster: NetworkCluster, architecture: string): readonly PluginFile[] {
-  const source = pluginSource(cluster);
-  if (source.kind === 'bridge' || source.kind === 'none') return [];
-  const archive = source.kind === 'chart' ? helmDownload(cluster, architecture) : undefined;
-  return [...(archive === undefined ? [] : [archive]), ...(isUrl(source.location) ? [{ url: source.location }] : [])];
 }

@@ -26,7 +26,6 @@ const PackageSet = z.object({
 export type PackageSet = z.output<typeof PackageSet>;
 
 const Image = z.object({ name: z.string(), architecture: z.string(), file: Stored });
-export type Image = z.output<typeof Image>;
 
 /** What `hlb collect` has put into a folder. */
 export const Contents = z.object({
@@ -50,3 +49,21 @@ export const storedFiles = ({ packages, images, downloads }: Contents): readonly
   ...packages.flatMap(({ files }) => files),
   ...[...images, ...downloads].map(({ file }) => file),
 ];
+
+export interface NeededFile {
+  /** A URL, or a name for what another program fetches. Its last part is the name of the file. */
+  readonly source: string;
+  readonly sha256?: string;
+  /** The URL of a list with its checksum. */
+  readonly checksums?: string;
+}
+
+/** Images whose names only a program knows, such as kubeadm. The folder keeps its answer. */
+export interface ImageList {
+  /** Changes with every setting that could change the answer. */
+  readonly key: string;
+  /** Such as "Kubernetes v1.34.3". */
+  readonly title: string;
+  /** Reports whether the host needs an image of the list. */
+  readonly wants: (image: string) => boolean;
+}

@@ -6,7 +6,7 @@ import { MachineCluster, type MachineNode } from '../machine/inputs.ts';
 import { systemPackages } from '../machine/systems.ts';
 import { releaseOf } from '../upgrade/versions.ts';
 import { imageConfiguration, isOfControlPlane } from './kubeadm.ts';
-import type { NeededFile, ImageList } from './parts.ts';
+import type { NeededFile, ImageList } from './contents.ts';
 import { pluginFiles, pluginList } from './plugin.ts';
 import type { TargetSystem } from './system.ts';
 

@@ -1,7 +1,7 @@
 import { hashOf } from '../../host/content.ts';
-import { type Chart, isUrl, type NetworkCluster, pluginDownloads, pluginSource } from '../network/source.ts';
+import { type Chart, helmDownload, isUrl, type NetworkCluster, pluginSource } from '../network/source.ts';
 import type { ClusterModel } from '../settings/model.ts';
-import type { NeededFile, ImageList } from './parts.ts';
+import type { NeededFile, ImageList } from './contents.ts';
 
 export type PluginCluster = NetworkCluster & Pick<ClusterModel, 'network_plugin_images'>;
 
@@ -32,7 +32,10 @@ export function pluginList(cluster: PluginCluster, checksum: string | undefined)
 /** Returns what a control plane needs to install the plugin. */
 export function pluginFiles(cluster: NetworkCluster, architecture: string): readonly NeededFile[] {
   const source = pluginSource(cluster);
-  const charts =
-    source.kind === 'chart' ? pulledCharts(source).map((name) => ({ source: chartArchive(source, name) })) : [];
-  return [...pluginDownloads(cluster, architecture).map(({ url, ...rest }) => ({ source: url, ...rest })), ...charts];
+  if (!('location' in source)) return [];
+  const own = isUrl(source.location) ? [{ source: source.location }] : [];
+  if (source.kind === 'manifest') return own;
+  const helm = helmDownload(cluster, architecture);
+  const charts = pulledCharts(source).map((name) => ({ source: chartArchive(source, name) }));
+  return [...(helm === undefined ? [] : [{ source: helm.url, sha256: helm.sha256 }]), ...own, ...charts];
 }

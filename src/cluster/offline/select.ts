@@ -14,10 +14,10 @@ export interface FoundFolder {
   readonly checksums: ReadonlyMap<string, string>;
 }
 
-const unless = (names: readonly string[], problem: (listed: string) => string): readonly string[] =>
-  names.length === 0 ? [] : [problem(someOf(names))];
+const listing = (problem: string, names: readonly string[]): readonly string[] =>
+  names.length === 0 ? [] : [`${problem}: ${someOf(names)}`];
 
-const titleOf = ({ system, kubernetes }: Pick<PackageSet, 'system' | 'kubernetes'>): string =>
+export const titleOf = ({ system, kubernetes }: Pick<PackageSet, 'system' | 'kubernetes'>): string =>
   kubernetes === '' ? system : `${system} with Kubernetes ${kubernetes}`;
 
 export const setOf = ({ packages }: Contents, system: string, kubernetes: string): PackageSet | undefined =>
@@ -29,15 +29,12 @@ function selectPackages(contents: Contents, { system, kubernetes, packages: name
   const wanted = titleOf({ system: system.name, kubernetes });
   if (set === undefined) {
     const others = contents.packages.map(titleOf);
-    const problem =
-      others.length === 0
-        ? `it has no packages for ${wanted}`
-        : `it has no packages for ${wanted}, only for ${someOf(others)}`;
-    return { problems: [problem], files: [] };
+    const only = others.length === 0 ? '' : `, only for ${someOf(others)}`;
+    return { problems: [`it has no packages for ${wanted}${only}`], files: [] };
   }
   const lacking = names.filter((name) => !set.names.includes(name));
   return {
-    problems: unless(lacking, (listed) => `it lacks these packages for ${wanted}: ${listed}`),
+    problems: listing(`it lacks these packages for ${wanted}`, lacking),
     files: set.files.map((file) => ({ ...file, dest: posix.join('packages', posix.relative(set.folder, file.path)) })),
   };
 }
@@ -59,7 +56,7 @@ function selectImages(contents: Contents, needs: Needs) {
   return {
     problems: [
       ...unlisted.map(({ title }) => `it has no images of ${title} with the settings of this inventory`),
-      ...unless(lacking, (listed) => `it lacks these images for ${architecture}: ${listed}`),
+      ...listing(`it lacks these images for ${architecture}`, lacking),
     ],
     images: held.filter(({ name }) => names.includes(name)).map(({ name, file }) => ({ name, ...file })),
     held: held.map(({ name }) => name),
@@ -75,7 +72,7 @@ function selectDownloads(contents: Contents, { downloads }: Needs) {
   }));
   const lacking = found.filter(({ file }) => file === undefined).map(({ source }) => downloadName(source));
   return {
-    problems: unless(lacking, (listed) => `it lacks these downloads: ${listed}`),
+    problems: listing('it lacks these downloads', lacking),
     files: found.flatMap(({ source, file }) =>
       file === undefined ? [] : [{ ...file, dest: `files/${downloadName(source)}` }],
     ),
@@ -83,18 +80,10 @@ function selectDownloads(contents: Contents, { downloads }: Needs) {
 }
 
 function damage(files: readonly Stored[], { checksums }: FoundFolder): readonly string[] {
-  const paths = (has: (found: string | undefined, sha256: string) => boolean): readonly string[] =>
-    files.filter(({ path, sha256 }) => has(checksums.get(path), sha256)).map(({ path }) => path);
-  return [
-    ...unless(
-      paths((found) => found === undefined),
-      (listed) => `these files are missing: ${listed}`,
-    ),
-    ...unless(
-      paths((found, sha256) => found !== undefined && found !== sha256),
-      (listed) => `these files have a wrong checksum: ${listed}`,
-    ),
-  ];
+  const paths = files.filter(({ path, sha256 }) => checksums.get(path) !== sha256).map(({ path }) => path);
+  const missing = paths.filter((path) => !checksums.has(path));
+  const changed = paths.filter((path) => checksums.has(path));
+  return [...listing('these files are missing', missing), ...listing('these files have a wrong checksum', changed)];
 }
 
 /** Chooses what a host gets from a folder, and says what is missing or damaged of that. */

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { networkConflicts } from '../../../src/cluster/network/conflicts.ts';
 import { releaseWork } from '../../../src/cluster/network/installed.ts';
-import { type Chart, NetworkCluster, pluginDownloads, pluginSource } from '../../../src/cluster/network/source.ts';
+import { type Chart, NetworkCluster, pluginSource } from '../../../src/cluster/network/source.ts';
 import { dueWork, hostProblem, type PluginSpec } from '../../../src/cluster/network/steps/pod_network/plugin.ts';
 import type { RunningPlugin } from '../../../src/cluster/network/steps/pod_network/running.ts';
 import { nodeNetwork } from '../../../src/cluster/network/host/node-network.ts';
+import { pluginFiles } from '../../../src/cluster/offline/plugin.ts';
 
 const cluster = (plugin: string, more: object = {}): NetworkCluster =>
   NetworkCluster.parse({
@@ -94,8 +95,8 @@ describe('the source of a plugin', () => {
       name: 'antrea',
       repository: 'oci://example.org/charts',
     });
-    expect(pluginDownloads(cluster('https://example.org/net.yaml'), 'amd64')).toEqual([
-      { url: 'https://example.org/net.yaml' },
+    expect(pluginFiles(cluster('https://example.org/net.yaml'), 'amd64')).toEqual([
+      { source: 'https://example.org/net.yaml' },
     ]);
   });
 });

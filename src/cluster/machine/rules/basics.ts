@@ -1,6 +1,5 @@
 import { advised } from '../../judge/advised.ts';
-import type { MachineRule } from './rule.ts';
-import { unsupported } from './unsupported.ts';
+import { type MachineRule, unsupported } from './rule.ts';
 
 /** What kubeadm and bootstrap.yml need of a machine. */
 

@@ -1,7 +1,7 @@
 import { advised } from '../../judge/advised.ts';
 import type { Intrusion } from '../intrusion.ts';
 import { allows } from '../../judge/finding-codes.ts';
-import type { IntrusionRule, MachineRule, MachineWork } from './rule.ts';
+import type { MachineWork } from './rule.ts';
 
 /** Refuses each intrusion that the operator has not allowed. */
 export function refusedIntrusions(
@@ -16,11 +16,3 @@ export function refusedIntrusions(
       advice: advised`to allow that, add --allow ${`change:${name}`}`,
     }));
 }
-
-export const unlessAllowed =
-  (...rules: readonly IntrusionRule[]): MachineRule =>
-  (view) =>
-    refusedIntrusions(
-      view.node,
-      rules.flatMap((rule) => rule(view)),
-    );

@@ -15,18 +15,7 @@ export function judgeMachines(
   before: Occasion,
   now: number,
 ): readonly MachineFinding[] {
-  const byName = new Map<string, string[]>();
-  for (const { node, state } of machines) addTo(byName, state.hostname, node.name);
-  const views = machines.map(
-    (one): MachineView => ({
-      ...one,
-      cluster,
-      before,
-      now,
-      machines,
-      namesakes: byName.get(one.state.hostname)?.length ?? 1,
-    }),
-  );
+  const views = machines.map((one): MachineView => ({ ...one, cluster, before, now, machines }));
   return machineRules.flatMap((rule) =>
     views.flatMap((view) =>
       [rule(view) ?? []].flat().flatMap(({ refuses = false, inPlan = false, ...work }): readonly MachineFinding[] => {

@@ -50,8 +50,9 @@ export const proxyOnlyForCommands: MachineRule = ({ cluster, node, state, before
   };
 };
 
-export const sharedHostName: MachineRule = ({ node, state, namesakes }) => {
-  if (namesakes === 1 || !node.is_control_plane) return undefined;
+export const sharedHostName: MachineRule = ({ node, state, machines }) => {
+  if (!node.is_control_plane) return undefined;
+  if (machines.filter((one) => one.state.hostname === state.hostname).length === 1) return undefined;
   return {
     reason: `its own name is ${state.hostname}, as that of another host, and an API server takes its identity from it`,
     command: advised`hostnamectl set-hostname ${node.name}`,

@@ -1,7 +1,7 @@
 import { ignoresCheck, prepares } from '../inputs.ts';
 import type { IntrusionRule, MachineRule, MachineView } from './rule.ts';
 
-/** Files, data and ports of the operator's that are in the way of a new node. */
+/** Files, data, ports and a containerd of the operator's that are in the way of a new node. */
 
 const isNew = ({ before, state }: MachineView): boolean => prepares(before) && !state.joined;
 
@@ -67,3 +67,15 @@ export const portsInUse: MachineRule = (view) => {
       command: `ss -ltnp 'sport = :${port}'`,
     }));
 };
+
+/** On a node that has joined, only configure.yml changes containerd, and the module `containerd` checks it there. */
+const isPrepared = (view: MachineView): boolean => view.node.is_node && isNew(view);
+
+/** A running containerd hides a damaged file or a masked unit until the next boot. */
+export const unusableContainerd: MachineRule = (view) => {
+  const { problem } = view.state.containerd;
+  const mustStart = isPrepared(view) || (view.state.joined && view.before === 'maintenance');
+  return problem !== '' && mustStart ? { refuses: true, reason: problem } : undefined;
+};
+
+export const containerdIntrusions: IntrusionRule = (view) => (isPrepared(view) ? view.state.containerd.intrusions : []);

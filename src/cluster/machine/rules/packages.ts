@@ -2,6 +2,7 @@ import { advised } from '../../judge/advised.ts';
 import { prepares } from '../inputs.ts';
 import { suits, upstreamOf } from '../package-repository.ts';
 import type { IntrusionRule, MachineRule, MachineView } from './rule.ts';
+import { targetOf } from '../../offline/system.ts';
 
 /** The playbooks correct what these rules find, so only `hlb plan` and `hlb doctor` list it. */
 const isListed = ({ node, state, before }: MachineView): boolean =>
@@ -48,4 +49,20 @@ export const otherKubernetesPackages: IntrusionRule = ({ cluster, node, state, b
       action: 'replace',
       why: `It has the version ${upstreamOf(version)}, and "kubernetes_version" is ${cluster.kubernetes_version}`,
     }));
+};
+
+/** The command needs no connection to the hosts, so it also works on the machine that has the internet. */
+export const unusableFolder: MachineRule = ({ cluster, state: { offline, system } }) => {
+  if (offline.problems.length === 0) return undefined;
+  const options = [
+    advised`--output ${cluster.offline_folder}`,
+    advised`--system ${targetOf(system).name}`,
+    `--kubernetes ${cluster.kubernetes_version}`,
+    ...system.packages.map((name) => advised`--package ${name}`),
+  ];
+  return {
+    refuses: true,
+    reason: `the offline folder cannot be used: ${offline.problems.join('; ')}`,
+    command: `hlb collect ${options.join(' ')}`,
+  };
 };

@@ -2,6 +2,7 @@ import type { MachineCluster, MachineNode, Occasion } from '../inputs.ts';
 import type { Intrusion } from '../intrusion.ts';
 import type { MachineState } from '../state.ts';
 import type { Work } from '../../judge/finding.ts';
+import { allows, type Code } from '../../judge/finding-codes.ts';
 
 export interface Machine {
   readonly node: MachineNode;
@@ -16,8 +17,6 @@ export interface MachineView extends Machine {
   readonly now: number;
   /** All machines that were asked, including this one. */
   readonly machines: readonly Machine[];
-  /** The number of hosts with the host name of this one, including it. */
-  readonly namesakes: number;
 }
 
 /** `hlb doctor` lists every finding. A playbook prints it as a warning, unless it `refuses`. */
@@ -31,3 +30,27 @@ export interface MachineWork extends Work {
 export type MachineRule = (view: MachineView) => MachineWork | readonly MachineWork[] | undefined;
 
 export type IntrusionRule = (view: MachineView) => readonly Intrusion[];
+
+/** Reports something that needs no action now. It changes no exit code. */
+export const warning = (reason: string, advice?: string): MachineWork => ({
+  kind: 'warning',
+  inPlan: true,
+  reason,
+  ...(advice === undefined ? {} : { advice }),
+});
+
+type NameIn<One> = One extends `unsupported/${infer Name}` ? Name : never;
+type Unsupported = NameIn<Code>;
+
+export const isAllowed = ({ node }: MachineView, name: Unsupported): boolean => allows(node, `unsupported/${name}`);
+
+/**
+ * Refuses to install Kubernetes on a host or to upgrade it, unless the operator allows it. For a node that
+ * stays as it is, this is a warning.
+ */
+export function unsupported(view: MachineView, name: Unsupported, reason: string, fix: string): readonly MachineWork[] {
+  if (isAllowed(view, name)) return [];
+  const advice = `${fix}; or, to try it anyway, add --allow unsupported/${name}`;
+  const installs = view.before === 'upgrade' || !view.state.joined;
+  return [installs ? { refuses: true, reason, advice } : warning(reason, advice)];
+}

@@ -1,12 +1,24 @@
 import { driftingClock } from '../wrong-clock.ts';
 import { fullDisk, noRoomForUpgrade, noSystemd, smallControlPlane, unresolvedRegistry } from './basics.ts';
 import { lostAtBoot, otherKernelParameters, prerequisitesOff, renamedAtBoot, unloadableModules } from './boot.ts';
-import { containerdIntrusions, unusableContainerd } from './containerd.ts';
-import { unlessAllowed } from './intrusions.ts';
-import { foreignEtcdData, foreignFiles, otherSharedAddress, portsInUse, replacedHostsLine } from './occupants.ts';
+import {
+  containerdIntrusions,
+  foreignEtcdData,
+  foreignFiles,
+  otherSharedAddress,
+  portsInUse,
+  replacedHostsLine,
+  unusableContainerd,
+} from './occupants.ts';
+import { refusedIntrusions } from './intrusions.ts';
 import { foreignAddress, missingInterface, proxyOnlyForCommands, sharedHostName } from './network.ts';
-import { expiringKey, otherKubernetesPackages, packagesNotHeld, unguardedRestarts } from './packages.ts';
-import { unusableFolder } from './offline.ts';
+import {
+  expiringKey,
+  otherKubernetesPackages,
+  packagesNotHeld,
+  unguardedRestarts,
+  unusableFolder,
+} from './packages.ts';
 import type { IntrusionRule, MachineRule } from './rule.ts';
 import {
   cloudSetup,
@@ -27,12 +39,12 @@ import {
 } from './versions.ts';
 
 /** What playbooks would remove, stop or replace of the operator's. */
-const intrusionRules: readonly IntrusionRule[] = [
-  foreignFiles,
-  replacedHostsLine,
-  containerdIntrusions,
-  otherKubernetesPackages,
-  firewalldReload,
+const intrusions: IntrusionRule = (view) => [
+  ...foreignFiles(view),
+  ...replacedHostsLine(view),
+  ...containerdIntrusions(view),
+  ...otherKubernetesPackages(view),
+  ...firewalldReload(view),
 ];
 
 /** The rules of `hlb doctor`, of the role `preflight`, and of `hlb plan` for machines. */
@@ -72,5 +84,5 @@ export const machineRules: readonly MachineRule[] = [
   proxyOnlyForCommands,
   sharedHostName,
   unusableContainerd,
-  unlessAllowed(...intrusionRules),
+  (view) => refusedIntrusions(view.node, intrusions(view)),
 ];

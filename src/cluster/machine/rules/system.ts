@@ -1,8 +1,7 @@
 import { firewalldWork, runtimeOnly } from '../../network/firewalld.ts';
 import { prepares } from '../inputs.ts';
 import { isKnownSystem, knownArchitectures, knownSystems } from '../systems.ts';
-import type { IntrusionRule, MachineRule } from './rule.ts';
-import { unsupported, warning } from './unsupported.ts';
+import { type IntrusionRule, type MachineRule, unsupported, warning } from './rule.ts';
 
 const known = knownSystems.map(({ title, releases }) => `${title} ${releases.join(', ')}`).join('; ');
 

@@ -12,8 +12,7 @@ import {
   versionIn,
   versionOfNewClusters,
 } from '../../upgrade/versions.ts';
-import type { MachineRule, MachineView } from './rule.ts';
-import { isAllowed, unsupported, warning } from './unsupported.ts';
+import { isAllowed, type MachineRule, type MachineView, unsupported, warning } from './rule.ts';
 
 /** Compares the wanted version of Kubernetes and the machines with the table in src/cluster/upgrade/versions.ts. */
 

@@ -38,15 +38,12 @@ const params = z.strictObject({
     '`available` changes nothing but the index, and fails if the packages could not be installed',
   ),
   cluster: clusterParam(
-    z.object({
-      ...PackageAccess.shape,
-      ...ClusterModel.pick({
-        kubernetes_key_fingerprints: true,
-        kubernetes_key_url: true,
-        kubernetes_repository: true,
-        kubernetes_version: true,
-      }).shape,
-    }),
+    ClusterModel.pick({
+      kubernetes_key_fingerprints: true,
+      kubernetes_key_url: true,
+      kubernetes_repository: true,
+      kubernetes_version: true,
+    }).extend(PackageAccess.shape),
   ),
   node: nodeParam(z.object({ allow: NodeModel.shape.allow })),
 });
@@ -112,11 +109,11 @@ function planPackages(p: Params, view: RepositoryView, context: Context): Plan {
   if (p.state === 'available' && removeDouble(view).length > 0)
     return plan([], { why: 'the installation first removes the repository of hlb, which the host has twice' });
   const provision = provide(view);
-  if (!provision.ok) {
-    const { help } = provision.error;
-    return p.state === 'available' && help !== undefined ? { ...provision.error, result: { help } } : provision.error;
+  if ('reason' in provision) {
+    const { help } = provision;
+    return p.state === 'available' && help !== undefined ? { ...provision, result: { help } } : provision;
   }
-  const { changes, warnings, offers } = provision.value;
+  const { changes, warnings, offers } = provision;
   if (p.state === 'available') return plan([], { why: 'the host can install the packages' });
   const versions = installed(view.manager).read(view.seen);
   const specs = view.needed

@@ -30,13 +30,21 @@ import { basics } from './machine_info/basics.ts';
 import { boot } from './machine_info/boot.ts';
 import { firewalld } from './machine_info/firewalld.ts';
 import { occupants } from './machine_info/occupants.ts';
-import type { Params, Part } from './machine_info/part.ts';
+import type { Part } from './machine_info/part.ts';
 import { system } from './machine_info/system.ts';
+
+const params = z.strictObject({
+  before: occasionParam(),
+  installs: withDefault(bool(), false, 'Whether maintenance needs the offline folder, as joins and upgrades always do'),
+  cluster: clusterParam(OfflineCluster),
+  node: nodeParam(MachineNode),
+});
+type Params = z.output<typeof params>;
 
 const unknown = { installed: '', wanted: '', problem: '', intrusions: [] };
 
 const asked = ({ cluster, node }: Params, seen: Seen) =>
-  asking(seen, (ask): ContainerdState['containerd'] => {
+  asking(seen, (ask): ContainerdState => {
     if (!node.is_node) return unknown;
     const host = containerdHost(ask);
     const installed = host.program?.version ?? '';
@@ -52,11 +60,11 @@ const asked = ({ cluster, node }: Params, seen: Seen) =>
     };
   });
 
-export const containerd: Part<ContainerdState> = {
+const containerd: Part<ContainerdState, Params> = {
   observe: (p, seen) => asked(p, seen).questions,
   read: (p, seen) => {
     const { value, missing } = asked(p, seen);
-    return { containerd: missing === undefined ? value : { ...unknown, problem: missing } };
+    return missing === undefined ? value : { ...unknown, problem: missing };
   },
 };
 
@@ -67,7 +75,7 @@ const proxyOnlyForCommands = probe(
   `grep -qsiE '^(export +)?https?_proxy=.*[a-z0-9]' /etc/environment && ! { systemctl show-environment; systemctl show --property=Environment containerd; } | grep -qi '_proxy='`,
 );
 
-export const network: Part<Network> = {
+const network: Part<Network> = {
   observe: ({ node }) => [...addressQueries(node.node_address), proxyOnlyForCommands],
   read: ({ node }, seen) => ({
     addresses: hostAddresses(seen) ?? null,
@@ -86,7 +94,7 @@ const queries = [aptManager({ env: {} }), dnfManager({ env: {} })].flatMap((mana
   textQuery(manager.ownKey),
 ]);
 
-export const packages: Part<Packages> = {
+const packages: Part<Packages> = {
   observe: () => [...managerQueries, ...queries, ...restarters, exceptions],
   read: (p, seen, { now }) => {
     const manager = managerOf(p.cluster, seen);
@@ -103,27 +111,23 @@ export const packages: Part<Packages> = {
   },
 };
 
-interface OfflineParams extends Params {
-  readonly installs: boolean;
-}
-
-const usesFolder = ({ cluster, before, installs }: OfflineParams): boolean =>
+const usesFolder = ({ cluster, before, installs }: Params): boolean =>
   cluster.offline_folder !== '' && before !== 'plan' && (before !== 'maintenance' || installs);
 
 const folderNeed = ({ cluster }: Params) =>
   ({ kind: 'tree', src: cluster.offline_folder, decrypt: false, mayBeAbsent: true, withBytes: contentsFile }) as const;
 
-function pluginNeed({ cluster }: OfflineParams) {
+function pluginNeed({ cluster }: Params) {
   const src = pluginFile(cluster);
   return src === undefined ? undefined : ({ kind: 'file', src, decrypt: false } as const);
 }
 
 /** The controller hashes the folder once for a run, and only for work that installs something. */
-export const folderNeeds = (p: OfflineParams): readonly Need[] =>
+const folderNeeds = (p: Params): readonly Need[] =>
   usesFolder(p) ? [folderNeed(p), ...[pluginNeed(p) ?? []].flat()] : [];
 
 /** Unlike the other parts, this one reads the controller. The machine's answers say what it needs from there. */
-export function selectionOf(p: OfflineParams, system: System, inputs: Inputs): Selection {
+function selectionOf(p: Params, system: System, inputs: Inputs): Selection {
   if (!usesFolder(p)) return nothingSelected;
   const { files } = inputs(folderNeed(p));
   const list = files.find(({ relative }) => relative === contentsFile)?.content;
@@ -137,19 +141,12 @@ export function selectionOf(p: OfflineParams, system: System, inputs: Inputs): S
   return select(folder, needsOf(p.cluster, p.node, targetOf(system), { packages, pluginChecksum }));
 }
 
-const params = z.strictObject({
-  before: occasionParam(),
-  installs: withDefault(bool(), false, 'Whether maintenance needs the offline folder, as joins and upgrades always do'),
-  cluster: clusterParam(OfflineCluster),
-  node: nodeParam(MachineNode),
-});
-
 export default defineStep({
   name: 'machine_info',
   summary: 'Reports the properties of a machine that matter to a node, for the rules of `machine_findings`',
   params,
   returns: MachineState,
-  needs: (p: z.output<typeof params>) => [...folderNeeds(p), ...occupants.needs(p)],
+  needs: (p: Params) => [...folderNeeds(p), ...occupants.needs(p)],
   observe: (p, seen) =>
     [
       // First, because it reads the clock.
@@ -166,7 +163,7 @@ export default defineStep({
     ...basics.read(p, seen, context),
     boot: boot.read(p, seen, context),
     occupants: occupants.read(p, seen, inputs),
-    ...containerd.read(p, seen, context),
+    containerd: containerd.read(p, seen, context),
     network: network.read(p, seen, context),
     packages: packages.read(p, seen, context),
     system: system.read(p, seen, context),

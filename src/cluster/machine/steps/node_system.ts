@@ -8,7 +8,7 @@ import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { run, writeFile } from '../../../module/change.ts';
-import type { Context, Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../module/define.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -46,9 +46,6 @@ function selinuxChanges({ cluster, node }: Params, seen: Seen): readonly Change[
   return [run(['setsebool', '-P', 'haproxy_connect_any', 'on'], { touches: ['selinux'] })];
 }
 
-const firewalldOf = (p: Params, seen: Seen, context: Context) =>
-  firewalld.read({ ...p, before: 'join' }, seen, context);
-
 function firewalldChanges(p: Params, state: Firewalld): readonly Change[] {
   const { files, commands, reloads } = firewalldWork(p.cluster, p.node, state);
   const options = { touches: ['firewalld'] };
@@ -80,7 +77,7 @@ export default defineStep({
       const answer = question.kind === 'attempt' ? seen(question) : undefined;
       if (answer?.answered === false) return refuse(`The system of the host cannot be read: ${answer.reason}`);
     }
-    const state = firewalldOf(p, seen, context);
+    const state = firewalld.read({ ...p, before: 'join' }, seen, context);
     if (state !== null && (state.permanent.length === 0 || (state.running && state.runtime.length === 0)))
       return refuse('firewalld did not list its zones', { help: 'See "firewall-offline-cmd --check-config"' });
     const changes = [

@@ -7,38 +7,35 @@ import type { Seen, Stage } from '../../../module/define.ts';
 import { filledText, int, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse, staged } from '../../../module/plan.ts';
 import { nodesOf, nodesQuery } from '../../kubelet/host/kube-nodes.ts';
-import {
-  kubeconfigParam,
-  kubectlObject,
-  kubectlQuery,
-  kubectlRun,
-  kubectlWords,
-} from '../../../modules/lib/kubectl.ts';
+import { kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { chosenNodes, label, manifestOf, namespace, type Pod, podList } from './network_proof/pods.ts';
-import { type Problem, probeProblem, probeScript } from './network_proof/probes.ts';
+import { probeProblem, probeScript } from './network_proof/probes.ts';
+import { type Refusal } from '../../membership/create-or-join.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
 
 const params = z.strictObject({
   image: required(filledText(), 'An image of busybox, with sh, httpd, wget and nslookup'),
   timeout: withDefault(int({ min: 1 }), 90, 'Seconds for the pods to start, and again for them to get their answers'),
-  kubeconfig: kubeconfigParam,
 });
 type Params = z.output<typeof params>;
 
 const ours = [`--namespace=${namespace}`, `--selector=app=${label}`];
 const seeStatus = 'See "hlb status"';
 
-const removal = (p: Params): Change =>
-  kubectlRun(p.kubeconfig, ['delete', 'pods', ...ours], { quiet: true, summary: 'delete the test pods' });
+const removal = kubectlRun(adminKubeconfig, ['delete', 'pods', ...ours], {
+  quiet: true,
+  summary: 'delete the test pods',
+});
 
 function start(p: Params, nodes: readonly string[]): readonly Change[] {
-  const kubectl = (...words: readonly string[]): string => quoteAll(kubectlWords(p.kubeconfig, words));
+  const kubectl = (...words: readonly string[]): string => quoteAll(kubectlWords(adminKubeconfig, words));
   // To validate a List, kubectl fetches all of OpenAPI within 32 s, which a slow API server needs longer to build.
   // If the cluster admits only some of the pods, those are removed again.
   const create = `${kubectl('create', '--filename=-', '--validate=false')} || { ${kubectl('delete', 'pods', ...ours)}; exit 1; }`;
   return [
     // Those of a run that was killed.
-    removal(p),
+    removal,
     runShell(create, {
       stdin: manifestOf(nodes, p.image, 2 * p.timeout + 120),
       quiet: true,
@@ -56,20 +53,20 @@ function start(p: Params, nodes: readonly string[]): readonly Change[] {
   ];
 }
 
-const podsQuery = (p: Params) => kubectlQuery(p.kubeconfig, ['get', 'pods', ...ours, '--output=json']);
+const podsQuery = kubectlQuery(adminKubeconfig, ['get', 'pods', ...ours, '--output=json']);
 const waitingIn = (pods: readonly Pod[]): Pod | undefined => pods.find((one) => one.phase !== 'Running');
 
 /** Asks why a pod has not started, or else what the pods reach. */
 function nextQuery(p: Params, pods: readonly Pod[]) {
   const waiting = waitingIn(pods);
   if (waiting === undefined) {
-    const script = probeScript(pods, p.kubeconfig, p.timeout);
+    const script = probeScript(pods, p.timeout);
     return command(['timeout', String(p.timeout + 45), 'sh', '-c', script], {
       timeoutMs: (p.timeout + 60) * 1000,
       answers: 'any',
     });
   }
-  return kubectlQuery(p.kubeconfig, [
+  return kubectlQuery(adminKubeconfig, [
     'get',
     'events',
     `--namespace=${namespace}`,
@@ -78,8 +75,8 @@ function nextQuery(p: Params, pods: readonly Pod[]) {
   ]);
 }
 
-function problemOf(p: Params, seen: Seen): Problem | undefined {
-  const list = kubectlObject(seen(podsQuery(p)), podList);
+function problemOf(p: Params, seen: Seen): Refusal | undefined {
+  const list = kubectlObject(seen(podsQuery), podList);
   if (!list.ok) return { message: `kubectl did not list the pods of the smoke test: ${list.error}`, help: seeStatus };
   const pods = list.value?.items ?? [];
   if (pods.length < 2)
@@ -96,12 +93,12 @@ function problemOf(p: Params, seen: Seen): Problem | undefined {
 function probing(p: Params): Stage {
   return {
     observe: (seen) => {
-      const fact = seen.maybe(podsQuery(p));
+      const fact = seen.maybe(podsQuery);
       const list = fact === undefined ? undefined : kubectlObject(fact, podList);
       const pods = list?.ok === true ? (list.value?.items ?? []) : [];
-      return [podsQuery(p), ...(pods.length < 2 ? [] : [nextQuery(p, pods)])];
+      return [podsQuery, ...(pods.length < 2 ? [] : [nextQuery(p, pods)])];
     },
-    plan: () => plan([removal(p)]),
+    plan: () => plan([removal]),
   };
 }
 
@@ -110,10 +107,10 @@ export default defineStep({
   name: 'network_proof',
   summary: 'Checks with short-lived pods that pods start, reach each other and the API, and resolve names',
   params,
-  observe: (p, _seen, _inputs, { check }) => (check ? [] : [nodesQuery(p.kubeconfig)]),
+  observe: (_p, _seen, _inputs, { check }) => (check ? [] : [nodesQuery(adminKubeconfig)]),
   plan: (p, seen, _inputs, { check }) => {
     if (check) return plan([], { why: 'check mode starts no pods', skip: true });
-    const nodes = nodesOf(seen(nodesQuery(p.kubeconfig)));
+    const nodes = nodesOf(seen(nodesQuery(adminKubeconfig)));
     if (!nodes.ok) return refuse(`kubectl did not list the nodes: ${nodes.error}`, { help: seeStatus });
     const chosen = chosenNodes(nodes.value);
     if (chosen.length === 0)
@@ -121,7 +118,7 @@ export default defineStep({
     return staged(start(p, chosen), probing(p));
   },
   result: (p, seen) => {
-    const problem = seen.maybe(podsQuery(p)) === undefined ? undefined : problemOf(p, seen);
+    const problem = seen.maybe(podsQuery) === undefined ? undefined : problemOf(p, seen);
     return problem === undefined ? {} : { failed: true, msg: `${problem.message}\n${problem.help}` };
   },
 });

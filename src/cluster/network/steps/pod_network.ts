@@ -16,9 +16,9 @@ import type { JsonObject } from '../../../core/value.ts';
 import { command } from '../../../host/ask.ts';
 import type { Seen } from '../../../module/define.ts';
 import type { Inputs, Need } from '../../../module/need.ts';
-import { bool, choice, json, list, required, withDefault } from '../../../module/params.ts';
+import { bool, choice, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
 import { programPath } from '../../../modules/lib/kube-access.ts';
 import { documentsOf, itemsOf } from '../../../modules/lib/kube-objects.ts';
 import { downloadedText, downloadQuery, inputText } from '../../../modules/lib/manifest-source.ts';
@@ -36,7 +36,7 @@ const params = z.strictObject({
     'install',
     '`install`: the plugin is installed or updated next; `join`: only hosts join; `plan`: report findings instead of refusing',
   ),
-  hosts: withDefault(list(json()), [], 'Results of `node_network`'),
+  hosts: withDefault(computed(z.array(nodeNetwork)), [], 'Results of `node_network`'),
   cluster_exists: required(bool(), 'Whether there is a cluster; the task must then run on one of its control planes'),
   overwrite_edits: withDefault(bool(), false, 'Whether values of the chart that were set by hand may be erased'),
 });
@@ -82,8 +82,8 @@ interface Decided {
 }
 
 function decisionOf(p: Params, seen: Seen, inputs: Inputs): Decided | Refused {
-  const hosts = z.array(nodeNetwork).safeParse(p.hosts).data;
-  if (hosts === undefined) return refused('"hosts" must be results of node_network', 'Register it on each host');
+  const { hosts } = p;
+  const { network_plugin: name, pod_subnet: podSubnet } = p.cluster;
   const running = asksCluster(p) ? runningPlugin(pluginSource(p.cluster), seen) : ok(undefined);
   if (!running.ok)
     return refused(`kubectl did not show the network of the cluster: ${running.error}`, 'See "hlb status"');
@@ -92,24 +92,17 @@ function decisionOf(p: Params, seen: Seen, inputs: Inputs): Decided | Refused {
     const objects = source.kind === 'manifest' ? objectsOf(p, seen, inputs) : ok(undefined);
     if (!objects.ok)
       return refused(`The manifest of "network_plugin" cannot be read: ${objects.error}`, 'Correct "network_plugin"');
-    return decidePlugin(p, seen, specOf(p, inputs, { source, hosts, objects: objects.value }), running.value);
+    const { need } = readsOf(p);
+    const origin = need && !isUrl(source.location) ? `sha256:${inputs(need).content.sha256}` : source.location;
+    return decidePlugin(p, seen, { name, source, origin, objects: objects.value, podSubnet, hosts }, running.value);
   }
   if (source.kind === 'none' || p.before === 'plan') return { kind: 'decided', fields: {} };
   const kubeProxy = clusterNetwork(p.cluster).proxyMode !== undefined;
-  const found = decideBridge({ podSubnet: p.cluster.pod_subnet, kubeProxy, hosts }, running.value);
+  const found = decideBridge({ podSubnet, kubeProxy, hosts }, running.value);
   if (found.kind === 'refused') return found;
   if (found.kind === 'bridge') return { kind: 'decided', fields: { install: 'bridge', pod_subnet: found.podSubnet } };
   const warning = `The cluster keeps its network plugin (${found.evidence}) and does not get "bridge". Set "network_plugin: none" to confirm this`;
   return { kind: 'decided', fields: {}, warning };
-}
-
-function specOf(p: Params, inputs: Inputs, known: Pick<PluginSpec, 'source' | 'hosts' | 'objects'>): PluginSpec {
-  const { need } = readsOf(p);
-  const origin =
-    need === undefined || isUrl(known.source.location)
-      ? known.source.location
-      : `sha256:${inputs(need).content.sha256}`;
-  return { ...known, name: p.cluster.network_plugin, origin, podSubnet: p.cluster.pod_subnet };
 }
 
 function annotationsOf(source: Chart | Manifest, hosts: readonly NodeNetwork[]): JsonObject {

@@ -6,6 +6,7 @@ import type { Plan, Stage } from '../../../module/define.ts';
 import type { Inputs } from '../../../module/need.ts';
 import { path, required } from '../../../module/params.ts';
 import { plan, type Refusal, refuse } from '../../../module/plan.ts';
+import { type Stored } from '../contents.ts';
 
 /** What the modules that send parts of the offline folder have in common. */
 
@@ -15,16 +16,11 @@ export const offlineParams = z.strictObject({
 });
 export type OfflineParams = z.output<typeof offlineParams>;
 
-interface Listed {
-  readonly path: string;
-  readonly sha256: string;
-}
-
-export const needOf = ({ folder }: OfflineParams, file: Listed) =>
+export const needOf = ({ folder }: OfflineParams, file: Stored) =>
   ({ kind: 'file', src: join(folder, file.path), decrypt: false }) as const;
 
 /** The role "preflight" has checked the folder, but it may have changed since. */
-export function refusalOf(p: OfflineParams, files: readonly Listed[], inputs: Inputs): Refusal | undefined {
+export function refusalOf(p: OfflineParams, files: readonly Stored[], inputs: Inputs): Refusal | undefined {
   const changed = files.find((file) => inputs(needOf(p, file)).content.sha256 !== file.sha256);
   const reason = p.selection.problems[0] ?? (changed && `${changed.path} has changed during the run`);
   if (reason === undefined) return undefined;

@@ -42,7 +42,6 @@ result:
     version: "9.6"
     family: rhel
     architecture: arm64
-    kernel: 5.14.0-570.el9.aarch64
     cgroup_version: 1
     selinux: enforcing
     confines_containers: false

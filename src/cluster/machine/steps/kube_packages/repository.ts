@@ -11,7 +11,6 @@ import {
   upstreamOf,
 } from '../../package-repository.ts';
 import { bytesOf, textOf } from '../../../../core/bytes.ts';
-import { err, ok, type Result } from '../../../../core/result.ts';
 import type { Change } from '../../../../host/change.ts';
 import type { Observation } from '../../../../host/observation.ts';
 import { removePath } from '../../../../module/change.ts';
@@ -58,13 +57,8 @@ export function removeDouble(view: KeyView): readonly Change[] {
 /** The key files of the operator's entries for Kubernetes. */
 function keyFilesOf(view: KeyView): readonly string[] {
   const isOurs = ({ place }: Source): boolean => looksLikeKubernetes(place) || place === placeOf(view.repository.url);
-  return [
-    ...new Set(
-      sourcesOf(view)
-        .sources.filter(isOurs)
-        .flatMap(({ keyFile }) => keyFile ?? []),
-    ),
-  ];
+  const ours = sourcesOf(view).sources.filter(isOurs);
+  return [...new Set(ours.flatMap(({ keyFile }) => keyFile ?? []))];
 }
 
 const mayRenew = (path: string, { allowed }: RepositoryView): boolean => path === formerKey || allowed.includes(path);
@@ -103,48 +97,41 @@ export function repositoryQueries(view: RepositoryView): readonly Observation[] 
 }
 
 /** Plans what makes the needed packages available, and keeps the signing key fresh. */
-export function provide(view: RepositoryView): Result<Provision, Refusal> {
-  if (!indexLacks(view)) return ok({ ...renewal(view), offers: view.needed.length === 0 ? [] : usableOffers(view) });
+export function provide(view: RepositoryView): Provision | Refusal {
+  if (!indexLacks(view)) return { ...renewal(view), offers: view.needed.length === 0 ? [] : usableOffers(view) };
   const { manager, repository, seen, now } = view;
   const index = manager.offers.read(seen);
   if (!index.answered)
-    return err(
-      refuse(`The package manager cannot read its repositories: ${index.reason}`, { help: 'Correct them on the host' }),
-    );
+    return refuse(`The package manager cannot read its repositories: ${index.reason}`, {
+      help: 'Correct them on the host',
+    });
   if (manager.isOffline)
-    return err(
-      refuse(lackText(view, 'of the offline folder', index.value), {
-        help: 'Use the role "offline" first, which sends it',
-      }),
-    );
+    return refuse(lackText(view, 'of the offline folder', index.value), {
+      help: 'Use the role "offline" first, which sends it',
+    });
   const choice = choiceOf(view);
-  if (choice.kind === 'mirror') return err(lackingMirror(view, choice.place));
-  if (choice.kind === 'configured' && !hasExpiredKey(choice.source, view))
-    return err(lackingSource(view, choice.source));
+  if (choice.kind === 'mirror') return lackingMirror(view, choice.place);
+  if (choice.kind === 'configured' && !hasExpiredKey(choice.source, view)) return lackingSource(view, choice.source);
   const key = freshKey(view);
-  if (!key.ok) return key;
+  if (!key.ok) return key.error;
   // Only some versions of rpm look at the expiry.
-  if (key.value.expires <= now && manager.format === 'deb') return err(expiredEverywhere(view, key.value));
+  if (key.value.expires <= now && manager.format === 'deb') return expiredEverywhere(view, key.value);
   const listed = manager.listing(repository.url).read(seen);
   if (!listed.answered)
-    return err(
-      refuse(`The host cannot read the index of ${repository.url}: ${listed.reason}`, {
-        help: '"kubernetes_repository" must have the layout of pkgs.k8s.io. Configure any other repository on the hosts',
-      }),
-    );
+    return refuse(`The host cannot read the index of ${repository.url}: ${listed.reason}`, {
+      help: '"kubernetes_repository" must have the layout of pkgs.k8s.io. Configure any other repository on the hosts',
+    });
   if (lacks(view, listed.value))
-    return err(
-      refuse(lackText(view, repository.url, listed.value), {
-        help: 'Set "kubernetes_version" to a version that it has',
-      }),
-    );
+    return refuse(lackText(view, repository.url, listed.value), {
+      help: 'Set "kubernetes_version" to a version that it has',
+    });
   const others = renewOthers(view, key.value);
   const path = choice.kind === 'own' ? manager.ownSource : sideSource;
-  return ok({
+  return {
     changes: [...others.changes, configure(view, path, key.value)],
     warnings: others.warnings,
     offers: listed.value,
-  });
+  };
 }
 
 /** A repository whose signature fails is taken back, since it would break every later update of the index. */

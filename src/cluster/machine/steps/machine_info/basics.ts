@@ -3,7 +3,7 @@ import type { Basics } from '../../state.ts';
 import { port, system } from '../../../../host/ask.ts';
 import { crictlWords } from '../../../../host/crictl.ts';
 import type { Seen } from '../../../../module/define.ts';
-import { hasJoined, progressQueries, unfinishedOf } from '../../../../module/kubeadm-progress.ts';
+import { hasJoined, progressQueries } from '../../../../module/kubeadm-progress.ts';
 import { clockOffsetOf, clockQuery } from '../../../survey/host/node-state.ts';
 import { outputOf, type Probe, probe, succeeds } from '../../../../modules/lib/probe.ts';
 import type { Params, Part } from './part.ts';
@@ -81,7 +81,6 @@ export const basics: Part<Basics> = {
     const known = Facts.parse(seen(facts));
     return {
       joined: hasJoined(seen.maybe),
-      unfinished: unfinishedOf(seen.maybe),
       clock_offset: clockOffsetOf(seen, now),
       can_ntp: outputOf(seen, canNtp).trim() === 'yes',
       fullest_disk: fullestDisk(seen),

@@ -23,7 +23,6 @@ const Facts = z.object({
   kernel: z.string().catch(''),
   selinux: z.object({ status: z.string(), mode: z.string(), config_mode: z.string() }).partial().catch({}),
 });
-type Facts = z.output<typeof Facts>;
 
 const families: Readonly<Record<string, System['family']>> = { Debian: 'debian', RedHat: 'rhel' };
 
@@ -38,13 +37,14 @@ export function identityOf(answer: unknown): Pick<System, 'distribution' | 'vers
   };
 }
 
-function selinuxOf({ selinux: { status, mode, config_mode: atBoot } }: Facts): System['selinux'] {
+function selinuxOf(seen: Seen): System['selinux'] {
+  const { status, mode, config_mode: atBoot } = Facts.parse(seen(facts)).selinux;
   if (status !== 'enabled') return 'disabled';
   return mode === 'enforcing' || atBoot === 'enforcing' ? 'enforcing' : 'permissive';
 }
 
 const isEnforced = ({ before, node }: Params, seen: Seen): boolean =>
-  prepares(before) && node.is_node && selinuxOf(Facts.parse(seen(facts))) === 'enforcing';
+  prepares(before) && node.is_node && selinuxOf(seen) === 'enforcing';
 
 function labelsContainers(seen: Seen): boolean {
   const config = parseToml('the configuration', outputOf(seen, containerdConfig));
@@ -98,12 +98,10 @@ export const system: Part<System> = {
     return [...first, ...(offer === undefined ? [] : [offer]), ...(isEnforced(p, seen) ? [containerdConfig] : [])];
   },
   read: (p, seen) => {
-    const known = Facts.parse(seen(facts));
     const state: Omit<System, 'packages'> = {
       ...identityOf(seen(facts)),
-      kernel: known.kernel,
       cgroup_version: seen(cgroupV2).exists ? 2 : 1,
-      selinux: selinuxOf(known),
+      selinux: selinuxOf(seen),
       confines_containers: isEnforced(p, seen) && labelsContainers(seen),
       cloud_setup: succeeds(seen, cloudSetup),
       module_package: modulePackage(p, seen),

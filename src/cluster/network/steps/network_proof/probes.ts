@@ -2,6 +2,8 @@ import { endpointText } from '../../../../core/address.ts';
 import { quote, quoteAll } from '../../../../host/quote.ts';
 import { kubectlWords } from '../../../../modules/lib/kubectl.ts';
 import { namespace, type Pod, port } from './pods.ts';
+import { type Refusal } from '../../../membership/create-or-join.ts';
+import { adminKubeconfig } from '../../../../module/kubernetes.ts';
 
 /** In this order, since each step needs those before it: DNS is a Service, and its pods may be on another node. */
 const steps = ['exec', 'pod', 'service', 'name'] as const;
@@ -36,12 +38,12 @@ echo passed`;
 }
 
 /** Returns the script for a control plane. All pods probe at the same time, and each line begins with its pod. */
-export function probeScript(pods: readonly Pod[], kubeconfig: string, seconds: number): string {
+export function probeScript(pods: readonly Pod[], seconds: number): string {
   const lines = pods.map((pod) => {
     const others = pods.filter((one) => one !== pod);
     const exec = ['exec', `--namespace=${namespace}`, pod.name, '--', 'sh', '-c', podScript(others, seconds)];
     // A busy API server sometimes drops the connection to a kubelet before the command has begun.
-    return `for try in 1 2 3; do said=$(${quoteAll(kubectlWords(kubeconfig, exec))} 2>&1)
+    return `for try in 1 2 3; do said=$(${quoteAll(kubectlWords(adminKubeconfig, exec))} 2>&1)
 printf '%s\\n' "$said" | sed ${quote(`s/^/${pod.name} /`)}
 ! printf '%s\\n' "$said" | grep -qE '^(passed$|failed )' || break; done &`;
   });
@@ -64,13 +66,8 @@ function failureOf(pod: Pod, output: string): readonly Failure[] {
   return [step ? { pod, step, target, said: rest.join(' ') } : { pod, step: 'exec', target, said: said.at(-1) ?? '' }];
 }
 
-export interface Problem {
-  readonly message: string;
-  readonly help: string;
-}
-
 /** Returns the earliest step that failed in any pod, since it causes the later ones to fail; undefined if none did. */
-export function probeProblem(pods: readonly Pod[], output: string): Problem | undefined {
+export function probeProblem(pods: readonly Pod[], output: string): Refusal | undefined {
   const [first] = pods
     .flatMap((pod) => failureOf(pod, output))
     .toSorted((one, other) => steps.indexOf(one.step) - steps.indexOf(other.step));
@@ -78,7 +75,7 @@ export function probeProblem(pods: readonly Pod[], output: string): Problem | un
   const { pod, step, target } = first;
   const said = first.said || 'no answer';
   const peer = pods.find((one) => one.addresses.includes(target))?.node;
-  const problems: Record<Step, Problem> = {
+  const problems: Record<Step, Refusal> = {
     exec: {
       message: `The API server could not run a command in a pod on ${pod.node}: ${said}`,
       help: 'Check the address of the node in "kubectl get nodes -o wide", and that control planes reach its port 10250',

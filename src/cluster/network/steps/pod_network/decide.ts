@@ -1,7 +1,7 @@
-import { BlockList, isIP } from 'node:net';
 import { sameAddress } from '../../../../core/address.ts';
 import type { ClusterNode } from '../../../kubelet/host/kube-nodes.ts';
 import { cniDirectory, type NodeNetwork } from '../../host/node-network.ts';
+import { contains, familyOf } from '../../../machine/state.ts';
 
 /** What a running cluster says about its network. */
 export interface RunningNetwork {
@@ -102,19 +102,6 @@ type Addressed = Pick<ClusterNode, 'name' | 'addresses'>;
 export function futureNodes(hosts: readonly NodeNetwork[], nodes: readonly ClusterNode[]): readonly Addressed[] {
   const joining = hosts.filter((one) => !one.joined).map((one) => ({ name: one.node_name, addresses: one.addresses }));
   return [...nodes.filter((node) => !joining.some((one) => one.name === node.name)), ...joining];
-}
-
-const familyOf = (address: string): 'ipv4' | 'ipv6' => (address.includes(':') ? 'ipv6' : 'ipv4');
-
-/** A range without a prefix is one address, as `ip route` prints it. */
-function contains(range: string, address: string): boolean {
-  const [first = '', prefix] = range.split('/');
-  const family = familyOf(first);
-  if (isIP(first) === 0 || familyOf(address) !== family) return false;
-  const bits = family === 'ipv6' ? 128 : 32;
-  const list = new BlockList();
-  list.addSubnet(first, Math.min(Number(prefix ?? bits), bits), family);
-  return list.check(address, family);
 }
 
 function rangeProblem(podSubnet: string, nodes: readonly Addressed[]): Refused | undefined {

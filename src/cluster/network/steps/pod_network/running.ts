@@ -72,17 +72,12 @@ function revisionIn(data: string): z.output<typeof Revision> | undefined {
   return tried(() => parseJson(gunzipSync(fromBase64(fromBase64(data).toString())).toString(), Revision));
 }
 
-function listed<T>(query: CommandQuery, seen: Seen, schema: z.ZodType<{ items: T[] }>): Result<readonly T[], string> {
-  const list = kubectlList(seen(query), schema);
-  return list.ok ? ok(list.value.items) : list;
-}
-
 function releaseOf(source: PluginSource, seen: Seen): Result<PluginRelease | undefined, string> {
   const query = releasesQuery(source);
-  const secrets = query === undefined ? ok([]) : listed(query, seen, releaseList);
+  const secrets = query === undefined ? ok({ items: [] }) : kubectlList(seen(query), releaseList);
   if (!secrets.ok) return secrets;
-  const revisions = secrets.value.flatMap(({ data }) => revisionIn(data.release) ?? []);
-  if (revisions.length < secrets.value.length) return err('a Secret of helm holds no release that hlb can read');
+  const revisions = secrets.value.items.flatMap(({ data }) => revisionIn(data.release) ?? []);
+  if (revisions.length < secrets.value.items.length) return err('a Secret of helm holds no release that hlb can read');
   const [last] = revisions.toSorted((one, other) => other.version - one.version);
   if (last === undefined || last.info.status === 'uninstalled') return ok(undefined);
   const { name, version } = last.chart.metadata;
@@ -101,9 +96,9 @@ export function runningPlugin(source: PluginSource, seen: Seen): Result<RunningP
   if (failed !== undefined) return err(complaintOf(seen(failed)));
   const found = nodesOf(seen(nodes));
   if (!found.ok) return found;
-  const sets = listed(daemons, seen, workloadList);
+  const sets = kubectlList(seen(daemons), workloadList);
   if (!sets.ok) return sets;
-  const others = source.kind === 'manifest' ? listed(deployments, seen, workloadList) : ok([]);
+  const others = source.kind === 'manifest' ? kubectlList(seen(deployments), workloadList) : ok({ items: [] });
   if (!others.ok) return others;
   const release = releaseOf(source, seen);
   if (!release.ok) return release;
@@ -113,18 +108,18 @@ export function runningPlugin(source: PluginSource, seen: Seen): Result<RunningP
   if (!/^networking:/m.test(settings)) return err('the ConfigMap kubeadm-config has no section "networking"');
   if (bound !== '' && !bound.endsWith('/hlb:pod-network'))
     return err('it printed something else than the name of the binding hlb:pod-network');
-  const idOf = ({ metadata }: (typeof sets.value)[number]): string => `${metadata.namespace}/${metadata.name}`;
+  const idOf = ({ metadata }: (typeof sets.value.items)[number]): string => `${metadata.namespace}/${metadata.name}`;
   return ok({
     nodes: found.value,
     podSubnet: /^\s*podSubnet: *["']?([^\s"']*)/m.exec(settings)?.[1] ?? '',
     hasBridge: bound !== '',
-    hasKubeProxy: sets.value.some((one) => one.metadata.name === 'kube-proxy'),
-    installers: sets.value
+    hasKubeProxy: sets.value.items.some((one) => one.metadata.name === 'kube-proxy'),
+    installers: sets.value.items
       .filter((one) => one.spec.template.spec.volumes.some(({ hostPath }) => hostPath?.path.startsWith('/etc/cni')))
       .map(idOf),
     release: release.value,
     record: secret.value && parseJson(fromBase64(secret.value.data.record).toString(), Recorded),
-    workloads: [...sets.value, ...others.value].map((one) => ({
+    workloads: [...sets.value.items, ...others.value.items].map((one) => ({
       id: idOf(one),
       release: one.metadata.annotations['meta.helm.sh/release-name'],
     })),

@@ -29,15 +29,7 @@ export const stepReturns = {
   record: step(z.looseObject({}), 'The Secret that records what was applied'),
 };
 
-export const noSteps = {
-  helm: null,
-  file: null,
-  namespace: null,
-  crds: null,
-  chart: null,
-  manifest: null,
-  record: null,
-};
+export const noSteps = Object.fromEntries(Object.keys(stepReturns).map((name) => [name, null]));
 
 function onHost(location: string, isOffline = false): string {
   if (!isUrl(location)) return `/var/lib/hlb/network/${basename(location)}`;

@@ -10,7 +10,6 @@ export const debian: MachineState['system'] = {
   version: '13.1',
   family: 'debian',
   architecture: 'amd64',
-  kernel: '6.12.48+deb13-amd64',
   cgroup_version: 2,
   selinux: 'disabled',
   confines_containers: false,
@@ -24,7 +23,6 @@ export const debian: MachineState['system'] = {
 /** A fresh machine about which no rule has anything to say. */
 export const prepared = (name: string): MachineState => ({
   joined: false,
-  unfinished: '',
   network: { addresses: null, resolved: [], proxy_only_for_commands: false },
   clock_offset: 3,
   can_ntp: true,
