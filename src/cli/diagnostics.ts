@@ -1,8 +1,10 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { type DiagnosticFormat, formatDiagnostics } from '../core/diagnostic-text.ts';
+import { exitCodes } from '../core/exit-codes.ts';
 import type { Redactor } from '../core/redact.ts';
 import { counted } from '../report/counted.ts';
-import type { Output } from '../system/system.ts';
+import type { Output, System } from '../system/system.ts';
+import { type OutputOptions } from './option-values.ts';
 
 export interface DiagnosticOutput {
   readonly output: Output;
@@ -23,6 +25,20 @@ export function writeDiagnostics(
   const text = formatDiagnostics(diagnostics, format, { ...output, color, redact: redactor?.text });
   output.write(redactor?.text(text) ?? text);
   if (format === 'text') output.write(`\n${summary(diagnostics)}\n`);
+}
+
+/** The options of the command, if it has any for its output. */
+type Style = Partial<OutputOptions> & Pick<DiagnosticOutput, 'redactor'>;
+
+/** Writes diagnostics to stderr. */
+export function printProblems(diagnostics: readonly Diagnostic[], { err }: System, style: Style = {}): void {
+  writeDiagnostics(diagnostics, { format: 'text', ...style, output: err, color: err.color && style.color !== false });
+}
+
+/** Writes diagnostics to stderr, and returns the exit code for bad input. */
+export function refuse(diagnostics: readonly Diagnostic[], system: System, style?: Style): number {
+  printProblems(diagnostics, system, style);
+  return exitCodes.badInput;
 }
 
 function summary(diagnostics: readonly Diagnostic[]): string {

@@ -98,3 +98,6 @@ export interface OutputOptions {
   readonly format: (typeof diagnosticFormats)[number];
   readonly color: boolean;
 }
+
+/** Receives the exit code of a command. */
+export type End = (exitCode: number) => void;

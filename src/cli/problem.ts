@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
+import { didYouMean } from '../core/suggest.ts';
 import type { CliCode } from './codes.ts';
 
 /** Returns the error of a command that does nothing without hosts. */
@@ -12,4 +13,9 @@ export const noInventory = (): Diagnostic =>
 /** Creates a diagnostic about the command line, which has no place in a file. */
 export function problem(code: CliCode, message: string, help?: string): Diagnostic {
   return { code, severity: 'error', message, ...(help === undefined ? {} : { help }) };
+}
+
+export function unknownHost(host: string, hosts: Iterable<string>): Diagnostic {
+  const help = didYouMean(host, hosts) ?? '"hlb inventory --graph" shows the hosts';
+  return problem('cli/unknown-host', `The inventory has no host "${host}"`, help);
 }

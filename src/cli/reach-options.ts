@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import type { ConnectionDefaults } from '../engine/options.ts';
-import { positiveInteger } from './option-values.ts';
+import { addOutputOptions, positiveInteger } from './option-values.ts';
 import type { PasswordOptions, Passwords } from './play/passwords.ts';
 
 /** The options for connecting to hosts and becoming another user there. */
@@ -61,4 +61,10 @@ export function connectionOf(options: ReachOptions, passwords: Passwords): Conne
     becomeMethod: options.becomeMethod,
     ...(passwords.become === undefined ? {} : { becomePassword: passwords.become }),
   };
+}
+
+/** Adds the options that all read-only commands share. `json` is the help text of `--json`. */
+export function addReadOnlyOptions(command: Command, json: string): Command {
+  addReachOptions(command.option('-f, --forks <count>', 'how many hosts are asked at once', positiveInteger, 20));
+  return addOutputOptions(command.optionsGroup('Output:').option('--json', json));
 }

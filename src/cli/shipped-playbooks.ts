@@ -38,19 +38,13 @@ function summaryOf(text: string): string {
   return /^.*?\.(?=\s|$)/.exec(line)?.[0] ?? line;
 }
 
-/**
- * Returns the path of the shipped playbook that a name means, with or without "playbooks/" before it; undefined if there
- * is a local file or no such playbook.
- */
-function shippedPath(path: string): string | undefined {
-  if (isAbsolute(path) || existsSync(path)) return undefined;
+/** Returns the local playbook of this name, or else the shipped one, with or without "playbooks/" before its name. */
+export function localOrShipped(path: string): string {
+  if (isAbsolute(path) || existsSync(path)) return path;
   const name = path.replace(/^(\.\/)?playbooks\//, '');
   const shipped = join(shippedFolder, name);
-  return name.includes('/') || !name.endsWith('.yml') || !existsSync(shipped) ? undefined : shipped;
+  return name.includes('/') || !name.endsWith('.yml') || !existsSync(shipped) ? path : shipped;
 }
-
-/** Returns the local playbook of this name, or the shipped one if there is no local file. */
-export const localOrShipped = (path: string): string => shippedPath(path) ?? path;
 
 /** Returns a playbook with the playbooks that it imports and their roles, as paths relative to `shippedFolder`. */
 export function partsOfShipped(name: string): readonly string[] {

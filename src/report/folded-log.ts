@@ -1,8 +1,8 @@
-import type { BatchStart, Event, GuardVerdict, PlayStart, TaskStart } from '../core/events.ts';
+import type { BatchStart, Event, GuardVerdict, TaskStart } from '../core/events.ts';
 import type { Paint } from '../core/paint.ts';
-import { unreachable } from '../core/result.ts';
 import { placeText } from '../core/source.ts';
 import { counted, inOrder, someNames } from './counted.ts';
+import { elapsedText } from './duration.ts';
 import type { FailureGroup } from './failures.ts';
 import { failureText } from './failure-text.ts';
 import { outcomeLooks, shownOutcome } from './outcomes.ts';
@@ -10,7 +10,6 @@ import { printable } from '../core/printable.ts';
 import { wrapped } from '../core/wrapped.ts';
 import { rowDetails, rowText, taskName } from './row-text.ts';
 import { createTaskRows, type TaskRow } from './task-rows.ts';
-import { waitText } from './wait-text.ts';
 import { warningText } from './warning-text.ts';
 
 /**
@@ -44,6 +43,25 @@ export function createFoldedLog(paint: Paint): FoldedLog {
     return count < wholeFailures ? failureGroupText(group, paint) : shortFailure(group, paint);
   }
 
+  function ownLines(event: Event): readonly string[] {
+    if (event.type === 'task-start') tasks.set(event.taskId, event);
+    if (event.type === 'host-retry' && !retried.has(event.taskId)) {
+      retried.add(event.taskId);
+      const task = tasks.get(event.taskId);
+      const name = task === undefined ? '' : `${taskName(task)}  `;
+      return wrapped(paint('dim', `↻ ${name}retries on ${event.host}: ${printable(event.message)}`), '  ', paint);
+    }
+    if (event.type === 'host-wait') {
+      if (waits.get(event.host) === event.message) return [];
+      waits.set(event.host, event.message);
+    }
+    if (event.type === 'guard-verdict') {
+      if (verdicts.get(event.guard) === event.message) return [];
+      verdicts.set(event.guard, event.message);
+    }
+    return runLines(event, paint);
+  }
+
   return {
     lines: (event, failures) => {
       const before = failures.flatMap(failureLines);
@@ -53,52 +71,7 @@ export function createFoldedLog(paint: Paint): FoldedLog {
           ...(isSaid(row) ? [] : wrapped(rowText(row, paint), '  ', paint)),
           ...rowDetails(row, paint),
         ]);
-      const own = (): readonly string[] => {
-        switch (event.type) {
-          case 'run-start':
-            return event.check ? ['Check mode: nothing is changed'] : [];
-          case 'play-start':
-            return ['', playHeading(event, paint)];
-          case 'play-skipped':
-            return ['', ...skippedPlay(event, paint)];
-          case 'batch-start':
-            return ['', ...wrapped(batchHeading(event, paint), '  ', paint)];
-          case 'task-start':
-            tasks.set(event.taskId, event);
-            return [];
-          case 'host-retry': {
-            if (retried.has(event.taskId)) return [];
-            retried.add(event.taskId);
-            const task = tasks.get(event.taskId);
-            const name = task === undefined ? '' : `${taskName(task)}  `;
-            const text = paint('dim', `↻ ${name}retries on ${event.host}: ${printable(event.message)}`);
-            return wrapped(text, '  ', paint);
-          }
-          case 'host-wait': {
-            if (waits.get(event.host) === event.message) return [];
-            waits.set(event.host, event.message);
-            return wrapped(waitText(event, paint), '  ', paint);
-          }
-          case 'guard-verdict': {
-            if (verdicts.get(event.guard) === event.message) return [];
-            verdicts.set(event.guard, event.message);
-            return verdictText(event, paint);
-          }
-          case 'warning':
-            return warningText(event, paint);
-          case 'intent':
-          case 'item-result':
-          case 'host-result':
-          case 'api-backends':
-          case 'api-requests':
-          case 'handler-not-run':
-          case 'run-end':
-            return [];
-          default:
-            return unreachable(event);
-        }
-      };
-      return [...before, ...over, ...own()];
+      return [...before, ...over, ...ownLines(event)];
     },
     running: rows.running,
   };
@@ -111,17 +84,25 @@ function isSaid({ results: [first, ...others] }: TaskRow): boolean {
   return shown === 'failed' || shown === 'unreachable';
 }
 
-export function playHeading({ name, hosts, place }: PlayStart, paint: Paint): string {
-  const who = hosts.length === 1 ? (hosts[0] ?? '') : counted(hosts.length, 'host');
-  return `${paint('bold', `PLAY [${printable(name)}]`)}  ${paint('dim', `${who}  ${placeText(place)}`)}`;
-}
-
-export function skippedPlay(
-  { name, reason }: Event & { readonly type: 'play-skipped' },
-  paint: Paint,
-): readonly string[] {
-  const why = reason === 'no-hosts-matched' ? 'no hosts matched' : 'no hosts are left';
-  return [paint('bold', `PLAY [${printable(name)}]`), `skipping: ${why}`];
+/** Formats the events that belong to no task, which look the same at every verbosity. */
+export function runLines(event: Event, paint: Paint): readonly string[] {
+  if (event.type === 'run-start' && event.check) return ['Check mode: nothing is changed'];
+  if (event.type === 'play-start') {
+    const { name, hosts, place } = event;
+    const who = hosts.length === 1 ? (hosts[0] ?? '') : counted(hosts.length, 'host');
+    return ['', `${paint('bold', `PLAY [${printable(name)}]`)}  ${paint('dim', `${who}  ${placeText(place)}`)}`];
+  }
+  if (event.type === 'play-skipped') {
+    const why = event.reason === 'no-hosts-matched' ? 'no hosts matched' : 'no hosts are left';
+    return ['', paint('bold', `PLAY [${printable(event.name)}]`), `skipping: ${why}`];
+  }
+  if (event.type === 'batch-start') return ['', ...wrapped(batchHeading(event, paint), '  ', paint)];
+  if (event.type === 'host-wait') {
+    const text = `waiting: [${event.host}] ${printable(event.message)}, ${elapsedText(event.seconds)}`;
+    return wrapped(paint('dim', text), '  ', paint);
+  }
+  if (event.type === 'guard-verdict') return verdictText(event, paint);
+  return event.type === 'warning' ? warningText(event, paint) : [];
 }
 
 export function batchHeading({ index, total, hosts, note }: BatchStart, paint: Paint): string {

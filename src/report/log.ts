@@ -30,7 +30,7 @@ export function createLog({ paint, verbosity, command }: LogOptions): Log {
       recap.emit(event);
       const begun = failures.emit(event);
       const rows = folded.lines(event, begun);
-      const lines = verbosity === 0 ? rows : verbosity > 0 ? unfolded.lines(event) : [];
+      const lines = verbosity === 0 ? rows : verbosity > 0 ? unfolded(event) : [];
       if (event.type !== 'run-end') return lines;
       const end = recapText(recap.recap(event), {
         paint,

@@ -1,4 +1,3 @@
-import type { Event } from '../core/events.ts';
 import { placeJson } from '../core/place-json.ts';
 import type { Location } from '../core/source.ts';
 import { neverRedraws, type View } from './view.ts';
@@ -8,14 +7,11 @@ import { neverRedraws, type View } from './view.ts';
  * endLine, endColumn}`.
  */
 export function createNdjsonView(write: (text: string) => void): View {
+  const withPlaces = (_key: string, value: unknown): unknown => (isLocation(value) ? placeJson(value) : value);
   return {
-    emit: (event) => write(`${eventJson(event)}\n`),
+    emit: (event) => write(`${JSON.stringify(event, withPlaces)}\n`),
     ...neverRedraws,
   };
-}
-
-export function eventJson(event: Event): string {
-  return JSON.stringify(event, (_key, value: unknown) => (isLocation(value) ? placeJson(value) : value));
 }
 
 /**

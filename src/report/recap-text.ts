@@ -1,5 +1,6 @@
 import { exitCodes } from '../core/exit-codes.ts';
 import type { HostCounts } from '../core/events.ts';
+import { getOrAdd } from '../core/memo.ts';
 import type { Paint, Style } from '../core/paint.ts';
 import { placeText } from '../core/source.ts';
 import { textWidth } from '../core/width.ts';
@@ -105,9 +106,7 @@ function hostRows(all: Recap['hosts'], { paint, everyHost }: RecapTextOptions): 
   const groups = new Map<string, { readonly names: string[]; readonly counts: HostCounts }>();
   for (const [name, counts] of Object.entries(all)) {
     const key = everyHost ? name : fields.map(([field]) => counts[field]).join(' ');
-    const known = groups.get(key);
-    if (known === undefined) groups.set(key, { names: [name], counts });
-    else known.names.push(name);
+    getOrAdd(groups, key, () => ({ names: [], counts })).names.push(name);
   }
   const rows = [...groups.values()].map(({ names, counts }) => ({ label: labelOf(names), counts }));
   const isUsed = (field: keyof HostCounts): boolean => rows.some(({ counts }) => counts[field] > 0);

@@ -1,29 +1,11 @@
 import type { HostResult, ItemResult, Outcome, TaskStart } from '../core/events.ts';
-import type { Paint, Style } from '../core/paint.ts';
+import type { Paint } from '../core/paint.ts';
 import type { Json, JsonObject } from '../core/value.ts';
 import { counted } from './counted.ts';
-import { diffText } from './diff-text.ts';
+import { outcomeLooks } from './outcomes.ts';
+import { diffText } from './unified-diff.ts';
 import { failureText } from './failure-text.ts';
 import { printable, printableLines } from '../core/printable.ts';
-
-/** Ansible's words for outcomes, which its users search for. */
-const words = {
-  ok: 'ok',
-  changed: 'changed',
-  skipped: 'skipping',
-  failed: 'failed',
-  unreachable: 'unreachable',
-  unknown: 'unknown',
-} as const satisfies Record<Outcome, string>;
-
-export const outcomeStyles = {
-  ok: 'green',
-  changed: 'yellow',
-  skipped: 'cyan',
-  failed: 'red',
-  unreachable: 'red',
-  unknown: 'yellow',
-} as const satisfies Record<Outcome, Style>;
 
 /** Fields whose information is already in the first line of a result. */
 const said = new Set(['changed', 'failed', 'skipped', 'skip_reason', 'false_condition', 'warnings', 'unreachable']);
@@ -76,7 +58,8 @@ export function itemText(
 }
 
 function heading(outcome: Outcome, host: string, paint: Paint): string {
-  return paint(outcomeStyles[outcome], `${words[outcome]}: [${host}]`);
+  // Ansible's words for outcomes, which its users search for.
+  return paint(outcomeLooks[outcome].style, `${outcome === 'skipped' ? 'skipping' : outcome}: [${host}]`);
 }
 
 function withDetails(head: string, details: readonly string[]): readonly string[] {

@@ -2,7 +2,7 @@ import { addTo } from '../core/lists-by-key.ts';
 import type { HostResult, ItemResult, TaskStart } from '../core/events.ts';
 import type { Paint } from '../core/paint.ts';
 import { counted, inOrder, someNames } from './counted.ts';
-import { diffText } from './diff-text.ts';
+import { diffText } from './unified-diff.ts';
 import { outcomeLooks, outcomesByWeight, type ShownOutcome, shownOutcome } from './outcomes.ts';
 import { printable, printableLines } from '../core/printable.ts';
 import { shownResult, warningsOf } from './result-text.ts';

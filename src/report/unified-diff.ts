@@ -1,5 +1,7 @@
 import { structuredPatch, type StructuredPatchHunk } from 'diff';
 import type { Diff } from '../core/events.ts';
+import type { Paint } from '../core/paint.ts';
+import { printable } from '../core/printable.ts';
 
 /** A line of a unified diff. */
 export interface DiffLine {
@@ -37,4 +39,13 @@ function replacement(before: string, after: string): StructuredPatchHunk {
 /** Formats a line range. An empty range refers to the line before it. */
 function span(start: number, count: number): string {
   return count === 1 ? String(start) : `${count === 0 ? start - 1 : start},${count}`;
+}
+
+const styles = { header: 'bold', hunk: 'cyan', removed: 'red', added: 'green' } as const;
+
+/** Formats a diff as lines of a report. */
+export function diffText(diff: Diff, paint: Paint): readonly string[] {
+  return unifiedDiff(diff).map(({ kind, text }) =>
+    kind === 'same' ? printable(text) : paint(styles[kind], printable(text)),
+  );
 }

@@ -10,11 +10,12 @@ import {
   rmdirSync,
   unlinkSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { readLines, readRecord } from '../engine/journal/lines.ts';
 import { type Progress, progressOf } from '../engine/journal/progress.ts';
 import type { EndRecord, RunRecord } from '../engine/journal/record.ts';
-import { err, messageOf, ok, type Result } from '../core/result.ts';
+import { err, messageOf, ok, type Result, tried } from '../core/result.ts';
+import type { System } from '../system/system.ts';
 
 /** The first and the last record of a run. */
 export interface RunSummary {
@@ -39,6 +40,17 @@ export interface RunStore {
   readonly remove: (runId: string) => void;
 }
 
+/**
+ * Returns the folder for the user's persistent state: `$XDG_STATE_HOME/hlb`, or `~/.local/state/hlb`. Returns undefined
+ * if the user has no home directory. See https://specifications.freedesktop.org/basedir-spec/latest/
+ */
+export function stateDirectory({ env, home }: Pick<System, 'env' | 'home'>): string | undefined {
+  const given = env['XDG_STATE_HOME'] ?? '';
+  if (isAbsolute(given)) return join(given, 'hlb');
+  // On Debian, system users have the home directory "/nonexistent", which must not be created.
+  return existsSync(home) ? join(home, '.local', 'state', 'hlb') : undefined;
+}
+
 export function createRunStore(directory: string): RunStore {
   const runs = join(directory, 'runs');
   const journalOf = (runId: string): string => join(runs, runId, 'journal.ndjson');
@@ -50,25 +62,13 @@ export function createRunStore(directory: string): RunStore {
     },
     eventsOf,
     list: () => {
-      try {
-        const folders = readdirSync(runs, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-        return folders
-          .map(({ name }) => name)
-          .sort()
-          .reverse();
-      } catch {
-        return [];
-      }
+      const entries = tried(() => readdirSync(runs, { withFileTypes: true })) ?? [];
+      const ids = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+      return ids.sort().reverse();
     },
     summary: (runId) => {
-      try {
-        const { first, last } = endsOf(journalOf(runId));
-        const run = readRecord(first);
-        const end = readRecord(last);
-        return run?.kind === 'run' ? { run, end: end?.kind === 'end' ? end : undefined } : undefined;
-      } catch {
-        return undefined;
-      }
+      const [run, end] = tried(() => endsOf(journalOf(runId)).map((line) => readRecord(line))) ?? [];
+      return run?.kind === 'run' ? { run, end: end?.kind === 'end' ? end : undefined } : undefined;
     },
     read: (runId) => {
       const path = journalOf(runId);
@@ -100,7 +100,7 @@ export function createRunStore(directory: string): RunStore {
 const chunkBytes = 65_536;
 
 /** Returns the first and last line of a file without reading the complete file. */
-function endsOf(path: string): { readonly first: string; readonly last: string } {
+function endsOf(path: string): readonly [string, string] {
   const file = openSync(path, 'r');
   try {
     const readAt = (from: number, bytes: number): Buffer => {
@@ -118,7 +118,7 @@ function endsOf(path: string): { readonly first: string; readonly last: string }
         .split('\n');
       return lines.length > 2 || bytes >= size ? (lines.at(-2) ?? '') : lineBefore(bytes * 8);
     };
-    return { first: lineFrom(chunkBytes), last: lineBefore(chunkBytes) };
+    return [lineFrom(chunkBytes), lineBefore(chunkBytes)];
   } finally {
     closeSync(file);
   }

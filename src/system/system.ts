@@ -57,7 +57,8 @@ export function createSystem(process: NodeJS.Process, importFile: ImportFile): S
     canAsk: isatty(0),
     env,
     cwd: process.cwd(),
-    home: homeOf(),
+    // In a container, the user may have neither $HOME nor a line in /etc/passwd.
+    home: tried(homedir) ?? '/',
     clock: systemClock,
     // Templates draw passwords and salts from it.
     random: () => randomInt(2 ** 47) / 2 ** 47,
@@ -73,11 +74,6 @@ export function createSystem(process: NodeJS.Process, importFile: ImportFile): S
     interrupt: () => void process.kill(process.pid, 'SIGINT'),
     exit: (code) => process.exit(code),
   };
-}
-
-/** Returns the home directory. In a container, the user may have neither $HOME nor a line in /etc/passwd. */
-function homeOf(): string {
-  return tried(() => homedir()) ?? '/';
 }
 
 function outputOf(stream: NodeJS.WriteStream, isTerminal: boolean, env: NodeJS.ProcessEnv): Output {

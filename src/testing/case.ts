@@ -97,14 +97,10 @@ function inputsOf(one: Case): Inputs {
     const known = one.inputs.find((entry) => isPart(entry.need, need));
     if (known === undefined) throw new Error(`The case has no input for ${JSON.stringify(need)}`);
     const kind: N['kind'] = need.kind;
-    return readInput(kind, completeInput(kind, known.input));
+    const read = inputSchemas[kind].safeParse(completeInput(kind, known.input));
+    if (read.success) return read.data;
+    throw new Error(`No input of the kind "${kind}" is so: ${z.prettifyError(read.error)}`);
   };
-}
-
-function readInput<K extends keyof NeedTable>(kind: K, input: unknown): NeedTable[K] {
-  const read = inputSchemas[kind].safeParse(input);
-  if (read.success) return read.data;
-  throw new Error(`No input of the kind "${kind}" is so: ${z.prettifyError(read.error)}`);
 }
 
 const path = '/controller/file';

@@ -65,6 +65,7 @@ const usualContainer = {
   createdAt: 1_700_000_000_000,
 };
 
+const root = { uid: 0, gid: 0, owner: 'root', group: 'root', umask: 0o022 };
 const presentUser = { uid: 1000, gid: 1000, comment: '', home: '', shell: '/bin/sh', groups: [] };
 
 /** Returns the answer of a case to an observation. Throws if the case has none. */
@@ -76,19 +77,14 @@ export function answer(observation: Observation, host: readonly KnownFact[]): An
 }
 
 function plainAnswer(observation: Question, host: readonly KnownFact[]): PlainFact {
-  const known = host.find((one) => isPart(one.ask, observation)) ?? whoever(observation);
+  const known = host.find((one) => isPart(one.ask, observation));
+  if (known === undefined && observation.kind === 'identity') return root;
   if (known === undefined) throw new Error(`The case says nothing of ${JSON.stringify(observation)}`);
   const fact = complete(observation, { ...defaults[observation.kind], ...known.fact });
   const schema: z.ZodType<PlainFact> = factSchemas[observation.kind];
   const read = schema.safeParse(fact);
   if (read.success) return read.data;
   throw new Error(`No host answers ${JSON.stringify(observation)} so: ${z.prettifyError(read.error)}`);
-}
-
-/** Returns the default identity, which is root. */
-function whoever(observation: Question): KnownFact | undefined {
-  if (observation.kind !== 'identity') return undefined;
-  return { ask: {}, fact: { uid: 0, gid: 0, owner: 'root', group: 'root', umask: 0o022 } };
 }
 
 /** Returns true if `whole` contains every field of `part`, compared deeply. */

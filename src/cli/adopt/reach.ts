@@ -67,7 +67,7 @@ export async function withLogins(
   const own = { inventory: [path], extraVars: options.extraVars ?? [] };
   const loaded = await loadInput([], own, system, redactor).finally(() => rmSync(folder, { recursive: true }));
   const input = withOwnPlay(loaded, 'hlb adopt', describingPlay('all'));
-  return readOnlyRun({ input, diagnostics: [], options, passwords, system, redactor }, async (run) => {
+  return readOnlyRun({ input, diagnostics: [], options, passwords, system }, async (run) => {
     const [play] = input.playbooks.flatMap(({ plays }) => plays);
     if (play === undefined) throw new Error('The play of hlb adopt was not read');
     const described = await describedHosts(run.run, play);

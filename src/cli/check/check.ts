@@ -1,6 +1,5 @@
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
 import { counted } from '../../report/counted.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
@@ -16,8 +15,7 @@ export async function check(
   system: System,
 ): Promise<number> {
   const { out } = system;
-  const redactor = createRedactor();
-  const input = await loadInput(playbooks, options, system, redactor);
+  const input = await loadInput(playbooks, options, system);
   const isNothing = playbooks.length === 0 && !input.hasInventory;
   const help = 'Name playbooks, or an inventory with -i';
   const diagnostics = [
@@ -26,10 +24,10 @@ export async function check(
     ...(isNothing ? [problem('cli/no-inventory', 'There is nothing to check', help)] : []),
   ];
   writeDiagnostics(diagnostics, {
+    ...options,
     output: out,
-    format: options.format,
     color: options.color && out.color,
-    redactor,
+    redactor: input.redactor,
   });
   if (options.format === 'text') out.write(bridgedText(input));
   if (hasErrors(diagnostics)) return exitCodes.badInput;

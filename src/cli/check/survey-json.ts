@@ -7,7 +7,7 @@ export function surveyJson({ units, beside }: Survey): string {
   const described = ({ kind, subject, help, places }: Counted) => ({
     kind,
     subject,
-    ...(help === undefined ? {} : { help }),
+    help,
     count: places.length,
     places: places.map(placeJson),
   });

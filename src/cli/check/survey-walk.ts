@@ -1,4 +1,4 @@
-import { closeSync, lstatSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
+import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { tried } from '../../core/result.ts';
 import type { Files } from '../../playbook/files.ts';
@@ -81,17 +81,5 @@ export function inventoriesAmong(paths: readonly string[]): readonly string[] {
 }
 
 function isProgram(path: string): boolean {
-  const stat = tried(() => statSync(path));
-  return stat !== undefined && (stat.mode & 0o111) !== 0 && tried(() => startOf(path)) === '#!';
-}
-
-function startOf(path: string): string {
-  const buffer = Buffer.alloc(2);
-  const file = openSync(path, 'r');
-  try {
-    readSync(file, buffer, 0, 2, 0);
-  } finally {
-    closeSync(file);
-  }
-  return buffer.toString('latin1');
+  return tried(() => (statSync(path).mode & 0o111) !== 0 && readFileSync(path, 'latin1').startsWith('#!')) === true;
 }

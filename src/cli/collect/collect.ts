@@ -6,18 +6,28 @@ import { obstacles, type Target } from '../../collect/job.ts';
 import { problem } from '../../collect/problem.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { observe } from '../../engine/task/observe.ts';
 import { seenIn } from '../../module/seen.ts';
 import { facts as systemQuery, identityOf } from '../../cluster/machine/steps/machine_info/system.ts';
 import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
+import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { problem as cliProblem } from '../problem.ts';
+import type { ReachOptions } from '../reach-options.ts';
 import { type DescribedHost, describedHosts, describingPlay } from '../read-only/described-hosts.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import type { CollectOptions } from './options.ts';
+
+export interface CollectOptions extends InputOptions, OutputOptions, Omit<ReachOptions, 'forks'> {
+  readonly output?: string;
+  readonly system?: readonly string[];
+  readonly kubernetes?: readonly string[];
+  /** Each as SYSTEM=FILE. */
+  readonly sources?: readonly string[];
+  readonly package?: readonly string[];
+  readonly image?: readonly string[];
+}
 
 const example = 'such as debian-12-amd64, ubuntu-24.04-arm64 or rocky-9-amd64';
 
@@ -83,14 +93,13 @@ export function withSources(
 
 /** Runs `hlb collect`. It connects to hosts only to ask for their systems. */
 export async function collectFolder(options: CollectOptions, system: System): Promise<number> {
-  const redactor = createRedactor();
   const text = describingPlay('{{ hlb_cluster.patterns.nodes_and_balancers }}');
-  const input = withOwnPlay(await loadInput([], options, system, redactor), 'hlb collect', text);
+  const input = withOwnPlay(await loadInput([], options, system), 'hlb collect', text);
   const named = options.system === undefined ? undefined : namedSystems(options.system);
   const diagnostics = named?.ok === false ? [named.error] : [];
-  const say = (line: string): void => system.out.write(redactor.text(`${line}\n`));
+  const say = (line: string): void => system.out.write(input.redactor.text(`${line}\n`));
   return readOnlyRun(
-    { input, diagnostics, options: { ...options, forks: 1 }, system, redactor },
+    { input, diagnostics, options: { ...options, forks: 1 }, system },
     async ({ run, signal, refuse }) => {
       const [play] = input.playbooks.flatMap((playbook) => playbook.plays);
       if (play === undefined) throw new Error('The play of hlb collect was not read');

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import type { AdHocOptions } from '../play/ad-hoc.ts';
-import type { End } from './end.ts';
-import { addInputOptions, addOutputOptions, addPlaybookOptions, collectList } from '../option-values.ts';
+import { addInputOptions, addOutputOptions, addPlaybookOptions, collectList, type End } from '../option-values.ts';
 import { addRunOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';

@@ -1,10 +1,9 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { isImageName } from '../../cluster/containerd/image-name.ts';
 import type { System } from '../../system/system.ts';
-import type { CollectOptions } from '../collect/options.ts';
-import { addInputOptions, addOutputOptions, collect, collectList } from '../option-values.ts';
+import type { CollectOptions } from '../collect/collect.ts';
+import { addInputOptions, addOutputOptions, collect, collectList, type End } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
-import type { End } from './end.ts';
 
 export function addCollect(program: Command, system: System, end: End): void {
   const command = program

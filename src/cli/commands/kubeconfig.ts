@@ -1,7 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { End } from './end.ts';
+import { addInputOptions, addOutputOptions, type End, positiveInteger } from '../option-values.ts';
 import type { KubeconfigOptions } from '../kubeconfig/options.ts';
-import { addInputOptions, addOutputOptions, positiveInteger } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';
 

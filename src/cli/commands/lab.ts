@@ -1,7 +1,6 @@
 import { type Command, Option } from 'commander';
-import type { End } from './end.ts';
-import type { LabUpArguments } from '../lab/options.ts';
-import { collect, collectList, integer } from '../option-values.ts';
+import { collect, collectList, type End, integer } from '../option-values.ts';
+import type { LabUpArguments } from '../lab/lab.ts';
 import type { System } from '../../system/system.ts';
 
 const nameOption = ['--name <name>', 'which lab', 'lab'] as const;

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { addDeadlineOption } from './deadline.ts';
-import type { End } from './end.ts';
-import { addAllowOption, addPlaybookOptions, collectList, integer } from '../option-values.ts';
+import { addAllowOption, addPlaybookOptions, collectList, type End, integer } from '../option-values.ts';
 import { addForksOptions, addLimitOption, addReportOptions } from '../play/add-options.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { addReachOptions } from '../reach-options.ts';

@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
-import type { End } from './end.ts';
-import { integer } from '../option-values.ts';
+import { addLimitOption } from '../play/add-options.ts';
+import type { LockBreakOptions, LockOptions } from '../runs/lock.ts';
+import { addInputOptions, type End, integer } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
+import { addReadOnlyOptions } from '../reach-options.ts';
 
 export function addRuns(program: Command, system: System, end: End): void {
   const runs = program
@@ -28,7 +30,7 @@ export function addRuns(program: Command, system: System, end: End): void {
     .description('write the page for browsers of an earlier run, as "hlb play --report" does during a run')
     .option('-o, --output <file>', 'write there instead of to run-ID.html; "-" is stdout')
     .action(async (run: string | undefined, { output }: { output?: string }) =>
-      end(await (await import('../runs/report-run.ts')).reportRun(run, output, system)),
+      end(await (await import('../runs/show-runs.ts')).reportRun(run, output, system)),
     );
   runs
     .command('prune')
@@ -37,4 +39,22 @@ export function addRuns(program: Command, system: System, end: End): void {
     )
     .option('--keep <count>', 'how many journals to keep', integer, 10)
     .action(async ({ keep }: { keep: number }) => end((await import('../runs/show-runs.ts')).pruneRuns(keep, system)));
+}
+
+export function addLock(program: Command, system: System, end: End): void {
+  const lock = program
+    .command('lock')
+    .description('show which run holds the lock of each host, and break locks; for the locks of root, add -b');
+  const list = lock.command('list').description('list the hosts with the runs that hold their locks');
+  addReadOnlyOptions(addLimitOption(addInputOptions(list)), 'as JSON').action(async (options: LockOptions) =>
+    end(await (await import('../runs/lock.ts')).listLocks(options, system)),
+  );
+  const broken = lock
+    .command('break')
+    .argument('<hosts>', 'a host, a group or a pattern')
+    .requiredOption('--reason <text>', 'the reason, which the run that loses the lock prints')
+    .description('release the locks of hosts: the run that held them cannot change these hosts any more');
+  addReadOnlyOptions(addInputOptions(broken), 'as JSON').action(async (hosts: string, options: LockBreakOptions) =>
+    end(await (await import('../runs/lock.ts')).breakLocks(hosts, options, system)),
+  );
 }

@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
-import type { End } from './end.ts';
-import { addOutputOptions, addVaultOptions, collect } from '../option-values.ts';
+import { addOutputOptions, addVaultOptions, collect, type End } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
 import type { EncryptStringOptions, RekeyOptions, VaultOptions } from '../vault/options.ts';
 
@@ -36,7 +35,7 @@ export function addVault(program: Command, system: System, end: End): void {
   add('view', 'print the decrypted text of files')
     .argument('<files...>', 'encrypted files')
     .action(async (names: string[], options: VaultOptions) =>
-      end(await (await import('../vault/files.ts')).view(names, options, system)),
+      end(await (await import('../vault/files.ts')).decrypt(names, { ...options, output: '-' }, system)),
     );
   add('edit', 'change encrypted files in $EDITOR')
     .argument('<files...>', 'encrypted files')

@@ -1,11 +1,10 @@
 import { type Command, Option } from 'commander';
 import type { System } from '../../system/system.ts';
-import { addAllowOption, addInputOptions, integer, positiveInteger } from '../option-values.ts';
+import { addAllowOption, addInputOptions, type End, integer, positiveInteger } from '../option-values.ts';
 import { addLimitOption, addReportOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
 import { flagsOf, type Verb, verbs } from '../verbs/table.ts';
 import { addDeadlineOption } from './deadline.ts';
-import type { End } from './end.ts';
 
 const argumentTexts: Readonly<Record<NonNullable<Verb['argument']>, string>> = {
   '<hosts...>': 'names of hosts in the inventory',

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { Finding } from '../../cluster/judge/finding.ts';
 import { inOrderOfWork } from '../../cluster/judge/order.ts';
+import { dataLines } from '../../cluster/settings/inventory-data.ts';
 import type { Event } from '../../core/events.ts';
 import { getOrAdd } from '../../core/memo.ts';
 import type { JsonObject } from '../../core/value.ts';
@@ -65,4 +66,18 @@ export function workOf(findings: readonly Finding[]): readonly DueWork[] {
 export function blockingIn<Work extends DueWork>(work: readonly Work[]): readonly Work[] {
   const broken = work.filter(({ kind }) => kind === 'broken');
   return broken.length > 0 ? broken : work.filter(({ kind }) => kind === 'refused');
+}
+
+/** The path of the generated playbook in diagnostics. */
+export const duePath = 'hlb apply';
+
+/** Returns the text of a playbook that imports the playbooks of all due work, in its order. */
+export function duePlayText(work: readonly DueWork[], pathOf: (playbook: string) => string): string {
+  return dataLines(
+    work.flatMap(({ playbook, vars }) =>
+      playbook === undefined
+        ? []
+        : [{ import_playbook: pathOf(playbook), ...(Object.keys(vars).length === 0 ? {} : { vars }) }],
+    ),
+  ).join('\n');
 }

@@ -4,7 +4,7 @@ import { type Judged } from '../../cluster/judge/plan.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Failure } from '../../core/failure.ts';
-import { createRedactor, type Redactor } from '../../core/redact.ts';
+import type { Redactor } from '../../core/redact.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { run } from '../../engine/flow/run.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
@@ -20,9 +20,8 @@ import { withOwnPlay } from '../read-only/own-play.ts';
 import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
-import { blockingIn, createDueCollector, type DueWork } from './collect.ts';
+import { blockingIn, createDueCollector, duePath, duePlayText, type DueWork } from './collect.ts';
 import { type Margin, marginIn } from './margins.ts';
-import { duePath, duePlayText } from './play-text.ts';
 import type { PreviewedWork } from './text.ts';
 
 export type DueOptions = InputOptions & OutputOptions & ReachOptions & { readonly limit?: string };
@@ -49,15 +48,15 @@ export async function findDue(
   known?: Passwords,
   limits: Pick<Controller, 'forbids'> = {},
 ): Promise<FoundDue | number> {
-  const redactor = createRedactor();
-  const input = await loadInput([localOrShipped(playbook)], options, system, redactor);
+  const input = await loadInput([localOrShipped(playbook)], options, system);
+  const { redactor } = input;
   let found: FoundDue | undefined;
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const only = limit && new Set(limit.hosts);
-  const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system, redactor };
+  const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system };
   const code = await readOnlyRun(
     setting,
-    async ({ runOptions: usual, gate, addSurvey, lastSurvey, passwords, refuse }) => {
+    async ({ run: { options: usual }, gate, addSurvey, lastSurvey, passwords, refuse }) => {
       const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
       const collector = createDueCollector(only);
       const emit: RunOptions['emit'] = (event) => {

@@ -4,18 +4,16 @@ import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { localFiles } from '../../system/files.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems } from '../diagnostics.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
 import { problem } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
-import type { System } from '../../system/system.ts';
-import { blockingIn } from './collect.ts';
+import type { Output, System } from '../../system/system.ts';
+import { blockingIn, duePath, duePlayText } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
-import { dueJson } from './json.ts';
-import { duePath, duePlayText } from './play-text.ts';
-import { doctorText, dueText, type PreviewedWork, warningText } from './text.ts';
+import { doctorText, dueJson, dueText, type PreviewedWork, warningText } from './text.ts';
 
 export interface ShowDueOptions extends DueOptions {
   readonly json?: true;
@@ -45,29 +43,20 @@ export async function showDue(options: ShowDueOptions, given: string, system: Sy
 export async function doctor(options: ShowDueOptions, given: string, system: System): Promise<number> {
   const found = await findDue('doctor.yml', options, system);
   if (typeof found === 'number') return found;
-  const { work, redactor } = found;
-  const text =
-    options.json === true
-      ? jsonOf('findings', found, given)
-      : doctorText(
-          work,
-          given,
-          painter(options.color && system.out.color, { ...system.out, redact: redactor.text }),
-        ).join('\n');
-  system.out.write(`${redactor.text(text)}\n`);
+  const { work } = found;
+  const { paint, write } = writerOf(system.out, found, options);
+  write(options.json === true ? [jsonOf('findings', found, given)] : doctorText(work, given, paint));
   warn(found, given, options, system);
   return work.length === 0 ? exitCodes.ok : exitCodes.refused;
 }
 
-/** The options of `hlb apply`. */
 export type ApplyOptions = Omit<PlayOptions, 'fuse'> & { readonly plan?: string };
 
 const SavedPlan = z.object({ id: z.string() });
 
 /** Runs `hlb apply`: lists the playbooks that are pending, asks, runs them, and lists again. */
 export async function applyDue(options: ApplyOptions, given: string, system: System): Promise<number> {
-  const report = (...words: Parameters<typeof problem>): void =>
-    writeDiagnostics([problem(...words)], { output: system.err, format: options.format, color: system.err.color });
+  const report = (...words: Parameters<typeof problem>): void => printProblems([problem(...words)], system, options);
   const reviewed =
     options.plan === undefined ? undefined : documentIn(localFiles.readFile(options.plan) ?? '', SavedPlan);
   if (options.plan !== undefined && reviewed === undefined) {
@@ -116,32 +105,26 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
 const isBlocked = ({ work }: FoundDue): boolean => blockingIn(work).length > 0;
 const dueIn = ({ work }: FoundDue): readonly PreviewedWork[] => work.filter((one) => one.kind === 'due');
 
-function print(
-  { work: all, id, redactor }: FoundDue,
-  given: string,
-  { color, json, limit }: Pick<ShowDueOptions, 'color' | 'json' | 'limit'>,
-  { out }: System,
-): void {
-  const work = all.map((one) => (one.kind === 'due' && limit !== undefined ? { ...one, limit } : one));
+function writerOf(output: Output, { redactor }: FoundDue, { color }: DueOptions) {
+  return {
+    paint: painter(color && output.color, { ...output, redact: redactor.text }),
+    write: (lines: readonly string[]): void => output.write(`${redactor.text(lines.join('\n'))}\n`),
+  };
+}
+
+function print(found: FoundDue, given: string, options: ShowDueOptions, { out }: System): void {
+  const { json, limit } = options;
+  const { paint, write } = writerOf(out, found, options);
+  const work = found.work.map((one) => (one.kind === 'due' && limit !== undefined ? { ...one, limit } : one));
   // One line among the events of the run.
-  if (json)
-    return out.write(
-      `${redactor.text(JSON.stringify({ type: 'plan', id, due: work.map((one) => dueJson(one, given)) }))}\n`,
-    );
-  out.write(
-    `${redactor.text(dueText(work, given, painter(color && out.color, { ...out, redact: redactor.text })).join('\n'))}\n`,
-  );
+  if (json) write([JSON.stringify({ type: 'plan', id: found.id, due: work.map((one) => dueJson(one, given)) })]);
+  else write(dueText(work, given, paint));
 }
 
 /** On stderr, so that a script can still compare the output with "No pending changes." */
-function warn(
-  { warnings, redactor }: FoundDue,
-  given: string,
-  { color }: { readonly color: boolean },
-  { err }: System,
-): void {
-  const lines = warningText(warnings, given, painter(color && err.color, { ...err, redact: redactor.text }));
-  for (const line of lines) err.write(`${redactor.text(line)}\n`);
+function warn(found: FoundDue, given: string, options: DueOptions, { err }: System): void {
+  const { paint, write } = writerOf(err, found, options);
+  for (const line of warningText(found.warnings, given, paint)) write([line]);
 }
 
 function jsonOf(key: string, { work, warnings, id }: FoundDue, given: string): string {

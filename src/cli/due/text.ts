@@ -133,3 +133,20 @@ function reasonsOf({ hosts }: DueWork, { page }: Paint): readonly string[] {
     return `${reason} on ${names.length <= 2 ? names.join(' and ') : counts.join(' and ')}; ${change.effect}`;
   });
 }
+
+/** `given` are the operator's options, for the command. */
+export function dueJson(one: PreviewedWork, given: string): object {
+  const { playbook, vars, kind, hosts, keep, margin } = one;
+  return {
+    playbook: playbook ?? null,
+    vars,
+    kind,
+    hosts,
+    keep: keep ?? null,
+    lowest: margin?.lowest ?? null,
+    refused: margin?.refused ?? null,
+    ...(margin?.impact && { impact: margin.impact }),
+    command: commandOf(one, given) ?? null,
+    ...(one.advice !== undefined && { advice: one.advice }),
+  };
+}

@@ -9,7 +9,7 @@ import { tests } from '../../expr/tests/registry.ts';
 import { builtinGuards } from '../../guards/registry.ts';
 import { builtinModules, isPublic } from '../../modules/registry.ts';
 import { findKeyword, keywords } from '../../playbook/keywords.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { refuse } from '../diagnostics.ts';
 import { createModules } from '../input/modules.ts';
 import { problem } from '../problem.ts';
 import { guardPage, modulePage } from '../../reference/module-page.ts';
@@ -21,15 +21,15 @@ import { shippedPlaybooks } from '../shipped-playbooks.ts';
 import { playbookPage } from './playbooks.ts';
 
 /** Runs `hlb doc [NAME]`: prints all pages for a name, or lists all names. */
-export function doc(name: string | undefined, { out, err }: System): number {
+export function doc(name: string | undefined, system: System): number {
   if (name === undefined) {
     for (const [kind, names] of allNames())
-      out.write(`${kind}\n${names.toSorted().join('\n')}\n\n`.replaceAll(/\n(?=\w)/g, '\n  '));
+      system.out.write(`${kind}\n${names.toSorted().join('\n')}\n\n`.replaceAll(/\n(?=\w)/g, '\n  '));
     return exitCodes.ok;
   }
   const pages = pagesOf(name);
   if (pages.length > 0) {
-    out.write(pages.map(plainText).join('\n'));
+    system.out.write(pages.map(plainText).join('\n'));
     return exitCodes.ok;
   }
   const help =
@@ -37,9 +37,7 @@ export function doc(name: string | undefined, { out, err }: System): number {
     removedSettings.get(name) ??
     didYouMean(name, [...allNames().values()].flat()) ??
     '"hlb doc" lists all names';
-  const unknown = problem('cli/unknown-name', `hlb has nothing with the name "${name}"`, help);
-  writeDiagnostics([unknown], { output: err, format: 'text', color: err.color });
-  return exitCodes.badInput;
+  return refuse([problem('cli/unknown-name', `hlb has nothing with the name "${name}"`, help)], system);
 }
 
 function pagesOf(name: string): readonly Page[] {

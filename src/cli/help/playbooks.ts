@@ -4,7 +4,7 @@ import { playbookOrder } from '../../cluster/judge/order.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { closestFile } from '../../core/suggest.ts';
 import type { Page, Part } from '../../reference/page.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { partsOfShipped, type ShippedPlaybook, shippedFolder, shippedPlaybooks } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
@@ -65,26 +65,22 @@ export function listPlaybooks({ out }: System): number {
  * Runs `hlb playbooks copy NAME`, which copies a playbook with its imports and roles to the current folder. Never
  * overwrites files.
  */
-export function copyPlaybook(name: string, { out, err, cwd }: System): number {
+export function copyPlaybook(name: string, system: System): number {
   const names = shippedPlaybooks().map((one) => one.name);
-  const refuse = (...words: Parameters<typeof problem>): number => {
-    writeDiagnostics([problem(...words)], { output: err, format: 'text', color: err.color });
-    return exitCodes.badInput;
-  };
   if (!names.includes(name)) {
     const near = closestFile(name, names);
     const help = near === undefined ? '"hlb playbooks" lists them' : `Did you mean "${near}"?`;
-    return refuse('cli/unknown-name', `hlb has no playbook "${name}"`, help);
+    return refuse([problem('cli/unknown-name', `hlb has no playbook "${name}"`, help)], system);
   }
   const parts = partsOfShipped(name);
-  const taken = parts.find((part) => existsSync(join(cwd, part)));
+  const taken = parts.find((part) => existsSync(join(system.cwd, part)));
   if (taken !== undefined) {
     const help = 'Copy into an empty folder, or remove it first';
-    return refuse('cli/unwritable-file', `"${taken}" already exists, and nothing was copied`, help);
+    return refuse([problem('cli/unwritable-file', `"${taken}" already exists, and nothing was copied`, help)], system);
   }
   for (const part of parts) {
-    cpSync(join(shippedFolder, part), join(cwd, part), { recursive: true });
-    out.write(`${part}\n`);
+    cpSync(join(shippedFolder, part), join(system.cwd, part), { recursive: true });
+    system.out.write(`${part}\n`);
   }
   return exitCodes.ok;
 }

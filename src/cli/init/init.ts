@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, join, normalize, relative, resolve } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { JsonObject } from '../../core/value.ts';
@@ -11,7 +11,7 @@ import { hostJson } from '../../inventory/print.ts';
 import { type Ask, createAsk } from '../../system/prompt.ts';
 import { runProgram } from '../../system/run-program.ts';
 import type { System } from '../../system/system.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { projectFile } from '../settings/project-file.ts';
 import { firstPlaybook, gitignoreText, readHosts, settingsText } from './project-text.ts';
@@ -59,7 +59,6 @@ function newHost(name: string, { ansible_host: address, ip }: JsonObject): NewHo
   };
 }
 
-/** The options of `hlb init`. */
 export interface InitOptions {
   /** Hosts as `name=address`, separated by commas. */
   readonly controlPlane?: string;
@@ -73,22 +72,14 @@ const inventoryFile = 'inventory.yml';
 
 /** Runs `hlb init`, which writes the files of a new project. Never overwrites a file, but adds lines to a .gitignore. */
 export async function init(folder: string, options: InitOptions, system: System): Promise<number> {
-  const refuse = (diagnostics: readonly Diagnostic[]): number => {
-    writeDiagnostics(diagnostics, { output: system.err, format: 'text', color: system.err.color });
-    return exitCodes.badInput;
-  };
   const taken = [projectFile, inventoryFile, 'first.yml'].find((name) => existsSync(join(folder, name)));
-  if (taken !== undefined)
-    return refuse([
-      problem(
-        'cli/unwritable-file',
-        `"${join(folder, taken)}" already exists, and nothing was written`,
-        'Choose another folder: hlb init FOLDER',
-      ),
-    ]);
+  if (taken !== undefined) {
+    const message = `"${join(folder, taken)}" already exists, and nothing was written`;
+    return refuse([problem('cli/unwritable-file', message, 'Choose another folder: hlb init FOLDER')], system);
+  }
   const project =
     options.from === undefined ? await askForHosts(options, createAsk(system)) : await convert(options.from);
-  if ('diagnostics' in project) return refuse(project.diagnostics);
+  if ('diagnostics' in project) return refuse(project.diagnostics, system);
   const files: Record<string, string> =
     'inventory' in project
       ? { [projectFile]: settingsText(relative(resolve(folder), resolve(project.inventory)) || '.') }
@@ -99,11 +90,8 @@ export async function init(folder: string, options: InitOptions, system: System)
   files['first.yml'] = firstPlaybook;
   const gitignore = join(folder, '.gitignore');
   files['.gitignore'] = gitignoreText(existsSync(gitignore) ? readFileSync(gitignore, 'utf8') : '');
-  for (const [name, text] of Object.entries(files)) {
-    const path = join(folder, name);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
-  }
+  mkdirSync(normalize(folder), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const into = folder === '.' ? [] : [`  cd ${folder}`];
   system.out.write(
     [
@@ -137,13 +125,10 @@ async function askForHosts(options: InitOptions, ask: Ask): Promise<NewProject |
   const workers =
     options.workers ?? (asked ? await ask('Workers, in the same form, or nothing:', true) : undefined) ?? '';
   const user = options.user ?? (asked ? await ask('Log in as which user [root]:', true) : undefined) ?? '';
-  const groups: (readonly NewHost[])[] = [];
-  for (const text of [controlPlane, workers]) {
-    const hosts = readHosts(text);
-    if (typeof hosts === 'string') return badHost(hosts);
-    groups.push(hosts);
-  }
-  const [controlPlanes = [], others = []] = groups;
+  const controlPlanes = readHosts(controlPlane);
+  if (typeof controlPlanes === 'string') return badHost(controlPlanes);
+  const others = readHosts(workers);
+  if (typeof others === 'string') return badHost(others);
   if (controlPlanes.length === 0) return badHost('');
   return { controlPlanes, workers: others, connection: loginAs(user.trim() === '' ? 'root' : user.trim()) };
 }

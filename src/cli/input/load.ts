@@ -1,13 +1,13 @@
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
-import type { Redactor } from '../../core/redact.ts';
+import { createRedactor, type Redactor } from '../../core/redact.ts';
 import { ok } from '../../core/result.ts';
 import { builtinGuards } from '../../guards/registry.ts';
 import { loadInventory } from '../../inventory/load.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { createGuardRegistry } from '../../module/guard.ts';
 import type { BridgedTask } from '../../playbook/check/bridged.ts';
-import type { Files } from '../../playbook/files.ts';
 import { playbookFolders } from '../../playbook/folders.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
 import type { LoadOptions } from '../../playbook/loading.ts';
@@ -16,15 +16,14 @@ import type { Variables } from '../../vars/term.ts';
 import { connectionSecrets } from './connection-secrets.ts';
 import { readExtraVars, withAllowed } from './extra-vars.ts';
 import { localFiles } from '../../system/files.ts';
-import { inventorySources } from './inventory-sources.ts';
 import { createModules, openBridge } from './modules.ts';
-import type { InputOptions } from '../option-values.ts';
+import type { InputOptions, InventoryInput } from '../option-values.ts';
 import { loadOwnModules } from '../../own-modules/load.ts';
 import { collectionsPaths, rolesPaths } from './roles-paths.ts';
 import { runProgram } from '../../system/run-program.ts';
 import { shippedPlaybooks, localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
-import { createDecrypt } from '../vault/decrypt.ts';
+import { createDecrypt } from '../vault/passwords.ts';
 import { openedFiles } from '../../vault/opened-files.ts';
 
 /** The loaded input with its diagnostics. */
@@ -40,6 +39,9 @@ export interface Input {
   /** Options for files that are loaded while a play runs. */
   readonly loadOptions: LoadOptions;
   readonly diagnostics: readonly Diagnostic[];
+  /** Those of the diagnostics that concern vault passwords, the inventory and `-e`. */
+  readonly inventoryDiagnostics: readonly Diagnostic[];
+  readonly redactor: Redactor;
   /** The texts of all files that were read, except those of the inventory, by path. */
   readonly readTexts: ReadonlyMap<string, string>;
 }
@@ -52,7 +54,7 @@ export async function loadInput(
   names: readonly string[],
   options: InputOptions,
   system: System,
-  redactor: Redactor,
+  redactor: Redactor = createRedactor(),
   texts: ReadonlyMap<string, string> = new Map(),
 ): Promise<Input> {
   const paths = names.map((name) => (texts.has(name) ? name : localOrShipped(name)));
@@ -60,8 +62,14 @@ export async function loadInput(
   const isTrusted = options.untrusted !== true;
   const vault = !isTrusted ? ok(undefined) : await createDecrypt(options, system, redactor);
   const decrypt = vault.ok ? vault.value : undefined;
-  const { files: noted, readTexts } = notingTexts(withTexts(localFiles, texts));
-  const files = openedFiles(noted, decrypt, redactor);
+  const readTexts = new Map<string, string>();
+  const readFile = (path: string): string | undefined => {
+    const text = texts.get(path) ?? localFiles.readFile(path);
+    if (text !== undefined) readTexts.set(path, text);
+    return text;
+  };
+  const exists = (path: string): boolean => texts.has(path) || localFiles.exists(path);
+  const files = openedFiles({ ...localFiles, readFile, exists }, decrypt, redactor);
   const extra = withAllowed(readExtraVars(options.extraVars ?? [], files.readFile), options.allow);
   const read = async () => {
     const found = await loadInventory({
@@ -102,6 +110,7 @@ export async function loadInput(
     ...(sources.length === 0 || hasErrors(loaded.diagnostics) ? {} : { inventory: loaded.inventory }),
   };
   const { playbooks, diagnostics, bridged } = loadPlaybooks(paths, loadOptions);
+  const inventoryDiagnostics = [...(vault.ok ? [] : [vault.error]), ...loaded.diagnostics, ...extra.diagnostics];
   return {
     inventory: loaded.inventory,
     readInventory: async () => (await read()).inventory,
@@ -111,13 +120,11 @@ export async function loadInput(
     extraVars: extra.variables,
     loadOptions,
     readTexts,
-    diagnostics: [
-      ...(vault.ok ? [] : [vault.error]),
-      ...loaded.diagnostics,
-      ...extra.diagnostics,
-      ...own.diagnostics,
-      ...diagnostics,
-    ].map((one) => (isTrusted ? one : asUnchecked(one))),
+    redactor,
+    inventoryDiagnostics,
+    diagnostics: [...inventoryDiagnostics, ...own.diagnostics, ...diagnostics].map((one) =>
+      isTrusted ? one : asUnchecked(one),
+    ),
   };
 }
 
@@ -130,25 +137,9 @@ function asUnchecked(one: Diagnostic): Diagnostic {
   return codes.includes(one.code) ? { ...one, severity: 'warning', help } : one;
 }
 
-function withTexts(files: Files, texts: ReadonlyMap<string, string>): Files {
-  return {
-    ...files,
-    readFile: (path) => texts.get(path) ?? files.readFile(path),
-    exists: (path) => texts.has(path) || files.exists(path),
-  };
-}
-
-function notingTexts(files: Files): { readonly files: Files; readonly readTexts: ReadonlyMap<string, string> } {
-  const readTexts = new Map<string, string>();
-  return {
-    readTexts,
-    files: {
-      ...files,
-      readFile: (path) => {
-        const text = files.readFile(path);
-        if (text !== undefined) readTexts.set(path, text);
-        return text;
-      },
-    },
-  };
+/** Returns the sources from `-i`, or from HLB_INVENTORY without it. The extension of a YAML file may be left out. */
+export function inventorySources({ inventory }: InventoryInput, { env }: System): readonly string[] {
+  return (inventory ?? (env['HLB_INVENTORY'] ?? '').split(':').filter((path) => path !== '')).map(
+    (path) => ['', '.yml', '.yaml'].map((extension) => path + extension).find(existsSync) ?? path,
+  );
 }

@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { userName } from '../../runs/process.ts';
 import type { System } from '../../system/system.ts';
@@ -48,16 +47,15 @@ const exitCodeOf: Readonly<Record<string, number>> = {
 
 /** Runs `hlb kubeconfig`. The private key is made here, and goes nowhere but into the kubeconfig. */
 export async function kubeconfig(options: KubeconfigOptions, system: System): Promise<number> {
-  const redactor = createRedactor();
-  const input = withOwnPlay(await loadInput([], options, system, redactor), 'hlb kubeconfig', controlPlanesPlay);
+  const input = withOwnPlay(await loadInput([], options, system), 'hlb kubeconfig', controlPlanesPlay);
   const user = options.name ?? userName();
   // Without a colon, nobody gets the name of a component, such as system:kube-scheduler.
   const expected = `Expected a user name of letters, digits and "@._+-", found "${user}"`;
   const diagnostics = /^[\p{L}\d@._+-]+$/u.test(user)
     ? []
     : [problem('cli/user-name', expected, 'Give one with --name')];
-  const say = (line: string): void => system.err.write(redactor.text(`${line}\n`));
-  const setting = { input, diagnostics, options: { ...options, forks: 1 }, system, redactor };
+  const say = (line: string): void => system.err.write(input.redactor.text(`${line}\n`));
+  const setting = { input, diagnostics, options: { ...options, forks: 1 }, system };
   return readOnlyRun(setting, async ({ run, signal, refuse }) => {
     const [play] = input.playbooks.flatMap((playbook) => playbook.plays);
     if (play === undefined) throw new Error('The play of hlb kubeconfig was not read');

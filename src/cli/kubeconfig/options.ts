@@ -1,7 +1,6 @@
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { ReachOptions } from '../reach-options.ts';
 
-/** The options of `hlb kubeconfig`. */
 export interface KubeconfigOptions extends InputOptions, OutputOptions, Omit<ReachOptions, 'forks'> {
   readonly name?: string;
   readonly group?: readonly string[];

@@ -1,12 +1,20 @@
 import { spawn } from 'node:child_process';
 import { dirname } from 'node:path';
-import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { labDown, labExec, labSsh, labStatus, labUp } from '../../lab/lab.ts';
 import type { LabIo, LabUpOptions } from '../../lab/options.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
-import type { LabUpArguments } from './options.ts';
+import type { DebianRelease } from '../../lab/recipe.ts';
+import type { LabShape } from '../../lab/shape.ts';
+import { refuse } from '../diagnostics.ts';
 import type { System } from '../../system/system.ts';
+
+export interface LabUpArguments
+  extends LabShape,
+    Omit<LabUpOptions, 'project' | 'shape' | 'k8sVersions' | 'k8sDirs' | 'debian'> {
+  readonly k8sVersion?: readonly string[];
+  readonly k8sDir?: readonly string[];
+  readonly debian?: `${DebianRelease}`;
+}
 
 export async function up(given: LabUpArguments, system: System): Promise<number> {
   const { controlPlanes, workers, balancers, k8sVersion = [], k8sDir = [], debian, ...rest } = given;
@@ -19,7 +27,7 @@ export async function up(given: LabUpArguments, system: System): Promise<number>
     ...(debian === undefined ? {} : { debian: debian === '13' ? 13 : 12 }),
   };
   const done = await labUp(options, ioOf(system));
-  if (!done.ok) return refused(done.error, system);
+  if (!done.ok) return refuse([done.error], system);
   const { hosts, started, inventory, vars, kubectl } = done.value;
   for (const host of hosts) system.out.write(`${host.name.padEnd(6)} ${host.address.padEnd(15)} ${host.group}\n`);
   if (started.length === 0) system.out.write('No change\n');
@@ -30,7 +38,7 @@ export async function up(given: LabUpArguments, system: System): Promise<number>
 
 export async function status(name: string | undefined, system: System): Promise<number> {
   const labs = await labStatus(name, ioOf(system));
-  if (!labs.ok) return refused(labs.error, system);
+  if (!labs.ok) return refuse([labs.error], system);
   if (labs.value.length === 0) system.out.write('No lab\n');
   for (const lab of labs.value) {
     system.out.write(`${lab.name} (${lab.provider}, ${lab.kubernetes}), inventory ${dirname(lab.inventory)}\n`);
@@ -48,7 +56,7 @@ export async function status(name: string | undefined, system: System): Promise<
 export async function ssh(lab: string, host: string, words: readonly string[], system: System): Promise<number> {
   const { name, argv } = inLab(lab, words);
   const program = await labSsh({ name }, host, argv, ioOf(system));
-  if (!program.ok) return refused(program.error, system);
+  if (!program.ok) return refuse([program.error], system);
   const [command = 'ssh', ...args] = program.value;
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { stdio: 'inherit' });
@@ -60,7 +68,7 @@ export async function ssh(lab: string, host: string, words: readonly string[], s
 export async function exec(lab: string, host: string, words: readonly string[], system: System): Promise<number> {
   const { name, argv } = inLab(lab, words);
   const ran = await labExec({ name }, host, argv, ioOf(system));
-  if (!ran.ok) return refused(ran.error, system);
+  if (!ran.ok) return refuse([ran.error], system);
   system.out.write(Buffer.from(ran.value.stdout));
   system.err.write(Buffer.from(ran.value.stderr));
   return ran.value.code;
@@ -68,7 +76,7 @@ export async function exec(lab: string, host: string, words: readonly string[], 
 
 export async function down(name: string, system: System): Promise<number> {
   const done = await labDown({ name, project: system.cwd }, ioOf(system));
-  if (!done.ok) return refused(done.error, system);
+  if (!done.ok) return refuse([done.error], system);
   system.out.write(done.value ? `Removed the lab "${name}"\n` : `No change: there is no lab "${name}"\n`);
   return exitCodes.ok;
 }
@@ -91,9 +99,4 @@ function inLab(name: string, argv: readonly string[]): InLab {
 
 function ioOf({ err, env }: System): LabIo {
   return { say: (line) => err.write(`${line}\n`), env };
-}
-
-function refused(diagnostic: Diagnostic, { err }: System): number {
-  writeDiagnostics([diagnostic], { output: err, format: 'text', color: err.color });
-  return exitCodes.badInput;
 }

@@ -2,7 +2,6 @@ import { Command } from 'commander';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Event, HostCounts } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor } from '../../core/redact.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { neverRedraws } from '../../report/view.ts';
 import { addPlay } from '../commands/play.ts';
@@ -75,13 +74,12 @@ export function createLibrary(process: NodeJS.Process, importFile: ImportFile): 
   });
   return {
     check: async (playbooks, settings = {}) =>
-      (await loadInput(playbooks, optionsOf(settings), systemFor(), createRedactor())).diagnostics,
+      (await loadInput(playbooks, optionsOf(settings, systemFor()), systemFor())).diagnostics,
     play: async (playbooks, settings = {}) => {
       const { becomePassword, onEvent, signal } = settings;
       const system = systemFor(signal);
-      const redactor = createRedactor();
-      const options: PlayOptions = { ...optionsOf(settings), ...(settings.yes === true && { yes: true }) };
-      const { input, hosts: limit, diagnostics } = await loadPlay(playbooks, options, system, redactor);
+      const options: PlayOptions = { ...optionsOf(settings, system), ...(settings.yes === true && { yes: true }) };
+      const { input, hosts: limit, diagnostics } = await loadPlay(playbooks, options, system);
       if (hasErrors(diagnostics)) return { exitCode: exitCodes.badInput, diagnostics, hosts: {} };
       let hosts: PlayResult['hosts'] = {};
       const ownView = {
@@ -91,29 +89,17 @@ export function createLibrary(process: NodeJS.Process, importFile: ImportFile): 
         },
         ...neverRedraws,
       };
-      const passwords = becomePassword === undefined ? {} : { become: becomePassword };
-      const exitCode = await execute(input, limit, options, {
-        system,
-        redactor,
-        ownView,
-        command: undefined,
-        given: '',
-        passwords,
-        stopsAtOnce: false,
-      });
+      const passwords = { become: becomePassword };
+      const exitCode = await execute(input, limit, options, system, { ownView, passwords });
       return { exitCode, diagnostics, hosts };
     },
   };
 }
 
 /** Converts settings to the options of `hlb play`, whose defaults apply to the rest. */
-function optionsOf(settings: PlaySettings): PlayOptions {
+function optionsOf(settings: PlaySettings, system: System): PlayOptions {
   const program = new Command();
-  addPlay(
-    program,
-    createSystem(process, async () => undefined),
-    () => {},
-  );
+  addPlay(program, system, () => {});
   const [command = program] = program.commands;
   const { inventory, extraVars, vaultPasswordFile, limit, tags, skipTags, forks, user, privateKey } = settings;
   return {

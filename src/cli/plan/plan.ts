@@ -4,7 +4,6 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { forTerminal } from '../../core/printable.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import { runPlay } from '../../engine/flow/play.ts';
@@ -19,11 +18,21 @@ import type { Play } from '../../playbook/tree.ts';
 import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
+import type { InputOptions, OutputOptions } from '../option-values.ts';
 import { problem } from '../problem.ts';
+import type { ReachOptions } from '../reach-options.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { planJson } from './json.ts';
-import type { PlanOptions } from './options.ts';
 import { planText } from './text.ts';
+
+export interface PlanOptions extends InputOptions, OutputOptions, ReachOptions {
+  readonly limit?: string;
+  /** `NAME=down` or `NAME=up`. */
+  readonly whatIf?: readonly string[];
+  /** Applies without playbooks. */
+  readonly exitCode?: true;
+  readonly json?: true;
+}
 
 /** Parses the values of `--what-if` into assumptions, in the given order. Returns diagnostics for invalid ones. */
 export function readWhatIfs(
@@ -84,8 +93,7 @@ export async function preflightReport(options: RunOptions, gate: Gate): Promise<
  * anything.
  */
 export async function plan(paths: readonly string[], options: PlanOptions, system: System): Promise<number> {
-  const redactor = createRedactor();
-  const input = await loadInput(paths, options, system, redactor);
+  const input = await loadInput(paths, options, system);
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const { supposed, diagnostics } = readWhatIfs(options.whatIf ?? [], input.inventory);
   const setting = {
@@ -94,11 +102,10 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
     options,
     limit: limit === undefined ? undefined : new Set(limit.hosts),
     system,
-    redactor,
   };
-  return readOnlyRun(setting, async ({ run, runOptions, gate, addSurvey, signal, refuse }) => {
+  return readOnlyRun(setting, async ({ run, gate, addSurvey, signal, refuse }) => {
     // With --what-if, the preview is about other hosts than those that would answer.
-    const report = supposed.length === 0 ? await preflightReport(runOptions, gate) : [];
+    const report = supposed.length === 0 ? await preflightReport(run.options, gate) : [];
     if (report === undefined) return exitCodes.refused;
     await addSurvey(run);
     const rollouts = await previewRollouts(run, supposed, runPlay);
@@ -113,7 +120,7 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
         problem('cli/no-rollout', 'No play, role or block with "rolling" has a host of the inventory', help),
       ]);
     }
-    const paint = painter(options.color && system.out.color, { ...system.out, redact: redactor.text });
+    const paint = painter(options.color && system.out.color, { ...system.out, redact: input.redactor.text });
     const text =
       options.json === true
         ? JSON.stringify({ ...planJson(rollouts.value), report }, null, 2)
@@ -124,7 +131,7 @@ export async function plan(paths: readonly string[], options: PlanOptions, syste
             .filter((lines) => lines.length > 0)
             .map((lines) => lines.join('\n'))
             .join('\n\n');
-    system.out.write(`${forTerminal(redactor.text(text), options.color)}\n`);
+    system.out.write(`${forTerminal(input.redactor.text(text), options.color)}\n`);
     return rollouts.value.some((rollout) => rollout.refused) ? exitCodes.refused : exitCodes.ok;
   });
 }

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../core/memo.ts';
 import type { Paint } from '../../core/paint.ts';
 import { placeText } from '../../core/source.ts';
 import { wrapped } from '../../core/wrapped.ts';
@@ -71,25 +72,17 @@ function refusalLines({ batches, untouched, earlierPlays = [] }: RolloutPreview,
 function blockingLines({ blockingFailures, batches }: RolloutPreview, paint: Paint): readonly string[] {
   if (blockingFailures.length === 0)
     return ['No single failure of an API server, a member of etcd or a host would stop it'];
-  const lines = grouped(blockingFailures).flatMap(([first, hosts]) => [
+  // Hosts whose failure would stop the rollout at the same batches and for the same guard share their lines.
+  const groups = new Map<string, { readonly first: BlockingFailure; readonly hosts: string[] }>();
+  for (const one of blockingFailures) {
+    const key = JSON.stringify([one.failure.kind, one.batches, one.guard]);
+    getOrAdd(groups, key, () => ({ first: one, hosts: [] })).hosts.push(one.failure.host);
+  }
+  const lines = [...groups.values()].flatMap(({ first, hosts }) => [
     `  ${failureText(first, hosts)}, ${momentText(first.batches, batches.length)}: ${first.guard} refuses: ${first.message}`,
     `    done by then: ${first.done.join(', ') || 'no host'}; not touched: ${first.untouched.join(', ')}`,
   ]);
   return [paint('yellow', 'Each of these failures would stop it:'), ...lines];
-}
-
-/** Groups hosts whose failure would stop the rollout at the same batches and for the same guard. */
-function grouped(
-  blockingFailures: readonly BlockingFailure[],
-): readonly (readonly [BlockingFailure, readonly string[]])[] {
-  const groups = new Map<string, [BlockingFailure, string[]]>();
-  for (const stopping of blockingFailures) {
-    const key = JSON.stringify([stopping.failure.kind, stopping.batches, stopping.guard]);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [stopping, [stopping.failure.host]]);
-    else group[1].push(stopping.failure.host);
-  }
-  return [...groups.values()];
 }
 
 function failureText({ failure }: BlockingFailure, hosts: readonly string[]): string {

@@ -1,10 +1,8 @@
 import { painter } from '../../core/paint.ts';
-import { createAdHocView } from '../../report/ad-hoc.ts';
-import { createFactsView } from '../../report/facts.ts';
-import { createPingView } from '../../report/ping.ts';
+import { createAdHocView, createFactsView, createPingView } from '../../report/ad-hoc.ts';
 import type { View } from '../../report/view.ts';
 import type { System } from '../../system/system.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { PlayOptions } from './options.ts';
 import { play } from './play.ts';
@@ -37,23 +35,23 @@ export type AdHocOptions = Omit<PlayOptions, 'fuse' | 'view'>;
 
 /** Runs `hlb run` as a play with one task. */
 export function runTask(task: AdHocTask, options: AdHocOptions, system: System): Promise<number> {
-  const { out, err } = system;
+  const { out } = system;
   // A quoted sign is meant for the program, as in awk '$1 > 5'.
   const line = task.module === 'command' ? (task.args ?? '').replace(/'[^']*'|"(?:\\.|[^"\\])*"/gs, 'quoted') : '';
   const [word] = /(?<=^|\s)(\|\|?|&&|>>?|<)(?=\s|$)/.exec(line) ?? [];
   if (word !== undefined) {
     const help = 'Let a shell run it, with "-m shell"';
     const found = problem('cli/no-shell', `"command" passes "${word}" to the program as an argument`, help);
-    writeDiagnostics([{ ...found, severity: 'warning' }], { output: err, format: options.format, color: err.color });
+    printProblems([{ ...found, severity: 'warning' }], system, options);
   }
-  const view = createAdHocView({ write: out.write, paint: painter(options.color && out.color, out) });
+  const view = createAdHocView(out.write, painter(options.color && out.color, out));
   return runIn(view, task, options, system);
 }
 
 /** Runs `hlb ping`. The hosts answer with the user and the address that the inventory names, which the view shows. */
 export function pingHosts(pattern: string, options: AdHocOptions, system: System): Promise<number> {
   const { out } = system;
-  const view = createPingView({ write: out.write, paint: painter(options.color && out.color, out) });
+  const view = createPingView(out.write, painter(options.color && out.color, out));
   const user = options.user === undefined ? 'ansible_user' : `ansible_user | default(${JSON.stringify(options.user)})`;
   const data = `{{ ${user} ~ "@" if ${options.user === undefined ? 'ansible_user is defined' : 'true'} else "" }}{{ ansible_host }}`;
   const task = { pattern, module: 'ping', ...(options.json === true ? {} : { args: JSON.stringify({ data }) }) };
@@ -73,7 +71,7 @@ export function showFacts(
 ): Promise<number> {
   const { out, err } = system;
   const paint = painter(options.color && err.color, err);
-  const view = createFactsView({ write: out.write, writeError: err.write, paint });
+  const view = createFactsView(out.write, err.write, paint);
   const args = options.filter === undefined ? {} : { args: JSON.stringify({ filter: options.filter }) };
   return runIn(view, { pattern, module: 'setup', ...args }, reading(options), system);
 }

@@ -32,11 +32,7 @@ export function commandTextOf(command: Command, hides: Hides): CommandText {
 
 /** Returns the given options that choose the inventory, the variables and the connection, for another command. */
 export const givenOptions = (command: Command): string =>
-  givenWords(
-    command,
-    (name) => inputNames().has(name),
-    () => false,
-  ).join(' ');
+  givenWords(command, (name) => inputNames().has(name)).join(' ');
 
 /** The same for a different playbook, which would refuse the inputs of this one. */
 export function sharedOptions(command: Command): string {
@@ -46,12 +42,8 @@ export function sharedOptions(command: Command): string {
     );
   const { extraVars = [] } = command.opts<InputOptions>();
   return [
-    ...givenWords(
-      command,
-      (name) => inputNames().has(name) && name !== 'extraVars',
-      () => false,
-    ),
-    ...extraVars.filter(isShared).flatMap((text) => extraVarsWords(text, () => false).map((word) => `-e ${word}`)),
+    ...givenWords(command, (name) => inputNames().has(name) && name !== 'extraVars'),
+    ...extraVars.filter(isShared).flatMap((text) => extraVarsWords(text).map((word) => `-e ${word}`)),
   ].join(' ');
 }
 
@@ -60,7 +52,7 @@ function inputNames(): ReadonlySet<string> {
   return new Set(options.map((option) => option.attributeName()));
 }
 
-function givenWords(command: Command, isMeant: (name: string) => boolean, hides: Hides): readonly string[] {
+function givenWords(command: Command, isMeant: (name: string) => boolean, hides?: Hides): readonly string[] {
   return command.options
     .filter((option) => {
       const name = option.attributeName();
@@ -69,7 +61,7 @@ function givenWords(command: Command, isMeant: (name: string) => boolean, hides:
     .flatMap((option) => optionWords(option, command.getOptionValue(option.attributeName()), hides));
 }
 
-function optionWords(option: Option, value: unknown, hides: Hides): readonly string[] {
+function optionWords(option: Option, value: unknown, hides?: Hides): readonly string[] {
   const flag = option.short ?? option.long ?? '';
   if (option.negate) return value === false ? [option.long ?? flag] : [];
   if (!option.required) return Array.from({ length: typeof value === 'number' ? value : 1 }, () => flag);
@@ -85,7 +77,7 @@ function optionWords(option: Option, value: unknown, hides: Hides): readonly str
  * Returns the words for one `-e`. A value that may be secret becomes `"${name:?}"`: the shell puts it in, or says that
  * it does not know it and runs nothing.
  */
-function extraVarsWords(text: string, hides: Hides): readonly string[] {
+function extraVarsWords(text: string, hides: Hides = () => false): readonly string[] {
   const { variables } = readExtraVars([text], () => undefined);
   const given = [...variables].map(([name, { term }]) => {
     const value = constantOf(term);

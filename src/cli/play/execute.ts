@@ -1,13 +1,11 @@
-import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { Emit, Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
-import type { Redactor } from '../../core/redact.ts';
 import { createRedactEvent } from '../../core/redact-event.ts';
 import { run } from '../../engine/flow/run.ts';
 import type { CommandText } from '../../report/recap-text.ts';
 import type { View } from '../../report/view.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems, refuse } from '../diagnostics.ts';
 import { interruptsOf } from './interrupts.ts';
 import type { Input } from '../input/load.ts';
 import { createAsk } from '../../system/prompt.ts';
@@ -21,19 +19,24 @@ import { commonRunOptions } from './common-run-options.ts';
 import type { PlayOptions } from './options.ts';
 import { type Passwords, readPasswords } from './passwords.ts';
 import { reportFiles, writeReports } from './report-files.ts';
+import { runsApart } from './runs-apart.ts';
 import { chooseView, showsPhases } from './view.ts';
 
-interface Execution {
-  readonly system: System;
-  readonly redactor: Redactor;
-  readonly ownView: View | undefined;
-  readonly command: CommandText | undefined;
-  readonly given: string;
-  readonly afterwards?: (() => Promise<string | undefined>) | undefined;
-  /** Absent if they have to be read first. */
-  readonly passwords: Passwords | undefined;
+export interface PlayExtras {
+  /** Playbooks that exist only in memory, by path. */
+  readonly texts?: ReadonlyMap<string, string>;
+  /** The view to use instead of the one that the options choose. */
+  readonly ownView?: View;
+  /** Returns the operator's command line with changes; `hides` returns whether a text has a known secret. */
+  readonly command?: (hides: (text: string) => boolean) => CommandText;
+  /** The operator's options, for the commands of remedies. */
+  readonly given?: string;
+  /** Runs after a successful run, before its last line. It may return the command that this line advises. */
+  readonly afterwards?: () => Promise<string | undefined>;
+  /** Passwords that the operator has given already. */
+  readonly passwords?: Passwords;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
-  readonly stopsAtOnce: boolean;
+  readonly stopsAtOnce?: boolean;
 }
 
 /** Runs the loaded playbooks and returns the exit code. */
@@ -41,18 +44,18 @@ export async function execute(
   input: Input,
   limit: ReadonlySet<string> | undefined,
   options: PlayOptions,
-  { system, redactor, ownView, command, given, afterwards, passwords: known, stopsAtOnce }: Execution,
+  system: System,
+  { ownView, command: commandWith, given = '', afterwards, passwords: known, stopsAtOnce = false }: PlayExtras,
 ): Promise<number> {
-  const report = (problems: readonly Diagnostic[]): void =>
-    writeDiagnostics(problems, { output: system.err, format: options.format, color: system.err.color });
+  const { redactor } = input;
+  const again = commandWith?.((text) => redactor.text(text) !== text);
+  const command: CommandText | undefined =
+    again && (({ limit: some, ...change }) => again(some && runsApart(input) ? { ...change, limit: some } : change));
   const phases = showsPhases(input, options);
   const view = ownView ?? (await chooseView(options, system, command, phases));
   const ask = createAsk(system, view);
   const passwords = await readPasswords(options, ask, redactor, known);
-  if (!passwords.ok) {
-    report([passwords.error]);
-    return exitCodes.badInput;
-  }
+  if (!passwords.ok) return refuse([passwords.error], system, options);
   const runId = system.newRunId();
   const files = reportFiles(options);
   const listeners: Emit[] = [view.emit, ...files.map((file) => file.emit)];
@@ -65,8 +68,7 @@ export async function execute(
   const begun = beginRun({ runId, input, options, redact: redactor.text, warn }, system);
   if (!begun.ok) {
     await view.end();
-    report(begun.error);
-    return exitCodes.badInput;
+    return refuse(begun.error, system, options);
   }
   const { notices, journal, events, pending, earlier, changing } = begun.value;
   if (events !== undefined) listeners.push(events.emit);
@@ -86,7 +88,7 @@ export async function execute(
   try {
     const { exitCode } = await run(
       {
-        ...commonRunOptions({ runId, input, options, passwords: passwords.value, system, redactor, ask, warn }),
+        ...commonRunOptions({ runId, input, options, passwords: passwords.value, system, ask, warn }),
         readInventory: input.readInventory,
         bridged: input.bridged,
         ...(limit === undefined ? {} : { limit }),
@@ -128,6 +130,6 @@ export async function execute(
     }
     for (const line of remedies) system.err.write(`${redactor.text(line)}\n`);
     const unwritten = writeReports(files);
-    if (unwritten.length > 0) report(unwritten);
+    if (unwritten.length > 0) printProblems(unwritten, system, options);
   }
 }

@@ -10,8 +10,8 @@ export interface PlayOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly startAtTask?: string;
   readonly forceHandlers?: true;
   readonly allowNoHosts?: true;
-  /** Seconds. */
   readonly deadline?: number;
+  /** Seconds. */
   readonly lockTimeout?: number;
   readonly resume?: true;
   readonly resumeAnyway?: true;

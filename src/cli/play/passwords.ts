@@ -14,8 +14,8 @@ export interface PasswordOptions {
 }
 
 export interface Passwords {
-  readonly login?: string;
-  readonly become?: string;
+  readonly login?: string | undefined;
+  readonly become?: string | undefined;
 }
 
 /** Reads or asks for the requested passwords, unless they are known, and registers them as secrets. */
@@ -34,10 +34,7 @@ export async function readPasswords(
   const become = await becomePassword(options, ask, login);
   if (!become.ok) return become;
   for (const secret of [login, become.value]) if (secret !== undefined) redactor.register(secret);
-  return ok({
-    ...(login === undefined ? {} : { login }),
-    ...(become.value === undefined ? {} : { become: become.value }),
-  });
+  return ok({ login, become: become.value });
 }
 
 async function becomePassword(

@@ -1,73 +1,36 @@
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor, type Redactor } from '../../core/redact.ts';
+import { createRedactor } from '../../core/redact.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { limitHosts } from '../../inventory/patterns.ts';
 import { checkStart } from '../../playbook/check/start.ts';
 import { entryName, isSelected, leaves, startTask } from '../../playbook/select.ts';
 import type { Include, Task } from '../../playbook/tree.ts';
-import type { CommandText } from '../../report/recap-text.ts';
-import type { View } from '../../report/view.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems } from '../diagnostics.ts';
 import { type Input, loadInput } from '../input/load.ts';
 import { noInventory, problem } from '../problem.ts';
 import { withFailedHosts } from '../runs/failed-hosts.ts';
 import type { System } from '../../system/system.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
-import { execute } from './execute.ts';
+import { execute, type PlayExtras } from './execute.ts';
 import { listing } from './listing.ts';
 import type { PlayOptions } from './options.ts';
 import { reportProblems } from './report-files.ts';
-import { runsApart } from './runs-apart.ts';
-import type { Passwords } from './passwords.ts';
-
-export interface PlayExtras {
-  /** Playbooks that exist only in memory, by path. */
-  readonly texts?: ReadonlyMap<string, string>;
-  /** The view to use instead of the one that the options choose. */
-  readonly ownView?: View;
-  /** Returns the operator's command line with changes; `hides` returns whether a text has a known secret. */
-  readonly command?: (hides: (text: string) => boolean) => CommandText;
-  /** The operator's options, for the commands of remedies. */
-  readonly given?: string;
-  /** Runs after a successful run, before its last line. It may return the command that this line advises. */
-  readonly afterwards?: () => Promise<string | undefined>;
-  /** Passwords that the operator has given already. */
-  readonly passwords?: Passwords;
-  /** True if the first Ctrl-C also stops what runs on the hosts. */
-  readonly stopsAtOnce?: boolean;
-}
 
 /** Runs `hlb play`. Reads and checks all input before it connects to a host. */
 export async function play(
   paths: readonly string[],
   options: PlayOptions,
   system: System,
-  { texts, ownView, command, given = '', passwords, afterwards, stopsAtOnce = false }: PlayExtras = {},
+  extras: PlayExtras = {},
 ): Promise<number> {
-  const { out, err } = system;
-  const redactor = createRedactor();
-  const { input, hosts, limit, diagnostics } = await loadPlay(paths, options, system, redactor, texts);
-  const refused = hasErrors(diagnostics);
-  const color = options.color && err.color;
-  if (diagnostics.length > 0) writeDiagnostics(diagnostics, { output: err, format: options.format, color, redactor });
-  if (refused) return exitCodes.badInput;
+  const { input, hosts, limit, diagnostics } = await loadPlay(paths, options, system, extras.texts);
+  if (diagnostics.length > 0) printProblems(diagnostics, system, { ...options, redactor: input.redactor });
+  if (hasErrors(diagnostics)) return exitCodes.badInput;
   const list = listing(input, options, hosts);
-  if (list !== undefined) out.write(list);
+  if (list !== undefined) system.out.write(list);
   if (list !== undefined || options.syntaxCheck === true) return exitCodes.ok;
-  const limited = limit === undefined ? options : { ...options, limit };
-  const again = command?.((text) => redactor.text(text) !== text);
-  return execute(input, hosts, limited, {
-    system,
-    redactor,
-    ownView,
-    afterwards,
-    given,
-    command:
-      again && (({ limit: some, ...change }) => again(some && runsApart(input) ? { ...change, limit: some } : change)),
-    passwords,
-    stopsAtOnce,
-  });
+  return execute(input, hosts, limit === undefined ? options : { ...options, limit }, system, extras);
 }
 
 interface LoadedPlay {
@@ -85,10 +48,9 @@ export async function loadPlay(
   paths: readonly string[],
   options: PlayOptions,
   system: System,
-  redactor: Redactor,
   texts?: ReadonlyMap<string, string>,
 ): Promise<LoadedPlay> {
-  const input = await loadInput(paths, options, system, redactor, texts);
+  const input = await loadInput(paths, options, system, createRedactor(), texts);
   if (!input.hasInventory && input.playbooks.some(({ plays }) => plays.some(({ operation }) => operation)))
     return { input, hosts: undefined, limit: undefined, diagnostics: [noInventory()] };
   const named =
@@ -113,12 +75,8 @@ export async function loadPlay(
 
 function withoutInventory({ hasInventory }: Input): readonly Diagnostic[] {
   if (hasInventory) return [];
-  const { message, ...rest } = problem(
-    'cli/no-inventory',
-    'No inventory was given, so only localhost is known',
-    'Name one with -i, or set HLB_INVENTORY',
-  );
-  return [{ ...rest, message, severity: 'warning' }];
+  const message = 'No inventory was given, so only localhost is known';
+  return [{ ...problem('cli/no-inventory', message, 'Name one with -i, or set HLB_INVENTORY'), severity: 'warning' }];
 }
 
 /** Returns all tasks and includes that are known before the run. */

@@ -4,7 +4,6 @@ import type { Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { painter } from '../../core/paint.ts';
 import { printable } from '../../core/printable.ts';
-import type { Redactor } from '../../core/redact.ts';
 import { fromData } from '../../core/value.ts';
 import { wrapped } from '../../core/wrapped.ts';
 import type { RunContext } from '../../engine/context.ts';
@@ -14,10 +13,10 @@ import { noJournal } from '../../engine/journal/journal.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { failureText } from '../../report/failure-text.ts';
-import { warningWord } from '../../report/warning-word.ts';
+import { warningWord } from '../../report/warning-text.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems, refuse as refuseWith } from '../diagnostics.ts';
 import { createGate } from '../gate/gate.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { Input } from '../input/load.ts';
@@ -28,13 +27,10 @@ import { noInventory } from '../problem.ts';
 import type { ReachOptions } from '../reach-options.ts';
 import { unexpected } from '../unexpected.ts';
 
-export interface LookingInput extends Omit<RunBasis, 'runId' | 'warn'> {
-  readonly signal: AbortSignal;
-}
-
 /** Creates the options for a run that only observes: check mode, no journal, and only warnings as output, on stderr. */
-export function readOnlyRunOptions({ signal, ...basis }: LookingInput): RunOptions {
-  const { system, redactor } = basis;
+function readOnlyRunOptions(basis: Omit<RunBasis, 'runId' | 'warn'>, signal: AbortSignal): RunOptions {
+  const { system } = basis;
+  const { redactor } = basis.input;
   const paint = painter(system.err.color, { ...system.err, redact: redactor.text });
   const say = (word: string, message: string): void =>
     system.err.write(
@@ -60,8 +56,6 @@ export function readOnlyRunOptions({ signal, ...basis }: LookingInput): RunOptio
 
 export interface ReadOnlyRun {
   readonly run: RunContext;
-  /** The options of `run`, for commands that run several playbooks. */
-  readonly runOptions: RunOptions;
   /** For runs of operations. */
   readonly gate: Gate;
   /** Gives a preview `hlb_survey`: that of the gate if it has run, and otherwise a new one. */
@@ -77,13 +71,12 @@ export interface ReadOnlyRun {
 export interface ReadOnlyRunSetting {
   readonly input: Input;
   /** Diagnostics in addition to those of the input. */
-  readonly diagnostics: readonly Diagnostic[];
+  readonly diagnostics?: readonly Diagnostic[];
   readonly options: InputOptions & OutputOptions & ReachOptions;
   readonly limit?: ReadonlySet<string> | undefined;
   /** Passwords that the operator has given already. */
   readonly passwords?: Passwords | undefined;
   readonly system: System;
-  readonly redactor: Redactor;
 }
 
 /**
@@ -94,18 +87,12 @@ export async function readOnlyRun(
   setting: ReadOnlyRunSetting,
   work: (readOnlyRun: ReadOnlyRun) => Promise<number>,
 ): Promise<number> {
-  const { input, diagnostics, options, limit, system, redactor } = setting;
-  const write = (some: readonly Diagnostic[]): void => {
-    const color = options.color && system.err.color;
-    writeDiagnostics(some, { output: system.err, format: options.format, color, redactor });
-  };
-  const refuse = (some: readonly Diagnostic[]): number => {
-    write(some);
-    return exitCodes.badInput;
-  };
+  const { input, diagnostics = [], options, limit, system } = setting;
+  const { redactor } = input;
+  const refuse = (some: readonly Diagnostic[]): number => refuseWith(some, system, { ...options, redactor });
   const all = input.hasInventory ? [...input.diagnostics, ...diagnostics] : [noInventory()];
   if (hasErrors(all)) return refuse(all);
-  write(all);
+  printProblems(all, system, { ...options, redactor });
   const ask = createAsk(system);
   const passwords = await readPasswords(options, ask, redactor, setting.passwords);
   if (!passwords.ok) return refuse([passwords.error]);
@@ -114,7 +101,7 @@ export async function readOnlyRun(
     system.onSignal(signal, () => ending.abort(new Error('Interrupted')));
   const { signal } = ending;
   const runOptions = {
-    ...readOnlyRunOptions({ input, options, passwords: passwords.value, system, redactor, ask, signal }),
+    ...readOnlyRunOptions({ input, options, passwords: passwords.value, system, ask }, signal),
     ...(limit === undefined ? {} : { limit, limitText: [...limit].join(',') }),
   };
   let latest: Judged | undefined;
@@ -136,7 +123,6 @@ export async function readOnlyRun(
   try {
     const code = await work({
       run,
-      runOptions,
       gate,
       addSurvey,
       lastSurvey: () => latest,

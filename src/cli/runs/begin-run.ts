@@ -16,9 +16,8 @@ import { type EventLog, openEventLog } from '../../runs/event-log.ts';
 import { inputDigests } from './inputs.ts';
 import { thisProcess } from '../../runs/process.ts';
 import { continueRun, problemsOf, runToResume } from './resume.ts';
-import { createRunStore, type RunStore } from '../../runs/run-store.ts';
+import { createRunStore, type RunStore, stateDirectory } from '../../runs/run-store.ts';
 import { journalSecret } from '../../runs/secret.ts';
-import { stateDirectory } from '../../runs/state-directory.ts';
 
 export interface RunBeginning {
   readonly runId: string;
@@ -31,8 +30,8 @@ export interface RunBeginning {
 export interface BegunRun extends Earlier {
   readonly journal: Journal;
   /** Absent if the run has no journal. */
-  readonly events?: EventLog;
-  readonly earlier?: EarlierResults;
+  readonly events?: EventLog | undefined;
+  readonly earlier?: EarlierResults | undefined;
 }
 
 /** The number of journals to keep. */
@@ -58,11 +57,7 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
   }
   const store = createRunStore(directory);
   const now = system.clock.now();
-  const work = workOf(
-    input.playbooks.map(({ path }) => path),
-    options,
-    system,
-  );
+  const work = workOf(input.playbooks, options, system);
   const last = lastRun(store, work);
   const found = resumes ? runToResume(store, last) : undefined;
   if (found?.ok === false) return err([found.error]);
@@ -85,7 +80,20 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
     }
     journal = { ...noJournal, key };
     if (!isCheck) {
-      const run = runRecord(beginning, { at: now, work, inputs, earlier, resumed });
+      const run: RunRecord = {
+        kind: 'run',
+        version: 1,
+        runId,
+        at: now,
+        ...work,
+        inputs,
+        ...(options.limit === undefined ? {} : { limit: options.limit }),
+        by: thisProcess(),
+        pending: [...earlier.pending],
+        interims: [...earlier.interims],
+        ...(earlier.beside.length === 0 ? {} : { beside: [...earlier.beside] }),
+        ...(resumed === undefined ? {} : { resumes: resumed.run.runId }),
+      };
       journal = openFileJournal(store.add(runId), { key, redact, onProblem: lost });
       journal.write([run, ...carried]);
       events = openEventLog(store.eventsOf(runId));
@@ -98,36 +106,7 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
       return err([problem('cli/journal-damaged', `Run ${resumed.run.runId} cannot be continued: ${why}`)]);
     lost(why);
   }
-  return ok({
-    ...earlier,
-    journal,
-    ...(events === undefined ? {} : { events }),
-    ...(results === undefined ? {} : { earlier: results }),
-  });
-}
-
-interface RunState extends Pick<RunRecord, 'at' | 'inputs'> {
-  readonly work: ReturnType<typeof workOf>;
-  readonly earlier: Earlier;
-  readonly resumed: Progress | undefined;
-}
-
-/** Returns the first record of a journal. */
-function runRecord({ runId, options }: RunBeginning, { at, work, inputs, earlier, resumed }: RunState): RunRecord {
-  return {
-    kind: 'run',
-    version: 1,
-    runId,
-    at,
-    ...work,
-    inputs,
-    ...(options.limit === undefined ? {} : { limit: options.limit }),
-    by: thisProcess(),
-    pending: [...earlier.pending],
-    interims: [...earlier.interims],
-    ...(earlier.beside.length === 0 ? {} : { beside: [...earlier.beside] }),
-    ...(resumed === undefined ? {} : { resumes: resumed.run.runId }),
-  };
+  return ok({ ...earlier, journal, events, earlier: results });
 }
 
 /** Returns what a run left for the run that continues it. A run that failed left the state of its hosts on purpose. */

@@ -4,9 +4,10 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { interimsText } from '../../engine/flow/end-interims.ts';
 import type { Progress } from '../../engine/journal/progress.ts';
 import type { InterimState, PendingHandler, RunRecord } from '../../engine/journal/record.ts';
+import { type Playbook } from '../../playbook/tree.ts';
 import { counted } from '../../report/counted.ts';
 import { elapsedText } from '../../report/duration.ts';
-import { inventorySources } from '../input/inventory-sources.ts';
+import { inventorySources } from '../input/load.ts';
 import type { InventoryInput } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
 import { isAlive } from '../../runs/process.ts';
@@ -35,9 +36,12 @@ function keyOf({ playbooks, inventory }: Work): string {
 }
 
 /** Returns the work of a run: its playbooks and inventory, as absolute paths. */
-export function workOf(playbooks: readonly string[], options: InventoryInput, system: System): Work {
+export function workOf(playbooks: readonly Playbook[], options: InventoryInput, system: System): Work {
   const absolute = (path: string): string => resolve(system.cwd, path);
-  return { playbooks: playbooks.map(absolute), inventory: inventorySources(options, system).map(absolute) };
+  return {
+    playbooks: playbooks.map(({ path }) => absolute(path)),
+    inventory: inventorySources(options, system).map(absolute),
+  };
 }
 
 /** Finds the previous run of the same playbooks with the same inventory. */

@@ -7,8 +7,7 @@ import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { lastRun, workOf } from './earlier.ts';
-import { createRunStore } from '../../runs/run-store.ts';
-import { stateDirectory } from '../../runs/state-directory.ts';
+import { createRunStore, stateDirectory } from '../../runs/run-store.ts';
 
 const word = '@failed';
 
@@ -25,9 +24,8 @@ export function withFailedHosts(
   const parts = limit.split(/[,:]/);
   if (!parts.includes(word)) return ok(limit);
   const directory = stateDirectory(system);
-  const paths = playbooks.map(({ path }) => path);
   const store = directory === undefined ? undefined : createRunStore(directory);
-  const last = store === undefined ? undefined : lastRun(store, workOf(paths, options, system));
+  const last = store === undefined ? undefined : lastRun(store, workOf(playbooks, options, system));
   const isResumed = options.resume === true || options.resumeAnyway === true;
   const isInterrupted = last?.end === undefined || last.end.exitCode === exitCodes.interrupted;
   if (isResumed && isInterrupted && last?.run.limit !== undefined) return ok(last.run.limit);

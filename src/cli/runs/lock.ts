@@ -1,5 +1,4 @@
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { holderText } from '../../engine/connection/locks.ts';
 import { hostShell } from '../../engine/connection/open-shell.ts';
 import { openPlay } from '../../engine/play/open-play.ts';
@@ -9,6 +8,7 @@ import { limitHosts } from '../../inventory/patterns.ts';
 import { loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { ReachOptions } from '../reach-options.ts';
+import { describingPlay } from '../read-only/described-hosts.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { ownName } from '../../runs/process.ts';
@@ -33,16 +33,12 @@ export function breakLocks(hosts: string, options: LockBreakOptions, system: Sys
   return askHosts(step, 'had no lock', { ...options, limit: hosts }, system);
 }
 
-const path = 'hlb lock';
-const play = '- hosts: all\n  gather_facts: false\n  tasks: [ping:]\n';
-
 async function askHosts(step: Step, none: string, options: LockOptions, system: System): Promise<number> {
-  const redactor = createRedactor();
-  const input = withOwnPlay(await loadInput([], options, system, redactor), path, play);
+  const input = withOwnPlay(await loadInput([], options, system), 'hlb lock', describingPlay('all'));
   const matched = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const limit = matched === undefined ? undefined : new Set(matched.hosts);
   const diagnostics = matched?.diagnostics ?? [];
-  return readOnlyRun({ input, diagnostics, options, limit, system, redactor }, async ({ run, signal }) => {
+  return readOnlyRun({ input, diagnostics, options, limit, system }, async ({ run, signal }) => {
     const [first] = input.playbooks.flatMap((playbook) => playbook.plays);
     const opened = first === undefined ? undefined : await openPlay(run, first);
     const context = opened?.ok === true ? opened.value?.context : undefined;

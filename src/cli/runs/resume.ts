@@ -15,23 +15,11 @@ import type { RunStore, RunSummary } from '../../runs/run-store.ts';
 
 /** Finds the run that `--resume` continues. The error says why there is none. */
 export function runToResume(store: RunStore, last: RunSummary | undefined): Result<Progress, Diagnostic> {
-  if (last === undefined)
-    return err(
-      problem(
-        'cli/nothing-to-resume',
-        'No run of these playbooks with this inventory is known',
-        'Run them without --resume',
-      ),
-    );
+  const nothing = (why: string) => err(problem('cli/nothing-to-resume', why, 'Run them without --resume'));
+  if (last === undefined) return nothing('No run of these playbooks with this inventory is known');
   const { run, end } = last;
   if (end?.exitCode === 0)
-    return err(
-      problem(
-        'cli/nothing-to-resume',
-        `The last run of these playbooks finished without a failure (run ${run.runId})`,
-        'Run them without --resume',
-      ),
-    );
+    return nothing(`The last run of these playbooks finished without a failure (run ${run.runId})`);
   if (end === undefined && isAlive(run.by) === true)
     return err(
       problem(

@@ -1,15 +1,39 @@
-import { existsSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import type { Progress } from '../../engine/journal/progress.ts';
+import { err, messageOf, ok, type Result } from '../../core/result.ts';
+import type { InterruptedCall, Progress } from '../../engine/journal/progress.ts';
 import { counted } from '../../report/counted.ts';
 import { durationText } from '../../report/duration.ts';
+import { createPage, type OpenRun, type Page } from '../../report/html/page.ts';
+import { readEvents } from '../../runs/read-events.ts';
+import { createRunStore, type RunStore, type RunSummary, stateDirectory } from '../../runs/run-store.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { handlersText } from './earlier.ts';
-import { findRun, interruptedChanges, knownRuns, refuse } from './known-runs.ts';
 import { isAlive } from '../../runs/process.ts';
-import type { RunSummary } from '../../runs/run-store.ts';
+
+/** Opens the journals of the user's runs, for the commands of `hlb runs`. */
+function knownRuns(system: System): RunStore {
+  return createRunStore(stateDirectory(system) ?? '/nonexistent');
+}
+
+const seeList = '"hlb runs list" shows the runs that are known';
+
+/** Finds a run by its id or the beginning of it; without an id, the latest run. */
+function findRun(store: RunStore, id: string | undefined): Result<string, Diagnostic> {
+  const found = store.list().find((one) => id === undefined || one.startsWith(id));
+  if (found !== undefined) return ok(found);
+  const message = `No run ${id === undefined ? 'is' : `"${id}" is`} known`;
+  return err(problem('cli/unknown-run', message, seeList));
+}
+
+/** Returns the changes without a result, once for all tasks that were sent to a host together. */
+function interruptedChanges({ interrupted }: Progress): readonly InterruptedCall[] {
+  return [...new Map(interrupted.map((one) => [JSON.stringify([one.host, one.at, one.changes]), one])).values()];
+}
 
 export function listRuns(json: boolean, system: System): number {
   const store = knownRuns(system);
@@ -32,17 +56,9 @@ export function listRuns(json: boolean, system: System): number {
 export function showRun(id: string | undefined, json: boolean, system: System): number {
   const store = knownRuns(system);
   const found = findRun(store, id);
-  if (!found.ok) return refuse(found.error, system);
+  if (!found.ok) return refuse([found.error], system);
   const read = store.read(found.value);
-  if (!read.ok)
-    return refuse(
-      problem(
-        'cli/journal-damaged',
-        `Run ${found.value}: ${read.error}`,
-        '"hlb runs list" shows the runs that are known',
-      ),
-      system,
-    );
+  if (!read.ok) return refuse([problem('cli/journal-damaged', `Run ${found.value}: ${read.error}`, seeList)], system);
   const report = existsSync(store.eventsOf(found.value)) ? `report       hlb runs report ${found.value}\n` : '';
   system.out.write(json ? `${JSON.stringify(withoutSealed(read.value))}\n` : `${textOf(read.value)}${report}`);
   return exitCodes.ok;
@@ -101,4 +117,49 @@ function withoutSealed(progress: Progress): object {
 /** Formats a time in the time zone of the machine. */
 function timeText(at: number): string {
   return new Date(at).toLocaleString('sv-SE');
+}
+
+/** Runs `hlb runs report`: writes the page that `hlb play --report` writes, from the events that a run has left. */
+export async function reportRun(id: string | undefined, output: string | undefined, system: System): Promise<number> {
+  const store = knownRuns(system);
+  const found = findRun(store, id);
+  if (!found.ok) return refuse([found.error], system);
+  const runId = found.value;
+  const events = await readEvents(store.eventsOf(runId));
+  if (events.length === 0) {
+    const help = `"hlb runs show ${runId}" says what it changed`;
+    return refuse([problem('cli/no-events', `Run ${runId} has left no events to make a report of`, help)], system);
+  }
+  const page = createPage();
+  for (const event of events) page.emit(event);
+  const text = page.html(events.at(-1)?.type === 'run-end' ? undefined : endOf(store, runId, page));
+  if (output === '-') {
+    system.out.write(text);
+    return exitCodes.ok;
+  }
+  const path = output ?? `run-${runId}.html`;
+  try {
+    writeFileSync(resolve(system.cwd, path), text);
+  } catch (error) {
+    const why = messageOf(error);
+    return refuse([problem('cli/unwritable-file', `"${path}" cannot be written: ${why}`)], system);
+  }
+  system.out.write(`Wrote ${path}\n`);
+  return exitCodes.ok;
+}
+
+/**
+ * Reads the end of a run from the journal if its event log is incomplete. If the run has ended, and only its last events
+ * are lost, adds the end to the page. Otherwise returns the state of the run.
+ */
+function endOf(store: RunStore, runId: string, page: Page): OpenRun | undefined {
+  const read = store.read(runId);
+  if (!read.ok) return undefined;
+  const { run, end } = read.value;
+  if (end === undefined) return { isRunning: isAlive(run.by) === true, interrupted: interruptedChanges(read.value) };
+  const { at, exitCode } = end;
+  const message = 'The last events of this run are lost. Tasks and failures may be missing here';
+  page.emit({ type: 'warning', severity: 'error', at, message });
+  page.emit({ type: 'run-end', at, durationMs: at - run.at, hosts: {}, exitCode });
+  return undefined;
 }

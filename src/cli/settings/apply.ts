@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { hasErrors } from '../../core/diagnostic.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems } from '../diagnostics.ts';
 import type { System } from '../../system/system.ts';
 import { findSettings } from './find.ts';
 
@@ -25,8 +25,7 @@ export function applySettings(command: Command, system: System): boolean {
   if (!['inventory', 'vaultPasswordFile', 'become', 'forks', 'ansibleModules'].some((name) => open.includes(name)))
     return true;
   const { settings, diagnostics } = findSettings(system);
-  if (diagnostics.length > 0)
-    writeDiagnostics(diagnostics, { output: system.err, format: 'text', color: system.err.color });
+  printProblems(diagnostics, system);
   if (hasErrors(diagnostics)) return false;
   for (const [name, value] of Object.entries(settings)) {
     // Flags such as --become are either set or absent.

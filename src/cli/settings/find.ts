@@ -1,16 +1,10 @@
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Diagnostic } from '../../core/diagnostic.ts';
 import { localFiles } from '../../system/files.ts';
 import { problem } from '../problem.ts';
 import { ansibleConfig, ansibleSetting } from '../input/roles-paths.ts';
 import type { System } from '../../system/system.ts';
-import { pathFrom, projectFile, readProjectFile, type Settings } from './project-file.ts';
-
-interface Found {
-  readonly settings: Settings;
-  readonly diagnostics: readonly Diagnostic[];
-}
+import { type Found, pathFrom, projectFile, readProjectFile, type Settings } from './project-file.ts';
 
 /**
  * Reads the settings of the nearest `hlb.yml` in or above the working directory, and those of ansible.cfg. The former

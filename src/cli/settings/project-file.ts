@@ -18,7 +18,7 @@ export interface Settings {
   readonly ansibleModules?: boolean;
 }
 
-interface Read {
+export interface Found {
   readonly settings: Settings;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -26,7 +26,7 @@ interface Read {
 const keys = ['inventory', 'vault_password_file', 'become', 'forks', 'ansible_modules'] as const;
 
 /** Reads the text of `hlb.yml` and reports all errors in it. */
-export function readProjectFile(source: Source, home: string): Read {
+export function readProjectFile(source: Source, home: string): Found {
   const { root, diagnostics: found } = parseYaml(source);
   const diagnostics = found.map(strictly);
   const wrong = (message: string, at: Location, help?: string): undefined => {

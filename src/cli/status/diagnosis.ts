@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { Judged } from '../../cluster/judge/plan.ts';
 import { LastBackup } from '../../cluster/backup/schedule.ts';
 import type { Event } from '../../core/events.ts';
+import { tried } from '../../core/result.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
@@ -46,16 +47,10 @@ export function overviewOf(described: readonly DescribedHost[], { hosts, api, fi
 }
 
 function newestIn(folder: string): string | null {
-  try {
-    const name = readdirSync(folder)
-      .filter((one) => /^etcd-\d{8}T\d{6}Z\.(db|tar\.gz\.age)$/.test(one))
-      .sort()
-      .at(-1);
-    return name === undefined ? null : join(folder, name);
-  } catch {
-    // The folder does not exist before the first backup.
-    return null;
-  }
+  // The folder does not exist before the first backup.
+  const names = tried(() => readdirSync(folder).sort());
+  const name = names?.findLast((one) => /^etcd-\d{8}T\d{6}Z\.(db|tar\.gz\.age)$/.test(one));
+  return name === undefined ? null : join(folder, name);
 }
 
 export const backupsPlay = `- hosts: control_plane
@@ -72,6 +67,7 @@ const Schedule = z.object({ last_good: LastBackup.optional() });
 type Backups = ReadonlyMap<string, LastBackup | undefined>;
 
 interface Diagnosis {
+  /** Absent without a survey. */
   readonly overview?: Overview;
   readonly backups: Backups;
   readonly broken: readonly DueWork[];
@@ -81,12 +77,7 @@ interface Diagnosis {
   readonly lost: readonly string[];
 }
 
-export interface DiagnosedStatus extends ClusterStatus {
-  /** Absent without a survey. */
-  readonly overview: Overview | undefined;
-  readonly backups: Backups;
-  readonly broken: readonly DueWork[];
-}
+export type DiagnosedStatus = ClusterStatus & Diagnosis;
 
 /** These questions cost a control plane much more than those of the guards, so `--watch` asks them less often. */
 const validMs = 30_000;
@@ -146,14 +137,11 @@ function verdictOf(
 }
 
 export function withDiagnosis(diagnosis: Diagnosis, status: ClusterStatus): DiagnosedStatus {
-  const { backups, broken, failed } = diagnosis;
   const silent = new Set(status.unreachable.map(({ host }) => host));
   return {
     ...status,
+    ...diagnosis,
     verdict: verdictOf(diagnosis, status),
-    unreachable: [...status.unreachable, ...failed.filter(({ host }) => !silent.has(host))],
-    overview: diagnosis.overview,
-    broken,
-    backups,
+    unreachable: [...status.unreachable, ...diagnosis.failed.filter(({ host }) => !silent.has(host))],
   };
 }

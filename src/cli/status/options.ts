@@ -1,7 +1,6 @@
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { ReachOptions } from '../reach-options.ts';
 
-/** The options of `hlb status`. */
 export interface StatusOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly watch?: true;
   /** In seconds. */

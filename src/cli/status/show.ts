@@ -3,18 +3,11 @@ import { painter } from '../../core/paint.ts';
 import { forTerminal } from '../../core/printable.ts';
 import type { Redactor } from '../../core/redact.ts';
 import type { Output, System } from '../../system/system.ts';
-import { dueJson } from '../due/json.ts';
-import { dueText, warningText } from '../due/text.ts';
+import { dueJson, dueText, warningText } from '../due/text.ts';
 import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
 import { backupLine, statusText, upkeepLines } from './text.ts';
-
-/** A full-screen display that is redrawn in place. `leave` restores the terminal. */
-export interface Screen {
-  readonly draw: (lines: readonly string[]) => void;
-  readonly leave: () => void;
-}
 
 const csi = '\u001b[';
 /** Switches to the alternate screen, hides the cursor and disables line wrapping. */
@@ -24,12 +17,12 @@ const home = `${csi}H`;
 const toLineEnd = `${csi}K`;
 const toScreenEnd = `${csi}J`;
 
-/** Creates a screen. Each call of `draw` overwrites the previous lines in a single write, to avoid flicker. */
-export function createScreen(out: Output): Screen {
+/** Creates a full-screen display. `draw` overwrites the previous lines in a single write, to avoid flicker. */
+function createScreen(out: Output) {
   const write = (text: string): void => out.write(Buffer.from(text));
   write(enter);
   return {
-    draw: (lines) => {
+    draw: (lines: readonly string[]) => {
       const most = out.rows?.() ?? lines.length;
       const shown =
         lines.length <= most ? lines : [...lines.slice(0, most - 1), `… ${lines.length - most + 1} lines more`];
@@ -55,7 +48,7 @@ export async function show(observe: () => Promise<DiagnosedStatus>, showing: Sho
   const status = await observe();
   if (signal.aborted) return exitCodes.interrupted;
   system.out.write(`${linesOf(status, showing).join('\n')}\n`);
-  return codeOf(status);
+  return { ok: exitCodes.ok, violated: exitCodes.refused, unknown: exitCodes.unreachable }[status.verdict];
 }
 
 /**
@@ -78,17 +71,14 @@ async function watch(observe: () => Promise<DiagnosedStatus>, showing: Showing):
       last = options.json === true ? lines : [`${time}  every ${options.interval} s`, '', ...lines];
       if (screen === undefined) out.write(`${last.join('\n')}\n${options.json === true ? '' : '\n'}`);
       else screen.draw(last);
-      await rest(showing, options.interval * 1000 - (clock.monotonic() - began));
+      const restMs = Math.max(0, options.interval * 1000 - (clock.monotonic() - began));
+      await clock.sleep(restMs, signal).catch(() => undefined);
     }
   } finally {
     screen?.leave();
   }
   if (screen !== undefined && last.length > 0) out.write(`${last.join('\n')}\n`);
   return exitCodes.interrupted;
-}
-
-async function rest({ system, signal }: Showing, ms: number): Promise<void> {
-  await system.clock.sleep(Math.max(0, ms), signal).catch(() => undefined);
 }
 
 function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
@@ -117,15 +107,4 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
             : ['', ...dueText(broken, given, paint)]),
         ];
   return lines.map((line) => forTerminal(redactor.text(line), color));
-}
-
-function codeOf({ verdict }: DiagnosedStatus): number {
-  switch (verdict) {
-    case 'ok':
-      return exitCodes.ok;
-    case 'violated':
-      return exitCodes.refused;
-    case 'unknown':
-      return exitCodes.unreachable;
-  }
 }

@@ -1,5 +1,4 @@
 import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { type ObservedCluster, observeCluster } from '../../engine/rollout/observe-cluster.ts';
 import { observedCluster } from '../../guards/cluster/observed.ts';
 import { type ClusterStatus, clusterStatus } from '../../ha/cluster-status.ts';
@@ -22,13 +21,12 @@ const play = `- hosts: all
 
 /** Runs `hlb status`, which shows the state of the cluster once or repeatedly, without changing anything. */
 export async function status(options: StatusOptions, given: string, system: System): Promise<number> {
-  const redactor = createRedactor();
   const input = withOwnPlay(
-    await loadInput([], options, system, redactor),
+    await loadInput([], options, system),
     path,
     play + (options.balancersOnly === true ? '' : backupsPlay),
   );
-  return readOnlyRun({ input, diagnostics: [], options, system, redactor }, async ({ run, signal, refuse }) => {
+  return readOnlyRun({ input, options, system }, async ({ run, signal, refuse }) => {
     const [first, second] = input.playbooks.flatMap((playbook) => playbook.plays);
     if (first === undefined) throw new Error('The play of hlb status was not read');
     const sight = await observeCluster(run, first);
@@ -37,7 +35,7 @@ export async function status(options: StatusOptions, given: string, system: Syst
     if (!described.ok) return refuse([problem('cli/nothing-to-ask', described.error)]);
     const diagnose = createDiagnosing(run, second, options);
     const observe = async () => withDiagnosis(await diagnose(), await lookNow(sight.value, options.min));
-    return show(observe, { options, given, system, redactor, signal });
+    return show(observe, { options, given, system, redactor: input.redactor, signal });
   });
 }
 

@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { ageText, type LastBackup } from '../../cluster/backup/schedule.ts';
 import { type Paint, painter } from '../../core/paint.ts';
 import { printableLine } from '../../core/printable.ts';
@@ -20,7 +21,7 @@ const header = ['node', 'backend', 'state', 'weight', 'sessions', 'check', 'conf
 export function statusText(status: ClusterStatus, color: boolean, overview?: Overview): readonly string[] {
   const paint = painter(color);
   const rows = status.nodes.flatMap((node) => nodeRows(node, paint));
-  const table = status.nodes.length === 0 ? [] : [...tableLines([header.map(plain), ...rows]), ''];
+  const table = status.nodes.length === 0 ? [] : [...tableLines([header, ...rows]), ''];
   const lost = status.unreachable
     .filter(({ host, reason }) => !status.nodes.some(({ node, problem }) => node === host && problem?.includes(reason)))
     .map(({ host, reason }) => line('not asked', paint('red', `${host}: ${reason}`)));
@@ -47,16 +48,18 @@ function overviewTable({ name, version, nodes }: Overview, status: ClusterStatus
     );
     const live = backends.length === 0 ? [] : `${backends.length - down.length} of ${backends.length} up`;
     return [
-      ...[node.name, node.role, printableLine(node.version ?? '-').slice(0, 30)].map(plain),
-      { text: node.status, shown: paint(node.status === 'Ready' ? 'green' : 'yellow', node.status) },
-      plain([live, down, problem ?? []].flat().join(', ')),
+      node.name,
+      node.role,
+      printableLine(node.version ?? '-').slice(0, 30),
+      paint(node.status === 'Ready' ? 'green' : 'yellow', node.status),
+      [live, down, problem ?? []].flat().join(', '),
     ];
   });
   const title = `Cluster "${name}"${version === null ? '' : `, Kubernetes ${version}`}`;
   return [
     paint('bold', title),
     '',
-    ...tableLines([['node', 'role', 'version', 'status', 'API backends'].map(plain), ...rows]),
+    ...tableLines([['node', 'role', 'version', 'status', 'API backends'], ...rows]),
     '',
   ];
 }
@@ -79,54 +82,38 @@ export function backupLine(last: (LastBackup & { readonly host: string }) | unde
   return line('backup', `${ageText(last.age_seconds)} old: ${last.file} on ${last.host}`);
 }
 
-interface Cell {
-  readonly text: string;
-  /** The text with its colors. */
-  readonly shown: string;
-}
-
-const plain = (text: string): Cell => ({ text, shown: text });
-
 /** Returns the rows of a node. The first row also contains the values that apply to the whole node. */
-function nodeRows(node: NodeStatus, paint: Paint): readonly (readonly Cell[])[] {
-  const styled = (style: Parameters<Paint>[0], text: string): Cell => ({ text, shown: paint(style, text) });
+function nodeRows(node: NodeStatus, paint: Paint): readonly (readonly string[])[] {
   const name = node.apart ? `${node.node} (has not joined)` : node.node;
-  const known = [configCell(node, paint), plain(shortVersion(node.version)), plain(containerText(node))];
+  const container = node.container === undefined ? '' : `${node.container.id.slice(0, 8)} #${node.container.attempt}`;
+  const known = [configCell(node, paint), node.version?.replace(/-.*$/, '') ?? '', container];
   if (node.backends.length === 0) {
     const problem = node.problem ?? 'it lists no server';
-    return [[plain(name), styled(node.apart ? 'dim' : 'red', problem)]];
+    return [[name, paint(node.apart ? 'dim' : 'red', problem)]];
   }
   const rows = node.backends.map(({ server, up, status, weight, sessions, check }, index) => [
-    plain(index === 0 ? name : ''),
-    plain(server),
-    up === undefined ? styled('yellow', 'not asked') : styled(up ? 'green' : 'red', status ?? (up ? 'UP' : 'DOWN')),
-    plain(weight === undefined ? '' : String(weight)),
-    plain(sessions === undefined ? '' : String(sessions)),
-    plain(check ?? ''),
+    index === 0 ? name : '',
+    server,
+    up === undefined ? paint('yellow', 'not asked') : paint(up ? 'green' : 'red', status ?? (up ? 'UP' : 'DOWN')),
+    weight === undefined ? '' : String(weight),
+    sessions === undefined ? '' : String(sessions),
+    check ?? '',
     ...(index === 0 ? known : []),
   ]);
-  return node.problem === undefined ? rows : [...rows, [plain(''), styled('yellow', node.problem)]];
+  return node.problem === undefined ? rows : [...rows, ['', paint('yellow', node.problem)]];
 }
 
 /**
  * Formats the hash of the loaded configuration. Also shows the hash of the file on the host if it differs, since a
  * reload would load that.
  */
-function configCell({ servedHash, fileHash, reloadFailed }: NodeStatus, paint: Paint): Cell {
+function configCell({ servedHash, fileHash, reloadFailed }: NodeStatus, paint: Paint): string {
   const failed = reloadFailed ? ' (the last reload failed)' : '';
-  const style = (text: string): Cell => ({ text: `${text}${failed}`, shown: paint('yellow', `${text}${failed}`) });
+  const style = (text: string): string => paint('yellow', `${text}${failed}`);
   if (servedHash === undefined) return style("not hlb's");
-  if (fileHash === servedHash && !reloadFailed) return plain(servedHash.slice(0, 8));
+  if (fileHash === servedHash && !reloadFailed) return servedHash.slice(0, 8);
   if (fileHash === servedHash) return style(servedHash.slice(0, 8));
   return style(`${servedHash.slice(0, 8)}, file ${fileHash?.slice(0, 8) ?? "not hlb's"}`);
-}
-
-function containerText({ container }: NodeStatus): string {
-  return container === undefined ? '' : `${container.id.slice(0, 8)} #${container.attempt}`;
-}
-
-function shortVersion(version: string | undefined): string {
-  return version?.replace(/-.*$/, '') ?? '';
 }
 
 function apiText({ name, ready, status, error, foreign }: ApiServerStatus, paint: Paint): string {
@@ -167,17 +154,10 @@ function line(label: string, text: string): string {
 }
 
 /** Aligns the columns. The last cell of a row does not widen its column, since nothing follows it. */
-function tableLines(rows: readonly (readonly Cell[])[]): readonly string[] {
-  const widths = header.map((_, column) =>
-    Math.max(0, ...rows.map((row) => (column + 1 < row.length ? textWidth(row[column]?.text ?? '') : 0))),
-  );
-  return rows.map((row) =>
-    row
-      .map(({ text, shown }, column) => {
-        const isLast = column + 1 === row.length;
-        return isLast ? shown : `${shown}${' '.repeat(Math.max(0, (widths[column] ?? 0) - textWidth(text)))}`;
-      })
-      .join('  ')
-      .trimEnd(),
-  );
+function tableLines(rows: readonly (readonly string[])[]): readonly string[] {
+  const widthOf = (cell = ''): number => textWidth(stripVTControlCharacters(cell));
+  const widths = header.map((_, column) => Math.max(0, ...rows.map((row) => widthOf(row.slice(0, -1)[column]))));
+  const padded = (cell: string, column: number): string =>
+    cell + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell)));
+  return rows.map((row) => row.map(padded).join('  ').trimEnd());
 }

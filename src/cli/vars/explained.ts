@@ -1,6 +1,6 @@
-import { type PlaceJson, placeJson } from '../../core/place-json.ts';
+import { placeJson } from '../../core/place-json.ts';
 import { type Location, placeText } from '../../core/source.ts';
-import { type Json, type JsonObject, toJson } from '../../core/value.ts';
+import { type Json, toJson } from '../../core/value.ts';
 import type { Candidate, Scope } from '../../vars/scope.ts';
 import type { Level } from '../../vars/term.ts';
 import { valueOf } from '../../vars/value-of.ts';
@@ -40,26 +40,9 @@ function given({ level, origin, at, term }: Candidate): Given {
   return { level, origin, place: at, written: term === undefined ? undefined : toJson(written(term)) };
 }
 
-export function explainedJson({ value, error, from, shadows }: Explained): JsonObject {
-  return {
-    ...(value === undefined ? {} : { value }),
-    ...(error === undefined ? {} : { error }),
-    ...givenJson(from),
-    shadows: shadows.map(givenJson),
-  };
-}
-
-function givenJson({ level, origin, place, written }: Given) {
-  return {
-    level,
-    origin,
-    ...(place === undefined ? {} : { place: { ...placeOf(place) } }),
-    ...(written === undefined ? {} : { written }),
-  };
-}
-
-function placeOf(place: Location): PlaceJson {
-  return placeJson(place);
+export function explainedJson({ value, error, from, shadows }: Explained): object {
+  const givenJson = (one: Given): object => ({ ...one, place: one.place && placeJson(one.place) });
+  return { value, error, ...givenJson(from), shadows: shadows.map(givenJson) };
 }
 
 /** Formats a variable: the value on the first line, then its source and the definitions that it hides. */

@@ -4,12 +4,13 @@ import { didYouMean } from '../../core/suggest.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
 import { type SetByRun, setByRun } from '../../playbook/check/set-by-run.ts';
-import type { Loading } from '../../playbook/loading.ts';
+import { createLoading } from '../../playbook/loading.ts';
 import { variablesOfFiles } from '../../playbook/read/play-variables.ts';
 import { literalOfTerm } from '../../playbook/read/text.ts';
 import { tasksIn } from '../../playbook/tasks-in.ts';
-import type { Play, Playbook, Task } from '../../playbook/tree.ts';
+import type { Play, Task } from '../../playbook/tree.ts';
 import type { Variables } from '../../vars/term.ts';
+import { type Input } from '../input/load.ts';
 import { problem } from '../problem.ts';
 
 /** The place in a playbook for which the variables of a host are shown. */
@@ -23,25 +24,25 @@ export interface PlaySetting {
 
 /**
  * Finds the first play that the host is in, or the first task with the given name. Adds a warning that lists other
- * matches.
+ * matches. Ignores errors elsewhere in the playbooks.
  */
 export function findSetting(
-  playbooks: readonly Playbook[],
-  loading: Loading,
-  inventory: Inventory,
+  { playbooks, inventory, loadOptions, diagnostics }: Input,
   host: string,
   taskName: string | undefined,
 ): { readonly setting: PlaySetting | undefined; readonly diagnostics: readonly Diagnostic[] } {
+  if (playbooks.every(({ plays }) => plays.length === 0)) return { setting: undefined, diagnostics };
+  const loading = createLoading(loadOptions);
   const plays = playbooks.flatMap((playbook) => playbook.plays).filter((play) => isIn(play, inventory, host));
   const found = plays.flatMap((play): readonly Pick<PlaySetting, 'play' | 'task'>[] => {
     const tasks = play.sections.flatMap((section) => tasksIn(section.entries));
     if (taskName === undefined) return [{ play, task: undefined }];
-    return tasks.filter((task) => nameOf(task) === taskName).map((task) => ({ play, task }));
+    return tasks.filter((task) => literalOfTerm(task.name) === taskName).map((task) => ({ play, task }));
   });
   const [first, ...others] = found;
   if (first === undefined) {
     const tasks = plays.flatMap((play) => play.sections.flatMap((section) => tasksIn(section.entries)));
-    const names = tasks.flatMap((task) => nameOf(task) ?? []);
+    const names = tasks.flatMap((task) => literalOfTerm(task.name) ?? []);
     const missing =
       taskName === undefined
         ? problem('cli/unknown-play', `No play of the playbook is for "${host}"`)
@@ -51,24 +52,12 @@ export function findSetting(
   const { play, task } = first;
   const from = { file: play.at.source.path, role: undefined, baseDir: play.baseDir };
   const places = others.map((one) => placeText((one.task ?? one.play).at));
-  return {
-    setting: {
-      play,
-      task,
-      files: variablesOfFiles(loading, play.varsFiles, from),
-      setByRun: (name) => setByRun(name, plays, loading),
-    },
-    diagnostics:
-      places.length === 0
-        ? []
-        : [
-            {
-              ...problem('cli/several-places', `These are the variables at ${placeText((task ?? play).at)}`),
-              severity: 'warning',
-              help: `They may be others at ${places.join(', ')}`,
-            },
-          ],
-  };
+  const files = variablesOfFiles(loading, play.varsFiles, from);
+  const setting: PlaySetting = { play, task, files, setByRun: (name) => setByRun(name, plays, loading) };
+  if (places.length === 0) return { setting, diagnostics: [] };
+  const help = `They may be others at ${places.join(', ')}`;
+  const several = problem('cli/several-places', `These are the variables at ${placeText((task ?? play).at)}`, help);
+  return { setting, diagnostics: [{ ...several, severity: 'warning' }] };
 }
 
 function isIn(play: Play, inventory: Inventory, host: string): boolean {
@@ -76,8 +65,4 @@ function isIn(play: Play, inventory: Inventory, host: string): boolean {
   const patterns = terms.flatMap((term) => literalOfTerm(term) ?? []);
   // A pattern that is evaluated at run time may match any host.
   return patterns.length < terms.length || matchHosts(patterns, inventory).hosts.includes(host);
-}
-
-function nameOf(task: Task): string | undefined {
-  return literalOfTerm(task.name);
 }

@@ -2,7 +2,6 @@ import { resolve } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { placeJson } from '../../core/place-json.ts';
-import { createRedactor, type Redactor } from '../../core/redact.ts';
 import { placeText } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { JsonObject } from '../../core/value.ts';
@@ -10,27 +9,17 @@ import type { Answer, Request } from '../../expr/api.ts';
 import { createModelVariables } from '../../inventory/cluster/model-variables.ts';
 import { inventoryScope, type Surroundings } from '../../inventory/host-scope.ts';
 import { hostLayers } from '../../inventory/layers.ts';
-import { loadInventory } from '../../inventory/load.ts';
-import type { Inventory } from '../../inventory/model.ts';
 import { isInternal } from '../../inventory/print.ts';
 import { type SetByRun, wouldBeFact } from '../../playbook/check/set-by-run.ts';
-import { playbookFolders } from '../../playbook/folders.ts';
-import { createLoading } from '../../playbook/loading.ts';
 import { inOrder } from '../../playbook/precedence.ts';
-import { localFiles } from '../../system/files.ts';
-import { runProgram } from '../../system/run-program.ts';
 import type { System } from '../../system/system.ts';
 import type { Scope } from '../../vars/scope.ts';
 import type { Variables } from '../../vars/term.ts';
-import { openedFiles } from '../../vault/opened-files.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { printProblems } from '../diagnostics.ts';
 import { secretVariables } from '../input/connection-secrets.ts';
-import { readExtraVars } from '../input/extra-vars.ts';
-import { inventorySources } from '../input/inventory-sources.ts';
-import { loadInput } from '../input/load.ts';
+import { type Input, loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
-import { noInventory, problem } from '../problem.ts';
-import { createDecrypt } from '../vault/decrypt.ts';
+import { noInventory, problem, unknownHost } from '../problem.ts';
 import { explain, type Explained, explainedJson, explainedText } from './explained.ts';
 import { findSetting, type PlaySetting } from './play-setting.ts';
 
@@ -53,7 +42,7 @@ export function knownInRun(name: string, scope: Scope, setting: PlaySetting | un
   return { name, isDefined, isFact, places };
 }
 
-export function inRunText({ name, isDefined, isFact, places }: KnownInRun): string {
+export function inRunText({ name, isDefined, isFact, places }: KnownInRun): readonly string[] {
   const isSet = places.some((one) => !one.perhaps);
   const head = isDefined
     ? '  a run sets it again:'
@@ -63,7 +52,7 @@ export function inRunText({ name, isDefined, isFact, places }: KnownInRun): stri
         ? `${name}: known only while a play runs`
         : `${name}: nothing that is known before a run defines it; these may:`;
   const lines = places.map((one) => `  ${one.perhaps ? 'perhaps ' : ''}${one.how}, ${placeText(one.at)}`);
-  return [head, ...lines].map((line) => `${line}\n`).join('');
+  return [head, ...lines];
 }
 
 export function inRunJson({ isFact, places }: KnownInRun): JsonObject {
@@ -77,13 +66,7 @@ export function inRunJson({ isFact, places }: KnownInRun): JsonObject {
  * Creates the scope of a host before any play: the inventory, variable files beside it and beside playbooks, and `-e`.
  * With a place in a playbook, adds the variables defined there. As in Ansible, `hostvars` contains only the former.
  */
-export function hostScope(
-  inventory: Inventory,
-  host: string,
-  extra: Variables,
-  system: System,
-  at?: PlaySetting,
-): Scope {
+function hostScope({ inventory, extraVars: extra }: Input, host: string, system: System, at?: PlaySetting): Scope {
   const around: Surroundings = {
     extra,
     workingDirectory: resolve('.'),
@@ -91,31 +74,22 @@ export function hostScope(
     now: () => system.clock.now(),
     random: system.random,
   };
+  const none: Variables = new Map();
   const model = createModelVariables(around);
   return inventoryScope(inventory, host, around, {
-    layers: layersOf(inventory, host, extra, at),
+    layers: inOrder({
+      roles: at?.play.roles ?? [],
+      role: at?.task?.role,
+      inventory: hostLayers(inventory, host, at?.play.baseDir),
+      facts: none,
+      play: at?.play ?? { vars: none },
+      files: at?.files ?? [],
+      own: at?.task?.keywords.vars ?? [],
+      includeVars: none,
+      setFacts: none,
+      extra,
+    }),
     magic: (name) => model(name, { inventory, host, answer: around.answer }),
-  });
-}
-
-function layersOf(
-  inventory: Inventory,
-  host: string,
-  extra: Variables,
-  at: PlaySetting | undefined,
-): readonly Variables[] {
-  const none: Variables = new Map();
-  return inOrder({
-    roles: at?.play.roles ?? [],
-    role: at?.task?.role,
-    inventory: hostLayers(inventory, host, at?.play.baseDir),
-    facts: none,
-    play: at?.play ?? { vars: none },
-    files: at?.files ?? [],
-    own: at?.task?.keywords.vars ?? [],
-    includeVars: none,
-    setFacts: none,
-    extra,
   });
 }
 
@@ -141,57 +115,26 @@ export async function showVars(
   options: VarsOptions,
   system: System,
 ): Promise<number> {
-  const { out, err } = system;
-  const redactor = createRedactor();
-  const vault = await createDecrypt(options, system, redactor);
-  const decrypt = vault.ok ? vault.value : undefined;
-  const sources = inventorySources(options, system);
-  const loaded = await loadInventory({
-    sources,
-    playbookDirs: playbookFolders(options.playbook ?? [], openedFiles(localFiles, decrypt, redactor)),
-    runProgram,
-    ...(decrypt === undefined ? {} : { decrypt, onSecret: redactor.register }),
-  });
-  const extra = readExtraVars(options.extraVars ?? [], openedFiles(localFiles, decrypt, redactor).readFile);
-  const { inventory } = loaded;
-  const at =
-    options.playbook === undefined ? undefined : await settingOf(options.playbook, host, options, system, redactor);
-  const scope = hostScope(inventory, host, extra.variables, system, at?.setting);
+  const input = await loadInput(options.playbook ?? [], options, system);
+  const { inventory, redactor } = input;
+  const at = options.playbook === undefined ? undefined : findSetting(input, host, options.task);
+  const scope = hostScope(input, host, system, at?.setting);
   const inRun = name === undefined ? undefined : knownInRun(name, scope, at?.setting);
   const missing = !inventory.hosts.has(host)
-    ? [sources.length === 0 ? noInventory() : unknownHost(host, inventory.hosts.keys())]
+    ? [input.hasInventory ? unknownHost(host, inventory.hosts.keys()) : noInventory()]
     : inRun === undefined
       ? unknownName(name, host, scope)
       : [];
-  const diagnostics = [
-    ...(vault.ok ? [] : [vault.error]),
-    ...loaded.diagnostics,
-    ...extra.diagnostics,
-    ...(at?.diagnostics ?? []),
-    ...missing,
-  ];
-  writeDiagnostics(diagnostics, { output: err, format: options.format, color: options.color && err.color, redactor });
+  const diagnostics = [...input.inventoryDiagnostics, ...(at?.diagnostics ?? []), ...missing];
+  printProblems(diagnostics, system, { ...options, redactor });
   if (hasErrors(diagnostics)) return exitCodes.badInput;
   const names = name === undefined ? declared(scope) : [name];
   const all = names.flatMap((one) => explain(one, scope) ?? []);
   for (const secret of all.flatMap(secretsIn)) redactor.register(secret);
-  const text =
-    options.json === true ? asJson(all, inRun) : `${asText(all)}${inRun === undefined ? '' : inRunText(inRun)}`;
-  out.write(options.showSecrets === true ? text : redactor.text(text));
+  const lines = [...all.flatMap(explainedText), ...(inRun === undefined ? [] : inRunText(inRun))];
+  const text = options.json === true ? asJson(all, inRun) : lines.map((line) => `${line}\n`).join('');
+  system.out.write(options.showSecrets === true ? text : redactor.text(text));
   return exitCodes.ok;
-}
-
-/** Finds the place in the playbooks for which the variables are shown. Ignores errors elsewhere in the playbooks. */
-async function settingOf(
-  paths: readonly string[],
-  host: string,
-  options: VarsOptions,
-  system: System,
-  redactor: Redactor,
-): Promise<ReturnType<typeof findSetting>> {
-  const { playbooks, inventory, loadOptions, diagnostics } = await loadInput(paths, options, system, redactor);
-  if (playbooks.every((playbook) => playbook.plays.length === 0)) return { setting: undefined, diagnostics };
-  return findSetting(playbooks, createLoading(loadOptions), inventory, host, options.task);
 }
 
 /**
@@ -199,11 +142,6 @@ async function settingOf(
  */
 function declared(scope: Scope): readonly string[] {
   return [...scope.names()].filter((name) => !isInternal(name) && scope.explain(name)[0]?.level !== 'magic').sort();
-}
-
-function unknownHost(host: string, hosts: Iterable<string>): Diagnostic {
-  const help = didYouMean(host, hosts) ?? '"hlb inventory --graph" shows the hosts';
-  return problem('cli/unknown-host', `The inventory has no host "${host}"`, help);
 }
 
 function unknownName(name: string | undefined, host: string, scope: Scope): readonly Diagnostic[] {
@@ -223,11 +161,4 @@ function asJson(all: readonly Explained[], inRun: KnownInRun | undefined): strin
   if (inRun !== undefined) known.set(inRun.name, { ...known.get(inRun.name), ...inRunJson(inRun) });
   const json = Object.fromEntries(known);
   return `${JSON.stringify(json, null, 2)}\n`;
-}
-
-function asText(all: readonly Explained[]): string {
-  return all
-    .flatMap(explainedText)
-    .map((line) => `${line}\n`)
-    .join('');
 }

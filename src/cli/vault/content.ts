@@ -1,11 +1,16 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { meantPath } from '../../inventory/text.ts';
 import { isVaultText } from '../../vars/vault.ts';
+import { replaceFile } from '../../vault/replace-file.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { type Opened, openWith, type VaultPassword } from '../../vault/open.ts';
+import { type VaultOptions } from './options.ts';
 
 /** The name that stands for stdin as an input and for stdout as an output. */
 export const standardStream = '-';
@@ -17,18 +22,11 @@ export function shownName(name: string): string {
 /** Reads the bytes of a file or of stdin. */
 export async function readContent(name: string, system: System): Promise<Result<Buffer, Diagnostic>> {
   try {
-    return ok(name === standardStream ? await readAll(system) : readFileSync(name));
+    return ok(name === standardStream ? await buffer(system.input) : readFileSync(name));
   } catch (error) {
-    const why = error instanceof Error && 'code' in error ? ` (${String(error.code)})` : '';
     const help = name !== standardStream && !existsSync(name) ? meantPath(name) : undefined;
-    return err(problem('cli/unreadable-file', `${shownName(name)} cannot be read${why}`, help));
+    return err(problem('cli/unreadable-file', `${shownName(name)} cannot be read${codeOf(error)}`, help));
   }
-}
-
-async function readAll({ input }: System): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of input) chunks.push(Buffer.from(chunk));
-  return Buffer.concat(chunks);
 }
 
 /**
@@ -79,8 +77,38 @@ export async function readVault(
   return err(problem('cli/vault-locked', `${shownName(name)} cannot be decrypted: ${opened.error}`));
 }
 
-/** Returns all values, or all errors if there are any. */
-export function all<T>(results: readonly Result<T, Diagnostic>[]): Result<readonly T[], readonly Diagnostic[]> {
-  const wrong = results.flatMap((one) => (one.ok ? [] : [one.error]));
-  return wrong.length > 0 ? err(wrong) : ok(results.flatMap((one) => (one.ok ? [one.value] : [])));
+export interface Written {
+  /** The input file of the content. */
+  readonly name: string;
+  readonly content: Uint8Array | string;
+}
+
+/** Writes each content to the file that it came from, or to `output`. Returns the exit code. */
+export function writeContents(
+  contents: readonly Written[],
+  options: VaultOptions & { readonly wipes?: boolean },
+  system: System,
+): number {
+  const wrong = contents.flatMap(({ name, content }) => {
+    const to = options.output ?? name;
+    if (to === standardStream) {
+      system.out.write(Buffer.from(content));
+      return [];
+    }
+    try {
+      replaceFile(to, content, { wipes: options.wipes === true && to === name });
+      return [];
+    } catch (error) {
+      return [problem('cli/unwritable-file', `"${to}" cannot be written${codeOf(error)}`, helpFor(to))];
+    }
+  });
+  return wrong.length === 0 ? exitCodes.ok : refuse(wrong, system, options);
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? ` (${String(error.code)})` : '';
+}
+
+function helpFor(path: string): string | undefined {
+  return statSync(path, { throwIfNoEntry: false }) === undefined ? undefined : 'The file is as it was';
 }

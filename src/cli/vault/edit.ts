@@ -14,37 +14,36 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isVaultText } from '../../vars/vault.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { runOnTerminal } from '../../system/run-on-terminal.ts';
 import type { System } from '../../system/system.ts';
 import { vaultIdOf } from '../../vault/cipher.ts';
-import { readVault, readVaultText, wrongFiles } from './content.ts';
-import { endCommand } from './end-command.ts';
+import { readVault, readVaultText, writeContents, wrongFiles } from './content.ts';
 import { seal } from './files.ts';
 import type { VaultOptions } from './options.ts';
 import { wipeFile } from '../../vault/replace-file.ts';
-import { encryptingPassword, vaultPasswords } from './secrets.ts';
-import { writeContents } from './write-content.ts';
+import { encryptingPassword, vaultPasswords } from './passwords.ts';
 
 /** Runs `hlb vault edit`. Writes a file only if its content changed, with the same password and label as before. */
 export async function edit(names: readonly string[], options: VaultOptions, system: System): Promise<number> {
   const wrong = await wrongFiles(names, (name) => readVaultText(name, system));
-  if (wrong.length > 0) return endCommand(wrong, options, system);
+  if (wrong.length > 0) return refuse(wrong, system, options);
   const passwords = await vaultPasswords(options, system, false);
-  if (!passwords.ok) return endCommand([passwords.error], options, system);
+  if (!passwords.ok) return refuse([passwords.error], system, options);
   for (const name of names) {
     const opened = await readVault(name, passwords.value, system);
-    if (!opened.ok) return endCommand([opened.error], options, system);
+    if (!opened.ok) return refuse([opened.error], system, options);
     const { content, text, by } = opened.value;
     const edited = await editContent(content, name, system);
-    if (!edited.ok) return endCommand([edited.error], options, system);
+    if (!edited.ok) return refuse([edited.error], system, options);
     if (edited.value.equals(content)) {
       system.err.write(`"${name}" is unchanged\n`);
       continue;
     }
     const sealed = seal(edited.value, { id: vaultIdOf(text), password: by.password });
-    const unwritten = writeContents([{ name, content: sealed }], { output: undefined, wipes: false }, system);
-    if (unwritten.length > 0) return endCommand(unwritten, options, system);
+    const code = writeContents([{ name, content: sealed }], options, system);
+    if (code !== exitCodes.ok) return code;
   }
   return exitCodes.ok;
 }
@@ -52,18 +51,17 @@ export async function edit(names: readonly string[], options: VaultOptions, syst
 /** Runs `hlb vault create`, which creates a file that only its owner can read. */
 export async function create(name: string, options: VaultOptions, system: System): Promise<number> {
   if (existsSync(name))
-    return endCommand(
+    return refuse(
       [problem('cli/unwritable-file', `"${name}" already exists`, `Write "hlb vault edit ${name}"`)],
-      options,
       system,
+      options,
     );
   const password = await encryptingPassword(options, system);
-  if (!password.ok) return endCommand([password.error], options, system);
+  if (!password.ok) return refuse([password.error], system, options);
   const edited = await editContent(Buffer.alloc(0), name, system);
-  if (!edited.ok) return endCommand([edited.error], options, system);
+  if (!edited.ok) return refuse([edited.error], system, options);
   mkdirSync(dirname(name), { recursive: true });
-  const written = { name, content: seal(edited.value, password.value) };
-  return endCommand(writeContents([written], { output: undefined, wipes: false }, system), options, system);
+  return writeContents([{ name, content: seal(edited.value, password.value) }], options, system);
 }
 
 /**

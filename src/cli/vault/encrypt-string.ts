@@ -1,14 +1,13 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
-import { readContent, standardStream } from './content.ts';
-import { endCommand } from './end-command.ts';
+import { readContent, standardStream, writeContents } from './content.ts';
 import { seal } from './files.ts';
 import type { EncryptStringOptions } from './options.ts';
-import { encryptingPassword } from './secrets.ts';
-import { writeContents } from './write-content.ts';
+import { encryptingPassword } from './passwords.ts';
 
 interface Plain {
   readonly name: string | undefined;
@@ -23,16 +22,15 @@ export async function encryptString(
   system: System,
 ): Promise<number> {
   const password = await encryptingPassword(options, system);
-  if (!password.ok) return endCommand([password.error], options, system);
+  if (!password.ok) return refuse([password.error], system, options);
   const plain = await plainTexts(texts, options, system);
-  if (!plain.ok) return endCommand([plain.error], options, system);
+  if (!plain.ok) return refuse([plain.error], system, options);
   const several = plain.value.length > 1;
   const blocks = plain.value.map(({ name, text, from }) => {
     if (several) system.err.write(`# ${name === undefined ? 'A text' : `"${name}"`} from ${from}\n`);
     return block(name, seal(text, password.value));
   });
-  const written = { name: standardStream, content: blocks.join('') };
-  return endCommand(writeContents([written], { output: options.output, wipes: false }, system), options, system);
+  return writeContents([{ name: standardStream, content: blocks.join('') }], options, system);
 }
 
 /** Formats a `!vault` value. Indents it like ansible-vault, so that it can be pasted below keys at usual depths. */

@@ -1,26 +1,33 @@
 import { randomBytes } from 'node:crypto';
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { counted } from '../../report/counted.ts';
+import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { sealVault } from '../../vault/cipher.ts';
-import { all, readPlain, readVault, readVaultText, standardStream, wrongFiles } from './content.ts';
-import { endCommand } from './end-command.ts';
+import {
+  readPlain,
+  readVault,
+  readVaultText,
+  standardStream,
+  writeContents,
+  type Written,
+  wrongFiles,
+} from './content.ts';
 import type { VaultPassword } from '../../vault/open.ts';
 import type { RekeyOptions, VaultOptions } from './options.ts';
-import { encryptingPassword, readSources, vaultPasswords } from './secrets.ts';
+import { encryptingPassword, readSources, vaultPasswords } from './passwords.ts';
 import { file, labelled } from './sources.ts';
-import { type Written, writeContents } from './write-content.ts';
 
 /** The commands of `hlb vault` for complete files. They write files only if all inputs could be read and decrypted. */
 
-/** Runs `hlb vault encrypt`. */
 export async function encrypt(names: readonly string[], options: VaultOptions, system: System): Promise<number> {
   const wrong = await wrongFiles(names, (name) => readPlain(name, system));
-  if (wrong.length > 0) return endCommand(wrong, options, system);
+  if (wrong.length > 0) return refuse(wrong, system, options);
   const password = await encryptingPassword(options, system);
-  if (!password.ok) return endCommand([password.error], options, system);
+  if (!password.ok) return refuse([password.error], system, options);
   const inputs = names.length === 0 ? [standardStream] : names;
   const sealed = await each(inputs, async (name) => {
     const read = await readPlain(name, system);
@@ -29,24 +36,16 @@ export async function encrypt(names: readonly string[], options: VaultOptions, s
   return finish(sealed, { options, wipes: true, did: 'Encrypted' }, system);
 }
 
-/** Runs `hlb vault decrypt`. */
 export async function decrypt(names: readonly string[], options: VaultOptions, system: System): Promise<number> {
   const opened = await openAll(names.length === 0 ? [standardStream] : names, options, system);
   return finish(opened, { options, wipes: false, did: 'Decrypted' }, system);
 }
 
-/** Runs `hlb vault view`, which prints the decrypted content on stdout. */
-export async function view(names: readonly string[], options: VaultOptions, system: System): Promise<number> {
-  const opened = await openAll(names, options, system);
-  return finish(opened, { options: { ...options, output: standardStream }, wipes: false, did: '' }, system);
-}
-
-/** Runs `hlb vault rekey`. */
 export async function rekey(names: readonly string[], options: RekeyOptions, system: System): Promise<number> {
   const opened = await openAll(names, options, system);
-  if (!opened.ok) return endCommand(opened.error, options, system);
+  if (!opened.ok) return refuse(opened.error, system, options);
   const fresh = await newPassword(options, system);
-  if (!fresh.ok) return endCommand([fresh.error], options, system);
+  if (!fresh.ok) return refuse([fresh.error], system, options);
   const sealed = opened.value.map(({ name, content }) => ({ name, content: seal(Buffer.from(content), fresh.value) }));
   return finish(ok(sealed), { options, wipes: false, did: 'Rekeyed' }, system);
 }
@@ -79,13 +78,15 @@ async function openAll(names: readonly string[], options: VaultOptions, system: 
   return each(names, (name) => readVault(name, passwords.value, system));
 }
 
+/** Returns all contents, or all errors if there are any. */
 async function each(
   names: readonly string[],
   make: (name: string) => Promise<Result<Written, Diagnostic>>,
 ): Promise<Contents> {
   const results: Result<Written, Diagnostic>[] = [];
   for (const name of names) results.push(await make(name));
-  return all(results);
+  const wrong = results.flatMap((one) => (one.ok ? [] : [one.error]));
+  return wrong.length > 0 ? err(wrong) : ok(results.flatMap((one) => (one.ok ? [one.value] : [])));
 }
 
 interface Finish {
@@ -96,9 +97,9 @@ interface Finish {
 }
 
 function finish(contents: Contents, { options, wipes, did }: Finish, system: System): number {
-  if (!contents.ok) return endCommand(contents.error, options, system);
-  const wrong = writeContents(contents.value, { output: options.output, wipes }, system);
+  if (!contents.ok) return refuse(contents.error, system, options);
+  const code = writeContents(contents.value, { ...options, wipes }, system);
   const toFiles = contents.value.filter(({ name }) => (options.output ?? name) !== standardStream).length;
-  if (wrong.length === 0 && toFiles > 0) system.err.write(`${did} ${counted(toFiles, 'file')}\n`);
-  return endCommand(wrong, options, system);
+  if (code === exitCodes.ok && toFiles > 0) system.err.write(`${did} ${counted(toFiles, 'file')}\n`);
+  return code;
 }

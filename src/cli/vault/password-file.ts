@@ -9,39 +9,27 @@ import { problem } from '../problem.ts';
 import { runOnTerminal } from '../../system/run-on-terminal.ts';
 import { defaultId } from '../../vault/cipher.ts';
 import { openWith, type VaultPassword } from '../../vault/open.ts';
-
-export interface PasswordFile {
-  readonly path: string;
-  /** The label of the password. */
-  readonly id: string;
-  /** The option or environment variable that names the file. */
-  readonly by: string;
-}
+import { type PasswordFile } from './sources.ts';
 
 /**
  * Reads a password from a file or from the output of a program. The file may be a vault that an earlier password opens.
  * As in Ansible, a program whose name ends with `-client` receives the label.
  */
 export async function readPasswordFile(
-  { path, id, by }: PasswordFile,
+  source: PasswordFile,
   before: readonly VaultPassword[],
 ): Promise<Result<string, Diagnostic>> {
+  const { path, by } = source;
   const full = resolve(path);
   const text = localFiles.readFile(full);
   if (text === undefined)
     return err(problem('cli/unreadable-file', `${by} names "${path}", which cannot be read`, meantPath(path)));
-  const password = isExecutable(full)
-    ? await printed(full, { path, id, by })
-    : plain(text.trim(), { path, by }, before);
+  const password = isExecutable(full) ? await printed(full, source) : plain(text.trim(), source, before);
   if (!password.ok || password.value !== '') return password;
   return err(problem('cli/vault-password', `${by} names "${path}", which gives an empty password`));
 }
 
-function plain(
-  text: string,
-  { path, by }: Pick<PasswordFile, 'path' | 'by'>,
-  before: readonly VaultPassword[],
-): Result<string, Diagnostic> {
+function plain(text: string, { path, by }: PasswordFile, before: readonly VaultPassword[]): Result<string, Diagnostic> {
   if (!isVaultText(text)) return ok(text);
   const opened = openWith(text, before);
   if (opened.ok) return ok(opened.value.content.toString('utf8').trim());

@@ -1,11 +1,19 @@
+import { textOf } from '../../core/bytes.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { perKey } from '../../core/memo.ts';
+import type { Redactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { didYouMean } from '../../core/suggest.ts';
+import type { System } from '../../system/system.ts';
+import type { Decrypt } from '../../vars/vault.ts';
+import type { VaultInput } from '../option-values.ts';
 import { problem } from '../problem.ts';
-import type { Ask } from '../../system/prompt.ts';
+import { type Ask, createAsk } from '../../system/prompt.ts';
 import { defaultId } from '../../vault/cipher.ts';
-import type { VaultPassword } from '../../vault/open.ts';
+import { openWith, type VaultPassword } from '../../vault/open.ts';
+import type { VaultOptions } from './options.ts';
 import { readPasswordFile } from './password-file.ts';
-import type { PasswordSource } from './sources.ts';
+import { type PasswordSource, passwordSources } from './sources.ts';
 
 export interface PasswordReading {
   readonly ask: Ask;
@@ -45,4 +53,78 @@ async function typed(id: string, by: string, ask: Ask, isNew: boolean): Promise<
   const again = await ask(`Confirm new vault password${whose}:`, false);
   if (again === password) return ok(password.trim());
   return err(problem('cli/vault-password', 'The two passwords differ', 'Nothing was written; type it again'));
+}
+
+/**
+ * Creates a function that opens vaults with the passwords from options and environment; undefined without a password.
+ * Registers all decrypted text as secret.
+ */
+export async function createDecrypt(
+  options: VaultInput,
+  system: System,
+  redactor: Redactor,
+): Promise<Result<Decrypt | undefined, Diagnostic>> {
+  const sources = passwordSources(options, system.env);
+  if (!sources.ok) return sources;
+  const read = await readVaultPasswords(sources.value, { ask: createAsk(system), onSecret: redactor.register });
+  if (!read.ok) return read;
+  const passwords = read.value;
+  if (passwords.length === 0) return ok(undefined);
+  // Cache the results: a file of variables is read for every play that names it, and key derivation is slow by design.
+  const decrypt = perKey((text: string): Result<string, string> => {
+    const opened = openWith(text, passwords);
+    if (!opened.ok) return opened;
+    const content = textOf(opened.value.content);
+    redactor.register(content);
+    return ok(content);
+  });
+  return ok(decrypt);
+}
+
+/** Reads the passwords for `hlb vault`. Asks for one if no source is given. */
+export async function vaultPasswords(
+  options: VaultInput,
+  system: System,
+  isNew: boolean,
+): Promise<Result<readonly VaultPassword[], Diagnostic>> {
+  const sources = passwordSources(options, system.env);
+  if (!sources.ok) return sources;
+  return readSources(sources.value, system, isNew);
+}
+
+export function readSources(
+  sources: readonly PasswordSource[],
+  system: System,
+  isNew: boolean,
+): Promise<Result<readonly VaultPassword[], Diagnostic>> {
+  const asked: readonly PasswordSource[] = [{ kind: 'prompt', id: defaultId, by: 'hlb vault' }];
+  return readVaultPasswords(sources.length === 0 ? asked : sources, {
+    ask: createAsk(system),
+    // Nothing to redact: the decrypted content is the intended output of these commands.
+    onSecret: () => {},
+    isNew,
+  });
+}
+
+/** Returns the password to encrypt with. */
+export async function encryptingPassword(
+  options: VaultOptions,
+  system: System,
+): Promise<Result<VaultPassword, Diagnostic>> {
+  const passwords = await vaultPasswords(options, system, true);
+  if (!passwords.ok) return passwords;
+  const wanted = options.encryptVaultId ?? system.env['ANSIBLE_VAULT_ENCRYPT_IDENTITY'] ?? '';
+  const ids = [...new Set(passwords.value.map(({ id }) => id))];
+  const found = passwords.value.find(({ id }) => wanted === '' || id === wanted);
+  if (wanted === '' && passwords.value.length > 1) {
+    const message = `${passwords.value.length} vault passwords were given, labelled ${quoted(ids)}`;
+    return err(problem('cli/vault-id', message, 'Say by --encrypt-vault-id which of them encrypts'));
+  }
+  if (found !== undefined) return ok(found);
+  const message = `--encrypt-vault-id names "${wanted}", and the passwords are labelled ${quoted(ids)}`;
+  return err(problem('cli/vault-id', message, didYouMean(wanted, ids)));
+}
+
+function quoted(ids: readonly string[]): string {
+  return ids.map((id) => `"${id}"`).join(', ');
 }

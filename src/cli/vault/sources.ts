@@ -4,16 +4,17 @@ import type { VaultInput } from '../option-values.ts';
 import { problem } from '../problem.ts';
 import { defaultId } from '../../vault/cipher.ts';
 
+export interface PasswordFile {
+  readonly kind: 'file';
+  readonly path: string;
+  /** The label of the password. */
+  readonly id: string;
+  /** The option or environment variable that names the file. */
+  readonly by: string;
+}
+
 /** The source of a vault password: a file or program, or a prompt. */
-export type PasswordSource =
-  | {
-      readonly kind: 'file';
-      readonly id: string;
-      readonly path: string;
-      /** The option or environment variable that names the source. */
-      readonly by: string;
-    }
-  | { readonly kind: 'prompt'; readonly id: string; readonly by: string };
+export type PasswordSource = PasswordFile | { readonly kind: 'prompt'; readonly id: string; readonly by: string };
 
 /**
  * Returns the password sources in Ansible's order: labelled ones, then files, then the prompt. For labels, the

@@ -7,11 +7,10 @@ import { clusterGroups } from '../../cluster/settings/topology.ts';
 import { isOlder, sameVersion } from '../../cluster/upgrade/versions.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { createRedactor } from '../../core/redact.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { hostsOf } from '../../inventory/relations.ts';
 import type { System } from '../../system/system.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { refuse } from '../diagnostics.ts';
 import type { DueWork } from '../due/collect.ts';
 import { findDue } from '../due/find.ts';
 import { type Input, loadInput } from '../input/load.ts';
@@ -41,32 +40,29 @@ export async function runVerb(
   const hosts = verb.argument?.includes('hosts') ? command.args.flatMap((word) => word.split(',')) : [];
   let version = verb.argument === '[version]' ? first?.replace(/^v?/, 'v') : undefined;
   const file = verb.argument === '[file]' ? first : undefined;
-  const refuse = (diagnostics: readonly Diagnostic[]): number => {
-    writeDiagnostics(diagnostics, { output: system.err, format: given.format, color: given.color && system.err.color });
-    return exitCodes.badInput;
-  };
+  const reject = (diagnostic: Diagnostic): number => refuse([diagnostic], system, given);
   // An unset variable of a script must not stand for all hosts, or for the newest backup.
   if ([...command.args, ...hosts].some((word) => word.trim() === ''))
-    return refuse([
+    return reject(
       problem('cli/unknown-name', `Expected ${verb.argument} after "hlb ${verb.name}", found an empty argument`),
-    ]);
+    );
 
   const [way, otherWay] = ways.filter((one) => given[one]);
   if (otherWay !== undefined)
-    return refuse([problem('cli/unknown-name', `Expected either --${way} or --${otherWay}, found both`)]);
+    return reject(problem('cli/unknown-name', `Expected either --${way} or --${otherWay}, found both`));
   const endsUpgrade = way === 'undo' || way === 'finish';
   const found = verb.name === 'restore' || endsUpgrade ? await findDue('due.yml', given, system) : undefined;
   if (typeof found === 'number' && (file === undefined || found !== exitCodes.failed)) return found;
   if (endsUpgrade && typeof found === 'object') {
     const target = found.survey && targetOf(way, found.survey);
     if (target === undefined) {
-      refuse([
+      reject(
         problem(
           'cli/no-plan',
           'Expected an open reversible upgrade, found none',
           '"hlb plan" shows what is broken or pending',
         ),
-      ]);
+      );
       return exitCodes.refused;
     }
     version ??= target;
@@ -94,12 +90,12 @@ export async function runVerb(
   };
 
   const editsInventory = verb.name === 'remove' || version !== undefined;
-  const input = editsInventory ? await loadInput([], given, system, createRedactor()) : undefined;
+  const input = editsInventory ? await loadInput([], given, system) : undefined;
   let [playbook] = verb.playbooks;
   // "play" reports the errors of an inventory, and redacts them.
   if (verb.name === 'remove' && input !== undefined && !hasErrors(input.diagnostics)) {
     const chosen = removalOf(hosts, input);
-    if (typeof chosen !== 'string') return refuse([chosen]);
+    if (typeof chosen !== 'string') return reject(chosen);
     playbook = chosen;
   }
   if (way === 'reversible' || way === 'undo') playbook = 'reversible-upgrade.yml';
@@ -108,7 +104,7 @@ export async function runVerb(
   if (restoration === undefined) {
     const help =
       '"hlb plan" shows what is broken, and a repair that may lose less. To restore a backup anyway, name it: hlb restore FILE';
-    refuse([problem('cli/no-plan', 'The cluster may have newer data than any backup', help)]);
+    reject(problem('cli/no-plan', 'The cluster may have newer data than any backup', help));
     return exitCodes.refused;
   }
   playbook = restoration;

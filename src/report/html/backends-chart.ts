@@ -1,4 +1,5 @@
 import type { Event, NodeBackends } from '../../core/events.ts';
+import { addTo } from '../../core/lists-by-key.ts';
 import { createBackends, lowestMarginText } from '../backends.ts';
 import { counted, inOrder } from '../counted.ts';
 import { durationText } from '../duration.ts';
@@ -26,11 +27,8 @@ export function createBackendsChart(): BackendsChart {
     emit: (event) => {
       backends.emit(event);
       if (event.type !== 'api-backends') return;
-      for (const { node, live } of event.nodes) {
-        const known = spans.get(node) ?? [];
-        spans.set(node, known);
-        if (known.at(-1)?.live !== live) known.push({ live, from: event.at });
-      }
+      for (const { node, live } of event.nodes)
+        if (spans.get(node)?.at(-1)?.live !== live) addTo(spans, node, { live, from: event.at });
     },
     markup: (startedAt, endedAt) => {
       const lowest = backends.seen()?.lowest;

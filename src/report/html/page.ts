@@ -10,7 +10,7 @@ import { durationText } from '../duration.ts';
 import { createFailures } from '../failures.ts';
 import { batchHeading, failureGroupText } from '../folded-log.ts';
 import { outcomeLooks, outcomesByWeight, shownOutcome } from '../outcomes.ts';
-import { createRecap } from '../recap.ts';
+import { createRecap, type Recap } from '../recap.ts';
 import { outcomesText, rowDetails, taskName } from '../row-text.ts';
 import { createTaskRows, type TaskRow } from '../task-rows.ts';
 import { warningText } from '../warning-text.ts';
@@ -196,7 +196,7 @@ ${changes.length === 0 ? html`` : html`<p>Changes that may have begun:</p>${pref
 `;
 }
 
-function handlersMarkup(handlers: ReturnType<ReturnType<typeof createRecap>['recap']>['handlersNotRun']): Markup {
+function handlersMarkup(handlers: Recap['handlersNotRun']): Markup {
   if (handlers.length === 0) return html``;
   const items = handlers.map(
     ({ name, hosts, place }) =>

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { releases } from '../../../cluster/upgrade/versions.ts';
 import { exitCodes } from '../../../core/exit-codes.ts';
-import { createRedactor } from '../../../core/redact.ts';
 import { builtinModules } from '../../../modules/registry.ts';
 import { allNames } from '../doc.ts';
 import { explanations } from '../../explanations.ts';
@@ -24,12 +23,12 @@ export function completion(shell: keyof typeof writers, program: Command, { out 
   const playbooks = allNames().get('playbooks') ?? [];
   const tree = commandTree(program, {
     ...Object.fromEntries(['play', 'plan', 'check', 'playbooks copy'].map((name) => [name, playbooks])),
+    'run --module': builtinModules.map((module) => module.name),
     upgrade: releases.map(({ patch }) => patch),
     doc: [...new Set(names)].sort(),
     explain: [...explanations().keys()],
   });
-  const modules = builtinModules.map((module) => module.name);
-  out.write(writers[shell](withModules(tree, modules)));
+  out.write(writers[shell](tree));
   return exitCodes.ok;
 }
 
@@ -37,24 +36,7 @@ export function completion(shell: keyof typeof writers, program: Command, { out 
 export async function completeHosts(system: System): Promise<number> {
   const { inventory } = findSettings(system).settings;
   const options = { ...(inventory && !system.env['HLB_INVENTORY'] && { inventory }), untrusted: true } as const;
-  const { hosts } = (await loadInput([], options, system, createRedactor())).inventory;
+  const { hosts } = (await loadInput([], options, system)).inventory;
   for (const name of hosts.keys()) if (/^\w[\w.-]*$/.test(name)) system.out.write(`${name}\n`);
   return exitCodes.ok;
-}
-
-type Tree = ReturnType<typeof commandTree>;
-
-/** Adds the module names to the `--module` option of `hlb run`. */
-function withModules(tree: Tree, modules: readonly string[]): Tree {
-  const commands = tree.commands.map((one) =>
-    one.path.join(' ') === 'run'
-      ? {
-          ...one,
-          options: one.options.map((option) =>
-            option.names.includes('--module') ? { ...option, choices: modules } : option,
-          ),
-        }
-      : one,
-  );
-  return { ...tree, commands };
 }

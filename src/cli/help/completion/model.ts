@@ -22,7 +22,7 @@ export interface OptionNode {
   readonly choices: readonly string[];
 }
 
-/** Additional arguments of commands that their definitions do not list, by the words of the command. */
+/** Arguments of commands and options that their definitions do not list, by the words before them. */
 export type Names = Readonly<Record<string, readonly string[]>>;
 
 export function commandTree(command: Command, names: Names, path: readonly string[] = []): CommandNode {
@@ -30,7 +30,7 @@ export function commandTree(command: Command, names: Names, path: readonly strin
   return {
     path,
     description: command.description(),
-    options: [...command.options, ...helpOption].map(optionNode),
+    options: [...command.options, ...helpOption].map((one) => optionNode(one, names[[...path, one.long].join(' ')])),
     commands: command.commands.map((one) => commandTree(one, names, [...path, one.name()])),
     takesHosts: command.registeredArguments.some((one) => ['hosts', 'pattern'].includes(one.name())),
     words: [...choices, ...(names[path.join(' ')] ?? [])],
@@ -45,12 +45,15 @@ const helpOption: readonly Described[] = [
   { long: '--help', short: '-h', description: 'print this help', required: false, optional: false },
 ];
 
-function optionNode({ long, short, description, required, optional, argChoices }: Described): OptionNode {
+function optionNode(
+  { long, short, description, required, optional, argChoices }: Described,
+  more: readonly string[] = [],
+): OptionNode {
   return {
     names: [long, short].filter((name) => name !== undefined && name !== null),
     description,
     takesValue: required || optional,
-    choices: argChoices ?? [],
+    choices: argChoices ?? more,
   };
 }
 
