@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { type Setting, topics } from '../cluster/settings/setting.ts';
-import { settings } from '../cluster/settings/all.ts';
+import type { Setting } from '../cluster/settings/setting.ts';
+import { settings, topics } from '../cluster/settings/all.ts';
 import { type JsonSchema, parametersOf } from '../module/params-schema.ts';
 import type { Page } from './page.ts';
 
@@ -17,10 +17,10 @@ export function settingsPage(): Page {
           'Mappings merge over all their definitions, and `null` removes a key.',
         ].join('\n'),
       },
-      ...topics.flatMap((topic): Page['parts'] => [
+      ...Object.entries(topics).flatMap(([topic, { ofCluster = {}, ofHost = {} }]): Page['parts'] => [
         { kind: 'heading', text: topic },
         ...all
-          .filter((one) => one.topic === topic)
+          .filter(({ name }) => name in ofCluster || name in ofHost)
           .flatMap((one): Page['parts'] => [{ kind: 'subheading', text: one.name }, ...settingPage(one).parts]),
       ]),
     ],
@@ -32,7 +32,7 @@ export function settingPage(setting: Setting): Page {
   const facts = [
     `- Type: ${typeText(setting)}${perHost ? '; per host' : ''}`,
     `- Default: ${computedDefault ?? `\`${JSON.stringify(schema.parse(undefined))}\``}`,
-    `- If changed on a running cluster: ${change.kind === 'refused' ? 'Refused. ' : ''}${change.effect}`,
+    `- If changed on a running cluster: ${change}`,
   ];
   return {
     title: `setting ${name}`,
@@ -57,7 +57,7 @@ function typeText(setting: Setting): string {
  */
 export function settingSchema(setting: Setting): JsonSchema {
   return {
-    description: `${setting.description} ${setting.change.effect}`,
+    description: `${setting.description} ${setting.change}`,
     anyOf: [asParameter(setting)?.schema ?? {}, {}],
   };
 }

@@ -9,12 +9,23 @@ import { network } from './network.ts';
 import { nodes } from './nodes.ts';
 import { listed, type Setting } from './setting.ts';
 
+/** The sections of the reference, by their headings. */
+export const topics: Readonly<Record<string, { readonly ofCluster?: object; readonly ofHost?: object }>> = {
+  Cluster: cluster,
+  Balancers: balancers,
+  Kubernetes: kubernetes,
+  Nodes: nodes,
+  'Container runtime': containerd,
+  Network: network,
+  Maintenance: maintenance,
+  'Checks of hosts': checks,
+};
+
 /** The settings that have one value in the whole cluster. */
 export const ClusterSettings = z.object({
   ...cluster.ofCluster,
   ...balancers.ofCluster,
   ...kubernetes.ofCluster,
-  ...nodes.ofCluster,
   ...network.ofCluster,
   ...maintenance.ofCluster,
   ...checks.ofCluster,
@@ -23,12 +34,10 @@ export type ClusterSettings = z.output<typeof ClusterSettings>;
 
 /** The settings that may differ between groups and hosts. */
 export const HostSettings = z.object({
-  ...cluster.ofHost,
   ...balancers.ofHost,
   ...kubernetes.ofHost,
   ...nodes.ofHost,
   ...containerd.ofHost,
-  ...network.ofHost,
   ...maintenance.ofHost,
   ...checks.ofHost,
 });

@@ -2,48 +2,41 @@ import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { haproxyTag, kubeVipImage } from '../containerd/image-name.ts';
 import { bool, filledText, port, text, textLike } from './types.ts';
-import { applied, nextRun, refused, setting } from './setting.ts';
+import { nextRun, refused, setting } from './setting.ts';
 
-const movesEndpoint = applied('move-endpoint.yml moves the nodes to the new endpoint while the old one still serves.');
-const replacesKubeVip = applied('configure.yml replaces kube-vip on one control plane after the other.');
+const movesEndpoint = 'move-endpoint.yml moves the nodes to the new endpoint while the old one still serves.';
+const replacesKubeVip = 'configure.yml replaces kube-vip on one control plane after the other.';
 
 export const balancers = {
   ofCluster: {
     lb_placement: setting(z.enum(['static_pod', 'service', 'external', 'kube_vip', 'none']).default('static_pod'), {
-      topic: 'Balancers',
       description:
         'Where the balancer runs: as a static pod or a systemd service on every node, on the hosts of the group "balancers", or as an address that the control planes share. With none, hlb runs no balancer: the nodes use "control_plane_endpoint", or the only control plane.',
-      change: applied(
+      change:
         'migrate-balancers.yml moves the balancers between static_pod and service, one node at a time. move-endpoint.yml makes all other moves.',
-      ),
       example: 'static_pod',
     }),
     lb_port: setting(port.default(defaultPlace.port), {
-      topic: 'Balancers',
       description: 'The port on which the balancers accept requests.',
       change: movesEndpoint,
     }),
     lb_image: setting(filledText.default(`docker.io/library/haproxy:${haproxyTag}`), {
-      topic: 'Balancers',
       description: 'The image of balancers that run as static pods.',
-      change: applied('migrate-balancers.yml replaces the pods, one node at a time.'),
+      change: 'migrate-balancers.yml replaces the pods, one node at a time.',
     }),
     api_port: setting(port.default(6443), {
-      topic: 'Balancers',
       description: 'The port of the API servers.',
       change: refused('The API servers listen on the old port, and no balancer would find them.'),
     }),
     control_plane_endpoint: setting(
       textLike(/^(\S+:\d+)?$/, 'an address and a port, such as api.example.org:16443').default(''),
       {
-        topic: 'Balancers',
         description:
           'The address and port at which all nodes reach the API, such as a DNS name of several external balancers, or a balancer that hlb does not manage. If empty, it follows from "lb_placement".',
         change: movesEndpoint,
       },
     ),
     endpoint_fails_over: setting(bool.default(false), {
-      topic: 'Balancers',
       description:
         'Whether an endpoint that hlb does not manage reaches every API server, although requests show only one. It has no effect on the address of an API server itself.',
       change: nextRun,
@@ -51,48 +44,40 @@ export const balancers = {
     lb_servers: setting(
       z.array(z.strictObject({ name: filledText, address: filledText, port: port.default(6443) })).exactOptional(),
       {
-        topic: 'Balancers',
         description: 'The API servers that the balancers list, each with "name", "address" and "port".',
         computedDefault: 'the control planes that are not in the group "retiring"',
-        change: applied('update-backends.yml loads the list into the balancers, one at a time.'),
+        change: 'update-backends.yml loads the list into the balancers, one at a time.',
       },
     ),
     vip_address: setting(text.default(''), {
-      topic: 'Balancers',
       description: 'The address that the control planes share, if "lb_placement" is kube_vip.',
       change: movesEndpoint,
     }),
     vip_name: setting(text.default(''), {
-      topic: 'Balancers',
       description: 'A name for "vip_address", which hlb writes to /etc/hosts.',
       change: movesEndpoint,
     }),
     kube_vip_image: setting(filledText.default(kubeVipImage), {
-      topic: 'Balancers',
       description: 'The image of kube-vip.',
       change: replacesKubeVip,
     }),
     kube_vip_services: setting(bool.default(false), {
-      topic: 'Balancers',
       description: 'Whether kube-vip also announces the addresses of Services of the type LoadBalancer.',
       change: replacesKubeVip,
     }),
   },
   ofHost: {
     vip_interface: setting(text.default(''), {
-      topic: 'Balancers',
       description:
         'The interface on which a control plane announces "vip_address". If empty, the one on its network, or else that of "node_address".',
       change: replacesKubeVip,
     }),
     kube_vip_manifest: setting(text.default(''), {
-      topic: 'Balancers',
       description:
         'A template of your own for the static pod of kube-vip. Its path begins at the folder of the inventory. If empty, hlb uses its own.',
       change: replacesKubeVip,
     }),
     lb_health_port: setting(port.default(defaultPlace.healthPort), {
-      topic: 'Balancers',
       description: 'The port on the loopback address at which a balancer reports its state.',
       change: refused('The guards would not find the balancers that run, and would stop every rollout.'),
     }),

@@ -1,5 +1,4 @@
 import { dirname, join, normalize, resolve } from 'node:path';
-import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import { podLayout } from '../../ha/layout.ts';
 import { keysFileOf } from '../backup/contents.ts';
@@ -8,6 +7,7 @@ import { isEncryptionConfiguration } from '../kubeadm-config/keys-path.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
 import { anonymousForm, anonymousPaths, apiServerFlag } from './conflicts.ts';
 import type { SettingProblem } from './problem.ts';
+import { documentIn } from '../kubeadm-config/fields.ts';
 
 /** The files of the controller, by absolute paths. A folder has no text. */
 interface Files {
@@ -105,8 +105,7 @@ const Authentication = z.object({
 
 /** Without `anonymous`, the API server accepts anonymous requests. It judges a file of any other form itself. */
 function anonymousProblem(name: string, text: string): Problem | undefined {
-  const document = parseDocument(text);
-  const anonymous = document.errors.length > 0 ? undefined : Authentication.safeParse(document.toJS()).data?.anonymous;
+  const anonymous = documentIn(text, Authentication)?.anonymous;
   if (anonymous === undefined) return undefined;
   const allowed = anonymous.conditions?.map(({ path }) => path) ?? [];
   const isAllowed = (path: string): boolean =>

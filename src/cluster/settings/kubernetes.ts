@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { bool, clusterConfiguration, flags, passingThrough, text, texts } from './types.ts';
-import { applied, configured, none, refused, setting, throughApi } from './setting.ts';
+import { configured, refused, setting, throughApi } from './setting.ts';
 
 const mapping = passingThrough({});
 /** The fields of an add-on's pods that hlb compares and keeps. */
@@ -19,76 +19,60 @@ const addOnOverrides = z.strictObject({
 export const kubernetes = {
   ofCluster: {
     kubeadm_config: setting(clusterConfiguration.default({}), {
-      topic: 'Kubernetes',
       description:
         'Fields of kubeadm\'s ClusterConfiguration. "extraArgs" may be a mapping, in which a list repeats a flag.',
-      change: applied(
-        'configure.yml applies it, one control plane at a time. Another "networking.dnsDomain" is refused.',
-      ),
+      change: 'configure.yml applies it, one control plane at a time. Another "networking.dnsDomain" is refused.',
       example: '{apiServer: {certSANs: [api.example.org]}}',
     }),
     control_plane_files: setting(texts.default([]), {
-      topic: 'Kubernetes',
       description:
         'Files that flags name, such as an audit policy. Each PATH begins at the folder of the inventory, and is copied to /etc/kubernetes/PATH.',
       change: configured,
     }),
     kubeadm_patches: setting(text.default(''), {
-      topic: 'Kubernetes',
       description: "A folder of kubeadm's patches. Its path begins at the folder of the inventory.",
       change: configured,
     }),
     kube_proxy: setting(bool.default(true), {
-      topic: 'Kubernetes',
       description: 'Whether the cluster gets kube-proxy. Turn it off only if the network plugin replaces it.',
-      change: applied('configure.yml installs kube-proxy. One that is turned off keeps running until you delete it.'),
+      change: 'configure.yml installs kube-proxy. One that is turned off keeps running until you delete it.',
     }),
     kube_proxy_config: setting(passingThrough({}).default({}), {
-      topic: 'Kubernetes',
       description: 'Fields of a KubeProxyConfiguration.',
-      change: applied('configure.yml applies it and restarts kube-proxy.'),
+      change: 'configure.yml applies it and restarts kube-proxy.',
       example: '{mode: nftables}',
     }),
     addon_overrides: setting(addOnOverrides.default({}), {
-      topic: 'Kubernetes',
       description:
         'For "coredns" and "kube-proxy": the "resources", "affinity", "nodeSelector", "tolerations" and "topologySpreadConstraints" that replace those of kubeadm, and for CoreDNS the "Corefile".',
-      change: applied('configure.yml applies it and restarts the add-on. Upgrades keep it.'),
+      change: 'configure.yml applies it and restarts the add-on. Upgrades keep it.',
     }),
     pods_on_control_planes: setting(bool.default(false), {
-      topic: 'Kubernetes',
       description: 'Whether ordinary pods may run on the control planes.',
       change: throughApi,
       example: 'true',
     }),
     cgroup_driver: setting(z.enum(['systemd', 'cgroupfs']).default('systemd'), {
-      topic: 'Kubernetes',
       description:
         'The cgroup driver of kubelet and containerd. Use cgroupfs only where systemd does not own the cgroups.',
       change: refused('kubelet and containerd must change it together, without pods: drain and reinstall each node.'),
     }),
     kubeadm_skip_phases: setting(texts.default([]), {
-      topic: 'Kubernetes',
       description: 'Phases that "kubeadm init" skips.',
-      change: none(
-        'It is read when the cluster is created. configure.yml installs an add-on that is no longer skipped.',
-      ),
+      change: 'It is read when the cluster is created. configure.yml installs an add-on that is no longer skipped.',
     }),
     ignore_preflight_errors: setting(texts.default([]), {
-      topic: 'Kubernetes',
       description: 'Names of kubeadm\'s preflight checks that may fail; "all" is refused.',
-      change: none('Nodes that join or are upgraded later use it.'),
+      change: 'Nodes that join or are upgraded later use it.',
     }),
   },
   ofHost: {
     kubelet_config: setting(passingThrough({}).default({}), {
-      topic: 'Kubernetes',
       description: 'Fields of a KubeletConfiguration.',
       change: configured,
       example: '{maxPods: 200}',
     }),
     kubelet_flags: setting(flags.default([]), {
-      topic: 'Kubernetes',
       description: 'Flags of kubelet that have no field in "kubelet_config". They may be a mapping, such as {v: 2}.',
       change: configured,
     }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { bool, filledText, integer, text, textLike } from './types.ts';
-import { applied, nextRun, setting } from './setting.ts';
+import { nextRun, setting } from './setting.ts';
 
 const condition = z.strictObject({
   resource: textLike(/^[a-zA-Z][\w.-]*$/, 'a resource, such as volumes.longhorn.io'),
@@ -15,54 +15,45 @@ export const maintenance = {
     worker_batch: setting(
       textLike(/^([1-9]\d*|([1-9]\d?|100)%)$/, 'a number of workers, or a percentage such as 10%').default('10%'),
       {
-        topic: 'Maintenance',
         description:
           'How many workers maintenance takes at once after the first one: a number, or a percentage of all workers. A batch stays inside one zone.',
         change: nextRun,
       },
     ),
     drain_surge: setting(bool.default(false), {
-      topic: 'Maintenance',
       description:
         'Whether a Deployment with one replica gets its new pod ready before a drain evicts the old one. Its annotation "hlb/surge" overrides this.',
       change: nextRun,
     }),
     maintenance_conditions: setting(z.array(condition).default([]), {
-      topic: 'Maintenance',
       description:
         'What must hold before and after each drain. For every object of a "resource", optionally by "namespace" and "selector", the field "jsonpath" must have one of the "values".',
       change: nextRun,
     }),
     return_seconds: setting(integer(0).default(300), {
-      topic: 'Maintenance',
       description: 'Seconds until a node must be back in service.',
       change: nextRun,
     }),
     timeout_factor: setting(integer(1).default(1), {
-      topic: 'Maintenance',
       description:
         'For slow machines: multiplies the time limits of waits, commands, guards, SSH, and "kubeadm init" and "join", and the number of retries.',
-      change: applied('The next run uses it, and configure.yml adapts the startup probes of the control plane.'),
+      change: 'The next run uses it, and configure.yml adapts the startup probes of the control plane.',
     }),
     renew_within: setting(integer(0).default(90), {
-      topic: 'Maintenance',
       description: 'Days: certificates that expire within them are renewed.',
-      change: applied('renew-certificates.yml renews the certificates that are then due.'),
+      change: 'renew-certificates.yml renews the certificates that are then due.',
     }),
   },
   ofHost: {
     drain_timeout: setting(integer(1).default(600), {
-      topic: 'Maintenance',
       description: 'Seconds that the pods have to leave a node that maintenance drains, and again to become ready.',
       change: nextRun,
     }),
     before_node: setting(text.default(''), {
-      topic: 'Maintenance',
       description: 'The absolute path of a file with your own tasks, which run before the maintenance of each node.',
       change: nextRun,
     }),
     after_node: setting(text.default(''), {
-      topic: 'Maintenance',
       description: 'The absolute path of a file with your own tasks, which run after the maintenance of each node.',
       change: nextRun,
     }),

@@ -1,40 +1,35 @@
 import { z } from 'zod';
 import { passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from './types.ts';
-import { applied, nextRun, onBootstrap, refused, setting } from './setting.ts';
+import { nextRun, onBootstrap, refused, setting } from './setting.ts';
 
 const inUse = refused('Running pods and services have addresses of the old range; another one needs a new cluster.');
-const newProxy = applied('The next installation of packages uses it, and configure.yml gives it to containerd.');
+const newProxy = 'The next installation of packages uses it, and configure.yml gives it to containerd.';
 const ranges = String.raw`[\da-fA-F.:]+/\d+(,[\da-fA-F.:]+/\d+)?`;
 
 export const network = {
   ofCluster: {
     network_plugin: setting(filledText.default('bridge'), {
-      topic: 'Network',
       description:
         'bridge: the standard CNI plugins and routes, for nodes on one network. cilium, calico or flannel: their charts. none: you install a plugin. Otherwise a manifest or a chart (.tgz) as a URL or a file beside the inventory, an oci:// chart, or a chart of "network_plugin_repository".',
-      change: applied(
+      change:
         'bootstrap.yml gives it to a cluster that has no plugin. It never replaces a plugin. To change the plugin, uninstall the old one with its file in /etc/cni/net.d, run bootstrap.yml with "-e network_proof_image=", and restart all pods, which have no network until then. To uninstall the bridge, run "systemctl disable --now hlb-pod-network && hlb-pod-network remove" on every node, then "kubectl delete clusterrolebinding,clusterrole hlb:pod-network".',
-      ),
       example: 'bridge',
     }),
     network_plugin_version: setting(
       textLike(/^(v?\d+\.\d+\.\d+([-+][\w.+-]+)?)?$/, 'a version such as 1.20.1').default(''),
       {
-        topic: 'Network',
         description:
           "The version of the plugin's chart. If empty, a cluster gets the version that hlb pins for cilium, calico or flannel, and then keeps it.",
-        change: applied('bootstrap.yml upgrades the plugin.'),
+        change: 'bootstrap.yml upgrades the plugin.',
       },
     ),
     network_plugin_values: setting(passingThrough({}).default({}), {
-      topic: 'Network',
       description: "Values of the plugin's chart. They override those that hlb fills in.",
       change: onBootstrap,
     }),
     network_plugin_repository: setting(
       textLike(/^((https?|oci):\/\/\S+)?$/, 'a URL that begins with https://, http:// or oci://').default(''),
       {
-        topic: 'Network',
         description:
           "The repository of the plugin's chart: a mirror for cilium, calico or flannel, or that of your own chart.",
         change: nextRun,
@@ -43,21 +38,18 @@ export const network = {
     helm_archive: setting(
       z.strictObject({ url: filledText, sha256: textLike(/^[\da-f]{64}$/, 'a SHA-256 checksum') }).exactOptional(),
       {
-        topic: 'Network',
         description: 'The "url" and "sha256" of the release archive of helm, for a control plane that has no helm.',
         computedDefault: 'the version that hlb pins, from get.helm.sh',
         change: nextRun,
       },
     ),
     network_plugin_images: setting(texts.default([]), {
-      topic: 'Network',
       description: 'Images of the plugin as tar files beside the inventory, for nodes that reach no registry.',
       change: onBootstrap,
     }),
     pod_subnet: setting(
       textLike(new RegExp(`^(${ranges})?$`), 'a range such as 10.244.0.0/16, or an empty text').exactOptional(),
       {
-        topic: 'Network',
         description:
           'The addresses of pods; two ranges with a comma for IPv4 and IPv6. Empty if the network plugin has its own.',
         computedDefault: '`10.244.0.0/16`, or `fd00:10:244::/56` if a control plane has an IPv6 address',
@@ -66,14 +58,12 @@ export const network = {
       },
     ),
     service_subnet: setting(textLike(new RegExp(`^${ranges}$`), 'a range such as 10.96.0.0/12').exactOptional(), {
-      topic: 'Network',
       description: 'The addresses of services; two ranges with a comma for IPv4 and IPv6.',
       computedDefault: '`10.96.0.0/12`, or `fd00:10:96::/112` if a control plane has an IPv6 address',
       change: inUse,
       example: '10.96.0.0/12',
     }),
     http_proxy: setting(proxyUrl.default(''), {
-      topic: 'Network',
       description:
         "The proxy through which the nodes get packages and images. hlb's requests to the cluster never use it.",
       change: newProxy,
@@ -81,33 +71,27 @@ export const network = {
       secret: true,
     }),
     https_proxy: setting(proxyUrl.exactOptional(), {
-      topic: 'Network',
       description: 'The proxy for HTTPS, if it is another one.',
       computedDefault: '`http_proxy`',
       change: newProxy,
       secret: true,
     }),
     no_proxy: setting(texts.default([]), {
-      topic: 'Network',
       description:
         'Names, domains and ranges that the nodes reach without the proxy. hlb adds the nodes, the endpoint, both subnets and the DNS domain.',
       change: newProxy,
     }),
     network_seconds: setting(integer(0).default(600), {
-      topic: 'Network',
       description: 'Seconds until every node must be ready after the plugin was installed.',
       change: nextRun,
     }),
     network_proof_image: setting(text.default('registry.k8s.io/e2e-test-images/busybox:1.36.1-1'), {
-      topic: 'Network',
       description: 'A busybox image for the pods that test the network at the end of bootstrap.yml. Empty: no test.',
       change: nextRun,
     }),
     network_proof_seconds: setting(integer(0).default(90), {
-      topic: 'Network',
       description: 'Seconds for the pods of that test to start, and again for them to get their answers.',
       change: nextRun,
     }),
   },
-  ofHost: {},
 };

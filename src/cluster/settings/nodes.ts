@@ -1,21 +1,16 @@
 import { z } from 'zod';
 import { filledText, labels, taint, text, textLike, texts } from './types.ts';
-import { applied, onBootstrap, refused, setting, throughApi } from './setting.ts';
+import { onBootstrap, refused, setting, throughApi } from './setting.ts';
 
 export const nodes = {
-  ofCluster: {},
   ofHost: {
     node_address: setting(filledText.exactOptional(), {
-      topic: 'Nodes',
       description:
         'The address of the Node, at which the other nodes reach it. The host must have it, and a control plane needs an IP address.',
       computedDefault: '`ansible_host`, or the name of the host',
-      change: applied(
-        'update-backends.yml gives the balancers the address. No playbook moves a node to another address.',
-      ),
+      change: 'update-backends.yml gives the balancers the address. No playbook moves a node to another address.',
     }),
     node_name: setting(filledText.exactOptional(), {
-      topic: 'Nodes',
       description: 'The name of the Node in Kubernetes. It need not be the host name.',
       computedDefault: 'the name in the inventory, in lower case',
       change: refused('A node keeps the name with which it joined: remove it, and add it again.'),
@@ -23,37 +18,29 @@ export const nodes = {
     node_ips: setting(
       textLike(/^([\da-fA-F.:]+(,[\da-fA-F.:]+)?)?$/, 'addresses such as 10.0.0.11,fd00::11').default(''),
       {
-        topic: 'Nodes',
         description:
           'The addresses of the Node; two with a comma for IPv4 and IPv6. If empty, "node_address" if the host has it, or else the address of the default route.',
-        change: applied(
-          'configure.yml restarts kubelet with the addresses. With an empty value, a node keeps its own.',
-        ),
+        change: 'configure.yml restarts kubelet with the addresses. With an empty value, a node keeps its own.',
       },
     ),
     node_labels: setting(labels.default({}), {
-      topic: 'Nodes',
       description: 'Labels of the Node.',
       change: throughApi,
       example: '{topology.kubernetes.io/zone: a}',
     }),
     node_taints: setting(z.array(taint).default([]), {
-      topic: 'Nodes',
       description: 'Taints of the Node, each with "key", "effect" and an optional "value".',
       change: throughApi,
     }),
     node_packages: setting(texts.default(['conntrack', 'socat', 'ethtool', 'iptables', 'openssl']), {
-      topic: 'Nodes',
       description: "The distribution's packages that a node needs; empty if its image contains them.",
       change: onBootstrap,
     }),
     node_kernel_modules: setting(texts.default(['br_netfilter', 'overlay']), {
-      topic: 'Nodes',
       description: 'The kernel modules that a node loads.',
       change: onBootstrap,
     }),
     node_sysctls: setting(z.record(z.string(), text).default({}), {
-      topic: 'Nodes',
       description: 'Kernel parameters, in addition to those for forwarding and bridges that hlb sets.',
       change: onBootstrap,
     }),

@@ -2,68 +2,55 @@ import type { SettingPath, SettingProblem } from './problem.ts';
 import type { Flag } from './types.ts';
 import type { ClusterSettings, HostSettings } from './all.ts';
 
-/** What to do instead, by the name of a field or flag that the operator must not set. */
-type Owners = ReadonlyMap<string, string>;
-
-const owners = (help: Readonly<Record<string, string>>): Owners => new Map(Object.entries(help));
 const use = (setting: string): string => `Use the setting "${setting}"`;
 const written = 'Leave it out: hlb writes it';
 const ofEachNode = 'Leave it out: kubeadm derives it from "node_name" and "node_address" of each node';
 const document = { apiVersion: written, kind: written };
 
-const ofCluster = owners({
-  ...document,
-  kubernetesVersion: use('kubernetes_version'),
-  controlPlaneEndpoint: 'Leave it out: it follows from "lb_placement", or from the setting "control_plane_endpoint"',
-  certificatesDir: 'Leave it out: hlb manages certificates only in /etc/kubernetes/pki',
-});
-const ofNetworking = owners({ podSubnet: use('pod_subnet'), serviceSubnet: use('service_subnet') });
-const ofProxy = owners({ disabled: use('kube_proxy') });
-const ofKubelet = owners({
-  ...document,
-  cgroupDriver: use('cgroup_driver'),
-  registerWithTaints: use('node_taints'),
-  staticPodPath: 'Leave it out: hlb manages static pods only in /etc/kubernetes/manifests',
-});
-
-const apiServerFlags = owners({
-  'secure-port': use('api_port'),
-  'advertise-address': use('node_address'),
-  'service-cluster-ip-range': use('service_subnet'),
-});
-const controllerManagerFlags = owners({
-  'cluster-cidr': use('pod_subnet'),
-  'service-cluster-ip-range': use('service_subnet'),
-});
-const etcdFlags = owners({
-  name: ofEachNode,
-  'advertise-client-urls': ofEachNode,
-  'initial-advertise-peer-urls': ofEachNode,
-  'initial-cluster': ofEachNode,
-});
-const kubeletFlags = owners({
-  'node-ip': use('node_ips'),
-  'hostname-override': use('node_name'),
-  'node-labels': use('node_labels'),
-  'register-with-taints': use('node_taints'),
-  'cgroup-driver': use('cgroup_driver'),
-});
-
-const ownersBelow: ReadonlyMap<string, Owners> = new Map([
-  ['kubeadm_config', ofCluster],
-  ['kubeadm_config.networking', ofNetworking],
-  ['kubeadm_config.proxy', ofProxy],
-  ['kubeadm_config.apiServer.extraArgs', apiServerFlags],
-  ['kubeadm_config.controllerManager.extraArgs', controllerManagerFlags],
-  ['kubeadm_config.etcd.local.extraArgs', etcdFlags],
-  ['kube_proxy_config', owners(document)],
-  ['kubelet_config', ofKubelet],
-  ['kubelet_flags', kubeletFlags],
-]);
+/** What to do instead of setting a field or flag, by the path above it and its name. */
+const owned: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  kubeadm_config: {
+    ...document,
+    kubernetesVersion: use('kubernetes_version'),
+    controlPlaneEndpoint: 'Leave it out: it follows from "lb_placement", or from the setting "control_plane_endpoint"',
+    certificatesDir: 'Leave it out: hlb manages certificates only in /etc/kubernetes/pki',
+  },
+  'kubeadm_config.networking': { podSubnet: use('pod_subnet'), serviceSubnet: use('service_subnet') },
+  'kubeadm_config.proxy': { disabled: use('kube_proxy') },
+  'kubeadm_config.apiServer.extraArgs': {
+    'secure-port': use('api_port'),
+    'advertise-address': use('node_address'),
+    'service-cluster-ip-range': use('service_subnet'),
+  },
+  'kubeadm_config.controllerManager.extraArgs': {
+    'cluster-cidr': use('pod_subnet'),
+    'service-cluster-ip-range': use('service_subnet'),
+  },
+  'kubeadm_config.etcd.local.extraArgs': {
+    name: ofEachNode,
+    'advertise-client-urls': ofEachNode,
+    'initial-advertise-peer-urls': ofEachNode,
+    'initial-cluster': ofEachNode,
+  },
+  kube_proxy_config: document,
+  kubelet_config: {
+    ...document,
+    cgroupDriver: use('cgroup_driver'),
+    registerWithTaints: use('node_taints'),
+    staticPodPath: 'Leave it out: hlb manages static pods only in /etc/kubernetes/manifests',
+  },
+  kubelet_flags: {
+    'node-ip': use('node_ips'),
+    'hostname-override': use('node_name'),
+    'node-labels': use('node_labels'),
+    'register-with-taints': use('node_taints'),
+    'cgroup-driver': use('cgroup_driver'),
+  },
+};
 
 /** Says what to do instead of setting a field or flag; undefined if the inventory may set it. */
 export const insteadOfOwned = (path: readonly (string | number)[]): string | undefined =>
-  ownersBelow.get(path.slice(0, -1).join('.'))?.get(String(path.at(-1)));
+  Object.entries(owned[path.slice(0, -1).join('.')] ?? {}).find(([name]) => name === path.at(-1))?.[1];
 
 /** Finds fields and flags that hlb writes itself or cannot manage, and flags that are written with their dashes. */
 export function ownedInCluster({ kubeadm_config: config, kube_proxy_config }: ClusterSettings): SettingProblem[] {

@@ -4,14 +4,8 @@ import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import type { SettingPath, SettingProblem } from './problem.ts';
 import { settings } from './all.ts';
 
-export interface Parsed<T> {
-  /** A setting with a problem has its default. */
-  readonly value: T;
-  readonly problems: readonly SettingProblem[];
-}
-
-/** Converts the given values to `ClusterSettings` or `HostSettings`. */
-export function parseSettings<T>(schema: z.ZodType<T>, given: JsonObject): Parsed<T> {
+/** Converts the given values to `ClusterSettings` or `HostSettings`. A setting with a problem gets its default. */
+export function parseSettings<T>(schema: z.ZodType<T>, given: JsonObject) {
   const parsed = schema.safeParse(given, { reportInput: true, error: expectation });
   if (parsed.success) return { value: parsed.data, problems: [] };
   const problems = parsed.error.issues.flatMap((issue) => problemsOf(issue, given));
