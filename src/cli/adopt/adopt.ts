@@ -116,17 +116,13 @@ async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise
   const files = await writeProject(folder, { ...project, page }, around);
   if (!files.ok) return refuse([files.error], around);
   const { paths, newPassword } = files.value;
-  print([
-    `Wrote ${paths.join(', ')}${folder === '.' ? '' : ` in ${folder}`}. No host was changed.`,
-    ...(newPassword === undefined
-      ? []
-      : [`${newPassword} opens the secrets of the project. git ignores it, so keep a copy.`]),
-    ...(around.options.privateKey === undefined
-      ? []
-      : [
-          'The project does not name your key. Pass --private-key again, or add the key to ssh-agent or ~/.ssh/config.',
-        ]),
-  ]);
+  print([`Wrote ${paths.join(', ')}${folder === '.' ? '' : ` in ${folder}`}. No host was changed.`]);
+  if (newPassword !== undefined)
+    print([`${newPassword} opens the secrets of the project. git ignores it, so keep a copy.`]);
+  if (around.options.privateKey !== undefined)
+    print([
+      'The project does not name your key. Pass --private-key again, or add the key to ssh-agent or ~/.ssh/config.',
+    ]);
   return unreached.length > 0 ? exitCodes.unreachable : showPlan(nodes, folder, files.value, around);
 }
 

@@ -63,17 +63,13 @@ export async function healthOf(
   const { api, hosts: surveyed } = await survey(described, described.length, 1);
   const states = Object.entries(surveyed);
   const unchecked: string[] = [];
-  const machines = await Promise.all(
-    hosts.map(({ node, shell }) =>
-      limit(async () => {
-        const { name } = node;
-        const answer = await ask(shell, questionsOf(machineInfo, { cluster, node, before: 'upgrade' }, name, now()));
-        if (answer.ok) return [{ node, state: MachineState.parse(answer.value) }];
-        unchecked.push(`${name}: hlb could not check the machine: ${answer.error.message}`);
-        return [];
-      }),
-    ),
-  );
+  const machines = await limit.map(hosts, async ({ node, shell }) => {
+    const { name } = node;
+    const answer = await ask(shell, questionsOf(machineInfo, { cluster, node, before: 'upgrade' }, name, now()));
+    if (answer.ok) return [{ node, state: MachineState.parse(answer.value) }];
+    unchecked.push(`${name}: hlb could not check the machine: ${answer.error.message}`);
+    return [];
+  });
 
   const asked = await ask(contact.shell, {
     observe: (seen) => endpointQueries(cluster, seen),

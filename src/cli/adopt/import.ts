@@ -43,7 +43,7 @@ function sourcesOf(draft: Draft, { cluster }: Models, node: NodeModel): Sources 
 /** The comparisons of `hlb plan`, for a draft instead of an inventory. A string says why there is none. */
 function comparisons(draft: Draft, models: Models, node: NodeModel) {
   // With "before", the rendering is not cached on the host, where adopt must leave no file.
-  const p = { state: 'compared', before: 'configure', overwrite_edits: false, cluster: models.cluster, node } as const;
+  const p = { state: 'compared', before: 'configure', cluster: models.cluster, node } as const;
   const sources = sourcesOf(draft, models, node);
   const ofNode: Questions<Compared | string> = {
     observe: (seen) => {
@@ -51,12 +51,7 @@ function comparisons(draft: Draft, models: Models, node: NodeModel) {
       const canRender = live.every((one) => seen.maybe(one) !== undefined) && seen(kubeadmVersion).code === 0;
       return canRender ? [...live, observed.renderQueryOf(p, sources, seen)] : live;
     },
-    read: (seen) => {
-      const rejection = observed.rejectionOf(p, sources, seen);
-      if (rejection !== undefined) return rejection;
-      const found = observed.comparedNode(p, sources, seen);
-      return found.ok ? found.value : found.error;
-    },
+    read: (seen) => observed.comparedNode(p, sources, seen),
   };
   const ofCluster: Questions<Compared | string> = {
     observe: (seen) => ofStored.queries(p, sources, seen),
@@ -83,7 +78,7 @@ async function prove(draft: Draft, { shells, limit }: Hosts, before?: Proof): Pr
       else nodes.set(name, found);
     }
   };
-  await Promise.all([...shells].map((entry, at) => limit(() => compare(entry, at))));
+  await limit.map([...shells], compare);
   if (cluster === undefined || problems.length > 0) return err(problems.toSorted()[0] ?? 'no node has answered');
   const inOrder = [...shells.keys()].flatMap((name) =>
     [nodes.get(name) ?? []].flat().map((one) => [name, one] as const),
@@ -124,14 +119,9 @@ interface Step {
   readonly proof: Proof;
 }
 
-async function advanced(
-  now: Step,
-  draft: Draft,
-  hosts: Hosts,
-  onlyControlPlanes = false,
-): Promise<Result<Step, string>> {
+async function advanced(now: Step, draft: Draft, hosts: Hosts, before?: Proof): Promise<Result<Step, string>> {
   if (isDeepStrictEqual(draft, now.draft)) return ok(now);
-  const proof = await prove(draft, hosts, onlyControlPlanes ? now.proof : undefined);
+  const proof = await prove(draft, hosts, before);
   return proof.ok ? ok({ draft, proof: proof.value }) : proof;
 }
 
@@ -147,7 +137,8 @@ export async function importCluster(found: FoundCluster, hosts: Hosts): Promise<
   const running = await advanced(stored.value, files.draft, hosts);
   if (!running.ok) return running;
   // Without the patches, their edits stay drift. A project without the settings above would erase those from the ConfigMaps.
-  const patched = await advanced(running.value, withPatches(running.value.draft, running.value.proof), hosts, true);
+  const { proof } = running.value;
+  const patched = await advanced(running.value, withPatches(running.value.draft, proof), hosts, proof);
   const now = patched.ok ? patched.value : running.value;
   const left = patched.ok ? [] : [`The project has no patches, because of ${patched.error}`];
   const outcome = outcomeOf(modelsOf(now.draft).cluster, now.proof);

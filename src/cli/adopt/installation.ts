@@ -17,11 +17,12 @@ import { attempt, command, file, glob, swap } from '../../host/ask.ts';
 import type { Seen } from '../../module/define.ts';
 import { adminKubeconfig, kubeletConfig, kubeletKubeconfig, manifestsDirectory } from '../../module/kubernetes.ts';
 import { kubeletCommandLine } from '../../cluster/kubeadm-config/steps/kubeadm_config/observed.ts';
-import { clusterVersionQuery, etcdOf } from '../../cluster/survey/host/cluster-state.ts';
+import { clusterVersionQuery, etcdOf, systemObject } from '../../cluster/survey/host/cluster-state.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../../cluster/network/host/host-addresses.ts';
 import { kubectlObject, kubectlQuery } from '../../modules/lib/kubectl.ts';
 import { nodeNameOf, nodeNameQueries } from '../../cluster/kubelet/host/node-name.ts';
 import type { Questions } from '../read-only/ask.ts';
+import { programVersions } from '../../cluster/survey/host/node-state.ts';
 
 // The questions of "hlb adopt" that need no inventory.
 
@@ -70,10 +71,6 @@ const registries = matching(
 const hostFiles = glob('/etc/containerd/certs.d/*/hosts.toml');
 const manifests = glob(`${manifestsDirectory}/*`);
 const cniFiles = glob('/etc/cni/net.d/*');
-const versions = {
-  kubeadm: command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' }),
-  kubelet: command(['kubelet', '--version'], { answers: 'any' }),
-};
 const packaged = command(
   ['sh', '-c', `dpkg-query -W -f '\${Status}' kubelet | grep -q ' installed$' || rpm -q --quiet kubelet`],
   { answers: 'any' },
@@ -88,8 +85,8 @@ const endpointsOf = (seen: Seen): Installation['endpoints'] => ({
 export function installation(others: readonly string[]): Questions<Installation> {
   const namesOf = (seen: Seen): readonly string[] =>
     [...Object.values(endpointsOf(seen)), ...others].map(hostOfEndpoint).filter((one) => one !== '' && isIP(one) === 0);
-  const versionOf = (seen: Seen, program: keyof typeof versions): string =>
-    /v\d+\.\d+\.\d+/.exec(seen(versions[program]).stdout)?.[0] ?? '';
+  const versionOf = (seen: Seen, program: keyof typeof programVersions): string =>
+    /v\d+\.\d+\.\d+/.exec(seen(programVersions[program]).stdout)?.[0] ?? '';
   return {
     observe: (seen) => [
       ...nodeNameQueries,
@@ -97,7 +94,7 @@ export function installation(others: readonly string[]): Questions<Installation>
       ...[kubeletKubeconfig, adminKubeconfig].map(serverIn),
       ...[kubeletConfig, '/etc/hosts', ...(seen.maybe(manifests)?.matches ?? [])].map(contentQuery),
       ...['127.0.0.1', ...namesOf(seen)].flatMap(addressQueries),
-      ...Object.values(versions),
+      ...Object.values(programVersions),
       manifests,
       cniFiles,
       hostFiles,
@@ -142,15 +139,7 @@ export function installation(others: readonly string[]): Questions<Installation>
 
 const nodesQuery = kubectlQuery(adminKubeconfig, ['get', 'nodes', '--show-managed-fields', '-o', 'json']);
 const storedQuery = clusterVersionQuery(adminKubeconfig);
-const proxyQuery = kubectlQuery(adminKubeconfig, [
-  '--namespace=kube-system',
-  'get',
-  'configmap',
-  'kube-proxy',
-  '--ignore-not-found',
-  '-o',
-  'json',
-]);
+const proxyQuery = systemObject('configmap', 'kube-proxy');
 
 interface ApiObjects {
   readonly nodes: readonly ApiNode[];

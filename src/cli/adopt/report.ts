@@ -35,6 +35,9 @@ export interface Section {
 }
 
 const item = (tone: Item['tone'], text: string, details: readonly string[] = []): Item => ({ tone, text, details });
+/** Returns an item only if it has details to list. */
+const listing = (tone: Item['tone'], text: string, details: readonly string[]): readonly Item[] =>
+  details.length === 0 ? [] : [item(tone, text, details)];
 const listed = (names: readonly string[]): string => someNames(inOrder(names), 5);
 
 /** Returns one item for each text, with all hosts that have it. */
@@ -63,7 +66,7 @@ function overview(found: FoundCluster, { down, answering }: Health): Section {
   );
   const routes = reachedOf(found.nodes).map((node): readonly [string, Item] => {
     const route = routeOf(found, node, node.host.endpoints.kubelet, answering);
-    const servers = 'servers' in route ? route.servers : [];
+    const { servers } = route;
     if (
       route.through === 'address' &&
       servers.join() === node.name &&
@@ -106,8 +109,8 @@ function failures(found: FoundCluster, { etcd, down, answering }: Health): Secti
     const others = controlPlanes.filter((one) => one !== failed && !down.has(one.name)).map((one) => one.name);
     const cutOff = (routes: typeof kubelets): readonly string[] =>
       routes
-        .filter(({ route }) => 'servers' in route && route.servers.includes(name))
-        .filter(({ route }) => 'servers' in route && !route.servers.some((one) => others.includes(one)))
+        .filter(({ route }) => route.servers.includes(name))
+        .filter(({ route }) => !route.servers.some((one) => others.includes(one)))
         .map((one) => one.name);
     const lost = others.length === 0 ? found.nodes.map((one) => one.name) : cutOff(kubelets);
     const hasVictims = others.length === 0 || lost.some((one) => one !== name);
@@ -138,7 +141,7 @@ function failures(found: FoundCluster, { etcd, down, answering }: Health): Secti
   const unseen = found.nodes.filter(({ host }) => host === undefined).map(({ name }) => name);
   return {
     title: 'If a control plane fails',
-    routes: kubelets.map(({ name, route }) => ({ node: name, servers: 'servers' in route ? route.servers : [] })),
+    routes: kubelets.map(({ name, route }) => ({ node: name, servers: route.servers })),
     items: [...items, ...(unseen.length === 0 ? [] : [item('notice', `The endpoint of ${listed(unseen)} is unknown`)])],
   };
 }
@@ -197,7 +200,7 @@ function etcdSection({ nodes, stored }: FoundCluster, { etcd, etcdBytes: bytes }
   const members = (): readonly Item[] => {
     if (!etcd.answered) return [item('notice', `The members are unknown: ${etcd.reason}`)];
     const { healthy, voting } = etcd.value;
-    const spare = Math.max(0, healthy - Math.floor(voting / 2) - 1);
+    const spare = Math.max(0, healthy - majorityOf(voting));
     return [
       item(
         healthy < voting ? 'bad' : spare === 0 ? 'notice' : 'good',
@@ -252,15 +255,11 @@ function nextUpgrade({ nodes }: FoundCluster, { next, obstacles }: Health, impor
             '"kubeadm upgrade" would erase these hand edits, unless you give it patches that make them:',
             erased,
           ),
-      ...(storedOnly.length === 0
-        ? []
-        : [
-            item(
-              'notice',
-              '"kubeadm upgrade" would add these flags from its ConfigMap; the project does not have them:',
-              storedOnly,
-            ),
-          ]),
+      ...listing(
+        'notice',
+        '"kubeadm upgrade" would add these flags from its ConfigMap; the project does not have them:',
+        storedOnly,
+      ),
     ];
   };
   return {
@@ -298,19 +297,13 @@ export function importReport({ nodes }: FoundCluster, { fields, untouched, left,
   const reached = reachedOf(nodes);
   const compared = `kubeadm has rendered the project on ${counted(reached.length, 'node')}, and hlb has compared ${fields} values with what runs`;
   const offers = Object.values(adopted).some(({ offered }) => offered.length > 0);
-  const registries = reached.flatMap(({ name, host }) =>
-    host.registries.length === 0
-      ? []
-      : [
-          [
-            name,
-            item(
-              'notice',
-              `containerd keeps its own settings for ${host.registries.join(', ')}. New nodes get them only from "registry_mirrors" and "registries"`,
-            ),
-          ] as const,
-        ],
-  );
+  const registries = reached
+    .filter(({ host }) => host.registries.length > 0)
+    .map(({ name, host }) => {
+      const text = `containerd keeps its own settings for ${host.registries.join(', ')}. New nodes get them only from "registry_mirrors" and "registries"`;
+      return [name, item('notice', text)] as const;
+    });
+  const offer = 'What hlb would add by default is only offered: nothing happens before "hlb apply" or an upgrade';
   const isPlugin = reached.some(({ host }) => host.cniFiles.some((one) => !one.includes('hlb-bridge')));
   return {
     title: 'The import',
@@ -318,26 +311,15 @@ export function importReport({ nodes }: FoundCluster, { fields, untouched, left,
       untouched.length === 0
         ? item('good', `${compared}: the project has all of them`)
         : item('plain', `${compared}: the project has all but those below`),
-      ...(untouched.length === 0
-        ? []
-        : [
-            item(
-              'bad',
-              'The project cannot express these, since its settings are the same for all control planes, or hlb sets them itself. No playbook erases them: "hlb plan" lists them as drift, and an upgrade is refused until you have decided',
-              untouched,
-            ),
-          ]),
+      ...listing(
+        'bad',
+        'The project cannot express these, since its settings are the same for all control planes, or hlb sets them itself. No playbook erases them: "hlb plan" lists them as drift, and an upgrade is refused until you have decided',
+        untouched,
+      ),
       ...left.map((text) => item('notice', text)),
       ...byHost(registries),
       ...(isPlugin ? [item('plain', 'The network plugin stays yours: hlb neither changes nor upgrades it')] : []),
-      ...(offers
-        ? [
-            item(
-              'plain',
-              'What hlb would add by default is only offered: nothing happens before "hlb apply" or an upgrade',
-            ),
-          ]
-        : []),
+      ...(offers ? [item('plain', offer)] : []),
     ],
   };
 }
@@ -349,23 +331,15 @@ export interface Unreached {
   readonly tried: readonly string[];
 }
 
-export const unreachedReport = (unreached: readonly Unreached[], hasProject: boolean): readonly Section[] =>
-  unreached.length === 0
-    ? []
-    : [
-        {
-          title: 'Nodes that hlb could not log in to',
-          items: [
-            ...unreached.map(({ name, tried }) =>
-              item('bad', `${name}: its settings were not read`, [
-                ...tried,
-                ...(hasProject ? [`In inventory.yml, below "${name}:", fill in the line "ansible_host: ADDRESS"`] : []),
-              ]),
-            ),
-            item(
-              'plain',
-              'To import their settings too, run "hlb adopt" again for another folder, with --node NAME=USER@ADDRESS, --jump HOST or --host-key accept-new',
-            ),
-          ],
-        },
-      ];
+export function unreachedReport(unreached: readonly Unreached[], hasProject: boolean): readonly Section[] {
+  if (unreached.length === 0) return [];
+  const items = unreached.map(({ name, tried }) =>
+    item('bad', `${name}: its settings were not read`, [
+      ...tried,
+      ...(hasProject ? [`In inventory.yml, below "${name}:", fill in the line "ansible_host: ADDRESS"`] : []),
+    ]),
+  );
+  const advice =
+    'To import their settings too, run "hlb adopt" again for another folder, with --node NAME=USER@ADDRESS, --jump HOST or --host-key accept-new';
+  return [{ title: 'Nodes that hlb could not log in to', items: [...items, item('plain', advice)] }];
+}

@@ -39,13 +39,11 @@ function vipOf(pod: Pod | undefined): string | undefined {
 }
 
 /** Where the requests of a node go. `servers` are the control planes that can answer them. */
-export type Route =
-  | {
-      readonly through: 'address' | 'balancer' | 'shared address' | 'outer balancer';
-      readonly servers: readonly string[];
-    }
-  /** A balancer whose servers hlb has not found. */
-  | { readonly through: 'unknown' };
+export interface Route {
+  /** `unknown` is a balancer whose servers hlb has not found. */
+  readonly through: 'address' | 'balancer' | 'shared address' | 'outer balancer' | 'unknown';
+  readonly servers: readonly string[];
+}
 
 /** Follows an endpoint from one node. `answering` has the control planes that answered requests to an endpoint. */
 export function routeOf(
@@ -71,7 +69,7 @@ export function routeOf(
   if (addresses.some(isLoopback)) {
     if (isApiPort && isControlPlane(from)) return { through: 'address', servers: [from.name] };
     const servers = names(behind(from.host));
-    return servers.length === 0 ? { through: 'unknown' } : { through: 'balancer', servers };
+    return { through: servers.length === 0 ? 'unknown' : 'balancer', servers };
   }
   const sharing = reachedOf(controlPlanes).filter(({ host }) =>
     [...host.sharedAddresses, ...[...podsOn(host).values()].flatMap((one) => vipOf(one) ?? [])].some((one) =>
@@ -83,7 +81,7 @@ export function routeOf(
   const owners = controlPlanes.filter((node) => addresses.some((one) => includes(ownOf(node), one)));
   if (owners.length > 0) return { through: 'address', servers: names(owners) };
   const servers = answering.get(endpoint) ?? [];
-  return servers.length === 0 ? { through: 'unknown' } : { through: 'outer balancer', servers };
+  return { through: servers.length === 0 ? 'unknown' : 'outer balancer', servers };
 }
 
 /** The kubelet of a control plane may use its own API server, so admin.conf has the endpoint there. */

@@ -140,5 +140,5 @@ export const addressOf = (node: FoundNode): string | undefined =>
 export const apiPortOf = ({ nodes }: FoundCluster): number =>
   Number(flagOf(nodes[0], 'kube-apiserver', 'secure-port') ?? 6443);
 
-const Kubelet = z.object({ cgroupDriver: z.string().default('cgroupfs'), failSwapOn: z.boolean().default(true) });
+const Kubelet = z.object({ cgroupDriver: z.string().default('cgroupfs') });
 export const kubeletOf = (host: Installation) => documentIn(host.kubeletConfig, Kubelet) ?? Kubelet.parse({});

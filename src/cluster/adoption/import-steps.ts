@@ -5,11 +5,11 @@ import { addTo } from '../../core/lists-by-key.ts';
 import type { Json } from '../../core/value.ts';
 import type { Difference } from '../kubeadm-config/differences.ts';
 import type { Comparison, Target } from '../kubeadm-config/comparison.ts';
-import { keeping } from '../kubeadm-config/describe.ts';
-import { documentOf, type Entry, fieldsOf, flagEntries, type Path, pathOf } from '../kubeadm-config/fields.ts';
+import { keeping, sections } from '../kubeadm-config/describe.ts';
+import { documentOf, type Entry, type Path, pathOf } from '../kubeadm-config/fields.ts';
 import { type Component, components } from '../kubeadm-config/files.ts';
 import { mayHaveSecret } from '../kubeadm-config/secrets.ts';
-import type { Compared } from '../kubeadm-config/rules.ts';
+import { type Compared, foreignEdits } from '../kubeadm-config/rules.ts';
 import { isOlder } from '../upgrade/versions.ts';
 import { type Draft, modelsOf, type ProjectFile, withEntries } from './draft.ts';
 
@@ -25,11 +25,11 @@ export interface Proof {
 export const comparisonOf = (compared: Compared, target: Target): Comparison | undefined =>
   compared.comparisons.find((one) => one.target === target);
 
-const kindOf = ({ field }: Difference<Json>): string => pathOf(field)[0] ?? '';
-const isLive = ({ live }: Difference<Json>): boolean => live !== undefined;
+const kindOf = ({ field }: Difference): string => pathOf(field)[0] ?? '';
+const isLive = ({ live }: Difference): boolean => live !== undefined;
 
-function asSetting(target: Target, difference: Difference<Json>): readonly Entry[] {
-  const kept = keeping(target, difference, () => false);
+function asSetting(target: Target, difference: Difference): readonly Entry[] {
+  const kept = keeping(target, difference);
   return kept?.as === 'setting' ? [kept.entry] : [];
 }
 
@@ -44,7 +44,7 @@ export function withUsable(draft: Draft, more: readonly Entry[]): Draft {
 }
 
 /** Returns the fields of `dns` or `etcd.local` that name an image. kubeadm appends `name` to the repository. */
-function imageEntries(section: Path, name: string, { live, wanted }: Difference<Json>): readonly Entry[] {
+function imageEntries(section: Path, name: string, { live, wanted }: Difference): readonly Entry[] {
   const partsOf = (image: Json | undefined) =>
     typeof image === 'string' ? (new RegExp(`^(.+)/${name}:([^:@]+)$`).exec(image) ?? []) : [];
   const [[, repository, tag], [, usualRepository, usualTag]] = [partsOf(live), partsOf(wanted)];
@@ -76,17 +76,10 @@ export function withStored(draft: Draft, { cluster }: Proof): Draft {
   return withUsable(draft, [...stored, ...absent]);
 }
 
-const sections: Readonly<Record<Component, Path>> = {
-  etcd: ['etcd', 'local'],
-  'kube-apiserver': ['apiServer'],
-  'kube-controller-manager': ['controllerManager'],
-  'kube-scheduler': ['scheduler'],
-};
-
 /** Returns the value that the cluster stores for a flag of a component. */
 export const storedFlag = ({ cluster }: Proof, component: Component, name: string): Json | undefined =>
   comparisonOf(cluster, 'kubeadm-config')?.live.get(
-    JSON.stringify(['field', ...sections[component], 'extraArgs', name]),
+    JSON.stringify(['field', ...(sections[component] ?? []), 'extraArgs', name]),
   );
 
 export const comparisonsOn = ({ nodes }: Proof, target: Target): readonly Comparison[] =>
@@ -96,9 +89,9 @@ export const comparisonsOn = ({ nodes }: Proof, target: Target): readonly Compar
  * Returns the differences that one setting can express for all control planes: those that all have, and flags that the
  * cluster stores. A name in one certificate does no harm in the others.
  */
-function commonDifferences(proof: Proof, component: Component): readonly Difference<Json>[] {
+function commonDifferences(proof: Proof, component: Component): readonly Difference[] {
   const all = comparisonsOn(proof, component);
-  const isCommon = (one: Difference<Json>): boolean =>
+  const isCommon = (one: Difference): boolean =>
     all.every(({ live }) => isDeepStrictEqual(live.get(one.field), one.live)) ||
     (isLive(one) && kindOf(one) === 'certificate') ||
     (isLive(one) &&
@@ -123,7 +116,7 @@ export function withRunning(draft: Draft, proof: Proof): Draft {
   const live = components.flatMap((target) =>
     commonDifferences(proof, target)
       .filter(isLive)
-      .map((one) => ({ target, one, kept: keeping(target, one, () => false) })),
+      .map((one) => ({ target, one, kept: keeping(target, one) })),
   );
   const of = (as: string) => live.flatMap(({ kept }) => (kept?.as === as ? [kept.entry] : []));
   // Names that only the ConfigMap has are for the next certificate.
@@ -148,12 +141,7 @@ export function withRunning(draft: Draft, proof: Proof): Draft {
   const hosts = next.hosts.map((host) => {
     const node = proof.nodes.get(host.name);
     if (node === undefined) return host;
-    const foreign = [...fieldsOf(flagEntries(node.kubelet?.foreignFlags ?? []))].map(([field, value]) => ({
-      field,
-      live: value,
-      wanted: undefined,
-      edited: true,
-    }));
+    const foreign = foreignEdits(node);
     const all = [...differencesOf('kubelet', 'field', node), ...differencesOf('kubelet', 'flag', node), ...foreign];
     const entries = all.flatMap((one) => asSetting('kubelet', one));
     return { ...host, entries: withEntries(host.entries, entries) };
@@ -180,7 +168,7 @@ function patchOf(proof: Proof, target: Component): readonly ProjectFile[] {
     differences
       .filter((one) => kindOf(one) === kind)
       .flatMap((one) => {
-        const kept = keeping(target, one, () => false);
+        const kept = keeping(target, one);
         if (kept?.as !== 'patch') return [];
         return [isLive(one) ? kept.entry : removal(kept.entry[0], comparison)];
       });

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import type { Json } from '../../core/value.ts';
 import type { Difference } from '../kubeadm-config/differences.ts';
 import { fingerprintOf } from '../kubeadm-config/adopted.ts';
 import type { Comparison } from '../kubeadm-config/comparison.ts';
@@ -12,16 +11,12 @@ import { gracefulShutdownFlags } from '../kubeadm-config/graceful-shutdown.ts';
 import { turnsProfilingOff } from '../kubeadm-config/hardening.ts';
 import type { ClusterModel } from '../settings/model.ts';
 import { comparisonOf, comparisonsOn, type Proof, storedFlag } from './import-steps.ts';
+import { withoutTag } from '../kubeadm-config/stored.ts';
 
 // What the differences that remain after the import mean.
 
 /** Reports whether a difference is one that hlb brings, and whose change takes nothing from the operator. */
-function isAddition(
-  cluster: ClusterModel,
-  proof: Proof,
-  { target }: Comparison,
-  difference: Difference<Json>,
-): boolean {
+function isAddition(cluster: ClusterModel, proof: Proof, { target }: Comparison, difference: Difference): boolean {
   const { field, live } = difference;
   // A control plane that joins must get a stored flag with which the others run, also if the project cannot have it.
   if (target === 'kubeadm-config' && live !== undefined && pathOf(field).at(-2) === 'extraArgs') {
@@ -40,11 +35,8 @@ function isAddition(
 }
 
 /** compareStored leaves an older tag of an add-on to the next upgrade, once the add-on counts as applied. */
-const isOlderAddOn = ({ target }: Comparison, { field, live, wanted }: Difference<Json>): boolean =>
-  target === 'coredns' &&
-  pathOf(field)[0] === 'image' &&
-  new Set([live, wanted].map((image) => (typeof image === 'string' ? image.replace(/:[^:/]+$/, '') : image))).size ===
-    1;
+const isOlderAddOn = ({ target }: Comparison, { field, live, wanted }: Difference): boolean =>
+  target === 'coredns' && pathOf(field)[0] === 'image' && withoutTag(live) === withoutTag(wanted);
 
 const byText = (pairs: readonly (readonly [host: string, text: string])[]): readonly string[] => {
   const hosts = new Map<string, string[]>();
@@ -75,7 +67,7 @@ export function outcomeOf(cluster: ClusterModel, proof: Proof): Outcome {
     if (applied !== undefined) continue;
     const key = fingerprintOf(target, live);
     // Nodes with the same files may get different patches.
-    const names = (some: readonly Difference<Json>[], before: readonly string[] = []): string[] => [
+    const names = (some: readonly Difference[], before: readonly string[] = []): string[] => [
       ...new Set([...before, ...some.map(({ field }) => fieldName(target, field))]),
     ];
     adopted[key] = {
@@ -99,15 +91,13 @@ export function outcomeOf(cluster: ClusterModel, proof: Proof): Outcome {
  * `proof` is that of a draft which has only the settings of the whole cluster.
  */
 export function erasedByKubeadm(proof: Proof): readonly string[] {
-  const [cluster, kubelet] = [
-    comparisonOf(proof.cluster, 'kubeadm-config'),
-    comparisonOf(proof.cluster, 'kubelet-config'),
-  ];
+  const cluster = comparisonOf(proof.cluster, 'kubeadm-config');
+  const kubelet = comparisonOf(proof.cluster, 'kubelet-config');
   const storedItems = JSON.stringify([...(cluster?.live ?? [])].filter(([field]) => /extra(Volumes|Envs)/.test(field)));
   const pairs = [...proof.nodes].flatMap(([host, { comparisons }]) =>
     comparisons.flatMap(({ target, differences }) => {
       const component = components.find((one) => one === target);
-      const isErased = ({ field, live }: Difference<Json>): boolean => {
+      const isErased = ({ field, live }: Difference): boolean => {
         const [kind, name = ''] = pathOf(field);
         if (live === undefined || kind === 'certificate' || kind === 'file') return false;
         if (component === undefined) return kind === 'field' && !isDeepStrictEqual(kubelet?.live.get(field), live);

@@ -24,6 +24,7 @@ import { credentialsOf, hasHostFiles, hostFiles } from './registries.ts';
 import { containerdDownloads, type Release, releaseDirectory, releaseFiles } from './release.ts';
 import { textsOf, tomlText, valueAt, withValue } from './toml.ts';
 import * as units from './units.ts';
+import { jsonOf } from '../../core/json-of.ts';
 
 export const defaultConfigPath = '/etc/containerd/config.toml';
 export const stateDirectory = '/var/lib/hlb/containerd';
@@ -75,11 +76,11 @@ export interface ContainerdHost {
 export interface FileChange {
   readonly path: string;
   /** Undefined for a file that does not exist. */
-  readonly before: string | undefined;
+  readonly before?: string | undefined;
   readonly after: string | undefined;
-  readonly secret: boolean;
+  readonly secret?: boolean;
   /** Whether hlb keeps a copy of the file as it was. */
-  readonly isOperators: boolean;
+  readonly isOperators?: boolean;
 }
 
 export interface Decision {
@@ -109,14 +110,9 @@ export interface ContainerdView extends ContainerdSettings {
 
 const textOfFile = (host: ContainerdHost, path: string): string | undefined => host.read(path).get(path);
 
-function recordOf(host: ContainerdHost): OwnRecord {
-  try {
-    return OwnRecord.parse(JSON.parse(textOfFile(host, recordPath) ?? '{}'));
-  } catch {
-    // Without a record, every file counts as the operator's.
-    return OwnRecord.parse({});
-  }
-}
+/** Without a record, every file counts as the operator's. */
+const recordOf = (host: ContainerdHost): OwnRecord =>
+  OwnRecord.safeParse(jsonOf(textOfFile(host, recordPath) ?? '{}')).data ?? OwnRecord.parse({});
 
 function configPathOf(command: readonly string[]): string {
   const words = command.flatMap((word) => (word.startsWith('-') ? word.split('=') : word));
@@ -141,6 +137,8 @@ function downloadsOf({ node, host }: ContainerdView, record: OwnRecord): Result<
   );
 }
 
+const replacedFile = (name: string, why: string): Intrusion => ({ kind: 'file', name, action: 'replace', why });
+
 function programIntrusions(host: ContainerdHost, downloads: readonly Release[], record: OwnRecord): Intrusion[] {
   const replaced = downloads
     .filter(({ program }) => record.programs[program] === undefined)
@@ -149,22 +147,20 @@ function programIntrusions(host: ContainerdHost, downloads: readonly Release[], 
   const takesOver = downloads.length > 0 && host.hasDocker && record.programs['containerd'] === undefined;
   const why = 'Docker runs on this containerd, and "containerd_version" names another one';
   return [
-    ...replaced.map(
-      ({ program, version, file }): Intrusion => ({
-        kind: 'file',
-        name: `${releaseDirectory}/${file}`,
-        action: 'replace',
-        why: `hlb did not install it, and the inventory asks for ${program} ${version}`,
-      }),
+    ...replaced.map(({ program, version, file }) =>
+      replacedFile(
+        `${releaseDirectory}/${file}`,
+        `hlb did not install it, and the inventory asks for ${program} ${version}`,
+      ),
     ),
     ...(takesOver ? [{ kind: 'unit', name: 'containerd.service', action: 'replace', why } as const] : []),
   ];
 }
 
-function unitFiles({ unit }: ContainerdHost, program: string, replaces: boolean): ReadonlyMap<string, string> {
-  if (unit.state === 'absent') return new Map([[units.unitPath, units.unitText(program)]]);
+function unitFiles({ unit }: ContainerdHost, program: string, replaces: boolean): readonly FileChange[] {
+  if (unit.state === 'absent') return [{ path: units.unitPath, after: units.unitText(program) }];
   const [started, ...args] = unit.command;
-  return new Map(!replaces || started === program ? [] : [[units.programDropIn, units.programDropInText(args)]]);
+  return !replaces || started === program ? [] : [{ path: units.programDropIn, after: units.programDropInText(args) }];
 }
 
 function configProblem({ version, files }: Config): string | undefined {
@@ -215,11 +211,7 @@ function configured(view: ContainerdView, loaded: Config, record: OwnRecord) {
     return { path: file.path, before, after, secret: secret.includes(file), isOperators: before !== undefined };
   });
   const intrusions = edits.flatMap(({ key, replaces }) =>
-    replaces === undefined
-      ? []
-      : filesWith(config, key).map(
-          ({ path }): Intrusion => ({ kind: 'file', name: path, action: 'replace', why: replaces }),
-        ),
+    replaces === undefined ? [] : filesWith(config, key).map(({ path }) => replacedFile(path, replaces)),
   );
   const reasons = [
     ...changedFiles(loaded, enabled).map(({ path }) => `containerd: ${path} disables the CRI plugin`),
@@ -255,7 +247,7 @@ function registryIntrusions(files: readonly FileChange[], found: ReadonlyMap<str
     );
     const names = before === undefined ? beside : isOperators ? [path] : [];
     const why = `The inventory has a mirror or a CA for ${posix.basename(posix.dirname(path))}`;
-    return names.map((name): Intrusion => ({ kind: 'file', name, action: 'replace', why }));
+    return names.map((name) => replacedFile(name, why));
   });
 }
 
@@ -312,13 +304,7 @@ export function decideContainerd(view: ContainerdView): Result<Decision, string>
   const foundHosts =
     hasHostFiles(node) || record.files.length > 0 ? host.read(`${config.hostsDirectory}/*/*`) : new Map();
   const hosts = ownFiles(wantedHosts, foundHosts, record);
-  const unit = [...unitFiles(host, program, release !== undefined)].map(([path, after]) => ({
-    path,
-    before: undefined,
-    after,
-    secret: false,
-    isOperators: false,
-  }));
+  const unit = unitFiles(host, program, release !== undefined);
 
   const changesProxy = proxy.some(
     ({ before = '', after = '' }) => units.withoutHosts(before) !== units.withoutHosts(after),
@@ -342,7 +328,7 @@ export function decideContainerd(view: ContainerdView): Result<Decision, string>
     programs: { ...record.programs, ...Object.fromEntries(downloads.value.map((one) => [one.program, one.version])) },
   };
   const [before, after] = [textOfFile(host, recordPath), `${JSON.stringify(next)}\n`];
-  const recorded = { path: recordPath, before, after, secret: false, isOperators: false };
+  const recorded = { path: recordPath, before, after };
   const restarted = restarts.length > 0 ? host.unit.dependents : [];
   return ok({
     needsPackage: false,

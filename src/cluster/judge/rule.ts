@@ -4,46 +4,42 @@ import type { ClusterState, KubeNode, NodeState, Unreachable } from '../survey/s
 import type { Work } from './finding.ts';
 
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
-export const RuleCluster = z.object(
-  ClusterModel.pick({
-    allowed: true,
-    api_port: true,
-    cgroup_driver: true,
-    clock_seconds: true,
-    control_planes: true,
-    endpoint: true,
-    external_etcd: true,
-    kube_proxy: true,
-    kubeadm_config: true,
-    kubeadm_skip_phases: true,
-    kubernetes_version: true,
-    lb_placement: true,
-    network_plugin: true,
-    pod_subnet: true,
-    pods_on_control_planes: true,
-    renew_within: true,
-    service_subnet: true,
-  }).shape,
-);
+export const RuleCluster = ClusterModel.pick({
+  allowed: true,
+  api_port: true,
+  cgroup_driver: true,
+  clock_seconds: true,
+  control_planes: true,
+  endpoint: true,
+  external_etcd: true,
+  kube_proxy: true,
+  kubeadm_config: true,
+  kubeadm_skip_phases: true,
+  kubernetes_version: true,
+  lb_placement: true,
+  network_plugin: true,
+  pod_subnet: true,
+  pods_on_control_planes: true,
+  renew_within: true,
+  service_subnet: true,
+});
 export type RuleCluster = z.output<typeof RuleCluster>;
 
 /** The fields of `hlb_node` that rules read. */
-export const RuleNode = z.object(
-  NodeModel.pick({
-    allow: true,
-    is_control_plane: true,
-    is_node: true,
-    name: true,
-    node_address: true,
-    node_ips: true,
-    node_labels: true,
-    node_name: true,
-    node_taints: true,
-    runs_balancer: true,
-    skipped: true,
-    stated: true,
-  }).shape,
-);
+export const RuleNode = NodeModel.pick({
+  allow: true,
+  is_control_plane: true,
+  is_node: true,
+  name: true,
+  node_address: true,
+  node_ips: true,
+  node_labels: true,
+  node_name: true,
+  node_taints: true,
+  runs_balancer: true,
+  skipped: true,
+  stated: true,
+});
 export type RuleNode = z.output<typeof RuleNode>;
 
 /** What a rule of `hlb plan` knows about one host that has answered. */

@@ -2,7 +2,7 @@ import type { Json } from '../../core/value.ts';
 import { hashOf } from '../../host/content.ts';
 import type { Fields } from './differences.ts';
 import type { ClusterModel } from '../settings/model.ts';
-import type { Target } from './comparison.ts';
+import type { FieldsByTarget, Target } from './comparison.ts';
 import { fieldName } from './describe.ts';
 import { pathOf, recordText } from './fields.ts';
 
@@ -10,21 +10,14 @@ import { pathOf, recordText } from './fields.ts';
 // `adopted` stands in for the record: a configuration that still has its fingerprint counts as applied by hlb.
 
 /** Leaves out the names in certificates, to which a move of the endpoint adds one. */
-export function fingerprintOf(target: Target, live: Fields<Json>): string {
+export function fingerprintOf(target: Target, live: Fields): string {
   const fields = new Map([...live].filter(([field]) => pathOf(field)[0] !== 'certificate'));
   return `${target} ${hashOf('sha256', recordText(fields)).slice(0, 16)}`;
 }
 
 /** Returns the fields for a comparison, with the names of the fields that hlb adds to adopted configurations. */
-export function withAdopted<Of extends Target>(
-  { adopted }: Pick<ClusterModel, 'adopted'>,
-  fields: {
-    readonly live: ReadonlyMap<Of, Fields<Json>>;
-    readonly wanted: ReadonlyMap<Of, Fields<Json>>;
-    readonly recorded: ReadonlyMap<Of, Fields<Json> | undefined>;
-  },
-) {
-  const applied = new Map(fields.recorded);
+export function withAdopted<Of extends Target>({ adopted }: Pick<ClusterModel, 'adopted'>, fields: FieldsByTarget<Of>) {
+  const applied = new Map(fields.applied);
   const offered: string[] = [];
   for (const [target, live] of fields.live) {
     const found = applied.get(target) === undefined ? adopted[fingerprintOf(target, live)] : undefined;

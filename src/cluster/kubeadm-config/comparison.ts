@@ -1,4 +1,3 @@
-import type { Json } from '../../core/value.ts';
 import { type Difference, differences, type Fields } from './differences.ts';
 import type { Component } from './files.ts';
 
@@ -10,10 +9,17 @@ export type Target = NodeTarget | ClusterTarget;
 
 export interface Comparison<Of extends Target = Target> {
   readonly target: Of;
-  readonly live: Fields<Json>;
-  readonly wanted: Fields<Json>;
-  readonly applied: Fields<Json> | undefined;
-  readonly differences: readonly Difference<Json>[];
+  readonly live: Fields;
+  readonly wanted: Fields;
+  readonly applied: Fields | undefined;
+  readonly differences: readonly Difference[];
+}
+
+/** The fields of several configurations. `applied` is undefined for one without a record. */
+export interface FieldsByTarget<Of extends Target> {
+  readonly live: ReadonlyMap<Of, Fields>;
+  readonly wanted: ReadonlyMap<Of, Fields>;
+  readonly applied: ReadonlyMap<Of, Fields | undefined>;
 }
 
 /**
@@ -33,8 +39,8 @@ export function compare<Of extends Target>(
   return { target, ...fields, differences: [...found, ...unread] };
 }
 
-export const editsOf = (one: Comparison): readonly Difference<Json>[] => one.differences.filter(({ edited }) => edited);
+export const editsOf = (one: Comparison): readonly Difference[] => one.differences.filter(({ edited }) => edited);
 
 /** Returns what configure.yml changes: what the inventory changed, and hand edits only if the operator gives them up. */
-export const changesOf = (one: Comparison, overwriteEdits: boolean): readonly Difference<Json>[] =>
+export const changesOf = (one: Comparison, overwriteEdits: boolean): readonly Difference[] =>
   one.differences.filter(({ edited }) => overwriteEdits || !edited);

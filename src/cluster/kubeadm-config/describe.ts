@@ -38,7 +38,7 @@ export function valueText(value: Json | undefined, field: string): string {
 }
 
 /** Returns a line such as `kubelet maxPods: 110 -> 200`. */
-export function changeText(target: Target, { field, live, wanted }: Difference<Json>): string {
+export function changeText(target: Target, { field, live, wanted }: Difference): string {
   const name = fieldName(target, field);
   if (isCorefile(field)) return `${name}: changed`;
   if (!['file', 'certificate', 'volume', 'add-on'].includes(pathOf(field)[0] ?? '') || isMoved(live, wanted))
@@ -51,7 +51,7 @@ const isCorefile = (field: string): boolean => pathOf(field)[1] === 'Corefile';
 const isMoved = (...values: readonly (Json | undefined)[]): boolean =>
   values.every((value) => value !== undefined && isJsonObject(value));
 
-export function editText(target: Target, { field, live, wanted }: Difference<Json>): string {
+export function editText(target: Target, { field, live, wanted }: Difference): string {
   const name = fieldName(target, field);
   const [kind] = pathOf(field);
   if (live === undefined) return `${name} was removed by hand`;
@@ -61,11 +61,12 @@ export function editText(target: Target, { field, live, wanted }: Difference<Jso
   return `${name} was set to ${valueText(live, field)} by hand${instead}`;
 }
 
-const sections: Readonly<Partial<Record<Target, Path>>> = {
-  etcd: ['kubeadm_config', 'etcd', 'local'],
-  'kube-apiserver': ['kubeadm_config', 'apiServer'],
-  'kube-controller-manager': ['kubeadm_config', 'controllerManager'],
-  'kube-scheduler': ['kubeadm_config', 'scheduler'],
+/** Where `kubeadm_config` configures each component. */
+export const sections: Readonly<Partial<Record<Target, Path>>> = {
+  etcd: ['etcd', 'local'],
+  'kube-apiserver': ['apiServer'],
+  'kube-controller-manager': ['controllerManager'],
+  'kube-scheduler': ['scheduler'],
 };
 const documents: Readonly<Partial<Record<Target, string>>> = {
   kubelet: 'kubelet_config',
@@ -84,15 +85,15 @@ const lists: Readonly<Record<string, string>> = {
 /** Where a hand edit can be kept: in a setting, as an item of a setting's list, or in a patch. hlb itself writes an `owned` field. */
 type Keeping = { readonly as: 'setting' | 'item' | 'patch' | 'owned'; readonly entry: Entry } | undefined;
 
-export function keeping(target: Target, { field, live }: Difference<Json>, isGiven: (path: Path) => boolean): Keeping {
+export function keeping(target: Target, { field, live }: Difference, isGiven?: (path: Path) => boolean): Keeping {
   const [kind = '', ...rest] = pathOf(field);
   const [name = '', second = ''] = rest;
   const value = live ?? null;
-  const [section, document] = [sections[target], documents[target]];
+  const [section, document] = [sections[target] && ['kubeadm_config', ...sections[target]], documents[target]];
   const setting = (...path: Path): Keeping => {
     if (insteadOfOwned(path) !== undefined) return { as: 'owned', entry: [path, value] };
     // Null takes back what the inventory says. What kubeadm writes by itself cannot be taken back.
-    return live !== undefined || isGiven(path) ? { as: 'setting', entry: [path, value] } : undefined;
+    return live !== undefined || isGiven?.(path) === true ? { as: 'setting', entry: [path, value] } : undefined;
   };
   const item = (list: string | undefined, one: Json): Keeping =>
     live === undefined ? undefined : { as: 'item', entry: [[...(section ?? []), list ?? ''], one] };
@@ -132,7 +133,7 @@ const yamlLines = (value: Json): readonly string[] => dataLines(value, { flowFro
  * that no setting can express are named in comments.
  */
 export function linesThatKeep(
-  edits: readonly { readonly target: Target; readonly difference: Difference<Json> }[],
+  edits: readonly { readonly target: Target; readonly difference: Difference }[],
   places: Readonly<Record<string, string>>,
 ): readonly string[] {
   const all = edits.map(({ target, difference }) => {

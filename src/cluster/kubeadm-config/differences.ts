@@ -1,7 +1,9 @@
+import type { Json } from '../../core/value.ts';
+
 /**
  * A field whose value on the cluster is not the one that the inventory asks for. Undefined stands for an absent field.
  */
-export interface Difference<Value> {
+export interface Difference<Value = Json> {
   readonly field: string;
   readonly live: Value | undefined;
   readonly wanted: Value | undefined;
@@ -10,7 +12,7 @@ export interface Difference<Value> {
 }
 
 /** Values by the name of their field. */
-export type Fields<Value> = ReadonlyMap<string, Value>;
+export type Fields<Value = Json> = ReadonlyMap<string, Value>;
 
 /**
  * Compares what is live with what is wanted, and tells a changed inventory from a hand edit by what hlb applied last,

@@ -50,19 +50,13 @@ export function hasAddOn(
   return !isSkipped && (addOn === 'kube-proxy' ? cluster.kube_proxy : cluster.kubeadm_config.dns?.disabled !== true);
 }
 
-function withAdditions(
-  cluster: ClusterModel,
-  component: Component,
-  situation: Situation,
-  more: readonly string[] = [],
-) {
+function withAdditions(cluster: ClusterModel, component: Component, { files }: Situation, more?: readonly string[]) {
   const given = sectionOf(cluster, component);
-  const added = addedVolumes(cluster, component, situation.files, more);
   return {
     ...given,
     extraArgs: withoutProfiling(given.extraArgs ?? []),
     extraEnvs: undefined,
-    extraVolumes: [...(given.extraVolumes ?? []), ...added],
+    extraVolumes: [...(given.extraVolumes ?? []), ...addedVolumes(cluster, component, files, more)],
   };
 }
 
@@ -74,16 +68,11 @@ function apiServer(cluster: ClusterModel, situation: Situation): object {
     { name: encryptionFlag, value: cluster.encryption_file },
     { name: 'encryption-provider-config-automatic-reload', value: 'true' },
   ].filter(({ name }) => encrypts && !isGiven(name));
-  const keys = [...given, ...ofEncryption].filter(
-    ({ name, value }) => name === encryptionFlag && value.startsWith('/'),
-  );
+  const keys = [...given, ...ofEncryption]
+    .filter(({ name, value }) => name === encryptionFlag && value.startsWith('/'))
+    .map(({ value }) => value);
   return {
-    ...withAdditions(
-      cluster,
-      'kube-apiserver',
-      situation,
-      keys.map(({ value }) => value),
-    ),
+    ...withAdditions(cluster, 'kube-apiserver', situation, keys),
     certSANs: apiServerNames(cluster),
     extraArgs: [
       ...(situation.keepsProfiling === true ? given : withoutProfiling(given)),

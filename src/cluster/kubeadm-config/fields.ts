@@ -10,7 +10,7 @@ import type { Flag } from '../settings/types.ts';
 export type Path = readonly string[];
 export type Entry = readonly [path: Path, value: Json];
 
-export const fieldsOf = (entries: readonly Entry[]): Fields<Json> =>
+export const fieldsOf = (entries: readonly Entry[]): Fields =>
   new Map(entries.map(([path, value]) => [JSON.stringify(path), sorted(value)]));
 
 export const pathOf = (field: string): Path => z.array(z.string()).parse(JSON.parse(field));
@@ -161,11 +161,11 @@ export function documentOf(entries: readonly Entry[]): Json {
 }
 
 /** Returns the text in which hlb records what it applied. */
-export const recordText = (fields: Fields<Json>): string =>
+export const recordText = (fields: Fields): string =>
   `${JSON.stringify([...fields].toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([field, value]) => [pathOf(field), value]))}\n`;
 
 /** Reads a record; undefined if there is none, or if it is damaged. */
-export function recordIn(text: string | undefined): Fields<Json> | undefined {
+export function recordIn(text: string | undefined): Fields | undefined {
   const entries = documentIn(text ?? '', z.array(z.tuple([z.array(z.string()), z.json()])));
   return entries === undefined ? undefined : fieldsOf(entries);
 }

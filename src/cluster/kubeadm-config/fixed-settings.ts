@@ -35,7 +35,7 @@ const listOf = (value: Json | undefined): readonly Json[] => [value ?? []].flat(
 const hostPathOf = (volume: Json | undefined): Json | undefined =>
   volume !== undefined && isJsonObject(volume) ? volume['hostPath'] : undefined;
 
-function reasonOf(target: Target, { field, live, wanted }: Difference<Json>): string | undefined {
+function reasonOf(target: Target, { field, live, wanted }: Difference): string | undefined {
   const name = [target, ...pathOf(field)].join(' ');
   // https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#serviceaccount-token-volume-projection
   if (
@@ -54,7 +54,7 @@ function reasonOf(target: Target, { field, live, wanted }: Difference<Json>): st
 }
 
 /** Says why a change must not be made on a running cluster; undefined if it may. */
-export function fixedSetting(target: Target, change: Difference<Json>): string | undefined {
+export function fixedSetting(target: Target, change: Difference): string | undefined {
   const reason = reasonOf(target, change);
   return reason === undefined ? undefined : `This change is refused: ${changeText(target, change)}. ${reason}`;
 }

@@ -1,4 +1,3 @@
-import type { Json } from '../../core/value.ts';
 import type { Difference } from './differences.ts';
 import type { Flag } from '../settings/types.ts';
 import { pathOf } from './fields.ts';
@@ -12,7 +11,7 @@ export const withoutProfiling = (given: readonly Flag[]): readonly Flag[] =>
   given.some(isProfiling) ? given : [...given, { name: 'profiling', value: 'false' }];
 
 /** Reports whether a manifest or the ClusterConfiguration gets that flag for the first time. */
-export const turnsProfilingOff = ({ field, live, wanted }: Difference<Json>): boolean =>
+export const turnsProfilingOff = ({ field, live, wanted }: Difference): boolean =>
   pathOf(field).at(-1) === 'profiling' && live === undefined && wanted === 'false';
 
 export interface Restricted {

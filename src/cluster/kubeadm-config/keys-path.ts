@@ -13,7 +13,7 @@ const Volume = z.object({ mountPath: z.string(), hostPath: z.string() });
 export const mountsIn = (volumes: readonly Json[]) => volumes.flatMap((one) => Volume.safeParse(one).data ?? []);
 
 /** Returns the file of the host from which an API server reads its keys, by its manifest or by a ClusterConfiguration. */
-export function keysPathIn(fields: Fields<Json>): string | undefined {
+export function keysPathIn(fields: Fields): string | undefined {
   const valuesAt = (name: RegExp): readonly Json[] =>
     [...fields].flatMap(([field, value]) => (name.test(pathOf(field).join(' ')) ? value : []));
   const flag = valuesAt(new RegExp(`^(flag|field apiServer extraArgs) ${encryptionFlag}$`)).at(-1);

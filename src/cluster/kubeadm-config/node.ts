@@ -5,7 +5,7 @@ import type { Json } from '../../core/value.ts';
 import type { Fields } from './differences.ts';
 import type { ClusterModel, NodeModel } from '../settings/model.ts';
 import type { Flag } from '../settings/types.ts';
-import { type Comparison, compare, type NodeTarget } from './comparison.ts';
+import { compare, type Comparison, type FieldsByTarget, type NodeTarget } from './comparison.ts';
 import { apiServerNames } from './documents.ts';
 import {
   documentIn,
@@ -140,8 +140,8 @@ const hashEntries = (hashes: Documents['hashes']): readonly Entry[] =>
 export function nodeFields(
   { cluster, node, files }: Subject,
   documents: Documents,
-): Result<ReadonlyMap<NodeTarget, Fields<Json>>, string> {
-  const all = new Map<NodeTarget, Fields<Json>>();
+): Result<ReadonlyMap<NodeTarget, Fields>, string> {
+  const all = new Map<NodeTarget, Fields>();
   for (const [component, manifest] of documents.manifests) {
     const pod = podIn(manifest);
     if (pod === undefined) return err(`the manifest of ${component}`);
@@ -164,11 +164,7 @@ export function nodeFields(
 const isFile = (field: string): boolean => pathOf(field)[0] === 'file';
 
 /** Compares each configuration of a node, in the order in which configure.yml applies them. */
-export function compareNode(fields: {
-  readonly live: ReadonlyMap<NodeTarget, Fields<Json>>;
-  readonly wanted: ReadonlyMap<NodeTarget, Fields<Json>>;
-  readonly applied: ReadonlyMap<NodeTarget, Fields<Json> | undefined>;
-}): readonly Comparison<NodeTarget>[] {
+export function compareNode(fields: FieldsByTarget<NodeTarget>): readonly Comparison<NodeTarget>[] {
   const shipped = fields.applied.get('files') ?? new Map<string, Json>();
   const isRead = (field: string): boolean =>
     [...fields.wanted].some(([target, wanted]) => target !== 'files' && wanted.has(field));

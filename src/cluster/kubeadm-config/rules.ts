@@ -1,5 +1,5 @@
-import type { Json, JsonObject } from '../../core/value.ts';
-import type { Difference } from './differences.ts';
+import type { JsonObject } from '../../core/value.ts';
+import { type Difference, differences } from './differences.ts';
 import { type Comparison, changesOf, editsOf, type Target } from './comparison.ts';
 import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from './describe.ts';
 import { fieldsOf, flagEntries, leaves, pathOf } from './fields.ts';
@@ -40,7 +40,7 @@ const editsIn = (comparisons: readonly Comparison[]) =>
   comparisons.flatMap((one) => editsOf(one).map((difference) => ({ target: one.target, difference })));
 
 /** A component that has read a file keeps running without it, and would fail only at its next start. */
-function fileInUse(comparisons: readonly Comparison[], change: Difference<Json>, overwriteEdits: boolean) {
+function fileInUse(comparisons: readonly Comparison[], change: Difference, overwriteEdits: boolean) {
   const [kind, path = ''] = pathOf(change.field);
   if (kind !== 'file' || change.wanted !== undefined) return undefined;
   const [flag] = comparisons.flatMap((one) =>
@@ -77,7 +77,7 @@ export function unstoredKeys(
   return `kube-apiserver reads its encryption keys from ${used}, but kubeadm would give the next one ${next ?? 'none'}. Give "kubeadm_config" the flag ${encryptionFlag} and the volume that the manifest has, and store them with configure.yml or "kubectl -n kube-system edit configmap kubeadm-config"`;
 }
 
-const isOffered = ({ offered = [] }: Compared, target: Target, change: Difference<Json>): boolean =>
+const isOffered = ({ offered = [] }: Compared, target: Target, change: Difference): boolean =>
   !change.edited && (offered.includes(fieldName(target, change.field)) || turnsProfilingOff(change));
 
 const withoutOffered = (compared: Compared): Compared => ({
@@ -97,12 +97,12 @@ function refusals(compared: Compared, overwriteEdits: boolean): readonly string[
       (change) => fixedSetting(one.target, change) ?? fileInUse(comparisons, change, overwriteEdits) ?? [],
     ),
   );
-  const isOfKeys = ({ field }: Difference<Json>): boolean =>
+  const isOfKeys = ({ field }: Difference): boolean =>
     pathOf(field)[0] === 'volume' || pathOf(field)[1] === encryptionFlag;
   return [...fixed, ...comparisons.filter((one) => due(one).some(isOfKeys)).flatMap(replacedKeys)];
 }
 
-function effectOf(target: Target, change: Difference<Json>): string {
+function effectOf(target: Target, change: Difference): string {
   if (target === 'kubelet' && invalidCheckpoints([change]).length > 0) return 'drains the node and restarts kubelet';
   if (target === 'files') return 'restarts nothing';
   if (target === 'kubeadm-config' || target === 'kubelet-config') return 'joins, upgrades and renewals use it';
@@ -110,7 +110,7 @@ function effectOf(target: Target, change: Difference<Json>): string {
 }
 
 /** The fields of kubeadm's ConfigMaps that the nodes list themselves, with what they restart. */
-const isListedByNodes = (target: Target, { field }: Difference<Json>): boolean =>
+const isListedByNodes = (target: Target, { field }: Difference): boolean =>
   target === 'kubelet-config' ||
   (target === 'kubeadm-config' &&
     ['apiServer', 'controllerManager', 'scheduler', 'etcd'].includes(pathOf(field)[1] ?? ''));
@@ -164,12 +164,13 @@ export function overriddenFields({ comparisons, kubelet }: Compared): readonly s
   });
 }
 
-function foreignFlags({ kubelet, places }: Compared): readonly Work[] {
-  const edits = [...fieldsOf(flagEntries(kubelet?.foreignFlags ?? []))].map(([field, live]) => ({
-    target: 'kubelet' as const,
-    difference: { field, live, wanted: undefined, edited: true },
-  }));
-  const keep = [...linesThatKeep(edits, places)];
+/** The flags of the running kubelet that neither kubeadm nor the inventory has given it. */
+export const foreignEdits = ({ kubelet }: Compared): readonly Difference[] =>
+  differences({ live: fieldsOf(flagEntries(kubelet?.foreignFlags ?? [])), wanted: new Map(), applied: undefined });
+
+function foreignFlags(compared: Compared): readonly Work[] {
+  const edits = foreignEdits(compared).map((difference) => ({ target: 'kubelet' as const, difference }));
+  const keep = [...linesThatKeep(edits, compared.places)];
   // They are in files that neither hlb nor kubeadm writes.
   return edits.map(({ target, difference }) => ({
     kind: 'drift',
@@ -234,7 +235,7 @@ const notStored = (comparisons: readonly Comparison[]): readonly string[] =>
 const unwrittenPatches = (compared: Compared): readonly string[] =>
   compared.comparisons
     .filter(({ target }) => target === 'files')
-    .flatMap(({ differences }) => differences.filter((change) => isOffered(compared, 'files', change)))
+    .flatMap((one) => one.differences.filter((change) => isOffered(compared, 'files', change)))
     .map((change) => changeText('files', change));
 
 /** Lists what forbids configure.yml, upgrade.yml or a playbook that joins nodes to begin. */

@@ -6,7 +6,7 @@ import type { Fields } from './differences.ts';
 import type { ClusterModel } from '../settings/model.ts';
 import { AddOnPods } from '../settings/kubernetes.ts';
 import { amountOf } from '../workloads/state.ts';
-import { type ClusterTarget, type Comparison, compare } from './comparison.ts';
+import { type ClusterTarget, compare, type Comparison, type FieldsByTarget } from './comparison.ts';
 import { hasAddOn } from './documents.ts';
 import { clusterEntries, documentIn, type Entry, fieldsOf, leaves, Mapping, pathOf } from './fields.ts';
 
@@ -87,7 +87,7 @@ export function renderedByKubeadm(
 }
 
 /** Returns the fields of each stored configuration, or the name of the ConfigMap that cannot be read. */
-export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, Fields<Json>>, string> {
+export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, Fields>, string> {
   const [cluster, kubelet, proxy] = [
     stored.clusterConfiguration,
     stored.kubeletConfiguration,
@@ -100,7 +100,7 @@ export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, 
     Object.entries(one.overridable).flatMap(([key, value]) =>
       leaves(value).length === 0 ? [] : [[['override', key], value]],
     );
-  const addOn = (one: AddOn | undefined, more: readonly Entry[]): Fields<Json> =>
+  const addOn = (one: AddOn | undefined, more: readonly Entry[]): Fields =>
     fieldsOf(one === undefined ? [] : [[['add-on'], true], [['image'], one.image], ...overridable(one), ...more]);
   return ok(
     new Map([
@@ -112,17 +112,13 @@ export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, 
   );
 }
 
-const withoutTag = (image: Json | undefined): string =>
+export const withoutTag = (image: Json | undefined): string =>
   typeof image === 'string' ? image.replace(/:[^:/]+$/, '') : '';
 
 /** Compares what the cluster stores with the inventory, in the order in which configure.yml applies it. */
 export function compareStored(
   cluster: ClusterModel,
-  fields: {
-    readonly live: ReadonlyMap<ClusterTarget, Fields<Json>>;
-    readonly wanted: ReadonlyMap<ClusterTarget, Fields<Json>>;
-    readonly applied: ReadonlyMap<ClusterTarget, Fields<Json> | undefined>;
-  },
+  fields: FieldsByTarget<ClusterTarget>,
 ): readonly Comparison<ClusterTarget>[] {
   return [...fields.wanted].flatMap(([target, wanted]): readonly Comparison<ClusterTarget>[] => {
     const own = { live: fields.live.get(target) ?? new Map(), wanted, applied: fields.applied.get(target) };

@@ -1,5 +1,6 @@
+import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
-import type { ClusterState, NodeState } from '../survey/state.ts';
+import { type ClusterState, flag, type NodeState, text } from '../survey/state.ts';
 import { sameVersion } from '../upgrade/versions.ts';
 import { deletedNodeText } from '../kubelet/rules.ts';
 import { certificatesToRenew, componentsToRestart } from '../certificates/rules.ts';
@@ -19,22 +20,16 @@ export interface OperationView {
   readonly all: boolean;
 }
 
-/** The module `node_operation` describes the fields. */
-export interface Decision {
-  readonly due: boolean;
-  readonly components: readonly string[];
-  readonly cluster_version: string;
-  readonly kubelet_version: string;
-  readonly command: string;
-}
+export const Decision = z.object({
+  due: flag('Whether the operation is pending'),
+  components: z.array(z.string()).meta({ description: 'The static pods whose restart is due now' }),
+  cluster_version: text('For `upgrade`: the version in the configuration of the cluster'),
+  kubelet_version: text('For `upgrade`: the version of the running kubelet'),
+  command: text('For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`'),
+});
+export type Decision = z.output<typeof Decision>;
 
-const nothing: Decision = {
-  due: false,
-  components: [],
-  cluster_version: '',
-  kubelet_version: '',
-  command: '',
-};
+const nothing = { components: [], cluster_version: '', kubelet_version: '', command: '' };
 
 /** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be decided. */
 export function decideOperation(operation: Operation, view: OperationView): Result<Decision, string> {

@@ -3,40 +3,23 @@ import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
 import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
 import { allows } from '../judge/finding-codes.ts';
-import { ClusterModel, NodeModel } from '../settings/model.ts';
+import { type ClusterModel, NodeModel } from '../settings/model.ts';
 import type { Answer, ClusterState } from '../survey/state.ts';
 import { versionIn } from '../upgrade/versions.ts';
-import { type DrainView } from '../workloads/impact.ts';
+import type { DrainView } from '../workloads/impact.ts';
 import { judgeDrains, type Verdict } from '../workloads/obstacles.ts';
-import { type Announced } from '../workloads/state.ts';
+import type { Announced } from '../workloads/state.ts';
 
 /** What is known about a rollout before its first change: what forbids it, and what it will do. */
 
-export const RolloutCluster = z.object(
-  ClusterModel.pick({
-    accept_downtime: true,
-    api_servers: true,
-    control_planes: true,
-    drain_surge: true,
-    endpoint_fails_over: true,
-    external_etcd: true,
-    lb_placement: true,
-    maintenance_conditions: true,
-    skipped_nodes: true,
-    worker_batch: true,
-  }).shape,
-);
-
 export const RolloutHost = z.object({
-  node: z.object(
-    NodeModel.pick({
-      allow: true,
-      drain_timeout: true,
-      is_control_plane: true,
-      name: true,
-      node_name: true,
-    }).shape,
-  ),
+  node: NodeModel.pick({
+    allow: true,
+    drain_timeout: true,
+    is_control_plane: true,
+    name: true,
+    node_name: true,
+  }),
   drains: z.boolean().default(false),
   /** Both count only on a control plane. */
   stops_api: z.boolean().default(false),
@@ -66,7 +49,7 @@ export interface DeprecatedApi {
 }
 
 export interface RolloutView {
-  readonly cluster: z.output<typeof RolloutCluster>;
+  readonly cluster: ClusterModel;
   /** In the order of the rollout. */
   readonly hosts: readonly Host[];
   readonly api: ClusterState;

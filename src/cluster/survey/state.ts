@@ -25,6 +25,7 @@ function optionalAnswer<S extends z.ZodType>(value: S, description: string) {
 }
 
 export const flag = (description: string) => z.boolean().meta({ description });
+const optionalFlag = (description: string) => z.boolean().exactOptional().meta({ description });
 export const text = (description: string) => z.string().meta({ description });
 export const count = (description: string) => z.int().meta({ description });
 
@@ -114,25 +115,16 @@ export const NodeState = z.object({
     .boolean()
     .default(false)
     .meta({ description: 'Whether move-endpoint.yml has begun on the host and has not ended' }),
-  rotates_ca: z
-    .boolean()
-    .exactOptional()
-    .meta({ description: 'True if rotate-ca.yml has begun on the host and has not ended' }),
+  rotates_ca: optionalFlag('True if rotate-ca.yml has begun on the host and has not ended'),
   api_port: count('Port of the API server that the host runs; 0 without one'),
   cgroup_driver: text('The cgroup driver of a joined host; empty on others'),
   balancer: text('How the balancer runs on a joined host: static_pod, service or empty'),
-  foreign_balancer: z
-    .boolean()
-    .exactOptional()
-    .meta({ description: 'True if the balancer reads a configuration that hlb does not manage' }),
-  stand_in: z
-    .boolean()
-    .exactOptional()
-    .meta({ description: 'True if an interrupted run has left a stand-in of the balancer' }),
+  foreign_balancer: optionalFlag('True if the balancer reads a configuration that hlb does not manage'),
+  stand_in: optionalFlag('True if an interrupted run has left a stand-in of the balancer'),
   restoring: RestoreMark.exactOptional().meta({
     description: 'If restore-cluster.yml has begun on the host and has not finished: `id` and `file` of its backup',
   }),
-  kubespray: z.boolean().exactOptional().meta({ description: 'True if Kubespray manages the host' }),
+  kubespray: optionalFlag('True if Kubespray manages the host'),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
   kubelet_healthy: flag('Whether the kubelet of a joined host answers 200 to /healthz'),
   reboot_required: flag('Whether a package asks for a reboot'),

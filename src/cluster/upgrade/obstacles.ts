@@ -1,5 +1,5 @@
 import type { Answer, ClusterState, Etcd } from '../survey/state.ts';
-import { upgradeProblems, versionIn } from './versions.ts';
+import { versionIn, versionText } from './versions.ts';
 import { membersWithoutVote } from '../etcd/rules.ts';
 
 /** kubeadm does not check etcd before an upgrade, and hangs if a member is down. */
@@ -12,7 +12,8 @@ export function etcdProblems(etcd: Answer<Etcd>): readonly string[] {
 
 /**
  * Returns why `kubeadm upgrade` must not run on a node. `kubeadm` is its installed version, unless it is installed later.
- * The kubelets and etcd limit only the control planes.
+ * Kubernetes allows one minor version at a time and never back, and kubelets at most three minor versions behind and never
+ * ahead. The kubelets and etcd limit only the control planes. https://kubernetes.io/releases/version-skew-policy/
  */
 export function kubeadmProblems(of: {
   readonly wanted: string;
@@ -22,17 +23,28 @@ export function kubeadmProblems(of: {
   readonly api: Pick<ClusterState, 'nodes' | 'etcd'>;
 }): readonly string[] {
   const { isControlPlane, api } = of;
-  const [wanted, cluster] = [versionIn(of.wanted), versionIn(of.clusterVersion)];
+  const [wanted, cluster, kubeadm] = [of.wanted, of.clusterVersion, of.kubeadm ?? ''].map(versionIn);
   if (wanted === undefined || cluster === undefined)
     return [`${of.wanted} cannot be compared with ${of.clusterVersion}, the version of the cluster`];
   if (isControlPlane && !api.nodes.answered) return [api.nodes.reason];
   const nodes = isControlPlane && api.nodes.answered ? Object.entries(api.nodes.value) : [];
-  const kubelets = nodes.flatMap(([node, { version: text }]) => {
-    const version = versionIn(text);
-    return version === undefined ? [] : [{ node, version }];
-  });
+  const ofEtcd = isControlPlane ? etcdProblems(api.etcd) : [];
+  const [from, to] = [versionText(cluster), versionText(wanted)];
+  const oldest = wanted.minor - 3;
+  if (wanted.minor < cluster.minor)
+    return [`the cluster is ${from} already, and there is no way back to ${to}`, ...ofEtcd];
   return [
-    ...upgradeProblems({ wanted, cluster, kubeadm: versionIn(of.kubeadm ?? ''), kubelets }),
-    ...(isControlPlane ? etcdProblems(api.etcd) : []),
+    ...(wanted.minor > cluster.minor + 1 ? [`the cluster is ${from}: v1.${cluster.minor + 1} comes before ${to}`] : []),
+    ...(kubeadm !== undefined && (kubeadm.minor !== wanted.minor || kubeadm.patch < wanted.patch)
+      ? [`kubeadm is ${versionText(kubeadm)}: install ${to} of it first`]
+      : []),
+    ...nodes.flatMap(([name, node]) => {
+      const version = versionIn(node.version);
+      if (version === undefined) return [];
+      const found = `the kubelet of ${name} is ${versionText(version)}`;
+      if (version.minor < oldest) return [`${found}: v1.${oldest} is the oldest for ${to}`];
+      return version.minor > wanted.minor ? [`${found}, newer than ${to}`] : [];
+    }),
+    ...ofEtcd,
   ];
 }

@@ -2,17 +2,12 @@ import { someOf } from '../../core/some-of.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import type { ClusterModel, NodeModel } from '../settings/model.ts';
 import type { ClusterState, KubeNode } from '../survey/state.ts';
-import { compareVersions, minorOf, releases, sameVersion, versionIn, versionText } from './versions.ts';
+import { minorOf, releases, sameVersion, versionIn, versionText } from './versions.ts';
 
 /** Kubernetes allows one minor version at a time, so a longer upgrade consists of steps. */
 
-export type StepCluster = Pick<
-  ClusterModel,
-  'control_planes' | 'kube_proxy' | 'kubeadm_config' | 'kubeadm_skip_phases' | 'kubernetes_version' | 'offline_folder'
->;
-
 export interface RouteView {
-  readonly cluster: StepCluster;
+  readonly cluster: ClusterModel;
   /** The nodes that the run may change. */
   readonly nodes: readonly Pick<NodeModel, 'node_name' | 'is_control_plane'>[];
   readonly api: Pick<ClusterState, 'version' | 'nodes'>;
@@ -31,7 +26,7 @@ function versionFor(minor: number, offered: readonly (readonly string[])[]): str
     texts
       .flatMap((text) => (/~|alpha|beta|rc/.test(text) ? [] : (versionIn(text) ?? [])))
       .filter((version) => version.minor === minor)
-      .sort((one, other) => compareVersions(other, one)),
+      .sort((one, other) => other.patch - one.patch),
   );
   return newest === undefined ? undefined : versionText(newest);
 }
@@ -96,7 +91,7 @@ export function upgradeRoute(
 
 /** Returns the images whose tags are the versions themselves. Only the new kubeadm knows those of etcd, CoreDNS and pause. */
 export function imagesOfSteps(
-  cluster: StepCluster,
+  cluster: ClusterModel,
   steps: readonly string[],
 ): { readonly control_plane: readonly string[]; readonly worker: readonly string[] } {
   const repository = cluster.kubeadm_config.imageRepository ?? 'registry.k8s.io';

@@ -1,5 +1,5 @@
 import type { Versions } from '../survey/state.ts';
-import { compareVersions, sameVersion, versionIn } from './versions.ts';
+import { isOlder, sameVersion } from './versions.ts';
 import type { Rule } from '../judge/rule.ts';
 
 /**
@@ -17,15 +17,10 @@ export function needsUpgrade(wanted: string, clusterVersion: string, versions: V
   return needsKubeadm(wanted, clusterVersion, versions) || !sameVersion(running, wanted);
 }
 
-function isNewer(one: string, other: string): boolean {
-  const [first, second] = [versionIn(one), versionIn(other)];
-  return first !== undefined && second !== undefined && compareVersions(first, second) > 0;
-}
-
 export const pendingUpgrade: Rule = ({ cluster, state: { versions }, api: { version }, kubeNode }) => {
   if (kubeNode === undefined || !version.answered || !versions.answered) return undefined;
   const wanted = cluster.kubernetes_version;
-  if (isNewer(version.value, wanted)) {
+  if (isOlder(wanted, version.value)) {
     return {
       kind: 'optional',
       reason: `the cluster is ${version.value} already, and the inventory says ${wanted}, which new nodes would get`,

@@ -1,7 +1,6 @@
 # Sets the labels and taints of each Node from the inventory, and approves the serving certificate of its kubelet.
 - name: Set the labels and taints of the Node
-  labels_and_taints:
-    overwrite_edits: "{{ 'drift/labels' in hlb_node.allow }}"
+  labels_and_taints: {}
   delegate_to: "{{ hlb_survey.contact }}"
 
 # A kubelet that has just started needs some seconds to send its request.

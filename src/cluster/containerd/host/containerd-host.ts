@@ -14,14 +14,8 @@ import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
 /** Returns undefined for a question that has no answer yet, or has got none. */
 export type Ask = <const Q extends Question>(question: Q) => FactTable[Q['kind']] | undefined;
 
-export interface Asked<T> {
-  readonly value: T;
-  readonly questions: readonly Observation[];
-  /** Why `value` must not be used; undefined if all questions have answers. */
-  readonly missing: string | undefined;
-}
-
-export function asking<T>(seen: Seen, read: (ask: Ask) => T): Asked<T> {
+/** `missing` says why `value` must not be used; it is undefined if all questions have answers. */
+export function asking<T>(seen: Seen, read: (ask: Ask) => T) {
   const questions: Observation[] = [];
   const reasons: string[] = [];
   const value = read((question) => {

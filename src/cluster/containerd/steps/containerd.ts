@@ -1,4 +1,3 @@
-import { posix } from 'node:path';
 import { z } from 'zod';
 import { type Decision, decideContainerd } from '../decide.ts';
 import { effectiveOf, mismatches } from '../effective.ts';
@@ -20,7 +19,7 @@ import { choice, int, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse, staged } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { asking, containerdHost, containerdUnit } from '../host/containerd-host.ts';
-import { rollbackMessage } from '../../kubeadm-config/host/kubeadm-render.ts';
+import { fileNeed, rollbackMessage } from '../../kubeadm-config/host/kubeadm-render.ts';
 import { complaintOf } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { downloadDirectory, downloadPath, reconfigured, systemctl, written } from './containerd/changes.ts';
@@ -36,15 +35,12 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-const authorityNeed = ({ cluster }: Params, path: string) =>
-  ({ kind: 'file', src: posix.resolve(cluster.inventory_dir, path) }) as const;
-
 const infoCommand = crictlWords('info');
 const infoQuery = command(['sh', '-c', `[ -S ${socketPath} ] && exec "$@"`, 'sh', ...infoCommand], { answers: 'any' });
 
 function compared(p: Params, seen: Seen, inputs: Inputs) {
   const readAuthority = (path: string): string => {
-    const { content } = inputs(authorityNeed(p, path));
+    const { content } = inputs(fileNeed(p.cluster, path));
     return content.kind === 'bytes' ? textOf(content.bytes) : '';
   };
   const { value, questions, missing } = asking(seen, (ask) => {
@@ -119,7 +115,7 @@ export default defineStep({
     findings: z.array(Finding).meta({ description: 'The differences of a joined node, for the module `due`' }),
   }),
   convergence: (p) => (p.state === 'applied' ? 'converges' : 'reads'),
-  needs: (p: Params) => [...authoritiesOf(p.node).values()].map((path) => authorityNeed(p, path)),
+  needs: (p: Params) => [...authoritiesOf(p.node).values()].map((path) => fileNeed(p.cluster, path)),
   observe: (p, seen, inputs) => compared(p, seen, inputs).questions,
   plan: (p, seen, inputs, { check }) => {
     if (p.state === 'compared') return plan([], { why: 'comparing changes nothing' });

@@ -12,7 +12,7 @@ import type { CommandQuery } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
 import type { Plan } from '../../../module/define.ts';
 import type { Inputs, Need } from '../../../module/need.ts';
-import { bool, choice, optional, withDefault } from '../../../module/params.ts';
+import { choice, optional } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 
@@ -24,19 +24,13 @@ export const settingsParams = {
     choice(['configure', 'upgrade', 'join']),
     'With `compared`: fail if a refused change, a hand edit or an unfinished change forbids this step',
   ),
-  overwrite_edits: withDefault(bool(), false, 'Whether to erase hand edits even without `--allow drift/settings`'),
   cluster: clusterParam(ClusterModel),
   node: nodeParam(NodeModel),
 };
 
-export const erasesEdits = (p: SettingsParams): boolean => p.overwrite_edits || allows(p.node, 'drift/settings');
+export const erasesEdits = (p: SettingsParams): boolean => allows(p.node, 'drift/settings');
 
-export interface SettingsParams {
-  readonly before?: 'configure' | 'upgrade' | 'join' | undefined;
-  readonly overwrite_edits: boolean;
-  readonly cluster: ClusterModel;
-  readonly node: NodeModel;
-}
+export type SettingsParams = z.output<z.ZodObject<typeof settingsParams>>;
 
 export const findingsField = z.array(Finding).meta({ description: 'With `compared`: what `hlb plan` lists' });
 

@@ -31,7 +31,13 @@ import type { Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, required } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { kubeNodesOf, kubeNodesQuery, missingObjectsOf, objectsQuery } from '../../survey/host/cluster-state.ts';
+import {
+  kubeNodesOf,
+  kubeNodesQuery,
+  missingObjectsOf,
+  objectsQuery,
+  systemObject,
+} from '../../survey/host/cluster-state.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import {
   comparedPlan,
@@ -51,8 +57,8 @@ import {
   sourcesOf,
   withKubeadmInput,
 } from '../host/kubeadm-render.ts';
-import { inSystem, kubeProxyPods, readyProxyNodes } from '../../network/host/kube-proxy.ts';
-import { kubectlObject, kubectlQuery, storeRecord } from '../../../modules/lib/kubectl.ts';
+import { kubeProxyPods, readyProxyNodes } from '../../network/host/kube-proxy.ts';
+import { kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { coreDnsReconfigured, kubeProxyReconfigured, overridden } from './cluster_config/add-ons.ts';
 
@@ -68,12 +74,11 @@ type Params = z.output<typeof params>;
 /** The ConfigMap in which hlb records what it applied, with one key for each configuration. */
 const recordName = 'hlb-applied';
 
-const get = (kind: string, name: string) =>
-  kubectlQuery(adminKubeconfig, [...inSystem, 'get', kind, name, '--ignore-not-found', '-o', 'json']);
 const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', recordName].map((name) =>
-  get('configmap', name),
+  systemObject('configmap', name),
 );
-const workloadOf = (addOn: 'kube-proxy' | 'coredns') => get(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
+const workloadOf = (addOn: 'kube-proxy' | 'coredns') =>
+  systemObject(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
 const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
 const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')];
 const usedKeys = (seen: Seen) => keysPathOfManifest(manifestText('kube-apiserver', seen));
@@ -101,11 +106,9 @@ function liveOf(p: Params, seen: Seen): Result<Live, string> {
   const running = documentIn(clusterConfiguration, Running);
   if (running === undefined)
     return err('Expected a ClusterConfiguration with a version in the ConfigMap kubeadm-config');
-  const [ofProxy, ofDns, configuration] = [
-    read('kube-proxy'),
-    read('coredns', { Corefile: dns?.['Corefile'] ?? '' }),
-    proxy?.['config.conf'],
-  ];
+  const ofProxy = read('kube-proxy');
+  const ofDns = read('coredns', { Corefile: dns?.['Corefile'] ?? '' });
+  const configuration = proxy?.['config.conf'];
   const stored = {
     clusterConfiguration,
     kubeletConfiguration: kubelet?.['kubelet'] ?? '',
@@ -186,7 +189,7 @@ export function compared(p: Params, sources: Sources, seen: Seen): ComparedClust
   const { offered, ...fields } = withAdopted(p.cluster, {
     live: ofLive.value,
     wanted: ofWanted.value,
-    recorded: new Map([...ofLive.value.keys()].map((one) => [one, recordIn(live.value.record[one])])),
+    applied: new Map([...ofLive.value.keys()].map((one) => [one, recordIn(live.value.record[one])])),
   });
   const [kubeadm, running] = [seen(kubeadmVersion).stdout.trim(), live.value.running.kubernetesVersion];
   const ofProxy = minorOf(live.value.stored.kubeProxy?.image ?? '') ?? minorOf(running);
@@ -238,6 +241,11 @@ function recording(p: Params, sources: Sources, seen: Seen): Plan {
   return plan(recorded(live.value, [...texts, ['coredns-patches', patches]]));
 }
 
+function kubeadmRun(input: string, { patches }: Sources, body: string, summary: string): Change {
+  const { script, env } = withKubeadmInput(input, patches, body);
+  return runShell(script, { env, summary, touches: ['kubernetes'], timeoutMs: 300_000 });
+}
+
 function changing(
   p: Params,
   sources: Sources,
@@ -245,19 +253,8 @@ function changing(
   cluster: ComparedCluster,
   target: ClusterTarget,
 ): Change | string {
-  const phase = (words: string): Change => {
-    const { script, env } = withKubeadmInput(
-      inputOf(p, sources, seen, cluster.live),
-      sources.patches,
-      `phase ${words}`,
-    );
-    return runShell(script, {
-      env,
-      summary: `kubeadm init phase ${words}`,
-      touches: ['kubernetes'],
-      timeoutMs: 300_000,
-    });
-  };
+  const input = inputOf(p, sources, seen, cluster.live);
+  const phase = (words: string) => kubeadmRun(input, sources, `phase ${words}`, `kubeadm init phase ${words}`);
   const [{ kubeProxy: former, coreDns }, next] = [cluster.live.stored, cluster.wanted.kubeProxy];
   const seconds = p.cluster.return_seconds;
   if (target === 'kubeadm-config') return phase('upload-config kubeadm');
@@ -336,9 +333,9 @@ function completing(p: Params, sources: Sources, seen: Seen): Plan {
     return `found=$(${kubectl} get ${name} --ignore-not-found --output=name); [ -n "$found" ] || ${create}`;
   });
   const body = ['set -e', `${login} >login`, ...creations].join('\n');
-  const { script, env } = withKubeadmInput(inputOf(p, sources, seen, { running }), sources.patches, body);
-  const summary = `create ${missing.value.join(', ')}`;
-  return plan([runShell(script, { env, summary, touches: ['kubernetes'], timeoutMs: 300_000 })]);
+  return plan([
+    kubeadmRun(inputOf(p, sources, seen, { running }), sources, body, `create ${missing.value.join(', ')}`),
+  ]);
 }
 
 /** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */

@@ -14,7 +14,7 @@ import type { Observation } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
 import { removePath, runShell, writeFile } from '../../../module/change.ts';
 import type { Plan, Seen } from '../../../module/define.ts';
-import { kubeletConfig, kubeletFlagsFile, manifestsDirectory } from '../../../module/kubernetes.ts';
+import { kubeletConfig, kubeletFlagsFile } from '../../../module/kubernetes.ts';
 import { choice, optional, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import {
@@ -73,13 +73,10 @@ type Params = z.output<typeof params>;
 const initFile = `${hlbDirectory}/kubeadm.yaml`;
 const initQuery = file(initFile, { hashes: ['sha256'] });
 const isComponent = (part: NodeTarget | undefined): part is Component => components.some((one) => one === part);
-const savedQuery = (program: reconfigure.Program) =>
-  file(
-    `${reconfigure.savedPath(program)}${program === 'kubelet' ? kubeletConfig : `${manifestsDirectory}/${program}.yaml`}`,
-    {
-      contentLimit: 256 * 1024,
-    },
-  );
+function savedQuery(program: Component | 'kubelet') {
+  const path = program === 'kubelet' ? kubeletConfig : manifestQueryOf(program).path;
+  return file(`${reconfigure.savedPath(program)}${path}`, { contentLimit: 256 * 1024 });
+}
 const healthQuery = (component: Component, seen: Seen) =>
   wait(healthOf(component, manifestText(component, seen) ?? ''), { timeoutMs: 30_000, intervalMs: 500 });
 
@@ -111,10 +108,9 @@ function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[
 
 /** Returns a string if the settings are rejected or the node is damaged, and undefined if it has not joined. */
 function compared(p: Params, sources: Sources, seen: Seen): observed.ComparedNode | string | undefined {
-  const rejection = observed.rejectionOf(p, sources, seen);
-  if (rejection !== undefined || !seen(observed.joined).exists) return rejection;
-  const found = observed.comparedNode(p, sources, seen);
-  return found.ok ? found.value : found.error;
+  return seen(observed.joined).exists
+    ? observed.comparedNode(p, sources, seen)
+    : observed.rejectionOf(p, sources, seen);
 }
 
 function fileChanges(sources: Sources, paths: readonly string[]): readonly Change[] {

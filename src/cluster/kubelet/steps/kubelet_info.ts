@@ -1,17 +1,17 @@
 import { z } from 'zod';
 import { Mapping } from '../../kubeadm-config/fields.ts';
 import { filledText, required } from '../../../module/params.ts';
-import { kubeconfigParam, kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
+import { kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
 
 const params = z.strictObject({
   node_name: required(filledText(), 'Name of the Node'),
-  kubeconfig: kubeconfigParam,
 });
 
 /** https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/#viewing-the-kubelet-configuration */
 const queryOf = (p: z.output<typeof params>) =>
-  kubectlQuery(p.kubeconfig, ['get', '--raw', `/api/v1/nodes/${encodeURIComponent(p.node_name)}/proxy/configz`]);
+  kubectlQuery(adminKubeconfig, ['get', '--raw', `/api/v1/nodes/${encodeURIComponent(p.node_name)}/proxy/configz`]);
 
 /** Does not fail without an answer: a kubelet whose serving certificate is not approved yet gives none. */
 export default defineStep({

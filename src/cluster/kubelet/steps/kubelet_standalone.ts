@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { z } from 'zod';
 import { defaultPlace } from '../../../ha/balancer-place.ts';
 import { criSocket } from '../../kubeadm-config/documents.ts';
@@ -5,7 +6,7 @@ import { containers, file, port, unit } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf, hashOf } from '../../../host/content.ts';
 import { crictl } from '../../../host/crictl.ts';
-import type { Observation } from '../../../host/observation.ts';
+import type { FileFact, Observation } from '../../../host/observation.ts';
 import { writeFile } from '../../../module/change.ts';
 import type { Plan, Seen } from '../../../module/define.ts';
 import {
@@ -88,6 +89,8 @@ function runs(p: Params, seen: Seen): boolean {
   return found.some((one) => one.name === defaultPlace.container && one.state === 'running') && listeners.length > 0;
 }
 
+const holds = (fact: FileFact, text: string): boolean => fact.exists && fact.hashes.sha256 === hashOf('sha256', text);
+
 function up(p: Params, seen: Seen): Plan {
   if (seen(joinedQuery).exists) return plan([], { why: 'the node has joined: its kubelet runs the pod' });
   const { loadState } = seen(unitQuery);
@@ -97,25 +100,16 @@ function up(p: Params, seen: Seen): Plan {
     });
   }
   if (runs(p, seen) && !seen(dropInQuery).exists) return plan([], { why: 'the pod already runs without a kubelet' });
-  const config = configOf(p);
-  const dropIn = dropInOf(p);
-  const differs = (query: typeof configQuery, text: string): boolean => {
-    const fact = seen(query);
-    return !fact.exists || fact.hashes.sha256 !== hashOf('sha256', text);
-  };
+  const written = (query: typeof configQuery, text: string): readonly Change[] =>
+    holds(seen(query), text)
+      ? []
+      : [
+          { kind: 'make-directory', path: posix.dirname(query.path), parents: true },
+          writeFile(query.path, contentOf(text), { mode: 0o644 }),
+        ];
   return plan([
-    ...(differs(configQuery, config)
-      ? [
-          { kind: 'make-directory', path: '/var/lib/kubelet', parents: true } as const,
-          writeFile(kubeletConfig, contentOf(config), { mode: 0o644 }),
-        ]
-      : []),
-    ...(differs(dropInQuery, dropIn)
-      ? [
-          { kind: 'make-directory', path: '/etc/systemd/system/kubelet.service.d', parents: true } as const,
-          writeFile(standaloneDropIn, contentOf(dropIn), { mode: 0o644 }),
-        ]
-      : []),
+    ...written(configQuery, configOf(p)),
+    ...written(dropInQuery, dropInOf(p)),
     // hlb finds the pod by the name in this file, until kubeadm replaces it.
     ...(nameFlag(p) === ''
       ? []
@@ -153,8 +147,7 @@ function down(p: Params, seen: Seen): Plan {
   const removeDropIn: Change = { kind: 'remove', path: standaloneDropIn, recursive: false };
   // The run was interrupted between the join and this step, so kubelet must be restarted with kubeadm's own settings.
   if (seen(joinedQuery).exists) return plan([removeDropIn, daemonReload, systemctl('restart')]);
-  const config = seen(configQuery);
-  const own = config.exists && config.hashes.sha256 === hashOf('sha256', configOf(p));
+  const own = holds(seen(configQuery), configOf(p));
   return plan([
     systemctl('stop'),
     removeDropIn,
@@ -173,7 +166,7 @@ export default defineStep({
     'Runs kubelet without a cluster until a static pod runs, then restores the former state while the pod keeps running',
   params,
   convergence: () => 'converges',
-  observe: (p) => queries(p),
+  observe: queries,
   plan: (p, seen) => (p.state === 'up' ? up(p, seen) : down(p, seen)),
   interim: (p) => ({
     state: 'kubelet without a cluster',

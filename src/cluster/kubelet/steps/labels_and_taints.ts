@@ -9,37 +9,23 @@ import {
 } from '../labels-and-taints.ts';
 import { RuleCluster, RuleNode } from '../../judge/rule.ts';
 import type { Change } from '../../../host/change.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
-import { bool, withDefault } from '../../../module/params.ts';
+import type { Plan } from '../../../module/define.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubeconfigParam, kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
+import { kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
 import { NodeObject } from '../host/node-object.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { allows } from '../../judge/finding-codes.ts';
 
 const params = z.strictObject({
   cluster: clusterParam(RuleCluster.pick({ pods_on_control_planes: true })),
-  node: nodeParam(
-    RuleNode.pick({ name: true, node_name: true, is_control_plane: true, node_labels: true, node_taints: true }),
-  ),
-  overwrite_edits: withDefault(
-    bool(),
-    false,
-    'Whether to erase hand edits of the labels and taints that hlb manages; otherwise they stay, with a warning',
-  ),
-  kubeconfig: kubeconfigParam,
+  node: nodeParam(RuleNode),
 });
 type Params = z.output<typeof params>;
 
 const nodeQuery = (p: Params) =>
-  kubectlQuery(p.kubeconfig, ['get', 'node', p.node.node_name, '--ignore-not-found', '--output=json']);
-
-function comparisonOf(p: Params, seen: Seen): NodeComparison | undefined {
-  const live = kubectlObject(seen(nodeQuery(p)), NodeObject);
-  if (!live.ok || live.value === undefined) return undefined;
-  const { metadata, spec } = live.value;
-  return compareNode(p.cluster, p.node, { ...metadata, taints: spec.taints }, { overwriteEdits: p.overwrite_edits });
-}
+  kubectlQuery(adminKubeconfig, ['get', 'node', p.node.node_name, '--ignore-not-found', '--output=json']);
 
 /** kubectl takes `key=value` and `key=value:Effect`, and removes what ends with a minus. */
 function wordOf({ kind, field, wanted }: NodeDifference): string {
@@ -51,7 +37,7 @@ function wordOf({ kind, field, wanted }: NodeDifference): string {
 /** The record comes last. After an interruption, the values that were set equal the inventory, so they are no hand edits. */
 function changesOf(p: Params, { changes, record }: NodeComparison): readonly Change[] {
   const kubectl = (verb: string, words: readonly string[], summary: string): Change =>
-    kubectlRun(p.kubeconfig, [verb, 'node', p.node.node_name, '--overwrite', ...words], { summary });
+    kubectlRun(adminKubeconfig, [verb, 'node', p.node.node_name, '--overwrite', ...words], { summary });
   const settings = (['label', 'taint'] as const).flatMap((kind) => {
     const own = changes.filter((one) => one.kind === kind);
     return own.length === 0 ? [] : [kubectl(kind, own.map(wordOf), own.map(describeChange).join(', '))];
@@ -90,8 +76,10 @@ export default defineStep({
         help: 'Delegate this task to a control plane whose API server is ready',
       });
     }
-    const comparison = comparisonOf(p, seen);
-    if (comparison !== undefined) return planFor(p, comparison);
+    if (live.value !== undefined) {
+      const found = { labels: live.value.metadata.labels, taints: live.value.spec.taints };
+      return planFor(p, compareNode(p.cluster, p.node, found, { overwriteEdits: allows(p.node, 'drift/labels') }));
+    }
     return check
       ? plan([], { unknown: 'the node has not joined yet' })
       : refuse(`The cluster has no node "${name}"`, { help: '"hlb plan" shows the playbook that joins it' });

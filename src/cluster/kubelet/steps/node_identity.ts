@@ -8,9 +8,10 @@ import { kubeletKubeconfigQuery, progressQueries, unfinishedOf } from '../../../
 import { bool, choice, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { apiParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubesprayQuery, kubesprayRefusal } from '../../survey/host/kubespray.ts';
+import { kubesprayReason, kubesprayTrace } from '../../adoption/kubespray.ts';
 import { nodeNameOf, nodeNameQueries } from '../host/node-name.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
+import { file } from '../../../host/ask.ts';
 
 const params = z.strictObject({
   source: withDefault(
@@ -42,11 +43,11 @@ export default defineStep({
   summary: 'Checks that a host has the Node that the inventory names; changes nothing',
   params,
   observe: (p, seen) =>
-    p.source === 'host' ? [...progressQueries(seen.maybe), ...nodeNameQueries, kubesprayQuery] : [],
+    p.source === 'host' ? [...progressQueries(seen.maybe), ...nodeNameQueries, file(kubesprayTrace)] : [],
   plan: (p, seen) => {
     const { node } = p;
-    const foreign = p.source === 'host' ? kubesprayRefusal(seen) : undefined;
-    if (foreign !== undefined) return foreign;
+    if (p.source === 'host' && seen(file(kubesprayTrace)).exists)
+      return refuse(kubesprayReason, { help: `If Kubespray no longer manages this host, remove ${kubesprayTrace}` });
     const unfinished = p.source === 'host' && !p.allow_unfinished ? unfinishedOf(seen.maybe) : '';
     if (unfinished !== '') {
       return refuse(`"kubeadm ${unfinished}" has begun on ${node.name} and has not finished`, {

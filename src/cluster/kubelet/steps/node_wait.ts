@@ -25,7 +25,6 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-/** A part of the node to wait for. */
 interface Part {
   readonly query: WaitQuery;
   /** The message if the time is over. */
@@ -44,23 +43,17 @@ function partsOf({ node, timeout }: Params, seen: Seen, { check }: Context): rea
     failure,
   });
   const server = node.api_server;
-  return [
-    part(
-      answers(kubeletHealthUrl(textOf(seen, kubeletFile))),
-      `kubelet is not healthy after ${timeout} s. See "journalctl -u kubelet" on the node.`,
-    ),
-    ...(server === null
-      ? []
-      : [
-          part(
-            { ...answers(`https://${endpointText(server.address, server.port)}/readyz`), caFile: clusterCa },
-            `The API server is not ready after ${timeout} s. See "crictl ps -a" and "crictl logs" on the node.`,
-          ),
-        ]),
-    ...((node.runs_etcd ?? node.is_control_plane)
-      ? [part(votes, `The member of etcd does not vote after ${timeout} s. See "hlb status".`)]
-      : []),
-  ];
+  const kubelet = answers(kubeletHealthUrl(textOf(seen, kubeletFile)));
+  const parts = [part(kubelet, `kubelet is not healthy after ${timeout} s. See "journalctl -u kubelet" on the node.`)];
+  if (server !== null) {
+    const ready = { ...answers(`https://${endpointText(server.address, server.port)}/readyz`), caFile: clusterCa };
+    parts.push(
+      part(ready, `The API server is not ready after ${timeout} s. See "crictl ps -a" and "crictl logs" on the node.`),
+    );
+  }
+  if (node.runs_etcd ?? node.is_control_plane)
+    parts.push(part(votes, `The member of etcd does not vote after ${timeout} s. See "hlb status".`));
+  return parts;
 }
 
 /** Returns the parts up to the first one that is not known to be healthy, so that the time runs out only once. */

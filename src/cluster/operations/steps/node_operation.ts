@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { decideOperation, operations } from '../pending.ts';
+import { decideOperation, Decision, operations } from '../pending.ts';
 import { RuleCluster, RuleNode } from '../../judge/rule.ts';
 import { notAsked } from '../../survey/state.ts';
 import { endpointText } from '../../../core/address.ts';
@@ -54,13 +54,7 @@ export default defineStep({
   summary:
     'Reports whether a renewal, a restart, an upgrade or a reboot is due on this node, by the rules of `hlb plan`',
   params,
-  returns: z.object({
-    due: z.boolean().meta({ description: 'Whether the operation is pending' }),
-    components: z.array(z.string()).meta({ description: 'The static pods whose restart is due now' }),
-    cluster_version: z.string().meta({ description: 'For `upgrade`: the version in the configuration of the cluster' }),
-    kubelet_version: z.string().meta({ description: 'For `upgrade`: the version of the running kubelet' }),
-    command: z.string().meta({ description: 'For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`' }),
-  }),
+  returns: Decision,
   observe: queriesOf,
   plan: (p, seen, _inputs, context) => {
     const decision = decide(p, seen, context);
@@ -69,6 +63,6 @@ export default defineStep({
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
     const decision = decide(p, seen, context);
-    return decision.ok ? { ...decision.value } : {};
+    return decision.ok ? decision.value : {};
   },
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { drainedHosts, judgeRollout, RolloutCluster, RolloutHost, stoppedHosts } from '../rollout.ts';
+import { drainedHosts, judgeRollout, RolloutHost, stoppedHosts } from '../rollout.ts';
 import { notAsked } from '../../survey/state.ts';
 import { afterDrain } from '../../workloads/impact.ts';
 import { Announced } from '../../workloads/state.ts';
@@ -11,6 +11,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 import { type Ask, queriesOf, readCluster, readWith } from '../../workloads/host/workloads.ts';
 import { abruptServers, requestedOf, requestedQuery, serverPodsQuery } from './rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from './rollout_check/endpoint.ts';
+import { ClusterModel } from '../../settings/model.ts';
 
 const params = z.strictObject({
   hosts: required(
@@ -26,7 +27,7 @@ const params = z.strictObject({
   ),
   afterwards: withDefault(choice(afterDrain), 'returns', 'What becomes of the drained nodes'),
   api: apiParam('The result of `cluster_info`, with the version and all Nodes'),
-  cluster: clusterParam(RolloutCluster),
+  cluster: clusterParam(ClusterModel),
 });
 type Params = z.output<typeof params>;
 

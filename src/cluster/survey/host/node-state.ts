@@ -106,15 +106,13 @@ export function componentsOf(seen: Seen): Answer<ComponentState[]> {
   return answered(states);
 }
 
-const kubeadmVersion = command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' });
-const kubeletVersion = command(['kubelet', '--version'], { answers: 'any' });
+export const programVersions = {
+  kubeadm: command(['kubeadm', 'version', '-o', 'short'], { answers: 'any' }),
+  kubelet: command(['kubelet', '--version'], { answers: 'any' }),
+};
 const versioned = components.filter((name) => name !== 'etcd');
 
-export const versionQueries: readonly Observation[] = [
-  kubeadmVersion,
-  kubeletVersion,
-  ...versioned.map(manifestQueryOf),
-];
+export const versionQueries = [...Object.values(programVersions), ...versioned.map(manifestQueryOf)];
 
 function versionOf(program: string, fact: CommandFact): Answer<string> {
   const version = fact.code === 0 ? versionIn(fact.stdout) : undefined;
@@ -123,9 +121,9 @@ function versionOf(program: string, fact: CommandFact): Answer<string> {
 }
 
 export function versionsOf(seen: Seen): Answer<Versions> {
-  const kubeadm = versionOf('kubeadm', seen(kubeadmVersion));
+  const kubeadm = versionOf('kubeadm', seen(programVersions.kubeadm));
   if (!kubeadm.answered) return kubeadm;
-  const kubelet = versionOf('kubelet', seen(kubeletVersion));
+  const kubelet = versionOf('kubelet', seen(programVersions.kubelet));
   if (!kubelet.answered) return kubelet;
   const pods = versioned.flatMap((name): readonly (readonly [string, string])[] => {
     const fact = seen(manifestQueryOf(name));

@@ -24,7 +24,7 @@ import {
 import { choice, float, list, withDefault } from '../../../module/params.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../../backup/host/backup-archive.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubesprayQuery } from '../host/kubespray.ts';
+import { kubesprayTrace } from '../../adoption/kubespray.ts';
 import { nodeNameOf, nodeNameQueries } from '../../kubelet/host/node-name.ts';
 import {
   apiReadyQuery,
@@ -41,10 +41,10 @@ import {
 } from '../host/node-state.ts';
 import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
-import { HealthCluster, type HealthSubject, healthQueries, nodeHealth } from './node_info/health.ts';
+import { type HealthSubject, healthQueries, nodeHealth } from './node_info/health.ts';
 
 const params = z.strictObject({
-  cluster: clusterParam(HealthCluster.extend({ api_port: ClusterModel.shape.api_port })),
+  cluster: clusterParam(ClusterModel),
   node: nodeParam(RuleNode.pick({ node_address: true, is_control_plane: true })),
   gather: withDefault(
     list(choice(['certificates', 'versions', 'health'])),
@@ -150,7 +150,7 @@ export default defineStep({
     file(moveFile),
     file(newCaFile),
     rebootQuery,
-    kubesprayQuery,
+    file(kubesprayTrace),
     endpointQuery(p.cluster.endpoint),
     ...(seen.maybe(apiManifest)?.exists === true ? [readyQuery(p)] : []),
     // Most hosts have joined, and asking at once saves them a round trip.
@@ -186,7 +186,7 @@ export default defineStep({
       ...(isJoined && (isPackaged || mountedFile(seen(podManifest)) !== undefined) && { foreign_balancer: true }),
       ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
       ...(restoring !== undefined && { restoring }),
-      ...(seen(kubesprayQuery).exists && { kubespray: true }),
+      ...(seen(file(kubesprayTrace)).exists && { kubespray: true }),
       cgroup_driver: said(/^cgroupDriver: (\S+)/m),
       kube_vip: seen(kubeVipManifest).exists,
       kubelet_healthy: isJoined && isKubeletHealthy(seen),

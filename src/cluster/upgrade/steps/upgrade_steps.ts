@@ -8,35 +8,19 @@ import { directionObstacle, directions } from '../reversible.ts';
 import type { Seen } from '../../../module/define.ts';
 import { choice, optional, required, withDefault } from '../../../module/params.ts';
 import { apiParam, clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { askManager, managerOf, PackageAccess } from '../../../modules/lib/package-manager/detect.ts';
+import { askManager, managerOf } from '../../../modules/lib/package-manager/detect.ts';
 import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
   nodes: required(
-    computed(z.array(z.object(NodeModel.pick({ node_name: true, is_control_plane: true }).shape))),
+    computed(z.array(NodeModel.pick({ node_name: true, is_control_plane: true }))),
     'The `hlb_node` of each node that the run may change',
   ),
   direction: withDefault(choice(directions), 'upgrade', 'What the operator has asked for'),
   open: optional(z.object({ from: z.string(), to: z.string() }), 'The `reversible` upgrade of the survey'),
   api: apiParam('The result of `cluster_info`, with the version and all Nodes'),
-  cluster: clusterParam(
-    z.object({
-      ...PackageAccess.shape,
-      ...ClusterModel.pick({
-        control_planes: true,
-        kube_proxy: true,
-        kubeadm_config: true,
-        kubeadm_skip_phases: true,
-        kubernetes_key_fingerprints: true,
-        kubernetes_key_url: true,
-        kubernetes_packages: true,
-        kubernetes_repository: true,
-        kubernetes_version: true,
-        offline_folder: true,
-      }).shape,
-    }),
-  ),
+  cluster: clusterParam(ClusterModel),
 });
 type Params = z.output<typeof params>;
 
@@ -82,7 +66,6 @@ export default defineStep({
   result: (p, seen) => {
     const { steps, obstacles } = upgradeRoute(p, offered(p, seen));
     const { control_plane, worker } = imagesOfSteps(p.cluster, steps);
-    const first = { ...p.cluster, kubernetes_version: steps[0] ?? p.cluster.kubernetes_version };
     const wanted = p.cluster.kubernetes_version;
     const wrongWay = directionObstacle({
       direction: p.direction,
@@ -93,7 +76,7 @@ export default defineStep({
     return {
       steps,
       obstacles: wrongWay === undefined ? obstacles : [wrongWay],
-      image_config: imageConfiguration(first),
+      image_config: imageConfiguration({ ...p.cluster, kubernetes_version: steps[0] ?? wanted }),
       control_plane_images: control_plane,
       worker_images: worker,
     };

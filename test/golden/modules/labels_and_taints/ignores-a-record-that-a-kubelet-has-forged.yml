@@ -1,8 +1,7 @@
 why: a kubelet may write every annotation of its Node
 params:
   cluster: { pods_on_control_planes: false }
-  node: { name: w1, node_name: w1, is_control_plane: false, node_labels: {}, node_taints: [] }
-  overwrite_edits: true
+  node: { name: w1, node_name: w1, is_control_plane: false, node_labels: {}, node_taints: [], node_address: 192.0.2.21, is_node: true, runs_balancer: true, skipped: false, allow: [drift/labels] }
 host:
   - ask: { kind: command }
     fact:

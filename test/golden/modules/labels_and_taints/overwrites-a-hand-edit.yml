@@ -4,10 +4,14 @@ params:
   node:
     name: w1
     node_name: w1
+    node_address: 192.0.2.21
+    is_node: true
     is_control_plane: false
+    runs_balancer: true
+    skipped: false
     node_labels:
       zone: a
-  overwrite_edits: true
+    allow: [drift/labels]
 host:
   - ask:
       kind: command

@@ -1,6 +1,7 @@
 why: "asking changes nothing"
 params:
-  cluster: { endpoint: "127.0.0.1:16443" }
+  cluster: { endpoint: "127.0.0.1:16443",
+    cluster_name: prod, snapshots: /srv/snapshots, pod_subnet: 10.244.0.0/16, service_subnet: 10.96.0.0/12, https_proxy: "", no_proxy: "", proxy_environment: {}, api_servers: [], control_planes: [], workers: [], balancer_hosts: [], skipped_hosts: [], ipv6: false, inventory_dir: /srv, common_kubelet_config: {}, patterns: { nodes: all, nodes_not_skipped: all, workers_not_skipped: workers, nodes_and_balancers: all }, places: {} }
   node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_control_plane: true }
   gather: [certificates, versions]
 host:

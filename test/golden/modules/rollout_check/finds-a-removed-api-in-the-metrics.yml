@@ -2,7 +2,8 @@ params:
   hosts: [{ node: { name: cp1, node_name: cp1, is_control_plane: true }, stops_api: true }]
   steps: [v1.32.1]
   api: { version: { answered: true, value: v1.31.4 }, nodes: { answered: true, value: {} }, etcd: { answered: false, reason: not asked } }
-  cluster: { control_planes: [], api_servers: [{ name: cp1, address: 192.0.2.11, port: 6443 }, { name: cp2, address: 192.0.2.12, port: 6443 }] }
+  cluster: { control_planes: [], api_servers: [{ name: cp1, address: 192.0.2.11, port: 6443 }, { name: cp2, address: 192.0.2.12, port: 6443 }],
+    cluster_name: prod, snapshots: /srv/snapshots, pod_subnet: 10.244.0.0/16, service_subnet: 10.96.0.0/12, https_proxy: "", no_proxy: "", proxy_environment: {}, endpoint: "127.0.0.1:16443", workers: [], balancer_hosts: [], skipped_hosts: [], ipv6: false, inventory_dir: /srv, common_kubelet_config: {}, patterns: { nodes: all, nodes_not_skipped: all, workers_not_skipped: workers, nodes_and_balancers: all }, places: {} }
 host:
   - ask: { kind: command }
     fact:

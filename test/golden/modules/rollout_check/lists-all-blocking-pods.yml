@@ -1,7 +1,8 @@
 params:
   hosts: [{ node: { name: w1, node_name: w1, is_control_plane: false }, drains: true }]
   api: { version: { answered: true, value: v1.34.9 }, nodes: { answered: true, value: {} }, etcd: { answered: false, reason: not asked } }
-  cluster: { control_planes: [], api_servers: [] }
+  cluster: { control_planes: [], api_servers: [],
+    cluster_name: prod, snapshots: /srv/snapshots, pod_subnet: 10.244.0.0/16, service_subnet: 10.96.0.0/12, https_proxy: "", no_proxy: "", proxy_environment: {}, endpoint: "127.0.0.1:16443", workers: [], balancer_hosts: [], skipped_hosts: [], ipv6: false, inventory_dir: /srv, common_kubelet_config: {}, patterns: { nodes: all, nodes_not_skipped: all, workers_not_skipped: workers, nodes_and_balancers: all }, places: {} }
 host:
   - ask: { kind: command, argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, --raw=/apis/policy/v1/poddisruptionbudgets] }
     fact:

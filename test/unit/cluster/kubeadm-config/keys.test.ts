@@ -25,8 +25,8 @@ describe('The file of the encryption keys', () => {
     ['only the manifest', { edit: ['kube-apiserver.yaml', ...byHand] }, true],
     ['nothing', {}, false],
   ] as const)('that hlb once shipped stays and is no drift as long as it is named: by %s', async (_, more, stays) => {
-    const on = (params: object) => onNode({ version, host: shipped, ...more }, params);
-    const { changes } = await on({ state: 'applied', part: 'files', overwrite_edits: true });
+    const on = (params: object, erases = false) => onNode({ version, host: shipped, erases, ...more }, params);
+    const { changes } = await on({ state: 'applied', part: 'files' }, true);
     expect(changes.some(({ path }) => path === keysFile)).toBe(!stays);
     expect((await on({ state: 'compared' })).reasons.join().includes(`file ${keysFile}`)).toBe(!stays);
   });
@@ -41,7 +41,7 @@ describe('The file of the encryption keys', () => {
   const host = [fileFact('/etc/kubernetes/manifests/kube-apiserver.yaml', manifest)];
 
   it('stops an upgrade and a new control plane if the cluster does not store its path', async () => {
-    const on = (before: string) => onCluster({ version, host }, { state: 'compared', before, overwrite_edits: true });
+    const on = (before: string) => onCluster({ version, host, erases: true }, { state: 'compared', before });
     expect((await on('upgrade')).refusal).toContain('kubeadm would give the next one none');
     expect((await on('join')).result['keys_problem']).toContain(keysFile);
   });

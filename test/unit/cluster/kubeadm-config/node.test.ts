@@ -152,7 +152,7 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       expect((await on(situation, params)).refusal).toContain(
         'would erase hand edits:\n  kube-apiserver --watch-cache',
       );
-      expect((await on(situation, { ...params, overwrite_edits: true })).refusal).toBeUndefined();
+      expect((await on({ ...situation, erases: true }, params)).refusal).toBeUndefined();
     }
   });
 

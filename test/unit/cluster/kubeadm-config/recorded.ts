@@ -32,6 +32,8 @@ export interface Situation {
   readonly wanted?: Accepted;
   /** Further variables of the inventory, which do not change what kubeadm renders. */
   readonly vars?: JsonObject;
+  /** Whether the operator allows `drift/settings`. */
+  readonly erases?: boolean;
   /** A hand edit: in the named file or ConfigMap, a text and its replacement. */
   readonly edit?: readonly [name: string, from: string, to: string];
   /** Answers that replace those of the healthy host. */
@@ -65,7 +67,10 @@ const Ran = z.object({
 
 async function ran(module: Module, settings: Accepted, situation: Situation, params: object, host: readonly object[]) {
   const { cluster, node } = await modelOf(
-    inventoryWith({ ...accepted[settings], ...situation.vars }, situation.version),
+    inventoryWith(
+      { ...accepted[settings], ...situation.vars, ...(situation.erases && { allow: ['drift/settings'] }) },
+      situation.version,
+    ),
   );
   const all = JSON.parse(JSON.stringify({ cluster, node: node('cp1'), ...params }));
   const came = runCase(module, Case.parse({ params: all, host, done: situation.done }));

@@ -197,12 +197,8 @@ export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
 export function renderQueryOf(p: Rendering, sources: Sources, seen: Seen): CommandQuery {
   if (!seen(joined).exists) {
     const situation = { ...newSituation(p, sources, seen), version: seen(kubeadmVersion).stdout.trim() };
-    return renderQuery(
-      kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' }),
-      [],
-      '',
-      '^$',
-    );
+    const input = kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' });
+    return renderQuery(input, [], '', '^$');
   }
   const phases = [
     ...(p.node.is_control_plane ? ['control-plane all'] : []),
@@ -248,13 +244,15 @@ export interface ComparedNode extends Compared {
 export const unreadable = (what: string): string =>
   `Expected ${what} to be the YAML that kubeadm writes, but it is missing or damaged`;
 
-/** Compares a node that has joined, and whose kubeadm has accepted the settings. */
+/** Compares a node that has joined. Returns a string if the settings are rejected or the node is damaged. */
 export function comparedNode(
   p: Rendering & { readonly effective_kubelet?: JsonObject | undefined },
   sources: Sources,
   seen: Seen,
-): Result<ComparedNode, string> {
-  if (seen(kubeadmVersion).code !== 0) return err('Expected kubeadm on a node of the cluster, found none');
+): ComparedNode | string {
+  const refusal = rejectionOf(p, sources, seen);
+  if (refusal !== undefined) return refusal;
+  if (seen(kubeadmVersion).code !== 0) return 'Expected kubeadm on a node of the cluster, found none';
   const rendered = (name: string): string => renderedFile(seen(renderQueryOf(p, sources, seen)).stdout, name);
   const live = liveDocuments(p, sources, seen);
   const recorded = new Map(targetsOf(p).map((target) => [target, recordIn(textAt(seen, recordPath(target)))]));
@@ -274,10 +272,14 @@ export function comparedNode(
   };
   const subject = { cluster: p.cluster, node: p.node, files: sources.files };
   const [ofLive, ofWanted] = [nodeFields(subject, live), nodeFields(subject, wanted)];
-  if (!ofLive.ok) return err(unreadable(ofLive.error));
-  if (!ofWanted.ok) return err(`kubeadm did not render ${ofWanted.error}`);
-  const { offered, ...fields } = withAdopted(p.cluster, { live: ofLive.value, wanted: ofWanted.value, recorded });
-  return ok({
+  if (!ofLive.ok) return unreadable(ofLive.error);
+  if (!ofWanted.ok) return `kubeadm did not render ${ofWanted.error}`;
+  const { offered, ...fields } = withAdopted(p.cluster, {
+    live: ofLive.value,
+    wanted: ofWanted.value,
+    applied: recorded,
+  });
+  return {
     of: p.node.is_control_plane ? 'control plane' : 'worker',
     comparisons: compareNode(fields),
     offered,
@@ -291,7 +293,7 @@ export function comparedNode(
       foreignFlags: foreignKubeletFlags(p.node, commandLine, live.kubeletFlags),
     },
     wanted,
-  });
+  };
 }
 
 export const recordedText = (seen: Seen, target: NodeTarget): string | undefined => textAt(seen, recordPath(target));

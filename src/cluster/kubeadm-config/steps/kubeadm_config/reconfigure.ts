@@ -86,15 +86,14 @@ function withSaved(program: Program, parts: Pick<Transaction, 'do' | 'undo'>): T
 /** The components that must not run while another one is away, with the texts of their manifests. */
 export type Dependents = ReadonlyMap<Component, string>;
 
-/** `former` is the text of the saved manifest. */
-export function componentRestored(
-  component: Component,
-  {
-    former,
-    dependents,
-    seconds,
-  }: { readonly former: string; readonly dependents: Dependents; readonly seconds: number },
-): readonly Change[] {
+interface Restart {
+  /** The text of the saved manifest. */
+  readonly former: string;
+  readonly dependents: Dependents;
+  readonly seconds: number;
+}
+
+export function componentRestored(component: Component, { former, dependents, seconds }: Restart): readonly Change[] {
   return [
     ...stopping([component, ...dependents.keys()], seconds),
     restore(component),
@@ -130,16 +129,13 @@ else journalctl -u kubelet -n 500 --no-pager -o cat | grep ${component} | grep '
 
 export function componentReconfigured(
   component: Component,
-  next: {
-    readonly former: string;
+  next: Restart & {
     readonly manifest: string;
-    readonly dependents: Dependents;
     readonly files: ReadonlyMap<string, Content>;
     /** Certificates to replace, without the extension, and the change that creates the missing ones. */
     readonly certificates: { readonly bases: readonly string[]; readonly create: Change };
     /** The IDs of the containers that the component has had so far. */
     readonly containers: readonly string[];
-    readonly seconds: number;
   },
 ): Transaction {
   const [path, away] = [manifestQueryOf(component).path, stoppedQueryOf(component).path];

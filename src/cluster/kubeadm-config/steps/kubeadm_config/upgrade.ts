@@ -112,15 +112,13 @@ function replacing(p: Params, sources: Sources, seen: Seen): Plan {
   const [wanted, kubeadm] = [p.cluster.kubernetes_version, seen(kubeadmVersion).stdout.trim()];
   if (seriesOf(kubeadm) !== seriesOf(wanted))
     return refuse(`Expected kubeadm ${wanted}, found ${kubeadm || 'none'}. Install it first`);
-  const rejection = observed.rejectionOf(rendering(p), sources, seen);
-  if (rejection !== undefined) return refuse(rejection);
   const node = observed.comparedNode(rendering(p), sources, seen);
-  if (!node.ok) return refuse(node.error);
+  if (typeof node === 'string') return refuse(node);
   const former = manifestsOf(p.state === 'upgraded' ? componentsIn(p.cluster) : ofKubernetes, seen);
-  const rendered = node.value.wanted.manifests;
+  const rendered = node.wanted.manifests;
   const [etcd = '', nextEtcd = ''] = [former, rendered].map((all) => tagOf(imageIn(all.get('etcd') ?? '')));
   const replaced = [...rendered].filter(([one]) => former.has(one) && !(one === 'etcd' && isOlder(nextEtcd, etcd)));
-  const comparisons = node.value.comparisons.filter(({ target }) => replaced.some(([one]) => one === target));
+  const comparisons = node.comparisons.filter(({ target }) => replaced.some(([one]) => one === target));
   const obstacles = comparisons.flatMap((one) =>
     changesOf(one, true).flatMap((change) => fixedSetting(one.target, change) ?? []),
   );

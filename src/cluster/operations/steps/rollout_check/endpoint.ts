@@ -1,4 +1,3 @@
-import type { RolloutView } from '../../rollout.ts';
 import {
   endpointsIn,
   endpointsQuery,
@@ -9,10 +8,9 @@ import {
 } from '../../../../ha/used-endpoint.ts';
 import type { Observation } from '../../../../host/observation.ts';
 import type { Seen } from '../../../../module/define.ts';
+import type { ClusterModel } from '../../../settings/model.ts';
 
-type Cluster = RolloutView['cluster'];
-
-export function endpointQueries({ api_servers }: Cluster, seen: Seen): readonly Observation[] {
+export function endpointQueries({ api_servers }: ClusterModel, seen: Seen): readonly Observation[] {
   const fact = seen.maybe(endpointsQuery);
   return [
     endpointsQuery,
@@ -21,7 +19,7 @@ export function endpointQueries({ api_servers }: Cluster, seen: Seen): readonly 
 }
 
 /** Returns where the endpoints of one host lead. It leaves out an address that keepalived may move: one host cannot tell where. */
-export function waysOfHost({ api_servers, endpoint_fails_over }: Cluster, seen: Seen): readonly Through[] {
+export function waysOfHost({ api_servers, endpoint_fails_over }: ClusterModel, seen: Seen): readonly Through[] {
   const used = endpointsIn(seen(endpointsQuery))
     .map((one) => usedEndpoint(one, seen(routesQuery(one, api_servers.length))))
     .filter(({ samples = [] }) => !samples.some(({ tracks }) => tracks));

@@ -4,7 +4,7 @@ import { answersAt } from '../../../../host/condition.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { documentIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
-import { ClusterModel } from '../../../settings/model.ts';
+import type { ClusterModel } from '../../../settings/model.ts';
 import { rivalManifests } from '../../../control-plane/rules.ts';
 import type { NodeHealth } from '../../state.ts';
 import { isHaproxy } from '../../../settings/topology.ts';
@@ -27,20 +27,8 @@ import { dnsQuery } from './dns.ts';
 
 /** The questions behind `health`. Those that explain a fault are asked only after an answer has shown the fault. */
 
-export const HealthCluster = z.object(
-  ClusterModel.pick({
-    endpoint: true,
-    kube_proxy: true,
-    kubeadm_config: true,
-    kubeadm_skip_phases: true,
-    lb_placement: true,
-    lb_port: true,
-    vip_address: true,
-  }).shape,
-);
-
 export interface HealthSubject {
-  readonly cluster: z.output<typeof HealthCluster>;
+  readonly cluster: ClusterModel;
   /** How long a part may take to answer. */
   readonly seconds: number;
   readonly mayHaveJoined: boolean;
