@@ -28,11 +28,11 @@ export function settingsPage(): Page {
 }
 
 export function settingPage(setting: Setting): Page {
-  const { name, description, perHost, computedDefault, schema, change } = setting;
+  const { name, description, perHost, computedDefault, schema, change, refused } = setting;
   const facts = [
     `- Type: ${typeText(setting)}${perHost ? '; per host' : ''}`,
     `- Default: ${computedDefault ?? `\`${JSON.stringify(schema.parse(undefined))}\``}`,
-    `- If changed on a running cluster: ${change}`,
+    `- If changed on a running cluster: ${refused === true ? 'Refused. ' : ''}${change}`,
   ];
   return {
     title: `setting ${name}`,

@@ -83,7 +83,7 @@ export function settingsRefusal(cluster: RuleCluster, states: ReadonlyMap<string
       help: 'Run move-endpoint.yml again',
     };
   if (problems.length === 0) return undefined;
-  const effects = problems.flatMap(({ variables }) => variables.map((name) => settings.get(name)?.change.effect));
+  const effects = problems.flatMap(({ variables }) => variables.map((name) => settings.get(name)?.change));
   return {
     message: `The cluster runs with other settings, which this playbook does not change: ${problems.map((one) => one.message).join('; ')}`,
     help: ['Set the variables to what runs.', ...new Set(effects)].join(' ').replace(/\.$/, ''),

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { haproxyTag, kubeVipImage } from '../containerd/image-name.ts';
 import { bool, filledText, port, text, textLike } from './types.ts';
-import { nextRun, refused, setting } from './setting.ts';
+import { nextRun, setting } from './setting.ts';
 
 const movesEndpoint = 'move-endpoint.yml moves the nodes to the new endpoint while the old one still serves.';
 const replacesKubeVip = 'configure.yml replaces kube-vip on one control plane after the other.';
@@ -26,7 +26,8 @@ export const balancers = {
     }),
     api_port: setting(port.default(6443), {
       description: 'The port of the API servers.',
-      change: refused('The API servers listen on the old port, and no balancer would find them.'),
+      change: 'The API servers listen on the old port, and no balancer would find them.',
+      refused: true,
     }),
     control_plane_endpoint: setting(
       textLike(/^(\S+:\d+)?$/, 'an address and a port, such as api.example.org:16443').default(''),
@@ -79,7 +80,8 @@ export const balancers = {
     }),
     lb_health_port: setting(port.default(defaultPlace.healthPort), {
       description: 'The port on the loopback address at which a balancer reports its state.',
-      change: refused('The guards would not find the balancers that run, and would stop every rollout.'),
+      change: 'The guards would not find the balancers that run, and would stop every rollout.',
+      refused: true,
     }),
   },
 };

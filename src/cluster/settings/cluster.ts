@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { officialFingerprint, officialRepository } from '../machine/package-repository.ts';
 import { bool, filledText, integer, text, textLike, texts } from './types.ts';
 import { defaultVersion } from '../upgrade/versions.ts';
-import { nextRun, refused, setting } from './setting.ts';
+import { nextRun, setting } from './setting.ts';
 
 /** A login would be in a file that every user of a host can read. */
 const url = String.raw`https?://[^\s/@{}]+(/([^\s{}#"]|\{(minor|format)\})*)?`;
@@ -106,7 +106,8 @@ export const cluster = {
     }),
     encryption_file: setting(textLike(/^\//, 'an absolute path').default('/etc/kubernetes/enc/config.yaml'), {
       description: 'The encryption configuration on the control planes. Its folder must contain no other files.',
-      change: refused('rotate-encryption-key.yml stops if the API servers use another file.'),
+      change: 'rotate-encryption-key.yml stops if the API servers use another file.',
+      refused: true,
     }),
     rotate_after: setting(integer(0).default(90), {
       description: 'Days until rotate-encryption-key.yml replaces a key; 0 replaces it whatever its age.',

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { bool, clusterConfiguration, flags, passingThrough, text, texts } from './types.ts';
-import { configured, refused, setting, throughApi } from './setting.ts';
+import { configured, setting, throughApi } from './setting.ts';
 
 const mapping = passingThrough({});
 /** The fields of an add-on's pods that hlb compares and keeps. */
@@ -55,7 +55,8 @@ export const kubernetes = {
     cgroup_driver: setting(z.enum(['systemd', 'cgroupfs']).default('systemd'), {
       description:
         'The cgroup driver of kubelet and containerd. Use cgroupfs only where systemd does not own the cgroups.',
-      change: refused('kubelet and containerd must change it together, without pods: drain and reinstall each node.'),
+      change: 'kubelet and containerd must change it together, without pods: drain and reinstall each node.',
+      refused: true,
     }),
     kubeadm_skip_phases: setting(texts.default([]), {
       description: 'Phases that "kubeadm init" skips.',

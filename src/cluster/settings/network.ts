@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from './types.ts';
-import { nextRun, onBootstrap, refused, setting } from './setting.ts';
+import { nextRun, onBootstrap, setting } from './setting.ts';
 
-const inUse = refused('Running pods and services have addresses of the old range; another one needs a new cluster.');
+const inUse = 'Running pods and services have addresses of the old range; another one needs a new cluster.';
 const newProxy = 'The next installation of packages uses it, and configure.yml gives it to containerd.';
 const ranges = String.raw`[\da-fA-F.:]+/\d+(,[\da-fA-F.:]+/\d+)?`;
 
@@ -54,6 +54,7 @@ export const network = {
           'The addresses of pods; two ranges with a comma for IPv4 and IPv6. Empty if the network plugin has its own.',
         computedDefault: '`10.244.0.0/16`, or `fd00:10:244::/56` if a control plane has an IPv6 address',
         change: inUse,
+        refused: true,
         example: '10.244.0.0/16',
       },
     ),
@@ -61,6 +62,7 @@ export const network = {
       description: 'The addresses of services; two ranges with a comma for IPv4 and IPv6.',
       computedDefault: '`10.96.0.0/12`, or `fd00:10:96::/112` if a control plane has an IPv6 address',
       change: inUse,
+      refused: true,
       example: '10.96.0.0/12',
     }),
     http_proxy: setting(proxyUrl.default(''), {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { filledText, labels, taint, text, textLike, texts } from './types.ts';
-import { onBootstrap, refused, setting, throughApi } from './setting.ts';
+import { onBootstrap, setting, throughApi } from './setting.ts';
 
 export const nodes = {
   ofHost: {
@@ -13,7 +13,8 @@ export const nodes = {
     node_name: setting(filledText.exactOptional(), {
       description: 'The name of the Node in Kubernetes. It need not be the host name.',
       computedDefault: 'the name in the inventory, in lower case',
-      change: refused('A node keeps the name with which it joined: remove it, and add it again.'),
+      change: 'A node keeps the name with which it joined: remove it, and add it again.',
+      refused: true,
     }),
     node_ips: setting(
       textLike(/^([\da-fA-F.:]+(,[\da-fA-F.:]+)?)?$/, 'addresses such as 10.0.0.11,fd00::11').default(''),

@@ -4,6 +4,7 @@ export interface About {
   readonly description: string;
   /** What another value does to a running cluster: a sentence that names the playbook, or gives the reason of a refusal. */
   readonly change: string;
+  readonly refused?: true;
   /** Describes a default that depends on the inventory; topology.ts computes it. */
   readonly computedDefault?: string;
   /** A value in YAML. `hlb init` writes the settings that have one as comments. */
@@ -18,8 +19,6 @@ export function setting<Schema extends z.ZodType>(schema: Schema, what: About): 
   about.set(schema, what);
   return schema;
 }
-
-export const refused = (reason: string): string => `Refused. ${reason}`;
 
 export const nextRun = 'The next run uses it.';
 export const onBootstrap = 'bootstrap.yml applies it.';

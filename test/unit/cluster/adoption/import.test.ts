@@ -54,12 +54,12 @@ function proofOf(found: FoundCluster, draft: Draft, { stored = (plain) => plain,
       );
     const live = fieldsWith((file) => host.manifests[file] ?? host.kubeletConfig);
     const wanted = fieldsWith((file) => fileOf(name, file, rendered));
-    const { offered, ...fields } = withAdopted(cluster, { live, wanted, recorded: new Map() });
+    const { offered, ...fields } = withAdopted(cluster, { live, wanted, applied: new Map() });
     return [name, { ...common, of: 'control plane', comparisons: compareNode(fields), offered }];
   });
   const plain = storedFor(version, 'plain');
   const [live, wanted] = [valueOf(storedFields(stored(plain))), valueOf(storedFields(plain))];
-  const { offered, ...fields } = withAdopted(cluster, { live, wanted, recorded: new Map() });
+  const { offered, ...fields } = withAdopted(cluster, { live, wanted, applied: new Map() });
   return {
     nodes: new Map(ofNodes),
     cluster: { ...common, of: 'cluster', comparisons: compareStored(cluster, fields), offered },

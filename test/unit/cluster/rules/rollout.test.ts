@@ -3,6 +3,7 @@ import { judgeRollout, RolloutHost, type RolloutView } from '../../../../src/clu
 import { type RouteView, upgradeRoute } from '../../../../src/cluster/upgrade/route.ts';
 import { answered, type KubeNode, notAsked, unanswered } from '../../../../src/cluster/survey/state.ts';
 import { idle } from '../workloads/fixtures.ts';
+import { modelsOf } from '../../../../src/cluster/adoption/draft.ts';
 
 const saying = (...texts: readonly string[]) => texts.map((text) => expect.stringContaining(text));
 const controlPlanes = (count: number) =>
@@ -30,10 +31,13 @@ function host(name: string, work: object, allowed: readonly string[] = []) {
   return RolloutHost.parse({ node, ...work });
 }
 
+const { cluster: usual } = modelsOf({ entries: [], hosts: [], files: [] });
+
 function judged(count: number, view: Partial<RolloutView>, cluster: Partial<RolloutView['cluster']> = {}) {
   const servers = controlPlanes(count);
   return judgeRollout({
     cluster: {
+      ...usual,
       accept_downtime: false,
       drain_surge: false,
       maintenance_conditions: [],
@@ -145,7 +149,7 @@ describe('the steps of an upgrade', () => {
     const kubelets = { cp1: kubeNode('v1.33.4'), cp2: kubeNode('v1.33.4'), w1: kubeNode(worker) };
     const cluster = { kube_proxy: true, kubeadm_config: {}, kubeadm_skip_phases: [], control_planes: controlPlanes(2) };
     const view: RouteView = {
-      cluster: { ...cluster, kubernetes_version: wanted, offline_folder: folder },
+      cluster: { ...usual, ...cluster, kubernetes_version: wanted, offline_folder: folder },
       nodes: limit.map((name) => ({ node_name: name, is_control_plane: name.startsWith('cp') })),
       api: { version: answered('v1.33.4'), nodes: answered(kubelets) },
     };
