@@ -1,9 +1,9 @@
 import type { Diagnostic } from './diagnostic.ts';
 import { diagnosticsGithub } from './diagnostic-github.ts';
-import { diagnosticsJson } from './diagnostic-json.ts';
 import { inOrder } from './diagnostic-order.ts';
 import { excerpt } from './excerpt.ts';
 import { type Page, type Paint, painter } from './paint.ts';
+import { placeJson } from './place-json.ts';
 import { printable } from './printable.ts';
 import { placeText } from './source.ts';
 import { wrapped } from './wrapped.ts';
@@ -39,4 +39,19 @@ function textOf(diagnostic: Diagnostic, paint: Paint): readonly string[] {
     ...(conditional === true ? [`  ${paint('cyan', 'note:')} This fails only a host that gets here`] : []),
     ...(help === undefined ? [] : wrapped(`  ${paint('cyan', 'help:')} ${printable(help)}`, '  ', paint)),
   ];
+}
+
+/** Formats diagnostics as a JSON array with an object per diagnostic, for editors and scripts. */
+function diagnosticsJson(diagnostics: readonly Diagnostic[]): string {
+  const items = diagnostics.map(({ code, severity, message, at, related, help }) => ({
+    ...(at === undefined ? {} : placeJson(at)),
+    severity,
+    code,
+    message,
+    ...(help === undefined ? {} : { help }),
+    ...(related === undefined || related.length === 0
+      ? {}
+      : { related: related.map((one) => ({ ...placeJson(one.at), message: one.message })) }),
+  }));
+  return `${JSON.stringify(items, null, 2)}\n`;
 }

@@ -12,13 +12,7 @@ export function once<T>(compute: () => T): () => T {
 /** Returns a function that computes its result once for each key, and keeps all of them. */
 export function perKey<Key, T>(compute: (key: Key) => T): (key: Key) => T {
   const results = new Map<Key, { readonly value: T }>();
-  return (key) => {
-    const before = results.get(key);
-    if (before !== undefined) return before.value;
-    const value = compute(key);
-    results.set(key, { value });
-    return value;
-  };
+  return (key) => getOrAdd(results, key, () => ({ value: compute(key) })).value;
 }
 
 /** Returns the value that a map has for a key. If it has none, computes one and adds it. */

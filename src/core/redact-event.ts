@@ -15,14 +15,11 @@ type Rules<T> = { readonly [Key in keyof T]?: Rule<T[Key]> } & {
   readonly [Key in keyof T as [Open<T[Key]>] extends [never] ? never : Key]-?: unknown;
 };
 
-/** Redacts every field of an event that can contain a secret. */
-export type RedactEvent = (event: Event) => Event;
-
 /**
  * Creates the redactor of events. `isPublic` returns whether a host is in the inventory. Such names are not redacted,
  * since views identify hosts by them.
  */
-export function createRedactEvent(redactor: Redactor, isPublic: (host: string) => boolean): RedactEvent {
+export function createRedactEvent(redactor: Redactor, isPublic: (host: string) => boolean): (event: Event) => Event {
   const { text } = redactor;
   const texts = (list: readonly string[]): readonly string[] => list.map(text);
   const host = (name: string): string => (isPublic(name) ? name : text(name));

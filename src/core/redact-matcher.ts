@@ -1,3 +1,4 @@
+import { addTo } from './lists-by-key.ts';
 import type { Needle } from './redact-needles.ts';
 
 /** A range in a text; `end` is exclusive. */
@@ -46,9 +47,7 @@ export function createMatcher(): Matcher {
     let hash = 0;
     for (let at = 0; at < window; at += 1) hash = next(hash, folded, at);
     beginsHere[hash] = 1;
-    const same = byHash.get(hash);
-    if (same === undefined) byHash.set(hash, [{ text, match, folded }]);
-    else same.push({ text, match, folded });
+    addTo(byHash, hash, { text, match, folded });
   }
 
   function spansIn(text: string): readonly Span[] {
