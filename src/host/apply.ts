@@ -84,11 +84,12 @@ function bodyOf(change: Change, options: ApplyOptions, nested: boolean): string 
   const flush = options.flush !== 'later' || nested;
   switch (change.kind) {
     case 'write-file':
-      return writeFile(change, {
+      return writeFile(
+        change,
         flush,
-        takesUpload: options.takesUpload === true && !nested,
-        uploaded: options.uploaded ?? (() => undefined),
-      });
+        options.uploaded?.(change.content.sha256),
+        options.takesUpload === true && !nested,
+      );
     case 'fill-file':
       return fillFile(change, flush);
     case 'make-directory':
@@ -121,16 +122,8 @@ function bodyOf(change: Change, options: ApplyOptions, nested: boolean): string 
       return waitUntil(change);
     case 'reboot':
       return reboot(change);
-    case 'transaction': {
-      const scripts = (changes: readonly Change[]): readonly string[] =>
-        changes.map((one) => scriptOf(one, options, true));
-      return transaction({
-        do: scripts(change.do),
-        verify: scripts(change.verify),
-        undo: scripts(change.undo),
-        undoIf: change.undoIf === undefined ? undefined : scriptOf(change.undoIf, options, true),
-      });
-    }
+    case 'transaction':
+      return transaction(change, (one) => scriptOf(one, options, true));
     default:
       return unreachable(change);
   }
@@ -167,8 +160,7 @@ function outcomeOf(result: StepResult): ChangeOutcome {
 }
 
 function reasonOf(word: string): Extract<ChangeOutcome, { status: 'failed' }>['reason'] {
-  if (word === 'timeout') return 'timeout';
-  if (word === 'verify' || word === 'not-started' || word === 'no-directory') return word;
+  if (word === 'timeout' || word === 'verify' || word === 'not-started' || word === 'no-directory') return word;
   return word === 'invalid' ? 'validate' : 'exit-code';
 }
 
@@ -176,11 +168,6 @@ function reasonOf(word: string): Extract<ChangeOutcome, { status: 'failed' }>['r
 function said(output: string): { readonly text: string; readonly word: string; readonly rest: string } {
   const at = output.lastIndexOf(sayMark);
   if (at === -1) return { text: output, word: '', rest: '' };
-  const line = output.slice(at + sayMark.length);
-  const blank = line.indexOf(' ');
-  return {
-    text: output.slice(0, at),
-    word: blank === -1 ? line : line.slice(0, blank),
-    rest: blank === -1 ? '' : line.slice(blank + 1),
-  };
+  const [word = '', ...rest] = output.slice(at + sayMark.length).split(' ');
+  return { text: output.slice(0, at), word, rest: rest.join(' ') };
 }

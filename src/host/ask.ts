@@ -1,7 +1,6 @@
 import type { Condition } from './condition.ts';
 import type {
   AttemptQuery,
-  CommandAnswer,
   CommandQuery,
   ContainersQuery,
   DirectoryQuery,
@@ -49,10 +48,7 @@ export function file(
 }
 
 /** Asks for everything below a directory; `depth` limits the levels. */
-export function directory(
-  path: string,
-  options: { readonly depth?: number; readonly hashes?: readonly HashName[] } = {},
-): DirectoryQuery {
+export function directory(path: string, options: Partial<Omit<DirectoryQuery, 'kind' | 'path'>> = {}): DirectoryQuery {
   return {
     kind: 'directory',
     path,
@@ -134,10 +130,7 @@ export function http(url: string, options: Partial<Omit<HttpQuery, 'kind' | 'url
 }
 
 /** Waits for a condition. Checks once a second for at most 300 s by default. */
-export function wait(
-  until: Condition,
-  options: { readonly timeoutMs?: number; readonly delayMs?: number; readonly intervalMs?: number } = {},
-): WaitQuery {
+export function wait(until: Condition, options: Partial<Omit<WaitQuery, 'kind' | 'until'>> = {}): WaitQuery {
   return {
     kind: 'wait',
     until,
@@ -162,14 +155,7 @@ export function haproxy(socket: string, commands: readonly string[]): HaproxyQue
  */
 export function command(
   argv: readonly string[],
-  options: {
-    readonly env?: Readonly<Record<string, string>>;
-    readonly timeoutMs?: number;
-    readonly answers?: readonly CommandAnswer[] | 'any';
-    readonly about?: string;
-    readonly stdin?: string;
-    readonly expandsHome?: true;
-  } = {},
+  options: Partial<Omit<CommandQuery, 'kind' | 'argv'>> = {},
 ): CommandQuery {
   const { env = {}, timeoutMs = 60_000, ...rest } = options;
   return { kind: 'command', argv, env, timeoutMs, ...rest };

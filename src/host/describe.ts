@@ -4,6 +4,7 @@ import type { Attributes, Change, Content, Run } from './change.ts';
 import { sizeOf } from './content.ts';
 import type { FileFact } from './observation.ts';
 import { packedPaths } from './pack-script.ts';
+import { plainText } from './quote.ts';
 
 /** Describes a change in one line, such as `write /etc/haproxy/haproxy.cfg (1,204 bytes, mode 0644)`. */
 export function describeChange(change: Change): string {
@@ -112,15 +113,8 @@ function contentAfter(content: Content): string {
     : `(${grouped(content.size)} bytes, sha256 ${content.sha256})\n`;
 }
 
-const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-
 function readable(bytes: Uint8Array): string {
-  try {
-    if (!bytes.includes(0)) return utf8.decode(bytes);
-  } catch {
-    // Not UTF-8: described as binary below.
-  }
-  return `(${grouped(bytes.length)} bytes, binary)\n`;
+  return plainText(bytes) ?? `(${grouped(bytes.length)} bytes, binary)\n`;
 }
 
 function attributesDiff(path: string, wanted: Attributes, before: FileFact | undefined): readonly Diff[] {

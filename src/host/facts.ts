@@ -1,5 +1,5 @@
 import { keyOf } from './key.ts';
-import type { AnyFact, AttemptFact, FactOf, FactTable, Observation, PlainFact, Question } from './observation.ts';
+import type { AnyFact, FactOf, FactTable, Observation, PlainFact, Question } from './observation.ts';
 
 /** The reason why a host could not answer a question. */
 export interface Problem {
@@ -40,11 +40,11 @@ export function problemOf(facts: Facts, observation: Observation): Problem | und
   return facts.get(keyOf(observation))?.problem;
 }
 
-/** Returns the fact of an `attempt` question. */
-export function attempted(
-  answer: { readonly fact: PlainFact } | { readonly problem: Problem },
-): AttemptFact<PlainFact> {
-  return 'fact' in answer ? { answered: true, fact: answer.fact } : { answered: false, reason: answer.problem.message };
+/** Returns the state of a question after its answer. For an `attempt`, a problem is a fact too. */
+export function knownFrom(observation: Observation, answer: { fact: PlainFact } | { problem: Problem }): Known {
+  if (observation.kind !== 'attempt') return { ...answer, observation };
+  if ('fact' in answer) return { observation, fact: { answered: true, fact: answer.fact } };
+  return { observation, fact: { answered: false, reason: answer.problem.message } };
 }
 
 /** An answered question of one kind. */

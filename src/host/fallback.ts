@@ -1,11 +1,12 @@
 import type { IncomingMessage } from 'node:http';
 import { request as httpRequest } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { connect as tlsConnect } from 'node:tls';
 import { hostOf } from '../core/address.ts';
 import type { Clock } from '../core/clock.ts';
 import { err, messageOf, ok, type Result } from '../core/result.ts';
-import { attempted, type Known, type Problem } from './facts.ts';
+import { type Known, knownFrom, type Problem } from './facts.ts';
 import type {
   HaproxyFact,
   HaproxyQuery,
@@ -28,11 +29,8 @@ const socketTimeoutMs = 30_000;
  * network.
  */
 export async function observeThrough(connection: Connection, observation: Observation, clock: Clock): Promise<Known> {
-  const isAttempt = observation.kind === 'attempt';
-  const answer = await ask(connection, isAttempt ? observation.of : observation, clock);
-  if (isAttempt)
-    return { observation, fact: attempted(answer.ok ? { fact: answer.value } : { problem: answer.error }) };
-  return answer.ok ? { observation, fact: answer.value } : { observation, problem: answer.error };
+  const answer = await ask(connection, observation.kind === 'attempt' ? observation.of : observation, clock);
+  return knownFrom(observation, answer.ok ? { fact: answer.value } : { problem: answer.error });
 }
 
 async function ask(connection: Connection, question: Question, clock: Clock): Promise<Result<PlainFact, Problem>> {
@@ -92,9 +90,9 @@ async function withTls(connection: Connection, stream: Duplex, host: string, que
     host,
     rejectUnauthorized: query.verifyTls,
     ...(isAddress ? {} : { servername: host }),
-    ...(ca === undefined ? {} : { ca }),
-    ...(cert === undefined ? {} : { cert }),
-    ...(key === undefined ? {} : { key }),
+    ca,
+    cert,
+    key,
   });
   await new Promise<void>((resolve, reject) => {
     socket.once('secureConnect', resolve);
@@ -120,14 +118,12 @@ async function exchange(socket: Duplex, url: URL, query: HttpQuery): Promise<Htt
     sent.once('error', reject);
     sent.end();
   });
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of response) chunks.push(chunk);
   const headers = Object.entries(response.headers).map(([name, value]) => [
     name,
     Array.isArray(value) ? value.join(', ') : (value ?? ''),
   ]);
   const { statusCode = 0, statusMessage: phrase = '' } = response;
-  const body = Buffer.concat(chunks);
+  const body = await buffer(response);
   return { status: statusCode, ...(phrase === '' ? {} : { phrase }), headers: Object.fromEntries(headers), body };
 }
 
@@ -155,9 +151,7 @@ async function haproxy(
 
 async function askSocket(stream: Duplex, command: string): Promise<string> {
   stream.write(`${command}\n`);
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of stream) chunks.push(chunk);
-  const answer = Buffer.concat(chunks).toString('utf8');
+  const answer = (await buffer(stream)).toString('utf8');
   if (!isWhole(answer)) throw new Error(`The socket closed before it had answered "${command}"`);
   return answer;
 }

@@ -12,7 +12,8 @@ export function keyOf(observation: Observation): string {
 
 const sortedKey = perObject((observation: Observation) => {
   const { kind, ...rest } = observation;
-  return `${kind} ${canonical(normalised(observation, rest))}`;
+  if (kind !== 'directory') return `${kind} ${canonical(rest)}`;
+  return `${kind} ${canonical({ ...rest, path: normalPath(observation.path), hashes: observation.hashes.toSorted() })}`;
 });
 
 /** Modules ask about files several times for each task and host, so this key avoids sorting and JSON. */
@@ -69,11 +70,6 @@ export function globRoot(pattern: string): string {
   const parts = normalPath(pattern).split('/');
   const magic = parts.findIndex((part) => /[*?[]/.test(part));
   return magic === -1 ? parts.join('/') : parts.slice(0, magic).join('/') || (pattern.startsWith('/') ? '/' : '.');
-}
-
-function normalised(observation: Observation, rest: object): object {
-  if (observation.kind !== 'directory') return rest;
-  return { ...rest, path: normalPath(observation.path), hashes: [...observation.hashes].sort() };
 }
 
 /** Returns JSON with sorted keys. As in JSON, `undefined` is left out: questions with the same JSON have the same key. */

@@ -1,6 +1,6 @@
 import { exports } from './apply/script.ts';
 import { identity } from './ask.ts';
-import { attempted, type Facts, type Known } from './facts.ts';
+import { type Facts, type Known, knownFrom } from './facts.ts';
 import { keyOf } from './key.ts';
 import type { Observation, Question } from './observation.ts';
 import { observeAccounts } from './observe/account.ts';
@@ -20,7 +20,7 @@ import {
   observeSysctls,
 } from './observe/kernel.ts';
 import { observePackages } from './observe/package.ts';
-import type { Answer, Part } from './observe/part.ts';
+import { ifAny, type Part } from './observe/part.ts';
 import { observeSystem } from './observe/system.ts';
 import { observeUnits } from './observe/unit.ts';
 import { quote } from './quote.ts';
@@ -57,17 +57,10 @@ export function compileObservations(
   const parts = partsOf([...new Map(questions.map((one) => [keyOf(one), one])).values()]);
   const prefix = surroundings(env);
   return {
-    steps: parts.flatMap((part) =>
-      part.steps.map((step) => ({ ...scaledStep(step, timeoutFactor), script: prefix + step.script })),
-    ),
+    steps: parts.map(({ step }) => ({ ...scaledStep(step, timeoutFactor), script: prefix + step.script })),
     decode: (results) => {
-      const answers = new Map<string, Answer>();
-      let at = 0;
-      for (const part of parts) {
-        for (const answer of part.decode(results.slice(at, at + part.steps.length)))
-          answers.set(keyOf(answer.observation), answer);
-        at += part.steps.length;
-      }
+      const decoded = parts.flatMap((part, at) => part.decode(results[at]));
+      const answers = new Map(decoded.map((answer) => [keyOf(answer.observation), answer]));
       const facts = new Map<string, Known>();
       const forward = new Map<string, Observation>();
       for (const observation of answers.has(keyOf(identity())) ? [...observations, identity()] : observations) {
@@ -90,33 +83,20 @@ function surroundings(env: Readonly<Record<string, string>>): string {
   return `${exports(Object.fromEntries(own))}${path === undefined ? '' : `PATH=${quote(path)}:$PATH\n`}`;
 }
 
-function knownFrom(observation: Observation, answer: Exclude<Answer, { forward: true }>): Known {
-  if (observation.kind === 'attempt') return { observation, fact: attempted(answer) };
-  return 'fact' in answer ? { observation, fact: answer.fact } : { observation, problem: answer.problem };
-}
-
-function ofKind<K extends Question['kind']>(
-  observations: readonly Question[],
-  kind: K,
-): readonly Extract<Question, { kind: K }>[] {
-  const isOfKind = (one: Question): one is Extract<Question, { kind: K }> => one.kind === kind;
-  return observations.filter(isOfKind);
-}
-
 function partsOf(observations: readonly Question[]): readonly Part[] {
   const of = <K extends Question['kind']>(kind: K): readonly Extract<Question, { kind: K }>[] =>
-    ofKind(observations, kind);
+    observations.filter((one): one is Extract<Question, { kind: K }> => one.kind === kind);
   return [
     ...observeFiles(of('file'), of('identity')),
-    ...observeGlobs(of('glob')),
+    ...ifAny(of('glob'), observeGlobs),
     ...of('directory').map(observeDirectory),
     ...observeAccounts(of('user'), of('group')),
     ...of('mounts').map(observeMounts),
     ...of('swap').map(observeSwap),
-    ...observeSysctls(of('sysctl')),
-    ...observeKernelModules(of('kernel-module')),
+    ...ifAny(of('sysctl'), observeSysctls),
+    ...ifAny(of('kernel-module'), observeKernelModules),
     ...of('hostname').map(observeHostname),
-    ...observePorts(of('port')),
+    ...ifAny(of('port'), observePorts),
     ...observeUnits(of('unit')),
     ...observePackages(of('package')),
     ...of('containers').map(observeContainers),

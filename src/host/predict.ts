@@ -1,16 +1,14 @@
 import { unreachable } from '../core/result.ts';
-import type { Change, Pack, Run, WriteFile } from './change.ts';
+import type { Change, Run, WriteFile } from './change.ts';
 import { type Facts, type Known, isAnswered } from './facts.ts';
-import { globRoot, keyOf, resourceOf } from './key.ts';
+import { globRoot, resourceOf } from './key.ts';
 import type { FileFact, Observation } from './observation.ts';
-import { packedPaths } from './pack-script.ts';
 import { baseOf, normalPath, parentOf } from './path.ts';
 import {
   type PathEffect,
   directoriesOf,
   directoryEffect,
   makeLinkEffect,
-  plainFact,
   removeEffect,
   setAttributesEffect,
   touchEffect,
@@ -18,6 +16,7 @@ import {
   writeFileEffect,
 } from './predict/file.ts';
 import { placeBehind, relationTo } from './predict/place.ts';
+import { writtenPaths } from './written-paths.ts';
 
 /**
  * Predicts the facts after a change. Facts that cannot be predicted with certainty become unknown; with `likely`, what is
@@ -27,7 +26,8 @@ import { placeBehind, relationTo } from './predict/place.ts';
 export function predict(facts: Facts, change: Change, likely = false): Facts {
   switch (change.kind) {
     case 'write-file':
-      return !likely && hasSideEffects(change) ? nothingKnown(facts) : afterWrite(facts, change, likely);
+      if (!likely && hasSideEffects(change)) return nothingKnown(facts);
+      return afterPath(throughLink(facts, change.path, change.follow, likely), writeFileEffect(facts, change));
     case 'make-directory':
       return directoriesOf(change).reduce(
         (now, path) => afterPath(now, directoryEffect(now, change, path)),
@@ -38,27 +38,21 @@ export function predict(facts: Facts, change: Change, likely = false): Facts {
     case 'make-link':
       return afterPath(facts, makeLinkEffect(facts, change));
     case 'remove':
-      return afterPath(facts, removeEffect(facts, change));
+      return afterPath(facts, removeEffect(facts, change.path));
     case 'rename':
-      return afterPath(
-        afterPath(facts, unknownEffect(change.to)),
-        removeEffect(facts, { kind: 'remove', path: change.from, recursive: true }),
-      );
+      return afterPath(afterPath(facts, unknownEffect(change.to)), removeEffect(facts, change.from));
     case 'copy-path':
       return afterPath(throughLink(facts, change.to, true, likely), unknownEffect(change.to));
     case 'touch':
-      return afterPath(
-        throughLink(facts, change.path, true, likely),
-        touchEffect(facts, change, plainFact(facts, change.path)),
-      );
+      return afterPath(throughLink(facts, change.path, true, likely), touchEffect(facts, change));
     case 'fill-file':
       if (!likely && hasSideEffects(change)) return nothingKnown(facts);
       return afterPath(throughLink(facts, change.path, true, likely), unknownEffect(change.path));
     case 'download':
       return afterPath(throughLink(facts, change.path, true, likely), unknownEffect(change.path));
     case 'pack':
-      return touchedPaths(change).reduce(
-        (now, path) => afterPath(now, unknownEffect(path)),
+      return writtenPaths(change).reduce(
+        (now, { path }) => afterPath(now, unknownEffect(normalPath(path))),
         throughLink(facts, change.packing.archive, true, likely),
       );
     case 'systemctl':
@@ -77,53 +71,6 @@ export function predict(facts: Facts, change: Change, likely = false): Facts {
     default:
       return unreachable(change);
   }
-}
-
-/** Reports whether a question has no answer: it was never asked, or a planned change made the answer unknown. */
-export function conflicts(facts: Facts, observation: Observation): boolean {
-  return facts.get(keyOf(observation))?.fact === undefined;
-}
-
-/** Returns the resource keys that a change touches; `*` stands for everything. */
-export function touchedBy(change: Change): readonly string[] {
-  switch (change.kind) {
-    case 'write-file':
-    case 'fill-file':
-      return hasSideEffects(change) ? ['*'] : [`file:${normalPath(change.path)}`];
-    case 'make-directory':
-      return directoriesOf(change).map((path) => `file:${path}`);
-    case 'set-attributes':
-    case 'make-link':
-    case 'remove':
-    case 'touch':
-    case 'download':
-      return [`file:${normalPath(change.path)}`];
-    case 'rename':
-      return [`file:${normalPath(change.from)}`, `file:${normalPath(change.to)}`];
-    case 'copy-path':
-      return [`file:${normalPath(change.to)}`];
-    case 'pack':
-      return touchedPaths(change).map((path) => `file:${path}`);
-    case 'systemctl':
-      return [change.unit === undefined ? 'unit:*' : `unit:${change.unit}`];
-    case 'run':
-      return change.touches ?? ['*'];
-    case 'start-job':
-      return change.run.touches ?? ['*'];
-    case 'wait-until':
-      return [];
-    case 'unpack':
-    case 'reboot':
-      return ['*'];
-    case 'transaction':
-      return [...new Set([...change.do, ...change.undo].flatMap(touchedBy))];
-    default:
-      return unreachable(change);
-  }
-}
-
-function touchedPaths({ packing, removes }: Pack): readonly string[] {
-  return [packing.archive, ...(removes ? packedPaths(packing) : [])].map(normalPath);
 }
 
 /** Validation programs that are known to have no side effects. Any other program may change anything. */
@@ -152,11 +99,6 @@ function hasSideEffects({ validate }: Pick<WriteFile, 'validate'>): boolean {
   const program = baseOf(validate?.[0] ?? 'true');
   if (!harmlessCheckers.has(program)) return true;
   return ['sh', 'dash', 'bash'].includes(program) && validate?.[1] !== '-n';
-}
-
-function afterWrite(facts: Facts, change: WriteFile, likely: boolean): Facts {
-  const effect = writeFileEffect(facts, change, plainFact(facts, change.path));
-  return afterPath(throughLink(facts, change.path, change.follow, likely), effect);
 }
 
 /**

@@ -51,7 +51,8 @@ export function printfBytes(bytes: Uint8Array): string {
   return `printf '%s\\n' '${wrapped(Buffer.from(bytes).toString('base64'))}' | ${decodeBase64}`;
 }
 
-function plainText(bytes: Uint8Array): string | undefined {
+/** Returns undefined for binary data. */
+export function plainText(bytes: Uint8Array): string | undefined {
   return bytes.includes(0) ? undefined : plainUtf8(bytes);
 }
 

@@ -1,5 +1,5 @@
 import type { MakeDirectory, MakeLink, Remove, Rename, SetAttributes, Touch } from '../change.ts';
-import { normalPath, parentOf } from '../path.ts';
+import { normalPath, parentOf, rooted } from '../path.ts';
 import { quote, quotePath } from '../quote.ts';
 import { withSetId } from '../symbolic-mode.ts';
 import { octalMode, ownership } from './script.ts';
@@ -115,6 +115,5 @@ function stampOf(seconds: number): string {
 
 /** Adds a slash, so that the script finds the parent and no tool reads the path as an option. */
 export function slashed(path: string): string {
-  const normal = normalPath(path);
-  return /^[/~]/.test(normal) ? normal : `./${normal}`;
+  return rooted(normalPath(path));
 }

@@ -1,3 +1,4 @@
+import type { Change, Transaction } from '../change.ts';
 import { quietly } from './script.ts';
 
 /**
@@ -5,19 +6,14 @@ import { quietly } from './script.ts';
  * all of `undo` runs and both errors are reported. If the guard of the first change does not hold, there is nothing to
  * undo.
  */
-export function transaction(parts: {
-  readonly do: readonly string[];
-  readonly verify: readonly string[];
-  readonly undo: readonly string[];
-  readonly undoIf: string | undefined;
-}): string {
-  const inner = (script: string): string => `( ${quietly}${script})`;
-  const step = (script: string, index: number, phase: string): string =>
-    `${inner(script)}\nc=$?; [ $c = 0 ] || back $c ${phase} ${index}\n`;
+export function transaction(parts: Transaction, scriptOf: (change: Change) => string): string {
+  const inner = (change: Change): string => `( ${quietly}${scriptOf(change)})`;
+  const step = (change: Change, index: number, phase: string): string =>
+    `${inner(change)}\nc=$?; [ $c = 0 ] || back $c ${phase} ${index}\n`;
   const undo = parts.undo
     .map(
-      (script) =>
-        `${inner(script)}\nu=$?; [ $u = 0 ] || { undone=1; printf 'Undoing failed too (exit code %s)\\n' $u >&2; }`,
+      (change) =>
+        `${inner(change)}\nu=$?; [ $u = 0 ] || { undone=1; printf 'Undoing failed too (exit code %s)\\n' $u >&2; }`,
     )
     .join('\n');
   const unless =
@@ -39,7 +35,7 @@ ${undo}
 [ $2 = do ] || say verify
 exit $1
 }
-${parts.do.map((script, index) => step(script, index, 'do')).join('')}${parts.verify
-  .map((script, index) => step(script, index, 'verify'))
+${parts.do.map((change, index) => step(change, index, 'do')).join('')}${parts.verify
+  .map((change, index) => step(change, index, 'verify'))
   .join('')}`;
 }

@@ -4,27 +4,19 @@ import { sumOf } from '../sum.ts';
 import { atomicWrite, unlessSame } from './atomic.ts';
 import { slashed } from './paths.ts';
 
-export interface ContentOptions {
-  readonly flush: boolean;
-  /** Returns the path on the host of a content, if it was uploaded. */
-  readonly uploaded: (sha256: string) => string | undefined;
-  /** True if no other change needs the upload. */
-  readonly takesUpload: boolean;
-}
-
-export function writeFile(change: WriteFile, options: ContentOptions): string {
-  return atomicWrite({ ...change, flush: options.flush, fill: fillOf(change, options) });
+/** `uploaded` is the path of the content on the host. With `isLast`, no other change needs that upload. */
+export function writeFile(change: WriteFile, flush: boolean, uploaded: string | undefined, isLast: boolean): string {
+  return atomicWrite({ ...change, flush, fill: fillOf(change, uploaded, isLast) });
 }
 
 /** Verifies the hash of an uploaded content, so that an incomplete upload is never used. */
-function fillOf({ content }: WriteFile, options: ContentOptions): string {
-  const uploaded = options.uploaded(content.sha256);
+function fillOf({ content }: WriteFile, uploaded: string | undefined, isLast: boolean): string {
   if (uploaded === undefined) {
     if (content.kind === 'handle') throw new Error(`The content ${content.sha256} was not uploaded`);
     return `${printfBytes(content.bytes)} >"$t" || drop`;
   }
   const from = quotePath(uploaded);
-  return `${options.takesUpload ? moving(from) : `cat -- ${from} >"$t" || drop`}
+  return `${isLast ? moving(from) : `cat -- ${from} >"$t" || drop`}
 v=$(${sumOf('sha256', '"$t"')}) && [ "\${v%% *}" = ${content.sha256} ] || drop "The uploaded content of \\"$p\\" did not arrive whole"`;
 }
 

@@ -1,7 +1,7 @@
 import { exports, oddNames } from '../apply/script.ts';
 import { waitingScript } from '../condition-script.ts';
 import { exitMeaning } from '../exit-meaning.ts';
-import type { CommandAnswer, CommandQuery, WaitQuery } from '../observation.ts';
+import type { CommandAnswer, CommandFact, CommandQuery, WaitQuery } from '../observation.ts';
 import { textOf } from '../../core/bytes.ts';
 import { quote, quoteAll, quotePaths } from '../quote.ts';
 import { type Part, asking, failed, single, utf8, type Finished, lastLine } from './part.ts';
@@ -19,13 +19,7 @@ export function observeCommand(query: CommandQuery): Part {
   });
 }
 
-interface Ran {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
-
-function isAnswer(answer: CommandAnswer, { code, stdout, stderr }: Ran): boolean {
+function isAnswer(answer: CommandAnswer, { code, stdout, stderr }: CommandFact): boolean {
   if (code !== answer.code) return false;
   if (answer.says !== undefined && !new RegExp(answer.says, 'm').test(`${stdout}\n${stderr}`)) return false;
   if (answer.lines === undefined && answer.least === undefined) return true;
@@ -34,12 +28,8 @@ function isAnswer(answer: CommandAnswer, { code, stdout, stderr }: Ran): boolean
   return lines.length >= (answer.least ?? 0) && lines.every((line) => pattern.test(line));
 }
 
-function nameOf({ argv }: CommandQuery): string {
-  return argv.slice(0, 3).join(' ');
-}
-
 function complaint(query: CommandQuery, answers: readonly CommandAnswer[], done: Finished): string {
-  const name = nameOf(query);
+  const name = query.argv.slice(0, 3).join(' ');
   if (done.code === 127) return `"${query.argv[0] ?? ''}" is not installed on this host`;
   if (!answers.some(({ code }) => code === done.code)) {
     const meaning = exitMeaning(done.code);

@@ -1,7 +1,7 @@
-import type { DirectoryFact, DirectoryQuery, FileFact, HashName } from '../observation.ts';
+import type { DirectoryFact, DirectoryQuery } from '../observation.ts';
 import { nearestDirectory, normalPath, rooted } from '../path.ts';
 import { quote, quotePath } from '../quote.ts';
-import { readFileReport, type FileReport } from './file-decode.ts';
+import { readFileReport } from './file-decode.ts';
 import { type FileScript, fileScript } from './file-script.ts';
 import { type Answer, type Finished, type Part, asking, failed, single } from './part.ts';
 import { decoded, reader } from './reader.ts';
@@ -10,7 +10,9 @@ import { decoded, reader } from './reader.ts';
  * Lists everything below a directory. find runs the script of the file questions with as many names at a time as fit.
  */
 export function observeDirectory(query: DirectoryQuery): Part {
-  const of = scriptOf(query.hashes);
+  const hashes = Object.fromEntries(query.hashes.map((hash) => [hash, 'all'] as const));
+  // Paths are never followed: none has the number 1000000.
+  const of: FileScript = { followFrom: 1_000_000, hashes, contents: new Map() };
   const depth = query.depth === undefined ? '' : `-maxdepth ${query.depth} `;
   const inner = `printf '%s\\0' $# "$@"\n${fileScript(of)}printf '\\0'`;
   const script = `d=${quotePath(rooted(normalPath(query.path)))}
@@ -23,15 +25,6 @@ cd -- "$d" || exit
 echo present
 exec find . -mindepth 1 ${depth}-exec sh -c ${quote(inner)} sh {} +`;
   return single(query, asking(script, 'reading'), (done) => read(query, of, done));
-}
-
-/** Paths are never followed: none has the number 1000000. */
-function scriptOf(hashes: readonly HashName[]): FileScript {
-  return {
-    followFrom: 1_000_000,
-    hashes: Object.fromEntries(hashes.map((hash) => [hash, 'all'] as const)),
-    contents: new Map(),
-  };
 }
 
 function read(query: DirectoryQuery, of: FileScript, done: Finished): Answer {
@@ -49,7 +42,8 @@ function read(query: DirectoryQuery, of: FileScript, done: Finished): Answer {
     if (changing !== undefined) return failed(query, `Cannot look at "${query.path}/${changing.slice(2)}"`, done);
     names.forEach((name, index) => {
       const file = report.files[index];
-      if (file !== undefined && isPresent(file)) entries.push({ path: name.slice('./'.length), file });
+      // A file may disappear while the directory is listed.
+      if (typeof file === 'object' && file.exists) entries.push({ path: name.slice('./'.length), file });
     });
   }
   const unread = entries.find(
@@ -58,9 +52,4 @@ function read(query: DirectoryQuery, of: FileScript, done: Finished): Answer {
   if (unread !== undefined) return failed(query, `Cannot read "${query.path}/${unread.path}"`, done);
   entries.sort((a, b) => (a.path < b.path ? -1 : 1));
   return { observation: query, fact: { exists: true, entries } };
-}
-
-/** Excludes files that disappeared while the directory was listed. */
-function isPresent(file: FileReport['files'][number]): file is Extract<FileFact, { exists: true }> {
-  return typeof file === 'object' && file.exists;
 }

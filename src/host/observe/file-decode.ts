@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hashOf } from '../content.ts';
 import type { FileFact, HashName, IdentityFact } from '../observation.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import { type FileScript, hashNames } from './file-script.ts';
@@ -100,14 +100,7 @@ function readStat(line: string): Present | undefined {
   };
 }
 
-function readStats(
-  input: Reader,
-  states: string,
-): {
-  readonly files: Map<number, Present>;
-  readonly parents: Map<number, Present>;
-  readonly self: Present | undefined;
-} {
+function readStats(input: Reader, states: string) {
   const files = new Map<number, Present>();
   const parents = new Map<number, Present>();
   const take = (wanted: string): void => {
@@ -165,16 +158,12 @@ function readHashes(
     const numbers = wanted === 'all' ? names.map((_, index) => index + 1) : [...wanted];
     for (const number of numbers) {
       if (files.get(number)?.type !== 'file') continue;
-      const value = readHash(input, names[number - 1] ?? '');
+      const value = input.match(hashStart, spellingsOf(names[number - 1] ?? ''))?.[1];
       if (value !== undefined) found.set(number, { ...found.get(number), [hash]: value });
     }
     input.skip('.\n');
   }
   return found;
-}
-
-function readHash(input: Reader, name: string): string | undefined {
-  return input.match(hashStart, spellingsOf(name))?.[1];
 }
 
 const hashStart = /\\?([0-9a-f]+) [ *]/y;
@@ -219,7 +208,7 @@ function readContents(
     at += size + bootIdLength;
     const isBelieved = clear
       ? content.length >= size || (size === pseudoFileSize && (names[number - 1] ?? '').startsWith('/sys/'))
-      : createHash('sha256').update(content).digest('hex') === hashes.get(number)?.sha256;
+      : hashOf('sha256', content) === hashes.get(number)?.sha256;
     found.set(number, isBelieved ? content : 'unclear');
   });
   return found;

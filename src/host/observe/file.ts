@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../core/memo.ts';
 import { identity } from '../ask.ts';
 import type { Problem } from '../facts.ts';
 import type { FileFact, FileQuery, HashName, IdentityQuery } from '../observation.ts';
@@ -5,7 +6,7 @@ import { normalPath, rooted } from '../path.ts';
 import { quotePath } from '../quote.ts';
 import { readFileReport, type FileReport } from './file-decode.ts';
 import { type FileScript, fileScript, hashNames } from './file-script.ts';
-import { type Answer, type Part, asking, failed, unfinished, utf8 } from './part.ts';
+import { type Answer, asking, failed, type Part, together, utf8 } from './part.ts';
 import { decoded, reader } from './reader.ts';
 
 /** All questions about one path. */
@@ -24,9 +25,7 @@ export function observeFiles(queries: readonly FileQuery[], asked: readonly Iden
   for (const query of queries) {
     const path = normalPath(query.path);
     const id = `${query.follow ? 'follow' : 'plain'} ${path}`;
-    const target = targets.get(id) ?? { path, follow: query.follow, queries: [] };
-    target.queries.push(query);
-    targets.set(id, target);
+    getOrAdd(targets, id, (): Target => ({ path, follow: query.follow, queries: [] })).queries.push(query);
   }
   const all = [...targets.values()];
   const count = all.length === 0 ? Math.min(1, asked.length) : Math.ceil(all.length / batchSize);
@@ -42,30 +41,24 @@ function observeBatch(targets: readonly Target[], asked: readonly IdentityQuery[
   const homes = targets.flatMap((target, index) => (target.path.startsWith('~') ? [index] : []));
   // Only the shell can expand `~`, and the hash tools print the expanded paths.
   const report = homes.length === 0 ? '' : `printf '%s\\0' ${homes.map((index) => `"\${${index + 1}}"`).join(' ')}\n`;
-  return {
-    steps: [asking(`set -- ${words}\n${report}${fileScript(of)}`, 'reading')],
-    decode: ([result]) => {
-      const every = [...targets.flatMap((target) => target.queries), ...asked];
-      if (result?.status !== 'done') {
-        return every.map((observation) => ({ observation, problem: unfinished(result) }));
-      }
-      const input = reader(result.stdout);
-      const reported = new Map(homes.map((index) => [index, decoded(input.until('\0'))]));
-      const names = targets.map((target, index) => reported.get(index) ?? rooted(target.path));
-      const report = readFileReport(input, of, names);
-      if (report === undefined)
-        return every.map((one) => failed(one, 'Cannot read the state of the files on the host', result));
-      const { files, unclear } = report;
-      const errors = fileErrors(utf8(result.stderr));
-      const answers = targets.flatMap(({ queries }, index) =>
-        queries.map((query) => {
-          const fact = files[index] ?? 'denied';
-          return answer(query, fact, { isUnclear: unclear.has(index + 1), error: errors.get(names[index] ?? '') });
-        }),
-      );
-      return [...answers, { observation: identity(), fact: report.identity }];
-    },
-  };
+  const every = [...targets.flatMap((target) => target.queries), ...asked];
+  return together(every, asking(`set -- ${words}\n${report}${fileScript(of)}`, 'reading'), (result) => {
+    const input = reader(result.stdout);
+    const reported = new Map(homes.map((index) => [index, decoded(input.until('\0'))]));
+    const names = targets.map((target, index) => reported.get(index) ?? rooted(target.path));
+    const report = readFileReport(input, of, names);
+    if (report === undefined)
+      return every.map((one) => failed(one, 'Cannot read the state of the files on the host', result));
+    const { files, unclear } = report;
+    const errors = fileErrors(utf8(result.stderr));
+    const answers = targets.flatMap(({ queries }, index) =>
+      queries.map((query) => {
+        const fact = files[index] ?? 'denied';
+        return answer(query, fact, { isUnclear: unclear.has(index + 1), error: errors.get(names[index] ?? '') });
+      }),
+    );
+    return [...answers, { observation: identity(), fact: report.identity }];
+  });
 }
 
 /**
@@ -132,10 +125,7 @@ function answerTo(query: FileQuery, fact: FileFact): FileFact {
   if (isAllAsked && (fact.content?.length ?? 0) <= query.contentLimit) return fact;
   const { content, ...rest } = fact;
   const hashes = Object.fromEntries(
-    hashNames.flatMap((name) => {
-      const value = fact.hashes[name];
-      return value !== undefined && query.hashes.includes(name) ? [[name, value]] : [];
-    }),
+    Object.entries(fact.hashes).filter(([name]) => query.hashes.some((asked) => asked === name)),
   );
   return { ...rest, hashes, ...(content !== undefined && content.length <= query.contentLimit ? { content } : {}) };
 }

@@ -88,8 +88,7 @@ function fromCurl(query: HttpQuery, output: Uint8Array, done: Finished): HttpFac
   if (Number(status) === 0) return noAnswer(curlComplaint(done.stderr));
   const headers = output.subarray(0, Number(length));
   const body = query.method === 'HEAD' ? new Uint8Array() : output.subarray(Number(length), end);
-  const text = utf8(headers);
-  return { status: Number(status), ...phraseOf(text), headers: lastHeaders(text), body, ...redirect(query, text) };
+  return responseOf(query, status, utf8(headers), body);
 }
 
 const lineFeed = 10;
@@ -114,14 +113,7 @@ function fromWget(query: HttpQuery, body: Uint8Array, done: Finished): HttpFact 
   const status = shown.findLast((line) => line.startsWith('HTTP/'))?.split(' ')[1];
   if (status === undefined && !unreached.includes(done.code)) return undefined;
   if (status === undefined) return noAnswer(complaint(done.stderr).replace(/^wget: /, ''));
-  const headers = shown.join('\n');
-  return {
-    status: Number(status),
-    ...phraseOf(headers),
-    headers: lastHeaders(headers),
-    body,
-    ...redirect(query, headers),
-  };
+  return responseOf(query, status, shown.join('\n'), body);
 }
 
 const octal = (digits: string): string => String.fromCharCode(Number.parseInt(digits, 8));
@@ -139,11 +131,11 @@ export function noAnswer(error: string): HttpFact {
   return { status: 0, headers: {}, body: new Uint8Array(), error: error === '' ? 'No answer' : error };
 }
 
-/** Follows the `Location` headers of all responses to the final URL. */
-function redirect(query: HttpQuery, headers: string): Pick<HttpFact, 'redirectedTo'> {
-  if (!query.followRedirects) return {};
-  const answers = headers.split(/^(?=HTTP\/)/m).filter((answer) => answer.startsWith('HTTP/'));
-  return redirectIn(answers, query.url);
+/** `headers` are those of all responses to the request. */
+function responseOf(query: HttpQuery, status: string, headers: string, body: Uint8Array): HttpFact {
+  const heads = headers.split(/^(?=HTTP\/)/m).filter((head) => head.startsWith('HTTP/'));
+  const redirect = query.followRedirects ? redirectIn(heads, query.url) : {};
+  return { status: Number(status), ...phraseOf(headers), headers: lastHeaders(headers), body, ...redirect };
 }
 
 /** Follows the redirects in the heads of all responses to one request. */
@@ -167,7 +159,7 @@ function phraseOf(headers: string): Pick<HttpFact, 'phrase'> {
  * Returns the headers of the last response, after redirects and `100 Continue`. Names are in lower case; repeated
  * headers are joined by a comma.
  */
-export function lastHeaders(text: string): Readonly<Record<string, string>> {
+function lastHeaders(text: string): Readonly<Record<string, string>> {
   const lines = text.split(/\r?\n/);
   const from = lines.findLastIndex((line) => line.startsWith('HTTP/'));
   const headers = new Map<string, string>();

@@ -1,3 +1,4 @@
+import { plainAddress } from '../../core/address.ts';
 import type {
   HostnameQuery,
   KernelModuleQuery,
@@ -10,6 +11,7 @@ import { unescapedPath } from '../path.ts';
 import { textOf } from '../../core/bytes.ts';
 import { quote, quoteAll, quotePath } from '../quote.ts';
 import { type Part, asking, single, together, utf8, type Answer, failed } from './part.ts';
+import { filledLines } from './sections.ts';
 
 /**
  * Questions to the kernel. Files in /proc are read by shell builtins where possible, because the output of a failed
@@ -24,10 +26,7 @@ export function observeMounts(query: MountsQuery): Part {
       : `\np=${quotePath(query.at)}; printf '\\0'; if [ -e "$p" ]; then exec readlink -f -- "$p"; else printf '%s\\n' "$p"; fi`;
   return single(query, asking(`cat /proc/mounts || exit${place}`), (done) => {
     const [table = '', at = ''] = textOf(done.stdout).split('\0');
-    const rows = table
-      .split('\n')
-      .filter(Boolean)
-      .map((line) => line.split(' ').map(unescapedPath));
+    const rows = filledLines(table).map((line) => line.split(' ').map(unescapedPath));
     // In fstab, the mount point of swap is "none".
     const isPlace = query.at === undefined || /^[/~.][^\n]*\n$/.test(at) || at === `${query.at}\n`;
     if (done.code !== 0 || !isPlace || rows.length === 0 || rows.some((row) => row.length !== 6))
@@ -45,7 +44,7 @@ export function observeMounts(query: MountsQuery): Part {
 /** Kernels built without swap do not have /proc/swaps. */
 export function observeSwap(query: SwapQuery): Part {
   return single(query, asking('[ -e /proc/swaps ] || { echo Filename; exit 0; }; exec cat /proc/swaps'), (done) => {
-    const [head = '', ...lines] = utf8(done.stdout).split('\n').filter(Boolean);
+    const [head = '', ...lines] = filledLines(utf8(done.stdout));
     const rows = lines.map((line) => line.trim().split(/\s+/));
     if (done.code !== 0 || !head.startsWith('Filename') || rows.some((row) => row.length < 4))
       return failed(query, 'The host did not list its swap', done);
@@ -73,38 +72,35 @@ function sysctlPath(name: string): string {
  * requires. The first line has one letter per key: `r` is readable, `w` is write-only (vm.drop_caches), `a` is absent,
  * `d` is denied.
  */
-export function observeSysctls(queries: readonly SysctlQuery[]): readonly Part[] {
-  if (queries.length === 0) return [];
+export function observeSysctls(queries: readonly SysctlQuery[]): Part {
   const paths = queries.map((query) => sysctlPath(query.name));
   const script = `s=; set -- ${quoteAll(paths)}
 for p do if [ ! -f "$p" ]; then s=\${s}a; elif [ -r "$p" ]; then s=\${s}r; elif [ -w "$p" ]; then s=\${s}w; else s=\${s}d; fi; done
 printf '%s\\n' "$s"
 exec grep '' /dev/null "$@"`;
-  return [
-    together(queries, asking(script), (done) => {
-      const [states = '', ...lines] = utf8(done.stdout).split('\n');
-      const complaints = utf8(done.stderr);
-      return queries.map((observation, index): Answer => {
-        const path = paths[index] ?? '';
-        const state = states.charAt(index);
-        if (state === 'a' || state === 'w') return { observation, fact: {} };
-        const own = lines.filter((line) => line.startsWith(`${path}:`)).map((line) => line.slice(path.length + 1));
-        if (own.length > 0) return { observation, fact: { value: own.join(' ').trim().replace(/\s+/g, ' ') } };
-        // The kernel has no value for the key, such as an IPv6 secret that was never set. grep then reports an error
-        // for the file.
-        if (state === 'r' && complaints.includes(`grep: ${path}: `)) return { observation, fact: {} };
-        // An empty file has no lines. grep exits with 1 if no file has any.
-        if (
-          state === 'r' &&
-          complaints === '' &&
-          done.code < 2 &&
-          lines.every((line) => line === '' || line.startsWith('/proc/sys/'))
-        )
-          return { observation, fact: { value: '' } };
-        return failed(observation, `Cannot read "${observation.name}" on the host`, done);
-      });
-    }),
-  ];
+  return together(queries, asking(script), (done) => {
+    const [states = '', ...lines] = utf8(done.stdout).split('\n');
+    const complaints = utf8(done.stderr);
+    return queries.map((observation, index): Answer => {
+      const path = paths[index] ?? '';
+      const state = states.charAt(index);
+      if (state === 'a' || state === 'w') return { observation, fact: {} };
+      const own = lines.filter((line) => line.startsWith(`${path}:`)).map((line) => line.slice(path.length + 1));
+      if (own.length > 0) return { observation, fact: { value: own.join(' ').trim().replace(/\s+/g, ' ') } };
+      // The kernel has no value for the key, such as an IPv6 secret that was never set. grep then reports an error
+      // for the file.
+      if (state === 'r' && complaints.includes(`grep: ${path}: `)) return { observation, fact: {} };
+      // An empty file has no lines. grep exits with 1 if no file has any.
+      if (
+        state === 'r' &&
+        complaints === '' &&
+        done.code < 2 &&
+        lines.every((line) => line === '' || line.startsWith('/proc/sys/'))
+      )
+        return { observation, fact: { value: '' } };
+      return failed(observation, `Cannot read "${observation.name}" on the host`, done);
+    });
+  });
 }
 
 /**
@@ -112,8 +108,7 @@ exec grep '' /dev/null "$@"`;
  * its file name, with `-` or `_` as in the source
  * (https://www.kernel.org/doc/html/latest/kbuild/kbuild.html#modules-builtin).
  */
-export function observeKernelModules(queries: readonly KernelModuleQuery[]): readonly Part[] {
-  if (queries.length === 0) return [];
+export function observeKernelModules(queries: readonly KernelModuleQuery[]): Part {
   const names = queries.map((query) => query.name.replaceAll('-', '_'));
   const script = `r=
 for m in ${quoteAll(names)}; do
@@ -126,21 +121,15 @@ case "$b
 " in */"$m".ko"
 "*) echo builtin;; *) echo absent;; esac
 fi; done`;
-  return [
-    together(queries, asking(script), (done) => {
-      const states = utf8(done.stdout).split('\n');
-      return queries.map((observation, index): Answer => {
-        const state = states[index] ?? '';
-        if (!['loaded', 'builtin', 'absent'].includes(state))
-          return failed(
-            observation,
-            `The host did not say whether it has the kernel module "${observation.name}"`,
-            done,
-          );
-        return { observation, fact: { loaded: state === 'loaded', builtin: state === 'builtin' } };
-      });
-    }),
-  ];
+  return together(queries, asking(script), (done) => {
+    const states = utf8(done.stdout).split('\n');
+    return queries.map((observation, index): Answer => {
+      const state = states[index] ?? '';
+      if (!['loaded', 'builtin', 'absent'].includes(state))
+        return failed(observation, `The host did not say whether it has the kernel module "${observation.name}"`, done);
+      return { observation, fact: { loaded: state === 'loaded', builtin: state === 'builtin' } };
+    });
+  });
 }
 
 /** Reads both host names without starting a process: the kernel's on the first line, then /etc/hostname. */
@@ -159,28 +148,25 @@ export function observeHostname(query: HostnameQuery): Part {
  * Lists the listeners. State 0A is LISTEN. The table headings are printed too and prove that the tables were read: tcp6
  * is missing if IPv6 is off, and grep then exits with 2 although it printed the rest.
  */
-export function observePorts(queries: readonly PortQuery[]): readonly Part[] {
-  if (queries.length === 0) return [];
+export function observePorts(queries: readonly PortQuery[]): Part {
   const script = `set -- /proc/net/tcp; [ ! -e /proc/net/tcp6 ] || set -- "$@" /proc/net/tcp6
 echo $#; exec grep -h -e ${quote(' 0A ')} -e local_address "$@"`;
-  return [
-    together(queries, asking(script), (done) => {
-      const [count = '', ...lines] = utf8(done.stdout).split('\n');
-      const heads = lines.filter((line) => line.includes('local_address'));
-      if (done.code !== 0 || heads.length !== Number(count))
-        return queries.map((one) => failed(one, `The host did not say who listens on port ${one.port}`, done));
-      const sockets = lines
-        .map((line) => /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A /.exec(line))
-        .filter((found) => found !== null)
-        .map(([, address = '', port = '']) => ({ address: addressOf(address), port: Number.parseInt(port, 16) }));
-      return queries.map((observation) => ({
-        observation,
-        fact: {
-          listeners: sockets.filter((socket) => socket.port === observation.port).map((socket) => socket.address),
-        },
-      }));
-    }),
-  ];
+  return together(queries, asking(script), (done) => {
+    const [count = '', ...lines] = utf8(done.stdout).split('\n');
+    const heads = lines.filter((line) => line.includes('local_address'));
+    if (done.code !== 0 || heads.length !== Number(count))
+      return queries.map((one) => failed(one, `The host did not say who listens on port ${one.port}`, done));
+    const sockets = lines
+      .map((line) => /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A /.exec(line))
+      .filter((found) => found !== null)
+      .map(([, address = '', port = '']) => ({ address: addressOf(address), port: Number.parseInt(port, 16) }));
+    return queries.map((observation) => ({
+      observation,
+      fact: {
+        listeners: sockets.filter((socket) => socket.port === observation.port).map((socket) => socket.address),
+      },
+    }));
+  });
 }
 
 /**
@@ -193,22 +179,7 @@ function addressOf(hex: string): string {
   if (bytes.length === 4) return [...bytes].join('.');
   if (bytes.subarray(0, 12).equals(mappedPrefix)) return [...bytes.subarray(12)].join('.');
   const words = Array.from({ length: 8 }, (_, index) => bytes.readUInt16BE(index * 2).toString(16));
-  return compressed(words);
+  return plainAddress(words.join(':'));
 }
 
 const mappedPrefix = Buffer.from('00000000000000000000ffff', 'hex');
-
-/**
- * Shortens an IPv6 address by RFC 5952: the longest run of zero words becomes `::`.
- * https://www.rfc-editor.org/rfc/rfc5952
- */
-function compressed(words: readonly string[]): string {
-  let best = { at: -1, length: 1 };
-  for (let at = 0; at < words.length; at += 1) {
-    let length = 0;
-    while (words[at + length] === '0') length += 1;
-    if (length > best.length) best = { at, length };
-  }
-  if (best.at === -1) return words.join(':');
-  return `${words.slice(0, best.at).join(':')}::${words.slice(best.at + best.length).join(':')}`;
-}

@@ -1,6 +1,6 @@
 import type { PackageFact, PackageQuery } from '../observation.ts';
 import { quote, quoteAll } from '../quote.ts';
-import { type Answer, type Finished, type Part, asking, failed, together, utf8 } from './part.ts';
+import { type Answer, asking, failed, type Finished, ifAny, type Part, together, utf8 } from './part.ts';
 import { escaped, filledLines, type Section, sectionsOf } from './sections.ts';
 
 /**
@@ -12,12 +12,8 @@ export function observePackages(queries: readonly PackageQuery[]): readonly Part
   const dnf = queries.filter((query) => query.manager === 'dnf');
   // dnf may have to download the index first.
   return [
-    ...(apt.length === 0
-      ? []
-      : [together(apt, asking(aptScript(apt)), (done) => answers(apt, done, 'dpkg-query', aptFact))]),
-    ...(dnf.length === 0
-      ? []
-      : [together(dnf, asking(dnfScript(dnf), 'reading'), (done) => answers(dnf, done, 'rpm', dnfFact))]),
+    ...ifAny(apt, () => together(apt, asking(aptScript(apt)), (done) => answers(apt, done, 'dpkg-query', aptFact))),
+    ...ifAny(dnf, () => together(dnf, asking(dnfScript(dnf), 'reading'), (done) => answers(dnf, done, 'rpm', dnfFact))),
   ];
 }
 

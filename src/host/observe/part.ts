@@ -8,10 +8,10 @@ export type Answer =
   /** The host lacks the tool, so the controller asks over a forwarded channel (`observeThrough`). */
   | { readonly observation: Question; readonly forward: true };
 
-/** The steps for the questions of one kind, and the decoder of their results. */
+/** The step for some questions of one kind, and the decoder of its result. */
 export interface Part {
-  readonly steps: readonly Step[];
-  decode(results: readonly StepResult[]): readonly Answer[];
+  readonly step: Step;
+  decode(result: StepResult | undefined): readonly Answer[];
 }
 
 export type Finished = Extract<StepResult, { status: 'done' }>;
@@ -31,32 +31,32 @@ export function asking(script: string, limit: { readonly timeoutMs: number } | k
   return { script, fatal: false, allowed: 'any', ...limits };
 }
 
-/** Builds a part with one step that answers one question. */
+/** Builds a part that answers one question. */
 export function single(observation: Question, step: Step, read: (done: Finished) => Answer): Part {
-  return { steps: [step], decode: (results) => [finished(observation, results[0], read)] };
+  return together([observation], step, (done) => [read(done)]);
 }
 
-/** Builds a part with one step that answers several questions. */
+/** Builds a part that answers several questions. */
 export function together(
   observations: readonly Question[],
   step: Step,
   read: (done: Finished) => readonly Answer[],
 ): Part {
   return {
-    steps: [step],
-    decode: ([result]) =>
+    step,
+    decode: (result) =>
       result?.status === 'done'
         ? read(result)
         : observations.map((observation) => ({ observation, problem: unfinished(result) })),
   };
 }
 
-function finished(observation: Question, result: StepResult | undefined, read: (done: Finished) => Answer): Answer {
-  return result?.status === 'done' ? read(result) : { observation, problem: unfinished(result) };
-}
+/** Builds the part for these questions, unless there are none. */
+export const ifAny = <Q>(queries: readonly Q[], build: (queries: readonly Q[]) => Part): readonly Part[] =>
+  queries.length === 0 ? [] : [build(queries)];
 
 /** Returns the problem of a step that did not run to its end. */
-export function unfinished(result: StepResult | undefined): Problem {
+function unfinished(result: StepResult | undefined): Problem {
   if (result?.status === 'timed-out')
     return {
       message: 'The host did not answer in time',

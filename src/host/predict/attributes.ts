@@ -1,12 +1,12 @@
 import { identity } from '../ask.ts';
 import type { Attributes } from '../change.ts';
-import { type Facts, factOf } from '../facts.ts';
+import { factOf, type Facts, isAnswered } from '../facts.ts';
 import type { FileFact } from '../observation.ts';
-import { groupNamed, userNamed } from './names.ts';
 
 export type Present = Extract<FileFact, { exists: true }>;
 export type Absent = Extract<FileFact, { exists: false }>;
 export type Dress = Pick<Present, 'mode' | 'uid' | 'gid' | 'owner' | 'group'>;
+type Wanted = { readonly [Key in keyof Attributes]: Attributes[Key] | undefined };
 
 /** Returns the default attributes of a new file or directory at this place; undefined if they cannot be determined. */
 export function freshDress(facts: Facts, old: Absent, mode: number): Dress | undefined {
@@ -23,9 +23,9 @@ export function freshDress(facts: Facts, old: Absent, mode: number): Dress | und
 }
 
 /** Returns `base` with the attributes that a change sets; undefined if the id of a name is not known. */
-export function dressed(facts: Facts, base: Dress, wanted: Attributes): Dress | undefined {
-  const owner = wanted.owner === undefined ? { id: base.uid, name: base.owner } : userNamed(facts, wanted.owner);
-  const group = wanted.group === undefined ? { id: base.gid, name: base.group } : groupNamed(facts, wanted.group);
+export function dressed(facts: Facts, base: Dress, wanted: Wanted): Dress | undefined {
+  const owner = wanted.owner === undefined ? { id: base.uid, name: base.owner } : account(facts, 'user', wanted.owner);
+  const group = wanted.group === undefined ? { id: base.gid, name: base.group } : account(facts, 'group', wanted.group);
   if (owner === undefined || group === undefined) return undefined;
   return {
     mode: wanted.mode ?? base.mode,
@@ -34,6 +34,22 @@ export function dressed(facts: Facts, base: Dress, wanted: Attributes): Dress | 
     gid: group.id,
     group: group.name,
   };
+}
+
+/** Finds a user or group in the known facts. As in chown, a name takes precedence over a number. */
+function account(facts: Facts, kind: 'user' | 'group', wanted: string): { id: number; name: string } | undefined {
+  const accountOf = ({ uid, owner, gid, group }: Omit<Dress, 'mode'>) =>
+    kind === 'user' ? { id: uid, name: owner } : { id: gid, name: group };
+  const self = factOf(facts, identity());
+  const seen = [...facts.values()].flatMap((known) => {
+    if (isAnswered(known, 'file')) return known.fact.exists ? [accountOf(known.fact)] : [];
+    if (known.observation.kind !== kind) return [];
+    if (isAnswered(known, 'user') && known.fact.exists) return [{ id: known.fact.uid, name: known.observation.name }];
+    if (isAnswered(known, 'group') && known.fact.exists) return [{ id: known.fact.gid, name: known.observation.name }];
+    return [];
+  });
+  const all = [{ id: 0, name: 'root' }, ...(self === undefined ? [] : [accountOf(self)]), ...seen];
+  return all.find((one) => one.name === wanted) ?? all.find((one) => String(one.id) === wanted);
 }
 
 /** Reports whether the user may change the attributes: only root may change owners and set any bit. */

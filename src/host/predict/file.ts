@@ -1,16 +1,7 @@
-import { createHash } from 'node:crypto';
 import { withParents } from '../apply/paths.ts';
-import { identity } from '../ask.ts';
-import type {
-  Attributes,
-  Content,
-  MakeDirectory,
-  MakeLink,
-  Remove,
-  SetAttributes,
-  Touch,
-  WriteFile,
-} from '../change.ts';
+import { file, identity } from '../ask.ts';
+import type { Attributes, Content, MakeDirectory, MakeLink, SetAttributes, Touch, WriteFile } from '../change.ts';
+import { hashOf } from '../content.ts';
 import { type Facts, factOf, isAnswered } from '../facts.ts';
 import type { FileFact, FileQuery, HashName } from '../observation.ts';
 import { normalPath, parentOf } from '../path.ts';
@@ -45,9 +36,10 @@ export interface PathEffect {
 
 const unchanged: FileRule = (_, old) => old;
 const unknown: FileRule = () => undefined;
+const asParent = ({ mode, gid, group }: Dress) => ({ mode, gid, group });
 
-/** `known` is the fact of the path itself, without following links; undefined if there is none. */
-export function writeFileEffect(facts: Facts, change: WriteFile, known: FileFact | undefined): PathEffect {
+export function writeFileEffect(facts: Facts, change: WriteFile): PathEffect {
+  const known = plainFact(facts, change.path);
   return {
     path: change.path,
     relists: known?.exists !== true,
@@ -75,7 +67,7 @@ function contentFacts(query: FileQuery, content: Content): Pick<Present, 'size' 
   const { bytes } = content;
   const size = bytes.length;
   const hashes: Partial<Record<HashName, string>> = Object.fromEntries(
-    query.hashes.map((hash) => [hash, createHash(hash).update(bytes).digest('hex')]),
+    query.hashes.map((hash) => [hash, hashOf(hash, bytes)]),
   );
   return { size, hashes, ...(query.contentLimit > 0 && size <= query.contentLimit ? { content: bytes } : {}) };
 }
@@ -111,7 +103,7 @@ export function directoryEffect(facts: Facts, change: MakeDirectory, path: strin
       if (old.exists || !old.parentMissing) return old;
       const isChild = parentOf(normalPath(query.path)) === path;
       const dress = newDirectory(facts, change, own ?? old);
-      const inherited = dress === undefined ? undefined : { mode: dress.mode, gid: dress.gid, group: dress.group };
+      const inherited = dress === undefined ? undefined : asParent(dress);
       // For deeper paths it is unknown whether this directory already existed, unless it was observed.
       const isCertain =
         own !== undefined || isChild || (inherited !== undefined && inheritsAlike(inherited, old.parent));
@@ -147,7 +139,7 @@ function inheritsAlike(one: NonNullable<Absent['parent']>, other: Absent['parent
 }
 
 /** Returns the fact of a path. Prefers an observation that does not follow links. */
-export function plainFact(facts: Facts, path: string): FileFact | undefined {
+function plainFact(facts: Facts, path: string): FileFact | undefined {
   const wanted = normalPath(path);
   let followed: FileFact | undefined;
   for (const known of facts.values()) {
@@ -170,11 +162,7 @@ export function setAttributesEffect(facts: Facts, change: SetAttributes): PathEf
     const { owner, group, symbolicMode: symbolic } = change;
     if (symbolic !== undefined && readsUmask(symbolic)) return undefined;
     const mode = symbolic === undefined ? change.mode : applySymbolic(symbolic, old.mode, old.type === 'directory');
-    const wanted = {
-      ...(owner === undefined ? {} : { owner }),
-      ...(group === undefined ? {} : { group }),
-      ...(mode === undefined || isLink ? {} : { mode }),
-    };
+    const wanted = { owner, group, mode: isLink ? undefined : mode };
     const dress = mayDress(facts, old) ? dressed(facts, old, wanted) : undefined;
     return dress === undefined ? undefined : redressed(old, dress);
   };
@@ -192,8 +180,7 @@ function heirsOf(facts: Facts, change: Attributes & { readonly path: string }, r
   if ((change.mode ?? change.owner ?? change.group) === undefined) return unchanged;
   const path = normalPath(change.path);
   const own = plainFact(facts, path);
-  const now =
-    own === undefined ? undefined : rule({ kind: 'file', path, follow: false, hashes: [], contentLimit: 0 }, own);
+  const now = own === undefined ? undefined : rule(file(path), own);
   const directory = now?.exists === true && now.type === 'directory' ? now : undefined;
   return (query, old) => {
     if (old.exists) return old;
@@ -201,11 +188,7 @@ function heirsOf(facts: Facts, change: Attributes & { readonly path: string }, r
     if (directory === undefined || parentMissing || parentOf(normalPath(query.path)) !== path) {
       return { exists: false, parentMissing };
     }
-    return {
-      exists: false,
-      parentMissing,
-      parent: { mode: directory.mode, gid: directory.gid, group: directory.group },
-    };
+    return { exists: false, parentMissing, parent: asParent(directory) };
   };
 }
 
@@ -219,34 +202,27 @@ export function makeLinkEffect(facts: Facts, change: MakeLink): PathEffect {
       if (query.exact === true || query.follow || change.hard || self === undefined) return undefined;
       if (!old.exists && old.parentMissing) return undefined;
       const fresh = old.exists ? undefined : freshDress(facts, old, 0o777);
-      const dress = fresh === undefined ? undefined : dressed(facts, { ...fresh, mode: 0o777 }, ownerOf(change));
+      const dress = fresh === undefined ? undefined : dressed(facts, fresh, { ...change, mode: 0o777 });
       if (dress === undefined) return undefined;
       return predicted('link', dress, bytesOf(change.target).length, { target: change.target });
     },
   };
 }
 
-const ownerOf = ({ owner, group }: MakeLink): { readonly owner?: string; readonly group?: string } => ({
-  ...(owner === undefined ? {} : { owner }),
-  ...(group === undefined ? {} : { group }),
-});
-
 /** The attributes that a new file would inherit are known only if the directory above was observed. */
-export function removeEffect(facts: Facts, change: Remove): PathEffect {
-  const above = plainFact(facts, parentOf(normalPath(change.path)));
-  const parent =
-    above?.exists === true && above.type === 'directory'
-      ? { parent: { mode: above.mode, gid: above.gid, group: above.group } }
-      : {};
+export function removeEffect(facts: Facts, path: string): PathEffect {
+  const above = plainFact(facts, parentOf(normalPath(path)));
+  const parent = above?.exists === true && above.type === 'directory' ? { parent: asParent(above) } : {};
   return {
-    path: change.path,
+    path,
     relists: true,
     same: (_, old) => (old.exists ? { exists: false, parentMissing: false, ...parent } : old),
     below: () => ({ exists: false, parentMissing: true, ...parent }),
   };
 }
 
-export function touchEffect(facts: Facts, change: Touch, known: FileFact | undefined): PathEffect {
+export function touchEffect(facts: Facts, change: Touch): PathEffect {
+  const known = plainFact(facts, change.path);
   const same: FileRule = (query, old) => {
     if (query.exact === true || (!old.exists && old.parentMissing)) return undefined;
     if (old.exists && old.type === 'link') return old;

@@ -1,16 +1,15 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import type { JsonObject } from '../../core/value.ts';
+import { baseOf } from '../path.ts';
 import type { Gathered } from './gathered.ts';
 
 /** The other names of block devices, and the devices that are built on them, by the name of each device. */
 type Links = Readonly<Record<'ids' | 'labels' | 'masters' | 'uuids', ReadonlyMap<string, readonly string[]>>>;
 
-const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-
 function linksOf(from: Gathered): Links {
   const byTarget = (folder: string): ReadonlyMap<string, readonly string[]> => {
     const names = new Map<string, string[]>();
-    for (const [path, target] of from.links(`/dev/disk/${folder}/`)) addTo(names, target, lastPart(path));
+    for (const [path, target] of from.links(`/dev/disk/${folder}/`)) addTo(names, target, baseOf(path));
     return names;
   };
   const masters = new Map<string, string[]>();
@@ -20,9 +19,9 @@ function linksOf(from: Gathered): Links {
 
 /** Returns the UUID of the file system on a device, such as /dev/sda1 or /dev/mapper/root. */
 export function uuidOf(from: Gathered, device: string): string | undefined {
-  const name = new Map(from.links('/dev/')).get(device) ?? lastPart(device);
+  const name = new Map(from.links('/dev/')).get(device) ?? baseOf(device);
   const link = from.links('/dev/disk/by-uuid/').find(([, target]) => target === name);
-  return link === undefined ? undefined : lastPart(link[0]);
+  return link === undefined ? undefined : baseOf(link[0]);
 }
 
 export function deviceFacts(from: Gathered): JsonObject {

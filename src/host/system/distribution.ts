@@ -113,8 +113,7 @@ function codename(from: Gathered, id: string, release: ReadonlyMap<string, strin
 /** Computes the output of `lsb_release` without running it, because it takes longer than all other facts together. */
 function lsbFacts(from: Gathered, release: ReadonlyMap<string, string>, name: string): JsonObject {
   const own = assignments(from.lines('/etc/lsb-release'));
-  const hasTool = from.section('markers').split('\n').includes('/usr/bin/lsb_release');
-  if (own.size === 0 && !hasTool) return {};
+  if (own.size === 0 && !from.markers.has('/usr/bin/lsb_release')) return {};
   const number = own.get('DISTRIB_RELEASE') ?? release.get('VERSION_ID') ?? 'n/a';
   return {
     id: own.get('DISTRIB_ID') ?? name,

@@ -11,6 +11,8 @@ export interface Gathered {
   readonly paths: (prefix: string) => readonly string[];
   /** Returns the symbolic links whose paths have this prefix, each with the last part of its target. */
   readonly links: (prefix: string) => readonly (readonly [path: string, target: string])[];
+  /** The files that exist, of those whose existence is a fact. */
+  readonly markers: ReadonlySet<string>;
   readonly section: (name: string) => string;
   /** Returns the sections whose names have this prefix, with the rest of each name. */
   readonly sections: (prefix: string) => readonly (readonly [rest: string, text: string])[];
@@ -44,6 +46,7 @@ export function gatheredFrom(output: Uint8Array): Gathered {
     links: (prefix) => links.filter(([path]) => path.startsWith(prefix)),
     first: (path) => lines(path)[0]?.trim(),
     paths: (prefix) => [...files.keys()].filter((path) => path.startsWith(prefix)),
+    markers: new Set(sections.get('markers')?.split('\n')),
     section: (name) => sections.get(name) ?? '',
     sections: (prefix) =>
       [...sections].flatMap(([name, own]) =>

@@ -1,4 +1,5 @@
 import type { Json, JsonObject } from '../../core/value.ts';
+import { baseOf } from '../path.ts';
 import type { Gathered } from './gathered.ts';
 
 type Fields = Record<string, Json>;
@@ -55,10 +56,7 @@ function deviceFields(from: Gathered, name: string): Fields {
   const speed = read('speed');
   const bridge = read('bridge/bridge_id');
   const bonding = read('bonding/mode');
-  const ports = from
-    .section('markers')
-    .split('\n')
-    .flatMap((path) => (path.startsWith(`/sys/class/net/${name}/brif/`) ? [path.split('/').at(-1) ?? ''] : []));
+  const ports = [...from.markers].filter((path) => path.startsWith(`/sys/class/net/${name}/brif/`)).map(baseOf);
   const links = new Map(from.links(`/sys/class/net/${name}/`));
   const [pciid, module] = ['device', 'device/driver/module'].map((link) => links.get(`/sys/class/net/${name}/${link}`));
   return {

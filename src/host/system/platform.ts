@@ -5,7 +5,7 @@ import type { Gathered } from './gathered.ts';
 export function platformFacts(from: Gathered, machine: string): JsonObject {
   const nodename = from.first('/proc/sys/kernel/hostname') ?? '';
   const fqdn = from.section('fqdn').trim() || nodename;
-  const markers = new Set(from.section('markers').split('\n'));
+  const { markers } = from;
   return {
     system: from.first('/proc/sys/kernel/ostype') ?? 'Linux',
     kernel: from.first('/proc/sys/kernel/osrelease') ?? '',

@@ -20,7 +20,7 @@ const vendors: readonly (readonly [file: string, names: readonly string[], type:
 
 /** The first that is found names the type: a container, then a virtual machine, then the host of virtual machines. */
 export function virtualizationFacts(from: Gathered): JsonObject {
-  const markers = new Set(from.section('markers').split('\n'));
+  const { markers } = from;
   const containers = containersIn(from, markers);
   const guests = [...containers, ...machinesIn(from, markers)];
   const hosts = present([

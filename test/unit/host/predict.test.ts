@@ -5,7 +5,9 @@ import { contentOf } from '../../../src/host/content.ts';
 import { type Facts, type Known, factOf } from '../../../src/host/facts.ts';
 import { globRoot, keyOf, resourceOf } from '../../../src/host/key.ts';
 import type { FactOf, FileFact, Observation } from '../../../src/host/observation.ts';
-import { conflicts, predict, touchedBy } from '../../../src/host/predict.ts';
+import { predict } from '../../../src/host/predict.ts';
+
+const isUnknown = (all: Facts, observation: Observation): boolean => factOf(all, observation) === undefined;
 
 const self = { uid: 0, gid: 0, owner: 'root', group: 'root', umask: 0o022 };
 const parent = { mode: 0o755, gid: 0, group: 'root' };
@@ -84,9 +86,9 @@ describe('a prediction', () => {
     const hashed = ask.file('/f', { hashes: ['sha1'] });
     const before = facts([exact, present()], [plain, present()], [hashed, present()]);
     const after = predict(before, write('/f', { content: { kind: 'handle', sha256: 'x', size: 9, localPath: '' } }));
-    expect([exact, plain, hashed].map((one) => conflicts(after, one))).toEqual([true, false, true]);
-    expect(conflicts(predict(before, write('/f', { owner: 'nobody-knows' })), plain)).toBe(true);
-    expect(conflicts(after, ask.file('/never-asked'))).toBe(true);
+    expect([exact, plain, hashed].map((one) => isUnknown(after, one))).toEqual([true, false, true]);
+    expect(isUnknown(predict(before, write('/f', { owner: 'nobody-knows' })), plain)).toBe(true);
+    expect(isUnknown(after, ask.file('/never-asked'))).toBe(true);
   });
 
   it('follows links to what they lead to', () => {
@@ -95,13 +97,13 @@ describe('a prediction', () => {
     const below = ask.file('/srv/data/x');
     const before = facts([link, present({ type: 'link', target: 't' })], [target, present()], [below, present()]);
     const through = predict(before, write('/etc/l', { follow: true }));
-    expect([conflicts(through, link), conflicts(through, target), conflicts(through, below)]).toEqual([
+    expect([isUnknown(through, link), isUnknown(through, target), isUnknown(through, below)]).toEqual([
       false,
       true,
       false,
     ]);
     const linked = facts([ask.file('/data'), present({ type: 'link', target: '/srv/data' })], [below, present()]);
-    expect(conflicts(predict(linked, write('/data/x')), below)).toBe(true);
+    expect(isUnknown(predict(linked, write('/data/x')), below)).toBe(true);
   });
 
   it('makes everything unknown where anything may happen', () => {
@@ -124,7 +126,7 @@ describe('a prediction', () => {
       ],
     );
     const knows = (change: Change): readonly boolean[] =>
-      [file, ask.unit('x')].map((one) => !conflicts(predict(all, change), one));
+      [file, ask.unit('x')].map((one) => !isUnknown(predict(all, change), one));
     expect(knows(run())).toEqual([false, false]);
     expect(knows(run({ touches: ['file:/g'] }))).toEqual([true, true]);
     expect(knows(run({ touches: ['file:/'] }))).toEqual([false, true]);
@@ -165,7 +167,7 @@ describe('a prediction', () => {
     const after = predict(before, run({ touches: ['user:app'] }));
     expect(
       Object.entries(asked)
-        .filter(([, one]) => conflicts(after, one))
+        .filter(([, one]) => isUnknown(after, one))
         .map(([name]) => name),
     ).toEqual(['user', 'group', 'home', 'owned', 'numbered']);
   });
@@ -174,7 +176,7 @@ describe('a prediction', () => {
     const file = ask.file('/shared/f');
     const before = facts([file, { ...absent, parent: { mode: 0o2775, gid: 50, group: 'staff' } }]);
     expect(factOf(predict(before, write('/shared/f')), file)).toMatchObject({ gid: 50, group: 'staff', mode: 0o644 });
-    expect(conflicts(predict(facts([file, { exists: false, parentMissing: false }]), write('/shared/f')), file)).toBe(
+    expect(isUnknown(predict(facts([file, { exists: false, parentMissing: false }]), write('/shared/f')), file)).toBe(
       true,
     );
   });
@@ -203,21 +205,6 @@ describe('keys', () => {
       ].map(resourceOf),
     ).toEqual(['file:/a', 'file:/a', 'unit:kubelet.service', 'user:x', 'sysctl:a.b', 'kernel-module:br_x', 'mounts']);
     expect(['/a/*', '/*', '*', '/a/b', 'x/y?'].map(globRoot)).toEqual(['/a', '/', '.', '/a/b', 'x']);
-  });
-
-  it('name what a change touches', () => {
-    expect(touchedBy({ kind: 'make-directory', path: '/a/b', parents: true })).toEqual(['file:/a', 'file:/a/b']);
-    expect(
-      touchedBy({
-        kind: 'transaction',
-        summary: '',
-        do: [write('/a')],
-        verify: [],
-        undo: [{ kind: 'rename', from: '/b', to: '/a' }],
-      }),
-    ).toEqual(['file:/a', 'file:/b']);
-    expect(touchedBy(run())).toEqual(['*']);
-    expect(touchedBy({ kind: 'systemctl', verb: 'daemon-reload', scope: 'system' })).toEqual(['unit:*']);
   });
 });
 
