@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { tried } from '../core/result.ts';
+import { pidsIn } from './processes.ts';
 
 /** The cgroup mounts of a machine: several hierarchies (version 1 and hybrid), or a single one (version 2). */
 export interface Cgroups {
@@ -95,13 +97,8 @@ export function prioritize(pid: number | undefined): void {
  * skipped.
  */
 function delegate(dir: string): void {
-  for (const controller of readFileSync(join(dir, 'cgroup.controllers'), 'utf8').trim().split(/\s+/)) {
-    try {
-      writeFileSync(join(dir, 'cgroup.subtree_control'), `+${controller}`);
-    } catch {
-      continue;
-    }
-  }
+  for (const controller of readFileSync(join(dir, 'cgroup.controllers'), 'utf8').trim().split(/\s+/))
+    tried(() => writeFileSync(join(dir, 'cgroup.subtree_control'), `+${controller}`));
 }
 
 function subtree(dir: string): readonly string[] {
@@ -110,22 +107,10 @@ function subtree(dir: string): readonly string[] {
   return [...children.flatMap((entry) => subtree(join(dir, entry.name))), dir];
 }
 
-/** Returns the processes in a cgroup. If it is removed during the read, it has none. */
-function processesIn(dir: string): readonly number[] {
-  try {
-    return readFileSync(join(dir, 'cgroup.procs'), 'utf8')
-      .split('\n')
-      .map(Number)
-      .filter((pid) => pid > 0);
-  } catch {
-    return [];
-  }
-}
-
 /** Returns every process of a lab or of one of its hosts. */
 export function labProcesses(cgroups: Cgroups, lab: string, host?: string): readonly number[] {
-  const all = cgroupPaths(cgroups, lab, host).flatMap((path) => subtree(path).flatMap(processesIn));
-  return [...new Set(all)];
+  const all = cgroupPaths(cgroups, lab, host).flatMap(subtree);
+  return [...new Set(all.flatMap((dir) => pidsIn(join(dir, 'cgroup.procs'))))];
 }
 
 /**
@@ -135,13 +120,7 @@ export function labProcesses(cgroups: Cgroups, lab: string, host?: string): read
 export async function removeCgroups(cgroups: Cgroups, lab: string, host?: string): Promise<boolean> {
   for (let round = 0; round < 100; round++) {
     const pids = labProcesses(cgroups, lab, host);
-    for (const pid of pids) {
-      try {
-        process.kill(pid, 'SIGKILL');
-      } catch {
-        continue;
-      }
-    }
+    for (const pid of pids) tried(() => process.kill(pid, 'SIGKILL'));
     if (pids.length === 0 && removeDirs(cgroupPaths(cgroups, lab, host).flatMap(subtree))) {
       removeDirs([...cgroupPaths(cgroups, instruments), ...cgroupPaths(cgroups, '')]);
       return true;
@@ -153,13 +132,6 @@ export async function removeCgroups(cgroups: Cgroups, lab: string, host?: string
 
 /** Removes directories. Returns true if none of them is left. */
 function removeDirs(dirs: readonly string[]): boolean {
-  let gone = true;
-  for (const dir of dirs) {
-    try {
-      rmdirSync(dir);
-    } catch {
-      gone = gone && !existsSync(dir);
-    }
-  }
-  return gone;
+  for (const dir of dirs) tried(() => rmdirSync(dir));
+  return !dirs.some((dir) => existsSync(dir));
 }

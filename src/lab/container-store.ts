@@ -6,9 +6,9 @@ import { doubleImages } from './double-images.ts';
 import { imageVersions } from './double-names.ts';
 import { etcdImage, haproxyImage, imagesVersion, pauseImage } from './images.ts';
 import { buildImage } from './oci.ts';
+import type { LabIo } from './options.ts';
 import type { LabPlaces } from './places.ts';
 import { must } from './run.ts';
-import type { Say } from './say.ts';
 
 /**
  * Imports the images below /mnt. The script runs in the host image with the store mounted at /var/lib/containerd, so that
@@ -34,7 +34,7 @@ const idle = ['coredns/coredns:v1.12.1', ...imageVersions.map((version) => `kube
  * Returns a /var/lib/containerd with all images for hosts with test doubles. It is built once, and each host gets a copy that
  * shares its files.
  */
-export function containerStore(places: LabPlaces, base: string, tree: string, say: Say): Promise<string> {
+export function containerStore(places: LabPlaces, base: string, tree: string, say: LabIo['say']): Promise<string> {
   return cached(
     places,
     'store',

@@ -1,22 +1,11 @@
 import { createHash } from 'node:crypto';
-import {
-  chmodSync,
-  copyFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { cached } from './cache.ts';
 import { crictlSocket, runtimeDir } from './double-names.ts';
-import { packageRoot } from './files.ts';
-import { librariesOf } from './libraries.ts';
+import { packageRoot, put } from './files.ts';
+import { copyExecutable, librariesOf } from './libraries.ts';
 import type { LabPlaces } from './places.ts';
 import { problem } from './problem.ts';
 
@@ -60,20 +49,18 @@ export async function doublesRuntime(places: LabPlaces): Promise<string> {
   hash.update(crictlScript(''));
   for (const name of names) hash.update(name).update(readFileSync(join(scripts, name)));
   return cached(places, 'doubles', hash.digest('hex'), async (building) => {
-    for (const dir of ['bin', 'lib', 'js/node_modules']) mkdirSync(join(building, dir), { recursive: true });
-    copyFileSync(node, join(building, 'bin/node'));
+    copyExecutable(node, join(building, 'bin/node'));
     const libraries = await librariesOf('/', node);
-    for (const library of libraries) copyFileSync(realpathSync(library), join(building, 'lib', basename(library)));
-    for (const name of readdirSync(join(building, 'lib'))) chmodSync(join(building, 'lib', name), 0o755);
-    for (const name of names) copyFileSync(join(scripts, name), join(building, 'js', name));
+    for (const library of libraries) copyExecutable(library, join(building, 'lib', basename(library)));
+    for (const name of names) cpSync(join(scripts, name), join(building, 'js', name));
     cpSync(yaml, join(building, 'js/node_modules/yaml'), { recursive: true });
-    writeFileSync(join(building, 'js/package.json'), '{"type":"module"}\n');
+    put(building, 'js/package.json', '{"type":"module"}\n');
     const loader = basename(libraries.at(-1) ?? '');
     for (const command of doubleCommands) {
       const start = `${runtimeDir}/lib/${loader} --argv0 ${command} --library-path ${runtimeDir}/lib ${runtimeDir}/bin/node --max-semi-space-size=1 ${runtimeDir}/js/${command}.js`;
       const script =
         command === 'crictl' ? crictlScript(start) : `#!/bin/sh\n# hlb test double of ${command}\nexec ${start} "$@"\n`;
-      writeFileSync(join(building, 'bin', command), script, { mode: 0o755 });
+      put(building, `bin/${command}`, script, 0o755);
     }
   });
 }

@@ -1,15 +1,18 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { randomUUID } from 'node:crypto';
+import { appendFileSync, chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { filledLines } from '../host/observe/sections.ts';
 import { bridgeName } from './bridge.ts';
 import { machineCgroups } from './cgroups.ts';
 import { runtimeDir } from './double-names.ts';
 import { put } from './files.ts';
-import { ensureKey, publicPart } from './keys.ts';
 import { installDoubles } from './kubernetes/preinstalled.ts';
 import { mirrorAuthority } from './mirror/certificates.ts';
 import { proxyPort } from './mirror/settings.ts';
 import { mountRoot } from './mounts.ts';
-import type { HostFiles, LabFiles } from './places.ts';
+import type { LabIo, LabName } from './options.ts';
+import { type HostFiles, type LabFiles, labFiles, labPlaces } from './places.ts';
+import { problem } from './problem.ts';
 import { childrenOf, commandLine, type ProcessId } from './processes.ts';
 import { must } from './run.ts';
 import { type LabHost, labHosts, labNetwork, natNetwork } from './shape.ts';
@@ -79,9 +82,7 @@ PATH=/usr/local/bin:/usr/sbin:/usr/bin:$PATH exec runc "$@"
  */
 async function copyStore(store: string, to: string): Promise<void> {
   await must('cp', ['-a', '--link', store, to]);
-  for (const file of (await must('find', [to, '-type', 'f', '-name', '*.db']))
-    .split('\n')
-    .filter((line) => line !== '')) {
+  for (const file of filledLines(await must('find', [to, '-type', 'f', '-name', '*.db']))) {
     const bytes = readFileSync(file);
     rmSync(file);
     writeFileSync(file, bytes, { mode: 0o644 });
@@ -93,7 +94,7 @@ async function writeIdentity(state: LabState, files: LabFiles, host: LabHost, { 
     ? `NAT_ADDRESS=${natNetwork.address}\nGATEWAY=${natNetwork.gateway}`
     : `GATEWAY=${labNetwork(state.index).gateway}`;
   writeFileSync(join(root, 'etc/hostname'), `${host.name}\n`);
-  writeFileSync(join(root, 'etc/machine-id'), `${machineId()}\n`, { mode: 0o444 });
+  writeFileSync(join(root, 'etc/machine-id'), `${randomUUID().replaceAll('-', '')}\n`, { mode: 0o444 });
   writeFileSync(join(root, 'etc/resolv.conf'), '# hlb lab: no DNS\n');
   writeFileSync(join(root, 'etc/hosts'), '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n');
   writeFileSync(join(root, 'etc/hlb-lab/network'), `ADDRESS=${host.address}/24\n${route}\n`);
@@ -109,8 +110,17 @@ async function writeIdentity(state: LabState, files: LabFiles, host: LabHost, { 
   await ensureKey(join(root, 'etc/ssh/ssh_host_ed25519_key'), host.name);
 }
 
-function machineId(): string {
-  return readFileSync('/proc/sys/kernel/random/uuid', 'utf8').replaceAll('-', '').trim();
+/**
+ * Creates an ed25519 key without a passphrase and with mode 0600, unless it exists. Returns the public key as one line.
+ */
+async function ensureKey(path: string, comment: string): Promise<string> {
+  if (!existsSync(`${path}.pub`)) {
+    mkdirSync(dirname(path), { recursive: true });
+    rmSync(path, { force: true });
+    await must('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', comment, '-f', path]);
+    chmodSync(path, 0o600);
+  }
+  return readFileSync(`${path}.pub`, 'utf8').trim();
 }
 
 /** Adds the names of all hosts to /etc/hosts. Existing lines are kept, because a playbook may have written them. */
@@ -124,13 +134,14 @@ function nameHosts(root: string, all: readonly LabHost[]): void {
 /** Returns the line for a host in known_hosts. */
 export function knownHost(files: LabFiles, host: LabHost): string {
   const key = readFileSync(join(files.host(host.name).root, 'etc/ssh/ssh_host_ed25519_key.pub'), 'utf8');
-  return `${host.address},${host.name} ${publicPart(key)}`;
+  return `${host.address},${host.name} ${key.split(' ').slice(0, 2).join(' ')}`;
 }
 
 /** Starts the supervisor of a host as a detached process. */
 export function startHost(state: LabState, files: LabFiles, host: LabHost): ProcessId {
   const place = files.host(host.name);
-  const machine = machineName(state.index, host.name);
+  // Unique on the machine, and short enough to be part of the name of the host's network interface.
+  const machine = `hlb${state.index}-${host.name}`;
   const bind = (from: string, to: string): string => `--bind=${from}:${to}`;
   return supervise(files, host.name, `vb-${machine}`, [
     'systemd-nspawn',
@@ -160,13 +171,6 @@ export function startHost(state: LabState, files: LabFiles, host: LabHost): Proc
 }
 
 /**
- * Returns a name that is unique on the machine and short enough to be part of the name of the host's network interface.
- */
-function machineName(index: number, host: string): string {
-  return `hlb${index}-${host}`;
-}
-
-/**
  * Returns the first process of a running host, with its number on the machine, or `undefined` if it does not run. The
  * recorded number may belong to another process by now, so the command line is checked.
  */
@@ -175,4 +179,15 @@ export function leaderOf(files: LabFiles, host: string): number | undefined {
   if (!existsSync(pid)) return undefined;
   const nspawn = Number(readFileSync(pid, 'utf8'));
   return commandLine(nspawn).includes(`--directory=${files.host(host).root}`) ? childrenOf(nspawn)[0] : undefined;
+}
+
+/** Returns the first process of a host. Throws if the host does not run. */
+export function runningLeader(lab: Pick<LabName, 'name'>, host: string, io: LabIo): number {
+  const leader = leaderOf(labFiles(labPlaces(io.env), lab.name), host);
+  if (leader !== undefined) return leader;
+  throw problem(
+    'lab/host-stopped',
+    `Expected the lab host "${host}" to run, but it does not`,
+    `Run "hlb lab up --name ${lab.name}" to start it`,
+  );
 }

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { sourcesFor } from './apt-sources.ts';
 import { cached } from './cache.ts';
 import { put } from './files.ts';
+import type { LabIo } from './options.ts';
 import type { LabPlaces } from './places.ts';
 import type { Recipe } from './recipe.ts';
 import { must } from './run.ts';
-import type { Say } from './say.ts';
 
 /** Returns the root file system that hosts of this recipe share below their overlays. */
-export function hostImage(places: LabPlaces, recipe: Recipe, say: Say): Promise<string> {
+export function hostImage(places: LabPlaces, recipe: Recipe, say: LabIo['say']): Promise<string> {
   const sources = sourcesFor(recipe.suite);
   return cached(places, 'base', [recipe, sources], async (image) => {
     say(`Building the host image from Debian ${recipe.suite} (about 45 s, once)`);

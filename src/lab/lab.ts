@@ -1,24 +1,16 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
 import type { Result } from '../core/result.ts';
-import { leaderOf } from './host.ts';
+import { runningLeader } from './host.ts';
 import { runInside } from './nsenter.ts';
 import { type LabStatus, type LabUpDone, nspawnDown, nspawnStatus, nspawnUp } from './nspawn.ts';
 import type { LabIo, LabName, LabUpOptions } from './options.ts';
 import { labFiles, labPlaces } from './places.ts';
 import { caught, problem } from './problem.ts';
 import { ensureRequirements } from './requirements.ts';
-import type { Ran, RunOptions } from './run.ts';
+import { type Ran, run, type RunOptions } from './run.ts';
 import { type LabHost, labHosts, largestShape } from './shape.ts';
 import { labNames, readState } from './state.ts';
-import {
-  readVagrant,
-  vagrantDown,
-  vagrantExec,
-  vagrantNames,
-  vagrantSsh,
-  vagrantStatus,
-  vagrantUp,
-} from './vagrant.ts';
+import { readVagrant, vagrantDown, vagrantNames, vagrantSsh, vagrantStatus, vagrantUp } from './vagrant.ts';
 
 /** Starts a lab. Creates missing hosts, starts stopped ones and leaves the others unchanged. */
 export function labUp(options: LabUpOptions, io: LabIo): Promise<Result<LabUpDone, Diagnostic>> {
@@ -75,22 +67,14 @@ export function labExec(
   host: string,
   argv: readonly string[],
   io: LabIo,
-  run: RunOptions = {},
+  how: RunOptions = {},
 ): Promise<Result<Ran, Diagnostic>> {
   return caught(async () => {
+    findHost(options.name, host, io);
     const machines = readVagrant(options.name, io);
-    if (machines !== undefined) {
-      pick(machines.hosts, host, options.name);
-      return vagrantExec(machines, host, argv, io, run);
-    }
-    find(options.name, host, io);
-    const leader = leaderOf(labFiles(labPlaces(io.env), options.name), host);
-    if (leader !== undefined) return runInside(leader, argv, run);
-    throw problem(
-      'lab/host-stopped',
-      `Expected the lab host "${host}" to run, but it does not`,
-      `Run "hlb lab up --name ${options.name}" to start it`,
-    );
+    if (machines === undefined) return runInside(runningLeader(options, host, io), argv, how);
+    const [command = 'env', ...args] = vagrantSsh(machines, host, argv, io);
+    return run(command, args, how);
   });
 }
 
@@ -105,12 +89,9 @@ export function labSsh(
   io: LabIo,
 ): Promise<Result<readonly string[], Diagnostic>> {
   return caught(async () => {
+    const { address } = findHost(options.name, host, io);
     const machines = readVagrant(options.name, io);
-    if (machines !== undefined) {
-      pick(machines.hosts, host, options.name);
-      return vagrantSsh(machines, host, argv, io);
-    }
-    const { address } = find(options.name, host, io);
+    if (machines !== undefined) return vagrantSsh(machines, host, argv, io);
     const files = labFiles(labPlaces(io.env), options.name);
     const settings = [
       'StrictHostKeyChecking=yes',
@@ -122,13 +103,10 @@ export function labSsh(
   });
 }
 
-function find(name: string, host: string, io: LabIo): LabHost {
-  const state = readState(labPlaces(io.env), name);
-  if (state === undefined) throw unknownLab(name);
-  return pick(labHosts(state.shape, state.index), host, name);
-}
-
-function pick(hosts: readonly LabHost[], host: string, name: string): LabHost {
+function findHost(name: string, host: string, io: LabIo): LabHost {
+  const lab = readVagrant(name, io) ?? readState(labPlaces(io.env), name);
+  if (lab === undefined) throw unknownLab(name);
+  const hosts = 'hosts' in lab ? lab.hosts : labHosts(lab.shape, lab.index);
   const found = hosts.find((one) => one.name === host);
   if (found !== undefined) return found;
   const names = hosts.map((one) => `"${one.name}"`).join(', ');

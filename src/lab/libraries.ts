@@ -25,9 +25,9 @@ export async function librariesOf(root: string, program: string): Promise<readon
 
 /** Copies a program and its libraries from one root file system to another. The libraries keep their paths. */
 export async function copyProgram(from: string, program: string, to: string, as = program): Promise<void> {
-  copyInto(join(from, program), join(to, as), 0o755);
+  copyExecutable(join(from, program), join(to, as));
   for (const library of await librariesOf(from, program)) {
-    if (!existsSync(join(to, library))) copyInto(join(from, library), join(to, library), 0o755);
+    if (!existsSync(join(to, library))) copyExecutable(join(from, library), join(to, library));
   }
 }
 
@@ -38,11 +38,11 @@ export async function copyProgram(from: string, program: string, to: string, as 
 export function copyLibc(from: string, to: string): void {
   const libraries = ['libc.so.6', 'libdl.so.2', 'libm.so.6', 'libpthread.so.0', 'libresolv.so.2'];
   for (const path of [loaderOf(from), ...libraries.map((name) => join(libraryFolder, name))])
-    copyInto(join(from, path), join(to, path), 0o755);
+    copyExecutable(join(from, path), join(to, path));
 }
 
-function copyInto(from: string, to: string, mode: number): void {
+export function copyExecutable(from: string, to: string): void {
   mkdirSync(dirname(to), { recursive: true });
   copyFileSync(realpathSync(from), to);
-  chmodSync(to, mode);
+  chmodSync(to, 0o755);
 }

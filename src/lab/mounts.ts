@@ -1,4 +1,5 @@
 import { mkdirSync, readFileSync } from 'node:fs';
+import { unescapedPath } from '../host/path.ts';
 import type { HostFiles } from './places.ts';
 import { must, run } from './run.ts';
 
@@ -6,11 +7,7 @@ import { must, run } from './run.ts';
 export function mountsBelow(dir: string): readonly string[] {
   return readFileSync('/proc/self/mountinfo', 'utf8')
     .split('\n')
-    .map((line) =>
-      (line.split(' ')[4] ?? '').replace(/\\([0-7]{3})/g, (_, octal: string) =>
-        String.fromCharCode(Number.parseInt(octal, 8)),
-      ),
-    )
+    .map((line) => unescapedPath(line.split(' ')[4] ?? ''))
     .filter((mount) => mount === dir || mount.startsWith(`${dir}/`))
     .sort((a, b) => b.length - a.length);
 }

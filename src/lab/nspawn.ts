@@ -262,15 +262,11 @@ export async function nspawnDown({ name, project }: LabName, io: LabIo): Promise
       );
     }
     await removeBridges(name);
-    for (const inventory of new Set([inventoryPath(project, name), inventoryOf(places, name)])) {
+    const recorded = tried(() => readState(places, name)?.inventory);
+    for (const inventory of new Set([inventoryPath(project, name), recorded])) {
       if (inventory !== undefined) removeInventory(inventory, name);
     }
     rmSync(files.home, { recursive: true, force: true });
     return existed;
   });
-}
-
-/** Returns the path of the inventory from a lab's state, or `undefined` if the state is missing or invalid. */
-function inventoryOf(places: LabPlaces, name: string): string | undefined {
-  return tried(() => readState(places, name)?.inventory);
 }

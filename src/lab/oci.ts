@@ -1,17 +1,8 @@
 import { createHash } from 'node:crypto';
-import {
-  createReadStream,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { createReadStream, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { namesIn } from './files.ts';
 import { must } from './run.ts';
 
 /**
@@ -128,7 +119,7 @@ export interface StoredImage {
 
 /** Returns the named images of all layouts below `images`. */
 export function storedImages(images: string): readonly StoredImage[] {
-  return (existsSync(images) ? readdirSync(images).sort() : []).flatMap((name) => {
+  return namesIn(images).flatMap((name) => {
     const layout = join(images, name);
     const { manifests } = Index.parse(JSON.parse(readFileSync(join(layout, 'index.json'), 'utf8')));
     return manifests.flatMap(({ digest, annotations }) => {

@@ -1,9 +1,7 @@
 import type { DebianRelease } from './recipe.ts';
-import type { Say } from './say.ts';
 import type { LabShape } from './shape.ts';
 
-export const labProviders = ['nspawn', 'vagrant'] as const;
-export type LabProvider = (typeof labProviders)[number];
+export type LabProvider = 'nspawn' | 'vagrant';
 
 /** The lab to work on. The default name is "lab". */
 export interface LabName {
@@ -33,6 +31,7 @@ export interface LabUpOptions extends LabName {
 
 /** The output and the environment of a lab command. */
 export interface LabIo {
-  readonly say: Say;
+  /** Shows a progress message of one line, without a line break. */
+  readonly say: (line: string) => void;
   readonly env: Readonly<Record<string, string | undefined>>;
 }

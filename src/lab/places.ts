@@ -16,38 +16,10 @@ export function labPlaces(env: Readonly<Record<string, string | undefined>>): La
   return { cache: env['HLB_CACHE'] ?? '/var/cache/hlb', labs: env['HLB_LABS'] ?? '/var/lib/hlb/labs' };
 }
 
-export interface LabFiles {
-  /** The lab's name. */
-  readonly lab: string;
-  readonly home: string;
-  readonly state: string;
-  readonly key: string;
-  readonly knownHosts: string;
-  /** The folder that hosts mount at /opt/hlb-doubles. */
-  readonly doubles: string;
-  /** The files of the mirror: packages, images, keys and certificates. */
-  readonly mirror: string;
-  /** A kubectl for this machine, if the lab runs real Kubernetes. */
-  readonly kubectl: string;
-  /** Returns the files of one host. */
-  readonly host: (name: string) => HostFiles;
-}
+export type LabFiles = Readonly<ReturnType<typeof labFiles>>;
+export type HostFiles = Readonly<ReturnType<typeof hostFiles>>;
 
-export interface HostFiles {
-  readonly home: string;
-  /** The root of the host, which is the merged overlay. */
-  readonly root: string;
-  readonly upper: string;
-  readonly work: string;
-  /** Regular directories that are mounted over the overlay, because containerd does not work on overlayfs. */
-  readonly containerd: string;
-  readonly kubelet: string;
-  readonly etcd: string;
-  readonly console: string;
-  readonly pid: string;
-}
-
-export function labFiles(places: LabPlaces, name: string): LabFiles {
+export function labFiles(places: LabPlaces, name: string) {
   const home = join(places.labs, name);
   return {
     lab: name,
@@ -55,22 +27,26 @@ export function labFiles(places: LabPlaces, name: string): LabFiles {
     state: join(home, 'state.json'),
     key: join(home, 'id_ed25519'),
     knownHosts: join(home, 'known_hosts'),
+    /** The folder that hosts mount at /opt/hlb-doubles. */
     doubles: join(home, 'doubles'),
+    /** The files of the mirror: packages, images, keys and certificates. */
     mirror: join(home, 'mirror'),
+    /** A kubectl for this machine, if the lab runs real Kubernetes. */
     kubectl: join(home, 'bin/kubectl'),
-    host: (host) => {
-      const dir = join(home, 'hosts', host);
-      return {
-        home: dir,
-        root: join(dir, 'root'),
-        upper: join(dir, 'upper'),
-        work: join(dir, 'work'),
-        containerd: join(dir, 'containerd'),
-        kubelet: join(dir, 'kubelet'),
-        etcd: join(dir, 'etcd'),
-        console: join(dir, 'console.log'),
-        pid: join(dir, 'pid'),
-      };
-    },
+    host: (host: string) => hostFiles(join(home, 'hosts', host)),
   };
 }
+
+const hostFiles = (home: string) => ({
+  home,
+  /** The root of the host, which is the merged overlay. */
+  root: join(home, 'root'),
+  upper: join(home, 'upper'),
+  work: join(home, 'work'),
+  /** Regular directories that are mounted over the overlay, because containerd does not work on overlayfs. */
+  containerd: join(home, 'containerd'),
+  kubelet: join(home, 'kubelet'),
+  etcd: join(home, 'etcd'),
+  console: join(home, 'console.log'),
+  pid: join(home, 'pid'),
+});

@@ -26,18 +26,13 @@ export function identify(pid: number): ProcessId | undefined {
   return started === undefined ? undefined : { pid, started };
 }
 
-/** Returns the direct children of a process. */
-export function childrenOf(pid: number): readonly number[] {
-  try {
-    return readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')
-      .trim()
-      .split(/\s+/)
-      .map(Number)
-      .filter((child) => child > 0);
-  } catch {
-    return [];
-  }
+/** Returns the processes that a file of the kernel lists; none if the file has disappeared. */
+export function pidsIn(path: string): readonly number[] {
+  const words = tried(() => readFileSync(path, 'utf8').split(/\s+/)) ?? [];
+  return words.map(Number).filter((pid) => pid > 0);
 }
+
+export const childrenOf = (pid: number): readonly number[] => pidsIn(`/proc/${pid}/task/${pid}/children`);
 
 /** Returns the command line of a process, or an empty list if it does not exist. */
 export function commandLine(pid: number): readonly string[] {

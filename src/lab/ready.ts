@@ -12,20 +12,23 @@ import type { LabHost } from './shape.ts';
 /** The time limit for a boot. It takes 2 to 4 s on an idle machine, and took 30 s for ten hosts on two busy cores. */
 const bootTimeoutMs = 120_000;
 
-/** Returns true if an SSH server answers at an address. */
-export function sshAnswers(address: string, timeoutMs = 1000): Promise<boolean> {
+/** Returns true if a server accepts a connection, and begins with `greeting` if one is given. */
+export function answers(host: string, port: number, timeout: number, greeting?: string): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = createConnection({ host: address, port: 22, timeout: timeoutMs });
+    const socket = createConnection({ host, port, timeout });
     const end = (answer: boolean): void => {
       socket.destroy();
       resolve(answer);
     };
-    socket.once('data', (data) => end(data.toString('latin1').startsWith('SSH-')));
+    if (greeting === undefined) socket.once('connect', () => end(true));
+    else socket.once('data', (data) => end(data.toString('latin1').startsWith(greeting)));
     socket.once('timeout', () => end(false));
     socket.once('error', () => end(false));
     socket.once('close', () => end(false));
   });
 }
+
+export const sshAnswers = (host: string, timeoutMs = 1000): Promise<boolean> => answers(host, 22, timeoutMs, 'SSH-');
 
 /**
  * Returns the state of a host as systemd reports it, such as `running`, `degraded` or `starting`. Returns `stopped` if

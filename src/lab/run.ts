@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { lastLines } from '../core/last-lines.ts';
-import { LabProblem } from './problem.ts';
+import { problem } from './problem.ts';
 
 /** The result of a local command. `code` is 255 if a signal ended it. */
 export interface Ran {
@@ -14,7 +14,6 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly cwd?: string;
   readonly timeoutMs?: number;
-  readonly signal?: AbortSignal;
   /** Called with each chunk of stdout and stderr as it arrives. */
   readonly onOutput?: (text: string) => void;
 }
@@ -27,10 +26,8 @@ export function run(command: string, args: readonly string[], options: RunOption
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, {
       cwd: options.cwd,
-      env: options.env === undefined ? process.env : { ...process.env, ...options.env },
-      stdio: ['pipe', 'pipe', 'pipe'],
+      env: { ...process.env, ...options.env },
       ...(options.timeoutMs === undefined ? {} : { timeout: options.timeoutMs, killSignal: 'SIGKILL' as const }),
-      ...(options.signal === undefined ? {} : { signal: options.signal }),
     });
     const stdout: Buffer[] = [];
     const stderr: Buffer[] = [];
@@ -63,9 +60,8 @@ export async function must(command: string, args: readonly string[], options: Ru
   const ran = await run(command, args, options);
   if (ran.code === 0) return ran.stdout;
   const said = lastLines(ran.stderr, 8) ?? lastLines(ran.stdout, 8) ?? '';
-  throw new LabProblem({
-    code: 'lab/command-failed',
-    severity: 'error',
-    message: `Expected "${[command, ...args].join(' ')}" to succeed, but it ended with exit code ${ran.code}: ${said}`,
-  });
+  throw problem(
+    'lab/command-failed',
+    `Expected "${[command, ...args].join(' ')}" to succeed, but it ended with exit code ${ran.code}: ${said}`,
+  );
 }

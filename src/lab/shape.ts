@@ -1,22 +1,19 @@
+import { z } from 'zod';
+
 /** The number of hosts of each kind in a lab. */
-export interface LabShape {
-  readonly controlPlanes: number;
-  readonly workers: number;
-  readonly balancers: number;
-}
+export const LabShape = z.strictObject({ controlPlanes: z.int(), workers: z.int(), balancers: z.int() }).readonly();
+export type LabShape = z.infer<typeof LabShape>;
 
 export const defaultShape: LabShape = { controlPlanes: 3, workers: 2, balancers: 0 };
 
 /** The largest shape that fits the address plan. */
 export const largestShape: LabShape = { controlPlanes: 89, workers: 99, balancers: 49 };
 
-export type LabGroup = 'control_plane' | 'workers' | 'balancers';
+const LabGroup = z.enum(['control_plane', 'workers', 'balancers']);
+export type LabGroup = z.infer<typeof LabGroup>;
 
-export interface LabHost {
-  readonly name: string;
-  readonly group: LabGroup;
-  readonly address: string;
-}
+export const LabHost = z.strictObject({ name: z.string(), group: LabGroup, address: z.string() }).readonly();
+export type LabHost = z.infer<typeof LabHost>;
 
 const kinds: readonly { group: LabGroup; prefix: string; first: number; count: (shape: LabShape) => number }[] = [
   { group: 'control_plane', prefix: 'cp', first: 11, count: (shape) => shape.controlPlanes },

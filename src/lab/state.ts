@@ -1,10 +1,11 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { tried } from '../core/result.ts';
 import { bridgeExists } from './bridge.ts';
+import { namesIn } from './files.ts';
 import { type LabPlaces, labFiles } from './places.ts';
 import { problem } from './problem.ts';
+import { LabShape } from './shape.ts';
 
 const ProcessId = z.strictObject({ pid: z.int(), started: z.int() });
 
@@ -15,7 +16,7 @@ const LabState = z.strictObject({
   name: z.string(),
   /** The number of the lab's address block. */
   index: z.int(),
-  shape: z.strictObject({ controlPlanes: z.int(), workers: z.int(), balancers: z.int() }),
+  shape: LabShape,
   /** The root file system that all hosts share. */
   image: z.string(),
   debian: z.literal([12, 13]),
@@ -58,20 +59,12 @@ export function writeState(places: LabPlaces, state: LabState): void {
 }
 
 export function labNames(places: LabPlaces): readonly string[] {
-  if (!existsSync(places.labs)) return [];
-  return readdirSync(places.labs)
-    .filter((name) => existsSync(join(places.labs, name, 'state.json')))
-    .sort();
+  return namesIn(places.labs).filter((name) => existsSync(labFiles(places, name).state));
 }
 
 /** Returns the lowest address block that no other lab uses, according to the state files and the existing bridges. */
 export function freeIndex(places: LabPlaces): number {
-  const taken = new Set(
-    labNames(places).map((name) => {
-      const read = parsed(labFiles(places, name).state);
-      return read.success ? read.data.index : undefined;
-    }),
-  );
+  const taken = new Set(labNames(places).map((name) => parsed(labFiles(places, name).state).data?.index));
   for (let index = 0; index < 250; index++) if (!taken.has(index) && !bridgeExists(index)) return index;
   throw problem('lab/too-many', 'Expected fewer than 250 labs on this machine', 'Run "hlb lab down --name NAME"');
 }

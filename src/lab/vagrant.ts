@@ -1,9 +1,10 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
 import { dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
-import { packageRoot } from './files.ts';
+import { quoteAll } from '../host/quote.ts';
+import { namesIn, packageRoot } from './files.ts';
 import { inventoryPath, removeInventory, varsPath, writeInventory } from './inventory.ts';
 import { kubernetesFolder, versionIn } from './kubernetes/given-folder.ts';
 import { installScript, sharedFolder } from './kubernetes/preinstalled.ts';
@@ -11,18 +12,16 @@ import type { LabStatus, LabUpDone } from './nspawn.ts';
 import type { LabIo, LabUpOptions } from './options.ts';
 import { problem } from './problem.ts';
 import { sshAnswers } from './ready.ts';
-import { must, type Ran, type RunOptions, run } from './run.ts';
-import { type LabHost, labHosts, unionShape } from './shape.ts';
+import { must, run } from './run.ts';
+import { LabHost, LabShape, labHosts, unionShape } from './shape.ts';
 
 /** The state of a lab of virtual machines. The Vagrantfile reads it too. */
 const VagrantLab = z.object({
   name: z.string(),
   index: z.int(),
-  shape: z.strictObject({ controlPlanes: z.int(), workers: z.int(), balancers: z.int() }),
+  shape: LabShape,
   inventory: z.string(),
-  hosts: z.array(
-    z.strictObject({ name: z.string(), group: z.enum(['control_plane', 'workers', 'balancers']), address: z.string() }),
-  ),
+  hosts: z.array(LabHost),
   kubernetes: z.strictObject({ folder: z.string(), at: z.string(), script: z.string() }).optional(),
 });
 type VagrantLab = z.infer<typeof VagrantLab>;
@@ -40,11 +39,7 @@ function home(name: string, { env }: LabIo): string {
 
 export function vagrantNames(io: LabIo): readonly string[] {
   const dir = dirname(home('any', io));
-  return existsSync(dir)
-    ? readdirSync(dir)
-        .filter((name) => existsSync(join(dir, name, 'lab.json')))
-        .sort()
-    : [];
+  return namesIn(dir).filter((name) => existsSync(join(dir, name, 'lab.json')));
 }
 
 export function readVagrant(name: string, io: LabIo): VagrantLab | undefined {
@@ -233,17 +228,12 @@ export async function vagrantDown(lab: VagrantLab, io: LabIo): Promise<void> {
  */
 export function vagrantSsh(lab: VagrantLab, host: string, argv: readonly string[], io: LabIo): readonly string[] {
   const env = Object.entries(surroundings(lab.name, io)).map(([key, value]) => `${key}=${value}`);
-  const quoted = argv.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
-  return ['env', ...env, 'vagrant', 'ssh', host, ...(argv.length === 0 ? [] : ['--no-tty', '-c', `sudo -- ${quoted}`])];
-}
-
-export function vagrantExec(
-  lab: VagrantLab,
-  host: string,
-  argv: readonly string[],
-  io: LabIo,
-  options: RunOptions,
-): Promise<Ran> {
-  const [command = 'env', ...args] = vagrantSsh(lab, host, argv, io);
-  return run(command, args, options);
+  return [
+    'env',
+    ...env,
+    'vagrant',
+    'ssh',
+    host,
+    ...(argv.length === 0 ? [] : ['--no-tty', '-c', `sudo -- ${quoteAll(argv)}`]),
+  ];
 }

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { expect } from 'vitest';
 import { z } from 'zod';
-import { runningLeader } from '../../src/lab/clients/child.ts';
+import { runningLeader } from '../../src/lab/host.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import { kubectl } from './objects.ts';
 import { io, labName, log } from './operator.ts';

@@ -5,10 +5,6 @@ import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { prioritize } from '../cgroups.ts';
-import { leaderOf } from '../host.ts';
-import { inNetworkOf } from '../nsenter.ts';
-import type { LabIo, LabName } from '../options.ts';
-import { labFiles, labPlaces } from '../places.ts';
 import { problem } from '../problem.ts';
 
 type Program = 'steady-program' | 'cluster-program';
@@ -31,8 +27,8 @@ export function startProgram(
   args: readonly string[],
   onLine: (line: unknown) => void,
 ): Child {
-  const [command, ...words] = inNetworkOf(pid, [process.execPath, pathOf(program), ...args]);
-  const child = spawn(command, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  const words = ['--target', String(pid), '--net', process.execPath, pathOf(program), ...args];
+  const child = spawn('nsenter', words, { stdio: ['pipe', 'pipe', 'inherit'] });
   prioritize(child.pid);
   // A program that has ended cannot be written to. The caller notices that its last line is missing.
   child.stdin.on('error', () => undefined);
@@ -42,13 +38,6 @@ export function startProgram(
     child.on('close', () => resolve());
   });
   return { stdin: child.stdin, closed, kill: () => void child.kill() };
-}
-
-/** Returns the first process of a host. Throws if the host does not run. */
-export function runningLeader(lab: Pick<LabName, 'name'>, host: string, io: LabIo): number {
-  const leader = leaderOf(labFiles(labPlaces(io.env), lab.name), host);
-  if (leader !== undefined) return leader;
-  throw problem('lab/host-stopped', `Expected the lab host "${host}" to run, but it does not`);
 }
 
 export function endedEarly(host: string): Error {

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { leaderOf } from '../host.ts';
+import { leaderOf, runningLeader } from '../host.ts';
 import type { LabIo, LabName } from '../options.ts';
 import { labFiles, labPlaces } from '../places.ts';
 import { problem } from '../problem.ts';
 import { identify, isAlive } from '../processes.ts';
-import { type Child, endedEarly, runningLeader, startProgram } from './child.ts';
+import { type Child, endedEarly, startProgram } from './child.ts';
 import { patienceMs } from './clock.ts';
 import { GroupLine, type GroupSpec } from './group.ts';
 import { type ClientReport, type ClientTotal, totalsByKind } from './report.ts';

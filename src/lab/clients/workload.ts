@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { tried } from '../../core/result.ts';
 import { labExec } from '../lab.ts';
 import type { LabIo, LabName } from '../options.ts';
 import { labPlaces } from '../places.ts';
@@ -170,10 +171,7 @@ export function probeOf(leader: number): number | undefined {
 }
 
 function descendsFrom(pid: number, ancestor: number): boolean {
-  try {
-    const parent = Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
-    return parent === ancestor || (parent > 1 && descendsFrom(parent, ancestor));
-  } catch {
-    return false;
-  }
+  const status = tried(() => readFileSync(`/proc/${pid}/status`, 'utf8')) ?? '';
+  const parent = Number(/^PPid:\s*(\d+)/m.exec(status)?.[1]);
+  return parent === ancestor || (parent > 1 && descendsFrom(parent, ancestor));
 }

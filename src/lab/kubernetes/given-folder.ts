@@ -1,7 +1,8 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { fullImageName } from '../../cluster/containerd/image-name.ts';
+import { namesIn } from '../files.ts';
 import { layoutOf } from '../oci.ts';
 import { problem } from '../problem.ts';
 import { must, run } from '../run.ts';
@@ -37,7 +38,7 @@ const programsIn = (folder: string): readonly string[] =>
   [...programs, 'crictl'].map((name) => join('bin', name)).filter((file) => existsSync(join(folder, file)));
 
 const archivesIn = (folder: string): readonly string[] =>
-  (existsSync(join(folder, 'images')) ? readdirSync(join(folder, 'images')).sort() : [])
+  namesIn(join(folder, 'images'))
     .filter((name) => name.endsWith('.tar'))
     .map((name) => join('images', name));
 

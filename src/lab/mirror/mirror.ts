@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { lastLines } from '../../core/last-lines.ts';
@@ -9,6 +8,7 @@ import { storedImages } from '../oci.ts';
 import type { LabFiles } from '../places.ts';
 import { problem } from '../problem.ts';
 import { isAlive, type ProcessId } from '../processes.ts';
+import { answers } from '../ready.ts';
 import { labNetwork } from '../shape.ts';
 import type { LabState } from '../state.ts';
 import { supervise } from '../supervise.ts';
@@ -72,24 +72,11 @@ export async function startMirror(state: LabState, files: LabFiles): Promise<Pro
   return supervise(files, mirrorName, device, [...connect, ...(await mirrorProgram(state, files))]);
 }
 
-function accepts(host: string, port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = createConnection({ host, port, timeout: 1000 });
-    const end = (answer: boolean): void => {
-      socket.destroy();
-      resolve(answer);
-    };
-    socket.once('connect', () => end(true));
-    socket.once('timeout', () => end(false));
-    socket.once('error', () => end(false));
-  });
-}
-
 /** Waits for up to a minute until the mirror accepts connections. */
 export async function waitForMirror({ index, proxy }: LabState, files: LabFiles, supervisor: ProcessId): Promise<void> {
   const [address, port] = [labNetwork(index).mirror, proxy ? proxyPort : 443];
   for (const deadline = Date.now() + 60_000; Date.now() < deadline && isAlive(supervisor); await sleep(100))
-    if (await accepts(address, port)) return;
+    if (await answers(address, port, 1000)) return;
   const { console } = files.host(mirrorName);
   throw problem(
     'lab/host-did-not-boot',
