@@ -42,7 +42,12 @@ async function ask(connection: Connection, question: Question, clock: Clock): Pr
 async function http(connection: Connection, query: HttpQuery, clock: Clock): Promise<Result<HttpFact, Problem>> {
   let url = query.url;
   for (let hops = 0; hops <= maximumRedirects; hops += 1) {
-    const answer = await request(connection, { ...query, url }, clock);
+    // Like curl, which sends credentials only to the first origin: https://curl.se/docs/manpage.html#--location-trusted
+    const isFirst = new URL(url).origin === new URL(query.url).origin;
+    const headers = Object.entries(query.headers).filter(
+      ([name]) => isFirst || !/^(authorization|cookie)$/i.test(name),
+    );
+    const answer = await request(connection, { ...query, url, headers: Object.fromEntries(headers) }, clock);
     const location = answer.ok ? answer.value.headers['location'] : undefined;
     const isRedirect = answer.ok && [301, 302, 303, 307, 308].includes(answer.value.status);
     if (!query.followRedirects || !isRedirect || location === undefined) return answer;

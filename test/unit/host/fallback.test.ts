@@ -89,6 +89,22 @@ describe('questions over a forwarded channel', () => {
       ? Buffer.from(value.body).toString()
       : '';
 
+  it('send no credentials to a different origin after a redirect', async () => {
+    const target = await listening(
+      createHttp((request, response) => response.end(JSON.stringify(request.headers))),
+      0,
+    );
+    const location = `http://127.0.0.1:${target}/`;
+    const first = await listening(
+      createHttp((_, response) => response.writeHead(302, { location }).end()),
+      0,
+    );
+    const headers = { Authorization: 'Bearer secret', Cookie: 'id=secret', 'X-Send': 'me' };
+    const found = await observeThrough(connectionWith(), http(`http://127.0.0.1:${first}/`, { headers }), clock);
+    expect(body(found.fact)).toContain('x-send');
+    expect(body(found.fact)).not.toContain('secret');
+  });
+
   it('speak HTTP, follow redirects and send headers', async () => {
     const found = await observeThrough(
       connectionWith(),
