@@ -19,5 +19,6 @@ export const addDeadlineOption = (command: Command, clock: Clock): Command =>
   command.option(
     '--deadline <time>',
     'begin no further node after 1h30m, or after 2027-01-09T04:00; exit code 10 then',
-    (text) => deadlineOf(text, clock.now()),
+    // The command that hlb advises after a run repeats each option as text.
+    (text) => ({ at: deadlineOf(text, clock.now()), toString: () => text }),
   );

@@ -103,7 +103,7 @@ export async function execute(
         check: options.check === true,
         diff: options.diff === true,
         pendingCode: options.check === true && options.exitCode === true,
-        deadline: options.deadline,
+        deadline: options.deadline?.at,
         fuse: options.fuse,
         tags: { only: options.tags ?? [], skip: options.skipTags ?? [] },
         ...(options.startAtTask === undefined ? {} : { startAtTask: options.startAtTask }),

@@ -10,7 +10,7 @@ export interface PlayOptions extends InputOptions, OutputOptions, ReachOptions {
   readonly startAtTask?: string;
   readonly forceHandlers?: true;
   readonly allowNoHosts?: true;
-  readonly deadline?: number;
+  readonly deadline?: { readonly at: number };
   /** Seconds. */
   readonly lockTimeout?: number;
   readonly resume?: true;
