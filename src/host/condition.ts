@@ -22,6 +22,8 @@ export type Condition =
       readonly statuses: readonly number[];
       /** The expected body; trailing white space is ignored. */
       readonly body?: string;
+      /** An extended regular expression that a line of the body must match. */
+      readonly search?: string;
       readonly verifyTls: boolean;
       /** A path on the host. Default: the CAs that the host trusts. */
       readonly caFile?: string;

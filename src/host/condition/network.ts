@@ -94,7 +94,7 @@ seen="\${n:-unknown} connections to port ${condition.port}"; [ "$n" = 0 ]`;
 
 /** Uses curl or wget. busybox's wget verifies nothing, so it is not used if verification is required. */
 export function http(condition: Of<'http'>): string {
-  const { url, verifyTls, body, caFile, serverName } = condition;
+  const { url, verifyTls, body, search, caFile, serverName } = condition;
   const limit = seconds(condition.timeoutMs);
   const target = quote(url);
   const ca = (flag: string): string => (caFile === undefined ? '' : `${flag}${quote(caFile)} `);
@@ -108,6 +108,10 @@ export function http(condition: Of<'http'>): string {
       : `e=$(wget -q -S -O - ${wgetFlags}${target} 2>&1 >/dev/null); h=$(wget -q -O - ${wgetFlags}${target} 2>/dev/null)`;
   const wantedBody =
     body === undefined ? '' : `\n[ "$h" = ${quote(body.trimEnd())} ] || { c=1; seen="$seen, another body"; }`;
+  const wantedLine =
+    search === undefined
+      ? ''
+      : `\n[ $c = 1 ] || printf '%s\\n' "$h" | grep -Eq -e ${quote(search)} || { c=1; seen="$seen, no match"; }`;
   const bodyWhite = body === undefined ? '' : `\nh=\${h%"\${h##*[![:space:]]}"}`;
   return `if command -v curl >/dev/null 2>&1; then h=$(curl -q -g -sS ${curlFlags}-m ${limit} -w ' %{http_code}' ${curlTarget} 2>&1); s=\${h##* } h=\${h% *} e=\${h%%'\nMore details here:'*}
 elif ! command -v wget >/dev/null 2>&1; then s=000 e='neither curl nor wget is installed' h=
@@ -116,7 +120,7 @@ if wget --version 2>/dev/null | grep -q GNU; then e=$(wget -nv -S -O /dev/null -
 else ${busybox}; fi
 s=$(printf '%s\\n' "$e" | sed -n 's/.*HTTP\\/[0-9.]* \\([0-9][0-9][0-9]\\).*/\\1/p' | sed -n '$p'); s=\${s:-000}; fi
 c=0 seen="status $s"; [ "$s" != 000 ] || seen="no answer: $e"
-case $s in ${condition.statuses.length === 0 ? 'none' : condition.statuses.join('|')}) ;; *) c=1;; esac${bodyWhite}${wantedBody}
+case $s in ${condition.statuses.length === 0 ? 'none' : condition.statuses.join('|')}) ;; *) c=1;; esac${bodyWhite}${wantedBody}${wantedLine}
 [ $c = 0 ]`;
 }
 

@@ -165,6 +165,8 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
         met: false,
         last: 'status 200, another body',
       });
+      expect(await look(shell, http('/', { search: '^(a|the) ' }), 0, options)).toMatchObject({ met: true });
+      expect(await look(shell, http('/', { search: '^body' }), 0, options)).toMatchObject({ met: false });
       expect(await look(shell, http('/403'), 0, options)).toMatchObject({ met: false, last: 'status 403' });
       expect(await look(shell, http('/403', { statuses: [200, 403] }), 0, options)).toMatchObject({ met: true });
       const refused = await look(shell, http('/', { url: 'http://127.0.0.1:1/' }), 0, options);
