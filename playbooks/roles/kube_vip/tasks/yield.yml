@@ -13,10 +13,15 @@
         dest: /run/hlb-handover.sh
         mode: "0600"
 
+    - name: End the handover of an interrupted run, if there is one
+      command: systemctl stop hlb-handover
+      failed_when: false
+      disrupts: nothing
+
     # A unit ends by itself after an interrupted run.
     - name: Start the handover
-      shell: >-
-        systemctl stop hlb-handover; systemd-run --unit=hlb-handover --collect
+      command: >-
+        systemd-run --unit=hlb-handover --collect
         --property='ExecStartPre=/bin/sh /run/hlb-handover.sh start' --property='ExecStopPost=/bin/sh /run/hlb-handover.sh stop'
         /bin/sh /run/hlb-handover.sh expire
       disrupts: nothing
