@@ -4,7 +4,7 @@ import { exitCodes } from '../core/exit-codes.ts';
 import type { Redactor } from '../core/redact.ts';
 import { counted } from '../report/counted.ts';
 import type { Output, System } from '../system/system.ts';
-import { type OutputOptions } from './option-values.ts';
+import type { OutputOptions } from './option-values.ts';
 
 export interface DiagnosticOutput {
   readonly output: Output;

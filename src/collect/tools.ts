@@ -4,7 +4,7 @@ import { withoutLogin } from '../core/address.ts';
 import { lastLines } from '../core/last-lines.ts';
 import { runProgram } from '../system/run-program.ts';
 import { failure } from './problem.ts';
-import { type Folder } from './folder.ts';
+import type { Folder } from './folder.ts';
 
 /** What the steps of a collection use of this machine. */
 export interface Tools {

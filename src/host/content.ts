@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Content } from './change.ts';
-import { type FileFact, type HashName } from './observation.ts';
+import type { FileFact, HashName } from './observation.ts';
 import { bytesOf } from '../core/bytes.ts';
 
 /** Returns bytes or a string as the content of a file. Bytes of a host that `textOf` could not read are kept. */

@@ -7,7 +7,7 @@ import { keyOf } from '../host/key.ts';
 import type { Observation } from '../host/observation.ts';
 import { canonicalArguments } from '../module/arguments.ts';
 import type { Context, Module, Plan, Seen, Stage } from '../module/define.ts';
-import { type Inputs, type Need, type NeedTable } from '../module/need.ts';
+import type { Inputs, Need, NeedTable } from '../module/need.ts';
 import { seenIn } from '../module/seen.ts';
 import { answer, isPart, type KnownFact } from './facts.ts';
 import { inputSchemas } from './input-schemas.ts';

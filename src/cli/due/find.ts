@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { changesWhatGuardsCount } from '../../cluster/judge/order.ts';
-import { type Judged } from '../../cluster/judge/plan.ts';
+import type { Judged } from '../../cluster/judge/plan.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { Failure } from '../../core/failure.ts';

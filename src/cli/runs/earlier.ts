@@ -4,7 +4,7 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { interimsText } from '../../engine/flow/end-interims.ts';
 import type { Progress } from '../../engine/journal/progress.ts';
 import type { InterimState, PendingHandler, RunRecord } from '../../engine/journal/record.ts';
-import { type Playbook } from '../../playbook/tree.ts';
+import type { Playbook } from '../../playbook/tree.ts';
 import { counted } from '../../report/counted.ts';
 import { elapsedText } from '../../report/duration.ts';
 import { inventorySources } from '../input/load.ts';

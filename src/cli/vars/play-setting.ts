@@ -10,7 +10,7 @@ import { literalOfTerm } from '../../playbook/read/text.ts';
 import { tasksIn } from '../../playbook/tasks-in.ts';
 import type { Play, Task } from '../../playbook/tree.ts';
 import type { Variables } from '../../vars/term.ts';
-import { type Input } from '../input/load.ts';
+import type { Input } from '../input/load.ts';
 import { problem } from '../problem.ts';
 
 /** The place in a playbook for which the variables of a host are shown. */

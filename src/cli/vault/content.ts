@@ -10,7 +10,7 @@ import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { type Opened, openWith, type VaultPassword } from '../../vault/open.ts';
-import { type VaultOptions } from './options.ts';
+import type { VaultOptions } from './options.ts';
 
 /** The name that stands for stdin as an input and for stdout as an output. */
 export const standardStream = '-';

@@ -9,7 +9,7 @@ import { problem } from '../problem.ts';
 import { runOnTerminal } from '../../system/run-on-terminal.ts';
 import { defaultId } from '../../vault/cipher.ts';
 import { openWith, type VaultPassword } from '../../vault/open.ts';
-import { type PasswordFile } from './sources.ts';
+import type { PasswordFile } from './sources.ts';
 
 /**
  * Reads a password from a file or from the output of a program. The file may be a vault that an earlier password opens.

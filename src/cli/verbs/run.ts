@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { type Judged } from '../../cluster/judge/plan.ts';
+import type { Judged } from '../../cluster/judge/plan.ts';
 import { clusterGroups } from '../../cluster/settings/topology.ts';
 import { isOlder, sameVersion } from '../../cluster/upgrade/versions.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';

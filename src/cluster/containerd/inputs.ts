@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import type { z } from 'zod';
 import { ClusterModel, NodeModel } from '../settings/model.ts';
 
 /** The fields of `hlb_cluster` that decide about containerd. */

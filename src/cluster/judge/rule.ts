@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import type { z } from 'zod';
 import { ClusterModel, NodeModel } from '../settings/model.ts';
 import type { ClusterState, KubeNode, NodeState, Unreachable } from '../survey/state.ts';
 import type { Work } from './finding.ts';

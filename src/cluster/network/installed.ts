@@ -35,16 +35,16 @@ const leaves = (value: Json, path: readonly string[]): readonly Entry[] =>
 const fields = (values: JsonObject) => fieldsOf(leaves(values, []));
 
 /** The redactor knows the secrets of the inventory, but not those that only the cluster has. */
-const isSecret = ({ field, live, wanted }: Difference<Json>): boolean =>
+const isSecret = ({ field, live, wanted }: Difference): boolean =>
   /key|secret|token|passw|psk|cert|auth|:\/\/[^/]*@/i.test(JSON.stringify([field, live, wanted]));
 
-function shown(difference: Difference<Json>, value: Json | undefined): string {
+function shown(difference: Difference, value: Json | undefined): string {
   if (value === undefined) return 'unset';
   if (typeof value !== 'boolean' && isSecret(difference)) return '(hidden)';
   return typeof value === 'string' && value !== '' ? value : JSON.stringify(value);
 }
 
-function keepLines(edits: readonly Difference<Json>[]): string[] {
+function keepLines(edits: readonly Difference[]): string[] {
   const withValue = (into: Json | undefined, [key, ...rest]: readonly string[], value: Json): Json => {
     if (key === undefined) return value;
     const object = into !== undefined && isJsonObject(into) ? into : {};
@@ -67,7 +67,7 @@ export function releaseWork(chart: Chart, release: PluginRelease, record: Plugin
   });
   // With null, the inventory agrees to a value that was removed by hand.
   const edits = all.filter((one) => one.edited && (one.live ?? one.wanted) !== null);
-  const title = (one: Difference<Json>): string => `${name} ${pathOf(one.field).join('.')}`;
+  const title = (one: Difference): string => `${name} ${pathOf(one.field).join('.')}`;
   const hasVersion = chart.version === '' || release.version.replace(/^v/, '') === chart.version.replace(/^v/, '');
   return [
     ...(release.status === 'deployed' ? [] : [pluginWork(`the release ${name} is ${release.status}`)]),

@@ -4,7 +4,7 @@ import { type DataObject, fromData, isDataList } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
 import type { Plan } from '../../module/define.ts';
-import { type Effect } from '../../module/effect.ts';
+import type { Effect } from '../../module/effect.ts';
 import { modeWarnings } from '../../module/mode.ts';
 import { seenIn } from '../../module/seen.ts';
 import { withReported } from './bridged-result.ts';

@@ -11,7 +11,7 @@ import { kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../../../
 import { defineStep } from '../../../modules/lib/step.ts';
 import { chosenNodes, label, manifestOf, namespace, type Pod, podList } from './network_proof/pods.ts';
 import { probeProblem, probeScript } from './network_proof/probes.ts';
-import { type Refusal } from '../../membership/create-or-join.ts';
+import type { Refusal } from '../../membership/create-or-join.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 
 const params = z.strictObject({

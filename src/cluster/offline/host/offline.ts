@@ -6,7 +6,7 @@ import type { Plan, Stage } from '../../../module/define.ts';
 import type { Inputs } from '../../../module/need.ts';
 import { path, required } from '../../../module/params.ts';
 import { plan, type Refusal, refuse } from '../../../module/plan.ts';
-import { type Stored } from '../contents.ts';
+import type { Stored } from '../contents.ts';
 
 /** What the modules that send parts of the offline folder have in common. */
 

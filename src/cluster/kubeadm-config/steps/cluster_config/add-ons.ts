@@ -1,4 +1,4 @@
-import { type AddOn } from '../../stored.ts';
+import type { AddOn } from '../../stored.ts';
 import type { Change, Transaction } from '../../../../host/change.ts';
 import { runShell } from '../../../../module/change.ts';
 import { adminKubeconfig } from '../../../../module/kubernetes.ts';

@@ -2,7 +2,7 @@ import { endpointText } from '../../../../core/address.ts';
 import { quote, quoteAll } from '../../../../host/quote.ts';
 import { kubectlWords } from '../../../../modules/lib/kubectl.ts';
 import { namespace, type Pod, port } from './pods.ts';
-import { type Refusal } from '../../../membership/create-or-join.ts';
+import type { Refusal } from '../../../membership/create-or-join.ts';
 import { adminKubeconfig } from '../../../../module/kubernetes.ts';
 
 /** In this order, since each step needs those before it: DNS is a Service, and its pods may be on another node. */
