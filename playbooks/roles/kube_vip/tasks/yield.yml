@@ -64,11 +64,11 @@
   import_tasks: remove_address.yml
 
 # An idle watch would notice the move only at its next ping. Until then, kube-proxy would not learn that this API server has
-# left the Service "kubernetes". The task prints the connections that remain, as in a kernel without INET_DIAG_DESTROY.
+# left the Service "kubernetes". The task prints the connections that remain after a slow move, or without INET_DIAG_DESTROY.
 - name: Reset the connections that the move has broken, and end the handover
   shell: >-
-    ss -Kt src {{ kube_vip_socket }} >/dev/null; systemctl stop hlb-handover; rm -f /run/hlb-handover.sh;
-    ss -Htn state established src {{ kube_vip_socket }}
+    ss -Htn state established src {{ kube_vip_socket }};
+    ss -Kt src {{ kube_vip_socket }} >/dev/null; systemctl stop hlb-handover; rm -f /run/hlb-handover.sh
   vars:
     kube_vip_socket: "'{{ kube_vip_shared | ansible.utils.ipwrap }}:{{ hlb_cluster.api_port }}'"
   register: kube_vip_remaining
