@@ -15,6 +15,8 @@ import {
   manifestsDirectory,
 } from '../../../module/kubernetes.ts';
 import { renderCache } from '../../kubeadm-config/host/kubeadm-render.ts';
+import { flagOnHost, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
+import { fileText } from '../../../host/content.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 /** kubeadm keeps the configuration of network plugins. */
@@ -46,15 +48,18 @@ export default defineStep({
   params: z.strictObject({}),
   farReaching: true,
   convergence: () => 'converges',
-  observe: () => [...traces, manifests, networks],
+  observe: () => [...traces, manifests, networks, manifestQueryOf('etcd')],
   plan: (_p, seen) => {
     const left = remains(seen);
     const cleaning = seen(networks).entries.map(({ path }) => removePath(`${networks.path}/${path}`));
     if (left.length === 0)
       return plan(cleaning, cleaning.length === 0 ? { why: 'the host has no files of kubeadm' } : {});
+    const data = flagOnHost(fileText(seen(manifestQueryOf('etcd'))) ?? '', 'data-dir');
     // kubeadm exits with 0 even if it failed, so a second command checks the result.
     return plan([
       reset,
+      // kubeadm empties this directory before it stops kubelet, which may restart a removed member in between.
+      ...(data ? [{ ...removePath(`${data}/member`), quiet: true }] : []),
       runShell(clean, { summary: 'check that no files of the cluster are left', quiet: true }),
       ...[hlbDirectory, renderCache].map((path) => ({ ...removePath(path), quiet: true })),
       ...cleaning,
