@@ -17,7 +17,10 @@ export function hostImage(places: LabPlaces, recipe: Recipe, say: LabIo['say']):
     const work = mkdtempSync(join(tmpdir(), 'hlb-image-'));
     for (const { path, mode, text } of recipe.files) put(join(work, 'files'), path, text, mode);
     put(work, 'setup.sh', recipe.script);
-    await must('mmdebstrap', [
+    // Outside a mount namespace, a killed build would leave /dev/pts and /proc mounted, and its folder could not be removed.
+    await must('unshare', [
+      '--mount',
+      'mmdebstrap',
       '--variant=apt',
       '--mode=root',
       '--quiet',
