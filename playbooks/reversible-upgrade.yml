@@ -19,7 +19,8 @@
       undo: { type: bool, description: Whether a reversible upgrade is undone }
 
 - name: Check the control planes
-  hosts: control_plane
+  # No other API server may stop while one is unavailable, so an undo begins with that one.
+  hosts: &unavailable_first "{{ groups.control_plane | difference(hlb_survey.ready | default([])) + ['control_plane'] }}"
   check_mode: true
   any_errors_fatal: true
   pre_tasks:
@@ -62,7 +63,7 @@
       when: survey_visit and not ansible_check_mode
 
 - name: Restart the control planes
-  hosts: control_plane
+  hosts: *unavailable_first
   rolling:
     when: survey_visit
     batch: 1

@@ -53,11 +53,12 @@ const downgrade: Check = ({ cluster: { kubernetes_version: wanted }, node, api }
       : [],
   );
 
-const nodeIsReady: Check = ({ node: { node_name: name }, api }) =>
+const nodeIsReady: Check = ({ cluster, node: { node_name: name }, api, versions }) =>
   given(api.nodes, (nodes) => {
     const found = nodes[name];
     if (found === undefined) return [deletedNodeText(name)];
-    return found.ready ? [] : [`The node ${name} is not ready, and kubeadm upgrades only nodes that are`];
+    const isUndo = versions.answered && versions.value.emulated === seriesOf(cluster.kubernetes_version);
+    return found.ready || isUndo ? [] : [`The node ${name} is not ready, and kubeadm upgrades only nodes that are`];
   });
 
 /** Checks a node on which `kubeadm upgrade` still has to run. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { type ClusterState, flag, type NodeState, text } from '../survey/state.ts';
-import { sameVersion } from '../upgrade/versions.ts';
+import { isOlder, sameVersion } from '../upgrade/versions.ts';
 import { deletedNodeText } from '../kubelet/rules.ts';
 import { certificatesToRenew, componentsToRestart } from '../certificates/rules.ts';
 import { manifestObstacle } from '../control-plane/rules.ts';
@@ -24,7 +24,7 @@ export const Decision = z.object({
   due: flag('Whether the operation is pending'),
   components: z.array(z.string()).meta({ description: 'The static pods whose restart is due now' }),
   cluster_version: text('For `upgrade`: the version in the configuration of the cluster'),
-  kubelet_version: text('For `upgrade`: the version of the running kubelet'),
+  kubelet_version: text('For `upgrade`: the version of kubelet that a rollback installs'),
   command: text('For `upgrade`: `apply` or `node`, the command of `kubeadm_upgrade`'),
 });
 export type Decision = z.output<typeof Decision>;
@@ -68,11 +68,13 @@ function upgrade({
   const running = nodes.value[node.node_name]?.version;
   if (running === undefined) return err(deletedNodeText(node.node_name));
   const wanted = cluster.kubernetes_version;
+  // A host that has rolled itself back while hlb was gone runs the new kubelet with the old API server.
+  const server = versions.value.emulated ? version.value : (versions.value.pods?.['kube-apiserver'] ?? running);
   return ok({
     ...nothing,
     due: needsUpgrade(wanted, version.value, versions.value, running),
     cluster_version: version.value,
-    kubelet_version: running,
+    kubelet_version: isOlder(server, running) ? server : running,
     // "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: sameVersion(version.value, wanted) ? 'node' : 'apply',
   });

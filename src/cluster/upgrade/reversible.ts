@@ -48,12 +48,16 @@ export function directionObstacle(of: {
   readonly stored: string;
   readonly wanted: string;
   readonly open: Reversible | undefined;
+  readonly kubelets: readonly string[];
 }): string | undefined {
   const { direction, stored, wanted, open } = of;
   if (direction === 'undo') return wanted === stored ? undefined : `An undo returns to ${stored}, and not to ${wanted}`;
   if (open !== undefined && (direction === 'upgrade' || wanted !== open.to))
     return `The reversible upgrade to ${open.to} is open\n  Run "hlb upgrade --finish", which ends the way back, or "hlb upgrade --undo"`;
   if (direction !== 'reversible') return undefined;
+  const ahead = of.kubelets.find((version) => minorOf(version) > minorOf(stored));
+  if (ahead !== undefined && open === undefined)
+    return `An upgrade to ${ahead} has begun, and cannot become reversible\n  Continue it with "hlb upgrade ${ahead}"`;
   if (minorOf(wanted) !== minorOf(stored) + 1)
     return `A reversible upgrade goes from ${stored} to v1.${minorOf(stored) + 1}, and not to ${wanted}\n  A patch release needs none, since "hlb upgrade" can return to the earlier one`;
   return minorOf(stored) < 31 ? `Kubernetes can emulate v1.31 and later, and the cluster has ${stored}` : undefined;

@@ -2,11 +2,13 @@ import { someOf } from '../../core/some-of.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import type { ClusterModel, NodeModel } from '../settings/model.ts';
 import type { ClusterState, KubeNode } from '../survey/state.ts';
+import type { directions } from './reversible.ts';
 import { minorOf, releases, sameVersion, versionIn, versionText } from './versions.ts';
 
 /** Kubernetes allows one minor version at a time, so a longer upgrade consists of steps. */
 
 export interface RouteView {
+  readonly direction: (typeof directions)[number];
   readonly cluster: ClusterModel;
   /** The nodes that the run may change. */
   readonly nodes: readonly Pick<NodeModel, 'node_name' | 'is_control_plane'>[];
@@ -72,6 +74,7 @@ export function upgradeRoute(
   const kubelets = api.nodes.answered ? api.nodes.value : {};
   // An interrupted step ends before the next one begins. kubelet is the last part of a node that a step replaces.
   const isUnfinished =
+    view.direction === 'upgrade' &&
     minorOf(wanted) > minorOf(now) &&
     nodes.some(({ node_name: name }) => minorOf(kubelets[name]?.version ?? now) < minorOf(now));
   const between = minorsBetween(view).map((minor) => ({ minor, version: versionFor(minor, offered) }));

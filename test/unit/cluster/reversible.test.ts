@@ -28,7 +28,13 @@ describe('a reversible upgrade', () => {
     ['reversible', 'v1.35.0', undefined, 'to v1.34'],
     ['reversible', 'v1.33.9', undefined, 'A patch release needs none'],
   ] as const)('refuses "%s" to %s', (direction, wanted, state, text) => {
-    expect(directionObstacle({ direction, wanted, stored: open.from, open: state })).toContain(text);
+    expect(directionObstacle({ direction, wanted, stored: open.from, open: state, kubelets: [] })).toContain(text);
+  });
+
+  it('cannot begin after an interrupted upgrade has passed the point of no return', () => {
+    const run = { direction: 'reversible', wanted: open.to, stored: open.from, open: undefined } as const;
+    expect(directionObstacle({ ...run, kubelets: [open.from] })).toBeUndefined();
+    expect(directionObstacle({ ...run, kubelets: [open.to, open.from] })).toContain('hlb upgrade v1.34.3');
   });
 
   it('is ruled out only by alpha features that are turned on', () => {

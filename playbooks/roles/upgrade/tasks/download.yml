@@ -6,7 +6,8 @@
   import_role:
     name: packages
   vars:
-    packages_names: [kubeadm]
+    # An interrupted "hlb upgrade --finish" may have installed the other two.
+    packages_names: "{{ ['kubeadm', 'kubelet', 'kubectl'] if undo | default(false) | bool else ['kubeadm'] }}"
 
 - name: Let only root read the files that the packages have replaced
   kubeadm_config:

@@ -71,6 +71,7 @@ export default defineStep({
       direction: p.direction,
       open: p.open,
       wanted,
+      kubelets: p.api.nodes.answered ? Object.values(p.api.nodes.value).map(({ version }) => version) : [],
       stored: p.api.version.answered ? p.api.version.value : wanted,
     });
     return {

@@ -27,3 +27,7 @@ it('a reversible upgrade restarts neither etcd nor kubelet', async () => {
   expect(await scriptOf('emulating')).toContain('stop kube-apiserver');
   expect(await scriptOf('emulating')).not.toMatch(/stop etcd|kubelet.service/);
 });
+
+it('the last member keeps the new etcd from its start, since it may join and fail afterwards', async () => {
+  expect(await scriptOf('upgraded')).toMatch(/keep the new etcd.*start etcd/);
+});

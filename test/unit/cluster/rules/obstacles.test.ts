@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/operations/obstacles.ts';
+import { decideOperation } from '../../../../src/cluster/operations/pending.ts';
 import { answered, type ClusterState, unanswered } from '../../../../src/cluster/survey/state.ts';
 import { api, certificates, etcd, healthy, inventory, nodes } from './states.ts';
 
@@ -80,4 +81,19 @@ describe('what forbids', () => {
     expect(await before('replacement', { leaving, api: { etcd: etcd([1, 2, 3, 4]) } })).toEqual([]);
     expect(await before('replacement', { leaving, api: { etcd: etcd([2, 3, 4]) } })).toEqual([]);
   });
+});
+
+it('a Node that is not ready does not block the undo of the upgrade that has broken it', async () => {
+  const pods = { 'kube-apiserver': 'v1.35.1' };
+  const versions = answered({ kubeadm: 'v1.35.1', kubelet: 'v1.34.9', pods, emulated: '1.34' });
+  const unready = { nodes: nodes({ cp1: { ready: false } }) };
+  expect(await before('upgrade', { versions, api: unready })).toEqual([]);
+  expect(await before('upgrade', { versions, api: unready, wanted: 'v1.35.1' })).toEqual(saying('is not ready'));
+});
+
+it('a rollback never returns to a kubelet that is newer than the API server of its host', async () => {
+  const { cluster, node } = await inventory({ kubernetes_version: 'v1.35.1' });
+  const ahead = { ...api, nodes: nodes({ cp1: { version: 'v1.35.1' } }) };
+  const view = { cluster, node: node('cp1'), state: healthy('cp1'), api: ahead, all: false };
+  expect(decideOperation('upgrade', view)).toMatchObject({ value: { kubelet_version: 'v1.34.9' } });
 });

@@ -145,10 +145,12 @@ describe('the steps of an upgrade', () => {
   function route(
     wanted: string,
     { worker = 'v1.33.4', limit = ['cp1', 'cp2', 'w1'], offered = [['']], folder = '' } = {},
+    direction: RouteView['direction'] = 'upgrade',
   ) {
     const kubelets = { cp1: kubeNode('v1.33.4'), cp2: kubeNode('v1.33.4'), w1: kubeNode(worker) };
     const cluster = { kube_proxy: true, kubeadm_config: {}, kubeadm_skip_phases: [], control_planes: controlPlanes(2) };
     const view: RouteView = {
+      direction,
       cluster: { ...usual, ...cluster, kubernetes_version: wanted, offline_folder: folder },
       nodes: limit.map((name) => ({ node_name: name, is_control_plane: name.startsWith('cp') })),
       api: { version: answered('v1.33.4'), nodes: answered(kubelets) },
@@ -168,6 +170,10 @@ describe('the steps of an upgrade', () => {
   it('end an interrupted step first, but not for a node that the run leaves out', () => {
     expect(route('v1.34.3', { worker: 'v1.32.2' }).steps).toEqual(['v1.33.4', 'v1.34.3']);
     expect(route('v1.34.3', { worker: 'v1.32.2', limit: ['cp1'] }).steps).toEqual(['v1.34.3']);
+  });
+
+  it('never take the control planes of a reversible upgrade back for a worker that is behind', () => {
+    expect(route('v1.34.3', { worker: 'v1.32.2' }, 'finish').steps).toEqual(['v1.34.3']);
   });
 
   it('are refused if a version is unknown, or if --limit leaves nodes too far behind', () => {

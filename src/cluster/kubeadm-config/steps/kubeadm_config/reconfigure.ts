@@ -237,7 +237,7 @@ export function controlPlaneReplaced(next: {
   readonly manifests: Dependents;
   /** Undefined if kubelet keeps running. Otherwise it writes kubelet's files for the new version. */
   readonly configureKubelet: Change | undefined;
-  /** Whether etcd may return to its old version after the new one has worked. */
+  /** Whether etcd may return to its old version after the new one has started. */
   readonly restoresEtcd: boolean;
   readonly records: readonly Change[];
   readonly seconds: number;
@@ -257,7 +257,7 @@ export function controlPlaneReplaced(next: {
       ...all.map(cleanedUp),
       // A kubelet of another minor version replaces every static pod of its node, so it starts while they are stopped.
       ...(configureKubelet === undefined ? [] : [runShell('systemctl daemon-reload'), restartKubelet]),
-      ...(manifests.has('etcd') ? [...start(['etcd']), ...(next.restoresEtcd ? [] : [keepEtcd])] : []),
+      ...(manifests.has('etcd') ? [...(next.restoresEtcd ? [] : [keepEtcd]), ...start(['etcd'])] : []),
       ...start(all.filter((one) => one !== 'etcd')),
       ...next.records,
     ],
