@@ -9,7 +9,7 @@ import { create } from '../test/k8s/by-hand/cluster.ts';
 import { kinds } from '../test/k8s/by-hand/kinds.ts';
 import { namesOf } from '../test/k8s/final-state.ts';
 import { labWith } from '../test/k8s/new-cluster.ts';
-import { kubectl, nodesOf, podsOf } from '../test/k8s/objects.ts';
+import { containersOf, kubectl, nodesOf, podsOf } from '../test/k8s/objects.ts';
 import { changes, exits, io, labName, log } from '../test/k8s/operator.ts';
 import { standard, versions } from '../test/k8s/story.ts';
 import type { Cluster } from '../test/rig/cluster.ts';
@@ -58,11 +58,15 @@ async function plainUpgrade(cluster: Cluster): Promise<void> {
       `sed -i s/v${seriesOf(versions.older)}/v${seriesOf(versions.newer)}/ /etc/apt/sources.list.d/*kubernetes* && apt-get update -qq && ${install('kubeadm')}`,
     );
     await cluster.ok(host, `kubeadm upgrade ${command} --patches=${patchesDirectory}`);
-    await cluster.ok(other, `kubectl --kubeconfig=/etc/kubernetes/admin.conf drain ${host} --ignore-daemonsets`);
+    const drain = `kubectl --kubeconfig=/etc/kubernetes/admin.conf drain ${host} --ignore-daemonsets --timeout=120s`;
+    await vi.waitFor(() => cluster.ok(other, drain), 300_000);
+    const containers = () => containersOf(cluster, host, host === 'w1' ? [] : ['etcd', 'kube-apiserver']);
+    const before = await containers();
     await cluster.ok(host, `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`);
     await vi.waitFor(() => kubectl(cluster, other, `uncordon ${host}`), 120_000);
     // The new kubelet restarts the static pods, and the next kubeadm needs a healthy etcd.
     const isBack = async () => {
+      for (const id of await containers()) expect(['', ...before]).not.toContain(id);
       expect(await nodesOf(cluster, other)).toContainEqual(
         expect.objectContaining({ name: host, ready: true, version: versions.newer }),
       );
@@ -123,6 +127,11 @@ it(
     onTestFinished(() => labGone(labName));
     const first = await created('creation by hlb', () => changes('bootstrap.yml'));
     const scriptUpgrade = await secondsOf('upgrade by the script', first.cluster, () => plainUpgrade(first.cluster));
+    // kubeadm skips the add-ons while a mirror pod still shows the old image.
+    await first.cluster.ok(
+      'cp3',
+      `kubeadm upgrade node --skip-phases=preflight,control-plane --patches=${patchesDirectory}`,
+    );
     const ofKubeadm = await configurationOf(first.cluster);
 
     const { cluster, seconds } = await created('creation by hlb', () => changes('bootstrap.yml'));
