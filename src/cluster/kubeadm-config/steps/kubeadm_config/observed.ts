@@ -20,6 +20,7 @@ import {
 } from '../../node.ts';
 import type { Compared } from '../../rules.ts';
 import { configuredEndpoint } from '../../../settings/topology.ts';
+import { emulationFlag } from '../../../upgrade/reversible.ts';
 import { versionIn, versionText } from '../../../upgrade/versions.ts';
 import { err, ok, type Result } from '../../../../core/result.ts';
 import type { JsonObject } from '../../../../core/value.ts';
@@ -149,12 +150,15 @@ function versionsOf(p: SettingsParams, seen: Seen): Pick<Compared, 'versions' | 
     one === 'etcd' ? [] : (versionIn(imageIn(manifestText(one, seen) ?? '') ?? '') ?? []),
   );
   const kubelet = versionIn(seen(kubeletVersion).stdout);
+  const isEmulating = componentsOf(p).some((one) => manifestText(one, seen)?.includes(`--${emulationFlag}=`));
+  const isChosen = p.cluster.kubeadm_config.apiServer?.extraArgs?.some(({ name }) => name === emulationFlag);
   const running = ofPods[0] ?? kubelet;
   const text = (version: typeof running): string => (version === undefined ? 'missing' : versionText(version));
   return {
     versions: { kubeadm: text(kubeadm), running: text(running), wanted: p.cluster.kubernetes_version },
     // An upgrade replaces etcd before it installs kubelet.
     isBetweenVersions:
+      (isEmulating && !isChosen) ||
       [kubeadm, kubelet].some((one) => one?.minor !== running?.minor) ||
       ofPods.some((one) => text(one) !== text(running)),
   };
