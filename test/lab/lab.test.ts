@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { bridgeExists } from '../../src/lab/bridge.ts';
 import { labProcesses, machineCgroups } from '../../src/lab/cgroups.ts';
+import { hostImage } from '../../src/lab/image.ts';
 import { mountsBelow } from '../../src/lab/mounts.ts';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { readState } from '../../src/lab/state.ts';
@@ -40,6 +41,14 @@ function killAll(name: string, host: string): void {
     }
   }
 }
+
+/** Runs in the image, and kills those of its ancestors that belong to mmdebstrap, which would unmount afterwards. */
+const killBuild = `pid=$$
+while [ $pid -gt 1 ]; do
+  grep -qx mmdebstrap /proc/$pid/comm && all="$pid $all"
+  pid=$(($(ps -o ppid= -p $pid)))
+done
+kill -KILL $all`;
 
 describe('a lab', skipFor(reason), () => {
   afterAll(async () => {
@@ -132,6 +141,13 @@ describe('a lab', skipFor(reason), () => {
     await lab.down();
     expect(remains('self-a', index)).toEqual([]);
     expect(existsSync(lab.inventory)).toBe(false);
+  });
+
+  it('leaves no mount behind when the build of its image is killed', async () => {
+    const files = [{ path: '/etc/motd', mode: 0o644, text: '' }];
+    const recipe = { suite: 'bookworm', packages: ['procps'], files, script: killBuild };
+    await expect(hostImage(places, recipe, () => {})).rejects.toThrow('exit code 255');
+    expect(mountsBelow(places.cache)).toEqual([]);
   });
 
   it('is removed and made again after a crash in the middle', async () => {
