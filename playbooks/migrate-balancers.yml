@@ -84,6 +84,17 @@
         placement: "{{ migration.from }}"
       when: migration.replaces
 
+    - name: Install the script that drains connections
+      copy:
+        src: roles/balancer/files/hlb-drain
+        dest: /run/hlb-drain
+        mode: "0644"
+      when: node_state.foreign_balancer is defined
+
+    - name: Drain the connections of the old balancer, for up to 70 seconds
+      command: sh /run/hlb-drain {{ hlb_cluster.lb_port }}
+      when: node_state.foreign_balancer is defined
+
     - name: Stop the old balancer
       import_role:
         name: balancer
@@ -123,3 +134,12 @@
         tasks_from: clean
       vars:
         balancer_leftovers: "{{ migration.leftovers }}"
+
+# The next operation could not drain an API server in a stand-in.
+- name: Finish the takeover
+  hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
+  tasks:
+    - name: Wait until the stand-in has drained its connections
+      shell: while [ "$(systemctl is-active hlb-stand-in)" = deactivating ]; do sleep 1; done; rm -f /run/hlb-drain
+      disrupts: nothing
+      when: node_state.foreign_balancer is defined

@@ -7,6 +7,7 @@ import { runCase } from '../src/testing/api.ts';
 import { readCases } from '../src/testing/read-cases.ts';
 import { setupHlb } from './rig/hlb.ts';
 import { requires } from './rig/selection.ts';
+import { shipped } from './rig/shipped.ts';
 
 /** Finds the scripts in observations and changes, also inside transactions and waits. */
 function scriptsIn(value: unknown): readonly string[] {
@@ -40,10 +41,12 @@ it(
     );
     expect(scripts.size).toBeGreaterThan(80);
     const { dir } = await setupHlb(Object.fromEntries([...scripts].map(([text, file]) => [file, text])));
-    const routes = join(import.meta.dirname, '../playbooks/roles/network/files/hlb-pod-network');
+    const files = ['roles/network/files/hlb-pod-network', 'roles/balancer/files/hlb-drain'].map((path) =>
+      shipped(path),
+    );
     // A rendered list may have one item, and a shared fragment may set more variables than a script reads.
     const options = ['--severity=warning', '--exclude=SC2041,SC2043,SC2034'];
-    const ran = spawnSync('shellcheck', [...options, routes, ...scripts.values()], {
+    const ran = spawnSync('shellcheck', [...options, ...files, ...scripts.values()], {
       cwd: dir,
       encoding: 'utf8',
     });

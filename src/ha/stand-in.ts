@@ -14,6 +14,8 @@ export const standIn = {
   healthPort: 16445,
   /** Where it listens if the balancer cannot hand over its listener. */
   port: 16446,
+  /** How long it then keeps its connections after a stop: longer than hlb-drain takes. */
+  drainSeconds: 75,
 } as const;
 
 /**
@@ -40,7 +42,9 @@ export function standInBeside(config: string): { readonly config: string; readon
   const port = bindsIn(config)[0]?.split(':').at(-1);
   const own = `127.0.0.1:${standIn.port}`;
   return {
-    config: config.replace(/^frontend api\n( {2}bind .*\n)+/m, `frontend api\n  bind ${own}\n`),
+    config: config
+      .replace(/^frontend api\n( {2}bind .*\n)+/m, `frontend api\n  bind ${own}\n`)
+      .replace(/hard-stop-after .*/, `hard-stop-after ${standIn.drainSeconds}s`),
     rule: `OUTPUT -t nat -d 127.0.0.1 -p tcp --syn --dport ${port} -j DNAT --to-destination ${own}`.split(' '),
   };
 }

@@ -10,7 +10,7 @@ import { selected, skipFor } from '../rig/selection.ts';
 import { connectPods, madeByHand } from './by-hand/cluster.ts';
 import { kinds } from './by-hand/kinds.ts';
 import { corednsPatch } from './by-hand/seed.ts';
-import { expectNoLoss, figuresOf, leaderElection, linesOf, replacedBalancers, type Tolerance } from './losses.ts';
+import { expectNoLoss, figuresOf, leaderElection, linesOf, type Tolerance } from './losses.ts';
 import { kubectl, nodesOf } from './objects.ts';
 import { versions } from './story.ts';
 
@@ -52,7 +52,9 @@ for (const form of selected(['service', 'pod'] as const, (name) => name))
         expect(plan).not.toMatch(/Drift|Broken|would be refused/);
       });
       await once('applied', async () => {
-        await underClients(first, () => said('apply', '--yes'), replacedBalancers);
+        await underClients(first, () => said('apply', '--yes'), leaderElection);
+        for (const host of first)
+          expect(await cluster.ok(host, 'iptables -t nat -S OUTPUT; ls /run')).not.toMatch(/16446|hlb-drain/);
         expect(await said('plan')).toContain('No pending changes');
       });
       await once('extended', async () => {

@@ -60,20 +60,31 @@ const successorQuery = (p: Params, { check }: Pick<Context, 'check'>) =>
 const stopUnit = (...flags: readonly string[]): Change =>
   run(['systemctl', 'stop', ...flags, standIn.name], { allowed: [0, 5] });
 
-/** With `rule`, the stand-in has a port of its own, and the rule ends with its unit: before it stops, or after it has crashed. */
+/** The rule ends with the unit: before its connections are drained, or after it has crashed. */
+function commandsAround(rule: string): readonly string[] {
+  // When a host loses its last NAT rule, the kernel resets the translated connections. This rule has no other effect.
+  const keeper = rule.replace(/--dport \d+/, `--dport ${standIn.port}`);
+  return [
+    `ExecStartPre=iptables -w -I ${keeper}`,
+    `ExecStop=-iptables -w -D ${rule}`,
+    `ExecStop=-systemctl kill --kill-who=main --signal=USR1 ${standIn.name}`,
+    `ExecStop=-sh /run/hlb-drain ${standIn.port}`,
+    ...[rule, keeper].map((one) => `ExecStopPost=-iptables -w -D ${one}`),
+  ];
+}
+
+/** With `rule`, the stand-in has a port of its own. */
 function startUnit({ placement, image }: Params, rule: readonly string[] | undefined): Change {
   const { directory, inside } = layoutOf(placement);
   const systemdRun = ['systemd-run', '--quiet', '--collect', `--unit=${standIn.name}`];
-  const softStop = ['--property=KillSignal=SIGUSR1', '--property=TimeoutStopSec=40'];
+  const softStop = ['--property=KillSignal=SIGUSR1', `--property=TimeoutStopSec=${standIn.drainSeconds + 10}`];
   const ctr = ['ctr', '--namespace', 'k8s.io', 'run', '--rm', '--net-host'];
   const mounts = [
     `type=bind,src=${directory},dst=${inside},options=rbind:ro`,
     `type=bind,src=${socketDirectory},dst=${socketDirectory},options=rbind:rw`,
   ].flatMap((mount) => ['--mount', mount]);
   const handOver = rule === undefined ? ['-x', balancerSocket] : [];
-  const ending = (rule === undefined ? [] : ['ExecStop', 'ExecStopPost']).map(
-    (when) => `--property=${when}=-iptables -w -D ${rule?.join(' ')}`,
-  );
+  const ending = rule === undefined ? [] : commandsAround(rule.join(' ')).map((one) => `--property=${one}`);
   const program = image === undefined ? ['/usr/sbin/haproxy'] : [...ctr, ...mounts, image, standIn.name, 'haproxy'];
   // Without "-W", since a master process would stay root.
   const haproxy = [...program, '-db', ...handOver, '-f', `${inside}/${standIn.configName}`];
@@ -150,7 +161,7 @@ function stop(p: Params, seen: Seen, context: Context): Plan {
     });
   }
   const changes: readonly Change[] = [
-    // It ends when its sessions have ended, which nothing has to wait for.
+    // It ends when its sessions have ended, which the next node need not wait for.
     ...(seen(standInUnit).activeState === 'active' ? [stopUnit('--no-block')] : []),
     ...(seen(standInSocket).exists ? [{ kind: 'remove', path: standIn.socket, recursive: false } as const] : []),
   ];

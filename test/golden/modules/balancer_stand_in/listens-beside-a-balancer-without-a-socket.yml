@@ -10,9 +10,13 @@ changes:
   - kind: run
     summary: start a stand-in, which listens beside the balancer
     argv: [
-      systemd-run, --quiet, --collect, --unit=hlb-stand-in, --property=KillSignal=SIGUSR1, --property=TimeoutStopSec=40,
+      systemd-run, --quiet, --collect, --unit=hlb-stand-in, --property=KillSignal=SIGUSR1, --property=TimeoutStopSec=85,
+      "--property=ExecStartPre=iptables -w -I OUTPUT -t nat -d 127.0.0.1 -p tcp --syn --dport 16446 -j DNAT --to-destination 127.0.0.1:16446",
       "--property=ExecStop=-iptables -w -D OUTPUT -t nat -d 127.0.0.1 -p tcp --syn --dport 8443 -j DNAT --to-destination 127.0.0.1:16446",
+      "--property=ExecStop=-systemctl kill --kill-who=main --signal=USR1 hlb-stand-in",
+      "--property=ExecStop=-sh /run/hlb-drain 16446",
       "--property=ExecStopPost=-iptables -w -D OUTPUT -t nat -d 127.0.0.1 -p tcp --syn --dport 8443 -j DNAT --to-destination 127.0.0.1:16446",
+      "--property=ExecStopPost=-iptables -w -D OUTPUT -t nat -d 127.0.0.1 -p tcp --syn --dport 16446 -j DNAT --to-destination 127.0.0.1:16446",
       ctr, --namespace, k8s.io, run, --rm, --net-host,
       --mount, "type=bind,src=/etc/kubernetes/haproxy,dst=/usr/local/etc/haproxy,options=rbind:ro",
       --mount, "type=bind,src=/run/haproxy-apiserver-lb,dst=/run/haproxy-apiserver-lb,options=rbind:rw",

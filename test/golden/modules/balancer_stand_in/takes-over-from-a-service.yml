@@ -10,7 +10,7 @@ changes:
   - kind: run
     summary: start a stand-in, which takes over the listener of the balancer
     argv: [
-      systemd-run, --quiet, --collect, --unit=hlb-stand-in, --property=KillSignal=SIGUSR1, --property=TimeoutStopSec=40,
+      systemd-run, --quiet, --collect, --unit=hlb-stand-in, --property=KillSignal=SIGUSR1, --property=TimeoutStopSec=85,
       ctr, --namespace, k8s.io, run, --rm, --net-host,
       --mount, "type=bind,src=/etc/haproxy-apiserver-lb,dst=/etc/haproxy-apiserver-lb,options=rbind:ro",
       --mount, "type=bind,src=/run/haproxy-apiserver-lb,dst=/run/haproxy-apiserver-lb,options=rbind:rw",
