@@ -76,7 +76,7 @@ export const cliCodes = {
       'hlb asks for passwords on a terminal only. In CI give --become-password-file, or use keys and an agent for ssh.',
   },
   'cli/unknown-task': {
-    title: '--start-at-task names a task that is not there',
+    title: '--start-at-task names a task at which the run cannot start',
     explanation: 'Use the name of a task, as --list-tasks prints it; "*" and "?" match any text and any character.',
   },
   'cli/no-shell': {

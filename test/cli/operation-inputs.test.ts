@@ -29,6 +29,7 @@ describe('an operation', () => {
     ['remove-worker.yml --limit w*', 'found "w*"'],
     ['remove-worker.yml --limit w1,cp1', 'a host of the group "workers" in --limit, found "cp1"'],
     ['reset.yml --limit w1', 'concerns the whole cluster'],
+    ['remove-worker.yml --limit w1 --start-at-task Mark*removal', 'would skip the checks of remove-worker.yml'],
     ['wrapper.yml --limit workers', 'remove-worker.yml expects the name'],
   ])('refuses "%s" before it connects', async (words, reason) => {
     const files = {
@@ -36,6 +37,15 @@ describe('an operation', () => {
       'wrapper.yml': `- operation: {danger: safe}\n- import_playbook: ${import.meta.dirname}/../../playbooks/remove-worker.yml\n`,
     };
     expect(await typed(`play ${words}`, files)).toEqual([5, expect.stringContaining(reason)]);
+  });
+
+  it.each([
+    ['bootstrap.yml', 'preflight_stops'],
+    ['etcd-snapshot.yml', 'living_control_plane_needs_one_cluster'],
+    ['upgrade.yml', 'maintenance_guarded'],
+  ])('does not let the inventory turn off a check of %s with "%s"', async (playbook, name) => {
+    const answer = await typed(`check ${playbook}`, { 'group_vars/all.yml': `${name}: false` });
+    expect(answer).toEqual([5, expect.stringContaining(`"${name}" is an internal variable`)]);
   });
 
   it('accepts the inputs of its imports, settings, ansible_*, and what the inventory defines or reads', async () => {

@@ -89,6 +89,9 @@ function entriesOf({ playbooks }: Input): readonly (Task | Include)[] {
 
 function startProblems(input: Input, { startAtTask, tags = [], skipTags = [] }: PlayOptions): readonly Diagnostic[] {
   if (startAtTask === undefined) return [];
+  const name = input.playbooks.flatMap(({ plays }) => plays).find(({ operation }) => operation)?.operation?.name;
+  if (name !== undefined)
+    return [problem('cli/unknown-task', `--start-at-task would skip the checks of ${name}`, 'Run the whole playbook')];
   if (startTask(input.playbooks, startAtTask) !== undefined)
     return checkStart(input.playbooks, startAtTask, input.loadOptions, { only: tags, skip: skipTags });
   const help = didYouMean(startAtTask, entriesOf(input).map(entryName)) ?? '--list-tasks shows the names';

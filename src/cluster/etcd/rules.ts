@@ -117,7 +117,7 @@ export function etcdRefusesWrites(
       reason: defragmentationReason(storage.value) ?? '',
     };
   }
-  if (!etcd.answered || etcd.value.healthy > etcd.value.voting / 2) return undefined;
+  if (!etcd.answered || etcd.value.healthy >= majorityOf(etcd.value.voting)) return undefined;
   const problems = membersWithoutVote(etcd.value).map(({ name, problem }) => `${name}: ${problem.trim()}`);
   return {
     kind: 'broken',

@@ -54,7 +54,7 @@ export const clusterCodes = {
   'cluster/unknown-input': {
     title: 'An operation does not have this input',
     explanation:
-      'A playbook that begins with "operation" accepts only its inputs, settings, variables of the inventory and "ansible_*" from -e. It would ignore any other name, so "-e node=w1" would change all nodes. Name hosts with --limit.',
+      'A playbook that begins with "operation" accepts only its inputs, settings, variables of the inventory and "ansible_*" from -e. It would ignore any other name, so "-e node=w1" would change all nodes. Name hosts with --limit. The inventory cannot set the internal variables of the shipped roles either.',
   },
   'cluster/bad-limit': {
     title: 'An operation cannot run on these hosts',

@@ -18,7 +18,7 @@ import { checkLoop } from './loops.ts';
 import { checkModelReads } from './model-reads.ts';
 import { checkBehindEnds, checkNever, isEnd, isRefusal } from './never-runs.ts';
 import { isCaught, loadingAt, refuseMistakesOnCluster, reportFound } from './only-if.ts';
-import { checkOperationInputs } from './operation-inputs.ts';
+import { checkInternalVariables, checkOperationInputs } from './operation-inputs.ts';
 import { failsAllHosts, reachOf } from './reach.ts';
 import { checkPlaySettings } from './play-settings.ts';
 import { checkRoleArguments } from './role-arguments.ts';
@@ -50,6 +50,7 @@ export function checkPlaybooks(
     texts,
     settings,
   );
+  checkInternalVariables(loading, scopes);
   const operations = [...new Set(scopes.flatMap(({ play }) => play.operation ?? []))];
   if (playbooks.some(({ plays }) => plays.length > 0 && plays.every(({ operation }) => operation !== undefined)))
     checkOperationInputs(loading, operations, scopes, settings);

@@ -43,3 +43,16 @@ export function checkOperationInputs(
     );
   }
 }
+
+/** Refuses inventory variables that would replace the defaults of hlb's own roles, and could thereby turn off a check. */
+export function checkInternalVariables({ options, report }: Loading, scopes: readonly PlayScope[]): void {
+  const declared = scopes.filter(({ play }) => play.operation !== undefined);
+  if (options.inventory === undefined || declared.length === 0) return;
+  const shipped = options.commonPlaybooks?.() ?? [];
+  const roles = declared.flatMap((one) => (shipped.includes(one.play.operation?.name ?? '') ? [...one.checkedRoles] : []));
+  const names = new Set(roles.flatMap((role) => [...role.defaults.keys()].filter((key) => key.startsWith(role.name))));
+  const help = 'Rename or remove the variable. Only --allow overrides a refusal';
+  for (const [name, { term }] of everyLayer(options.inventory).flatMap((layer) => [...layer]))
+    if (names.has(name))
+      report.error('cluster/unknown-input', placeOfName(name, term.at), `"${name}" is an internal variable`, help);
+}

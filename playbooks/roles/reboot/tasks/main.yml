@@ -2,7 +2,7 @@
 - name: Check whether a package requires a reboot
   node_operation:
     operation: reboot
-    all: "{{ reboot_all | bool and not reboot_continues | default(false) }}"
+    all: "{{ reboot_all | default(false) | bool and not reboot_continues | default(false) }}"
   register: reboot_plan
 
 - name: Reboot the node while it is out of service

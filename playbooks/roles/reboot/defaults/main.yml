@@ -1,2 +1,0 @@
-# Reboots every node, not only those whose packages require it.
-reboot_all: false
