@@ -49,12 +49,6 @@
           ca_path: /etc/kubernetes/pki/ca.crt
           use_proxy: false
           patience: 120
-  pre_tasks:
-    - name: Prepare the next attempt where kubeadm has not finished
-      include_role:
-        name: join
-        tasks_from: clean
-      when: join_node.unfinished != ''
   roles:
     - node
     - role: balancer

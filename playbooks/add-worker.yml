@@ -25,12 +25,6 @@
 
 - name: Join the new workers and verify them
   hosts: joining
-  pre_tasks:
-    - name: Prepare the next attempt where kubeadm has not finished
-      include_role:
-        name: join
-        tasks_from: clean
-      when: join_node.unfinished != ''
   roles:
     - node
     - role: balancer
@@ -49,8 +43,6 @@
         name: balancer
         tasks_from: config
       when: hlb_node.runs_balancer
-      vars:
-        balancer_min_up: 1
 
     - name: Give the Node its labels, taints and serving certificate
       import_role:

@@ -49,12 +49,6 @@
 
 - name: Prepare every node
   hosts: "{{ hlb_cluster.patterns.nodes }}"
-  pre_tasks:
-    - name: Prepare the next attempt where kubeadm has not finished
-      include_role:
-        name: join
-        tasks_from: clean
-      when: join_node.unfinished != ''
   roles:
     - node
   tasks:
@@ -141,7 +135,6 @@
       when: hlb_node.runs_balancer
       vars:
         balancer_keep_loaded: true
-        balancer_min_up: 1
         balancer_ca: "{{ cluster_ca.content | b64decode if hlb_cluster.lb_placement == 'external' else '' }}"
 
 - name: Verify every node

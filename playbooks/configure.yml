@@ -79,7 +79,7 @@
   rolling:
     when: survey_visit
     batch: 1
-  pre_tasks:
+  pre_tasks: &containerd
     - name: Configure containerd
       import_role:
         name: containerd
@@ -103,11 +103,7 @@
     when: survey_visit
     batch: [1, "{{ hlb_cluster.worker_batch }}"]
     zone: "{{ rollout_check_own_zone | default(survey_host.zone) }}"
-  pre_tasks:
-    - name: Configure containerd
-      import_role:
-        name: containerd
-        tasks_from: rollout
+  pre_tasks: *containerd
   roles:
     - settings
 

@@ -105,12 +105,6 @@
         - name: Prepare the first control plane
           when: creates
           block:
-            - name: Prepare the next attempt where kubeadm has not finished
-              include_role:
-                name: join
-                tasks_from: clean
-              when: join_node.unfinished != ''
-
             - name: Install the packages
               import_role:
                 name: node

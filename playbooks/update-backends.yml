@@ -44,7 +44,7 @@
   tasks:
     - name: Add the new API servers to every balancer
       when: hlb_node.runs_balancer
-      rolling:
+      rolling: &guarded
         when: backends_due
         batch: [1, "25%"]
         guard:
@@ -60,24 +60,12 @@
             tasks_from: config
           vars:
             balancer_keep_loaded: true
-            balancer_min_up: 1
 
     - name: Remove API servers that are not in the inventory
       when: hlb_node.runs_balancer
-      rolling:
-        when: backends_due
-        batch: [1, "25%"]
-        guard:
-          - api_backends:
-              allow_unknown: "{{ hlb_cluster.skipped_hosts }}"
-              servers: "{{ hlb_cluster.api_servers }}"
-              nodes: "all{{ ':!leaving' if 'leaving' in groups else '' }}"
-        on_failure: rollback
+      rolling: *guarded
       block:
         - name: Load only the API servers of the inventory
           import_role:
             name: balancer
             tasks_from: config
-          vars:
-            balancer_keep_loaded: false
-            balancer_min_up: 1

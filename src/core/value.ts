@@ -120,7 +120,7 @@ function isJson(data: Data): boolean {
   return isDataList(data) ? data.every(isJson) : !(data instanceof Exact) && hasOnlyJson(data);
 }
 
-export function isJsonObject(json: Json): json is JsonObject {
+export function isJsonObject(json: Json | undefined): json is JsonObject {
   return json !== null && typeof json === 'object' && !isJsonList(json);
 }
 

@@ -27,8 +27,3 @@ export function doubleVersion(): string {
   const path = `${settingsDir}/version`;
   return process.env[versionVariable] ?? (existsSync(path) ? readFileSync(path, 'utf8').trim() : imageVersions[0]);
 }
-
-/** Returns the version for display. The suffix shows that it is a test double. */
-export function shownVersion(): string {
-  return `${doubleVersion()}+hlb-test-double`;
-}

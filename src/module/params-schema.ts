@@ -23,8 +23,15 @@ export interface Parameter {
 export function parametersOf({ params }: Pick<Module, 'params'>): readonly Parameter[] {
   const { properties = {}, required } = schemaOf(params);
   const names = Array.isArray(required) ? required : [];
-  return Object.entries(isObject(properties) ? properties : {}).map(([name, field]) => {
-    const { description, aliases: _, secret: __, expression: ___, variable, ...schema } = isObject(field) ? field : {};
+  return Object.entries(isJsonObject(properties) ? properties : {}).map(([name, field]) => {
+    const {
+      description,
+      aliases: _,
+      secret: __,
+      expression: ___,
+      variable,
+      ...schema
+    } = isJsonObject(field) ? field : {};
     const meta = metaOf(params.shape[name]);
     const fallback = JsonValue.safeParse(meta?.['default']);
     return {
@@ -118,10 +125,12 @@ function typeText(schema: JsonSchema): string {
   if (typeof schema['kind'] === 'string') return schema['kind'];
   if (Array.isArray(schema['enum'])) return either(schema['enum'].map((one) => JSON.stringify(one)));
   if ('const' in schema) return JSON.stringify(schema['const']);
-  const parts = [schema['anyOf'], schema['oneOf']].flatMap((one) => (Array.isArray(one) ? one : [])).filter(isObject);
+  const parts = [schema['anyOf'], schema['oneOf']]
+    .flatMap((one) => (Array.isArray(one) ? one : []))
+    .filter(isJsonObject);
   if (parts.length > 0) return either([...new Set(parts.filter((part) => part['type'] !== 'null').map(typeText))]);
   if (schema['type'] === 'array')
-    return `list of ${isObject(schema['items']) ? typeText(schema['items']) : 'any value'}`;
+    return `list of ${isJsonObject(schema['items']) ? typeText(schema['items']) : 'any value'}`;
   if (schema['type'] === 'object') return objectText(schema);
   if (schema['type'] === 'string') return 'text';
   if (schema['type'] === 'boolean') return 'true or false';
@@ -130,9 +139,9 @@ function typeText(schema: JsonSchema): string {
 }
 
 function objectText({ properties, additionalProperties }: JsonSchema): string {
-  const names = isObject(properties) ? Object.keys(properties) : [];
+  const names = isJsonObject(properties) ? Object.keys(properties) : [];
   if (names.length > 0) return `mapping of ${names.map((name) => `\`${name}\``).join(', ')}`;
-  return `mapping from names to ${isObject(additionalProperties) ? typeText(additionalProperties) : 'any value'}`;
+  return `mapping from names to ${isJsonObject(additionalProperties) ? typeText(additionalProperties) : 'any value'}`;
 }
 
 function either(words: readonly string[]): string {
@@ -145,10 +154,6 @@ function withoutTypes(schema: JsonSchema): JsonSchema {
 }
 
 function inside(value: Json): Json {
-  if (isObject(value)) return withoutTypes(value);
+  if (isJsonObject(value)) return withoutTypes(value);
   return Array.isArray(value) ? value.map(inside) : value;
-}
-
-export function isObject(value: Json | undefined): value is JsonSchema {
-  return value !== undefined && isJsonObject(value);
 }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import type { JsonObject } from '../core/value.ts';
 import { type AnyFact, factSchemas, type Observation, type PlainFact, type Question } from '../host/observation.ts';
 
 /** A fact of the host in a case: a part of an observation, and the answer to it. */
@@ -96,7 +97,7 @@ export function isPart(part: unknown, whole: unknown): boolean {
   return isRecord(whole) && Object.entries(part).every(([key, value]) => isPart(value, whole[key]));
 }
 
-function isRecord(value: unknown): value is Record<string, unknown> {
+export function isRecord(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

@@ -5,6 +5,7 @@ import type { JsonObject } from '../core/value.ts';
 import { aliasesOf, canonicalArguments, metaOf } from '../module/arguments.ts';
 import type { Interim, Module } from '../module/define.ts';
 import { type Case, runCase } from './case.ts';
+import { isRecord } from './facts.ts';
 import { hold } from './hold.ts';
 import type { NamedCase } from './read-cases.ts';
 
@@ -80,7 +81,7 @@ function refusesOthers({ params }: Module): void {
 
 function takesExample(module: Module, example: string): void {
   const task: unknown = parse(example);
-  if (!isObject(task)) throw new Error('An example is one task');
+  if (!isRecord(task)) throw new Error('An example is one task');
   const others = Object.keys(task).filter((key) => key !== module.name && !keywords.has(key));
   deepStrictEqual(others, [], `An example has its module and keywords of a task, nothing like ${others.join(', ')}`);
   const args = canonicalArguments(module, argumentsOf(module, task));
@@ -104,9 +105,9 @@ function refusal(read: z.ZodSafeParseResult<unknown>, what: string): void {
 /** Returns the arguments of an example in any of the forms that a task can use. */
 function argumentsOf(module: Module, task: JsonObject): JsonObject {
   const own = task[module.name];
-  const more = isObject(task['args']) ? task['args'] : {};
+  const more = isRecord(task['args']) ? task['args'] : {};
   if (own === null || own === undefined) return more;
-  if (isObject(own)) return { ...own, ...more };
+  if (isRecord(own)) return { ...own, ...more };
   if (module.freeForm === undefined) throw new Error(`"${module.name}" takes no free form`);
   return { [module.freeForm]: own, ...more };
 }
@@ -149,7 +150,7 @@ function endsInterims(module: Module, cases: readonly NamedCase[]): void {
     const begun = interimOf(module, data.params);
     if (begun?.end === undefined) continue;
     // The task that ends the state reads the variables of the host again.
-    const ofVariables = Object.entries(isObject(data.params) ? data.params : {}).filter(([key]) => {
+    const ofVariables = Object.entries(isRecord(data.params) ? data.params : {}).filter(([key]) => {
       const field = module.params.shape[key];
       return field !== undefined && metaOf(field)?.['variable'] !== undefined;
     });
@@ -161,7 +162,7 @@ function endsInterims(module: Module, cases: readonly NamedCase[]): void {
 }
 
 function interimOf(module: Module, params: unknown): Interim | undefined {
-  const read = module.params.safeParse(isObject(params) ? canonicalArguments(module, params) : params);
+  const read = module.params.safeParse(isRecord(params) ? canonicalArguments(module, params) : params);
   return read.success ? module.interim?.(read.data) : undefined;
 }
 
@@ -178,12 +179,8 @@ function returnsDeclared(module: Module, cases: readonly NamedCase[]): void {
 }
 
 function convergenceOf(module: Module, { params }: Case): string | undefined {
-  const read = module.params.safeParse(isObject(params) ? canonicalArguments(module, params) : params);
+  const read = module.params.safeParse(isRecord(params) ? canonicalArguments(module, params) : params);
   return read.success ? module.convergence(read.data) : undefined;
-}
-
-function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function deepFreeze<T>(value: T): T {

@@ -22,7 +22,8 @@ import { objectStore } from './apiserver-store.ts';
 import { type EtcdClient, EtcdError, etcdClient } from './etcd-client.ts';
 import { option, type Parsed } from './flags.ts';
 import { type Json, parseJson } from './json.ts';
-import { settingsDir, shownVersion } from '../../src/lab/double-names.ts';
+import { settingsDir } from '../../src/lab/double-names.ts';
+import { shownVersion } from './version.ts';
 import { type Ending, ending, program, warn } from './program.ts';
 import { scaled } from './timing.ts';
 

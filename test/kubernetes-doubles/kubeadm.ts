@@ -20,7 +20,7 @@ import { certs } from './kubeadm-renew.ts';
 import { reset } from './kubeadm-reset.ts';
 import { token } from './kubeadm-token.ts';
 import { upgrade } from './kubeadm-upgrade.ts';
-import { shownVersion } from '../../src/lab/double-names.ts';
+import { shownVersion } from './version.ts';
 import { Exit, print, printJson, program } from './program.ts';
 import { certificateKey } from './secrets.ts';
 

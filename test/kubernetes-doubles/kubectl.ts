@@ -9,7 +9,7 @@ import { at, type Json, listAt, textAt, toJson } from './json.ts';
 import { readKubeconfig } from './kubeconfig.ts';
 import { apply, clusterWide, replace, servedKinds } from './kubectl-apply.ts';
 import { nodeTable, plainTable, podTable } from './kubectl-tables.ts';
-import { shownVersion } from '../../src/lab/double-names.ts';
+import { shownVersion } from './version.ts';
 import { Exit, print, printJson, program, warn, write } from './program.ts';
 import { scaled } from './timing.ts';
 

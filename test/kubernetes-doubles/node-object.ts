@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { cpus, networkInterfaces, release, totalmem } from 'node:os';
 import type { Condition } from './cri.ts';
 import type { Json } from './json.ts';
-import { shownVersion } from '../../src/lab/double-names.ts';
+import { shownVersion } from './version.ts';
 
 /** What a node says of itself: its object without what the cluster adds. */
 export interface NodeFacts {

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { shownVersion } from '../../src/lab/double-names.ts';
+import { shownVersion } from './version.ts';
 
 /** A command that ends with this exit code and these last words on stderr. */
 export class Exit extends Error {

@@ -46,7 +46,7 @@ function common([first = {}, ...others]: readonly JsonObject[], mergesFields = t
 
 function mappingAt(values: JsonObject, name: string): JsonObject {
   const value = values[name];
-  return value !== undefined && isJsonObject(value) ? value : {};
+  return isJsonObject(value) ? value : {};
 }
 
 function without(values: JsonObject, shared: JsonObject): JsonObject {
@@ -65,7 +65,7 @@ function marked(value: Json, hidden: Json | undefined, seal: Seal): unknown {
   if (Array.isArray(value))
     return value.map((one, at) => marked(one, Array.isArray(hidden) ? hidden[at] : undefined, seal));
   if (isJsonObject(value)) {
-    const inner = hidden !== undefined && isJsonObject(hidden) ? hidden : {};
+    const inner = isJsonObject(hidden) ? hidden : {};
     return new Map(Object.entries(value).map(([key, one]) => [marked(key, key, seal), marked(one, inner[key], seal)]));
   }
   if (typeof value !== 'string') return value;

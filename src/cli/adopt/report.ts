@@ -1,3 +1,4 @@
+import { defaultQuota } from '../../cluster/etcd/host/etcd-storage.ts';
 import { endpointOf, type Route, routeOf } from '../../cluster/adoption/endpoint.ts';
 import {
   addressesOf,
@@ -191,8 +192,6 @@ function dates(found: FoundCluster, { certificates }: Health, now: number): Sect
   return { title: 'Certificates and the version', items: [...byHost(ofHosts), version(), ...byHost(mixed)] };
 }
 
-/** https://etcd.io/docs/v3.6/dev-guide/limit/ */
-const defaultQuota = 2 * 1024 ** 3;
 const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 ** 2)} MiB`;
 
 function etcdSection({ nodes, stored }: FoundCluster, { etcd, etcdBytes: bytes }: Health): Section {

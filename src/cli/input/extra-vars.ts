@@ -4,22 +4,19 @@ import type { Json } from '../../core/value.ts';
 import { meantPath } from '../../inventory/text.ts';
 import { parseKeyValues } from '../../playbook/key-value.ts';
 import type { Variables } from '../../vars/term.ts';
-import { joinVariables, variablesOf, variablesOfNode } from '../../vars/variables.ts';
+import { type CompiledVariables, joinVariables, variablesOf, variablesOfNode } from '../../vars/variables.ts';
 import type { YamlScalar } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import { problem } from '../problem.ts';
 
-export interface ExtraVars {
-  /** Later options win over earlier ones. */
-  readonly variables: Variables;
-  readonly diagnostics: readonly Diagnostic[];
-}
-
 /**
  * Parses the values of `-e`: `name=value` pairs with text values, as in Ansible; YAML or JSON that begins with `{` or
- * `[`; or `@file`.
+ * `[`; or `@file`. Later options win over earlier ones.
  */
-export function readExtraVars(given: readonly string[], readFile: (path: string) => string | undefined): ExtraVars {
+export function readExtraVars(
+  given: readonly string[],
+  readFile: (path: string) => string | undefined,
+): CompiledVariables {
   const all = given.map((text) => readOne(text, readFile));
   return {
     variables: joinVariables(all.map(({ variables }) => variables)),
@@ -28,7 +25,7 @@ export function readExtraVars(given: readonly string[], readFile: (path: string)
 }
 
 /** Adds each `--allow` as one more definition of the setting `allow`. */
-export function withAllowed(extra: ExtraVars, entries: readonly string[] = []): ExtraVars {
+export function withAllowed(extra: CompiledVariables, entries: readonly string[] = []): CompiledVariables {
   const parts = entries.map((text): Variables => {
     const at = { source: { path: '--allow', text }, start: 0, end: text.length };
     return new Map([['allow', { term: { kind: 'constant', value: text, at }, level: 'extra', origin: '--allow' }]]);
@@ -43,7 +40,7 @@ export function variableText(name: string, value: Json): string {
     : JSON.stringify({ [name]: value });
 }
 
-function readOne(text: string, readFile: (path: string) => string | undefined): ExtraVars {
+function readOne(text: string, readFile: (path: string) => string | undefined): CompiledVariables {
   if (text.startsWith('@')) {
     const path = text.slice(1);
     const content = readFile(path);
@@ -55,18 +52,18 @@ function readOne(text: string, readFile: (path: string) => string | undefined): 
   return fromPairs(source);
 }
 
-function refused(diagnostic: Diagnostic): ExtraVars {
+function refused(diagnostic: Diagnostic): CompiledVariables {
   return { variables: new Map(), diagnostics: [diagnostic] };
 }
 
-function fromYaml(source: Source, origin: string): ExtraVars {
+function fromYaml(source: Source, origin: string): CompiledVariables {
   const { root, diagnostics } = parseYaml(source);
   if (hasErrors(diagnostics)) return { variables: new Map(), diagnostics };
   const read = variablesOfNode(root, 'extra', origin);
   return { variables: read.variables, diagnostics: [...diagnostics, ...read.diagnostics] };
 }
 
-function fromPairs(source: Source): ExtraVars {
+function fromPairs(source: Source): CompiledVariables {
   const { text } = source;
   const at = { source, start: 0, end: text.length };
   const whole: YamlScalar = {

@@ -48,8 +48,7 @@ export function changeText(target: Target, { field, live, wanted }: Difference):
 
 const isCorefile = (field: string): boolean => pathOf(field)[1] === 'Corefile';
 
-const isMoved = (...values: readonly (Json | undefined)[]): boolean =>
-  values.every((value) => value !== undefined && isJsonObject(value));
+const isMoved = (...values: readonly (Json | undefined)[]): boolean => values.every((value) => isJsonObject(value));
 
 export function editText(target: Target, { field, live, wanted }: Difference): string {
   const name = fieldName(target, field);

@@ -33,7 +33,7 @@ const reasons: Readonly<Record<string, string>> = {
 
 const listOf = (value: Json | undefined): readonly Json[] => [value ?? []].flat();
 const hostPathOf = (volume: Json | undefined): Json | undefined =>
-  volume !== undefined && isJsonObject(volume) ? volume['hostPath'] : undefined;
+  isJsonObject(volume) ? volume['hostPath'] : undefined;
 
 function reasonOf(target: Target, { field, live, wanted }: Difference): string | undefined {
   const name = [target, ...pathOf(field)].join(' ');

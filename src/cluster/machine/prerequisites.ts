@@ -33,7 +33,7 @@ export const cloudInitDirectory = '/etc/cloud/cloud.cfg.d';
 /** The operator wants swap if they let kubelet start with it, or pods use it. https://kubernetes.io/docs/concepts/cluster-administration/swap-memory-management/ */
 export function keepsSwap({ kubelet_config: { failSwapOn, memorySwap } }: PrerequisiteNode): boolean {
   if (failSwapOn === false) return true;
-  return memorySwap !== undefined && isJsonObject(memorySwap) && memorySwap['swapBehavior'] !== undefined;
+  return isJsonObject(memorySwap) && memorySwap['swapBehavior'] !== undefined;
 }
 
 /** Returns a value as the kernel prints it. */

@@ -47,7 +47,7 @@ function shown(difference: Difference, value: Json | undefined): string {
 function keepLines(edits: readonly Difference[]): string[] {
   const withValue = (into: Json | undefined, [key, ...rest]: readonly string[], value: Json): Json => {
     if (key === undefined) return value;
-    const object = into !== undefined && isJsonObject(into) ? into : {};
+    const object = isJsonObject(into) ? into : {};
     return { ...object, [key]: withValue(object[key], rest, value) };
   };
   const values = edits.reduce<Json>((all, edit) => {

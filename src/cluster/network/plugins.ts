@@ -46,7 +46,7 @@ export interface Plugin {
 }
 
 function at(value: Json | undefined, ...path: readonly string[]): Json | undefined {
-  return path.reduce((now, key) => (now !== undefined && isJsonObject(now) ? now[key] : undefined), value);
+  return path.reduce((now, key) => (isJsonObject(now) ? now[key] : undefined), value);
 }
 
 const families = ['ipv4', 'ipv6'] as const;

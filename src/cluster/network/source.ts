@@ -128,10 +128,7 @@ export function clusterNetwork(cluster: NetworkCluster): ClusterNetwork {
 function mergeValues(base: JsonObject, over: JsonObject): JsonObject {
   const merged = Object.entries(over).map(([key, value]) => {
     const old = base[key];
-    return [
-      key,
-      old !== undefined && isJsonObject(old) && isJsonObject(value) ? mergeValues(old, value) : value,
-    ] as const;
+    return [key, isJsonObject(old) && isJsonObject(value) ? mergeValues(old, value) : value] as const;
   });
   return { ...base, ...Object.fromEntries(merged) };
 }

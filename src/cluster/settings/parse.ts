@@ -56,7 +56,7 @@ function asWritten([name, ...keys]: readonly PropertyKey[], given: JsonObject): 
   let value: Json | undefined = given[String(name)];
   for (const key of keys) {
     if (typeof key === 'number' && Array.isArray(value)) value = value[key];
-    else if (typeof key === 'string' && value !== undefined && isJsonObject(value)) value = value[key];
+    else if (typeof key === 'string' && isJsonObject(value)) value = value[key];
     else break;
     parts.push(key);
   }

@@ -24,30 +24,30 @@ export function createShell(
   // In a real run, the host is now as this task leaves it, whatever tasks in check mode would have done before.
   if (!call.context.check && !options.check) worksOn.assumed.length = 0;
   return {
-    clock: options.clock,
-    signal: options.signal,
-    halt: options.halt ?? options.signal,
-    timeoutFactor: options.timeoutFactor ?? 1,
-    runId: options.runId,
-    nextId: () => batch.play.run.nextId('step'),
-    takeTurn: batch.play.run.takeTurn,
     check: call.context.check,
     // A task that really runs in a check-mode run (`check_mode: false`) must ignore assumed changes.
     assumed: call.context.check ? worksOn.assumed : [],
     intend: async (changes) => intend(changes, keywordsOf(await reached())),
-    ...reportersOf(worksOn.name, batch),
+    ...partsOfRun(worksOn.name, batch),
     ...ofHost,
     ...openerOf(pool, reached),
     lock: lockOf(worksOn.name, call.context.check, reached, batch),
   };
 }
 
-function reportersOf(host: string, { play }: BatchContext): Pick<Shell, 'warn' | 'waits'> {
-  const { emit, clock } = play.run.options;
+function partsOfRun(host: string, { play: { run } }: BatchContext) {
+  const { emit, clock, signal, halt = signal, timeoutFactor = 1, runId } = run.options;
   return {
+    clock,
+    signal,
+    halt,
+    timeoutFactor,
+    runId,
+    nextId: () => run.nextId('step'),
+    takeTurn: run.takeTurn,
     warn: (message) => emit({ type: 'warning', at: clock.now(), message: `${host}: ${message}` }),
     waits: (message, seconds) => emit({ type: 'host-wait', at: clock.now(), host, message, seconds }),
-  };
+  } satisfies Partial<Shell>;
 }
 
 /** Returns the keywords that give a task the same connection and user again. */
@@ -119,17 +119,10 @@ export function hostShell(host: HostState, batch: BatchContext, purpose?: string
     return found;
   };
   return {
-    clock: options.clock,
-    signal: options.signal,
-    halt: options.halt ?? options.signal,
-    timeoutFactor: options.timeoutFactor ?? 1,
-    runId: options.runId,
-    nextId: () => batch.play.run.nextId('step'),
-    takeTurn: batch.play.run.takeTurn,
     check: true,
     assumed: [],
     intend: async () => [],
-    ...reportersOf(host.name, batch),
+    ...partsOfRun(host.name, batch),
     ...openerOf(pool, reached, purpose),
     lock: lockOf(host.name, options.check, reached, batch),
   };

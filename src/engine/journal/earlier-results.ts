@@ -37,7 +37,7 @@ export function createEarlierResults(
       if (some === undefined) return undefined;
       const [sealed] = some;
       const result = sealed === undefined ? undefined : key.open(sealed);
-      return result !== undefined && isJsonObject(result) ? { kind: 'finished', result } : { kind: 'interrupted' };
+      return isJsonObject(result) ? { kind: 'finished', result } : { kind: 'interrupted' };
     },
     use: (hosts, task) => void leftOn(hosts, task)?.shift(),
   };

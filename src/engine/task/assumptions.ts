@@ -13,14 +13,8 @@ export interface AssumedChange {
 /** Stands for an unknown change: all facts after it are unknown. */
 export const anything: Change = { kind: 'run', command: { argv: ['true'] }, env: {}, detach: false };
 
-export interface Simulated {
-  readonly facts: Facts;
-  /** The task that made a fact unknown, by `keyOf`. */
-  readonly causes: ReadonlyMap<string, Task>;
-}
-
-/** Applies assumed changes to observed facts. */
-export function simulate(seen: Facts, assumed: readonly AssumedChange[]): Simulated {
+/** Applies assumed changes to observed facts. `causes` has the task that made a fact unknown, by `keyOf`. */
+export function simulate(seen: Facts, assumed: readonly AssumedChange[]) {
   const causes = new Map<string, Task>();
   let facts = seen;
   for (const { change, task } of assumed) {

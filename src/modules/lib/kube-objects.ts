@@ -18,7 +18,7 @@ export function parseJson<T>(text: string, schema: z.ZodType<T>): T | undefined 
 
 export function objectAt(value: Json | undefined, ...path: readonly string[]): JsonObject {
   const found = valueAt(value, path);
-  return found !== undefined && isJsonObject(found) ? found : {};
+  return isJsonObject(found) ? found : {};
 }
 
 export function textAt(value: Json | undefined, ...path: readonly string[]): string {
@@ -27,7 +27,7 @@ export function textAt(value: Json | undefined, ...path: readonly string[]): str
 }
 
 const valueAt = (value: Json | undefined, path: readonly string[]): Json | undefined =>
-  path.reduce((now, key) => (now !== undefined && isJsonObject(now) ? now[key] : undefined), value);
+  path.reduce((now, key) => (isJsonObject(now) ? now[key] : undefined), value);
 
 export const without = (object: JsonObject, ...keys: readonly string[]): JsonObject =>
   Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));

@@ -49,7 +49,9 @@ export function checkInternalVariables({ options, report }: Loading, scopes: rea
   const declared = scopes.filter(({ play }) => play.operation !== undefined);
   if (options.inventory === undefined || declared.length === 0) return;
   const shipped = options.commonPlaybooks?.() ?? [];
-  const roles = declared.flatMap((one) => (shipped.includes(one.play.operation?.name ?? '') ? [...one.checkedRoles] : []));
+  const roles = declared.flatMap((one) =>
+    shipped.includes(one.play.operation?.name ?? '') ? [...one.checkedRoles] : [],
+  );
   const names = new Set(roles.flatMap((role) => [...role.defaults.keys()].filter((key) => key.startsWith(role.name))));
   const help = 'Rename or remove the variable. Only --allow overrides a refusal';
   for (const [name, { term }] of everyLayer(options.inventory).flatMap((layer) => [...layer]))

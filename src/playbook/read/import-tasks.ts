@@ -1,4 +1,3 @@
-import type { Location } from '../../core/source.ts';
 import type { YamlNode } from '../../yaml/node.ts';
 import type { Action } from './action.ts';
 import { earlyText } from './early-text.ts';
@@ -10,6 +9,7 @@ import { insideOf, nameOf, originOf } from './task.ts';
 import type { Entry } from '../tree.ts';
 import { scalarText } from './values.ts';
 import { earlyOf, type Readers, type Where } from './where.ts';
+import type { NamedFile } from './role/role-key.ts';
 
 /** Returns the tasks of an imported file. Each of them inherits the keywords of the import. */
 export function importTasks(where: Where, fields: Fields, action: Action, read: Readers): readonly Entry[] {
@@ -45,16 +45,10 @@ export function openImport(
   return openTasks(insideOf(where, fields, own), { name: text, at: target.at }, kind);
 }
 
-/** A file name and the location where it is written. */
-export interface Naming {
-  readonly name: string;
-  readonly at: Location;
-}
-
 /** Opens a tasks file, searching the same folders as Ansible. */
 export function openTasks(
   where: Where,
-  { name, at }: Naming,
+  { name, at }: NamedFile,
   kind: 'tasks' | 'handlers' | 'included',
 ): Opened | undefined {
   const { options, report } = where.loading;
@@ -78,7 +72,7 @@ export function openTasks(
   return undefined;
 }
 
-export function openFile(where: Where, { name, at }: Naming, path: string): Opened | undefined {
+export function openFile(where: Where, { name, at }: NamedFile, path: string): Opened | undefined {
   const { loading, trail } = where;
   if (trail.includes(path)) {
     const circle = [...trail.slice(trail.indexOf(path)), path].join(' -> ');

@@ -1,6 +1,6 @@
-import type { JsonObject } from '../../core/value.ts';
+import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import type { Module } from '../../module/define.ts';
-import { isObject, type JsonSchema } from '../../module/params-schema.ts';
+import { type JsonSchema } from '../../module/params-schema.ts';
 import { findKeyword, type Holder, type Keyword, keywordsOf } from '../keywords.ts';
 import { olderLoops } from '../read/loop.ts';
 import { loopControlKeys, operationKeys, promptKeys, rollingKeys } from '../read/structures.ts';
@@ -134,7 +134,7 @@ function keywordSchema({ name, type, values }: Keyword): JsonSchema {
 
 function withBatch(schema: JsonSchema): JsonSchema {
   const { properties } = schema;
-  return { ...schema, properties: { ...(isObject(properties) ? properties : {}), batch } };
+  return { ...schema, properties: { ...(isJsonObject(properties) ? properties : {}), batch } };
 }
 
 function hosts(): JsonSchema {

@@ -1,4 +1,5 @@
-import { isObject, type JsonSchema } from '../../module/params-schema.ts';
+import { isJsonObject } from '../../core/value.ts';
+import { type JsonSchema } from '../../module/params-schema.ts';
 import type { KeywordType } from '../keywords.ts';
 
 /** JSON Schemas for the values of keys. A schema must accept everything that the checker accepts. */
@@ -21,7 +22,7 @@ export function anyOf(...schemas: readonly JsonSchema[]): JsonSchema {
   return {
     anyOf: schemas.flatMap((one) => {
       const inner = one['anyOf'];
-      return Array.isArray(inner) && Object.keys(one).length === 1 ? inner.filter(isObject) : [one];
+      return Array.isArray(inner) && Object.keys(one).length === 1 ? inner.filter(isJsonObject) : [one];
     }),
   };
 }
@@ -80,7 +81,7 @@ export function withTemplates(schema: JsonSchema): JsonSchema {
   };
   const parts = rest['anyOf'];
   if (Array.isArray(parts)) {
-    const alternatives = parts.map((one) => (isObject(one) ? withTemplates(one) : one)).filter(isObject);
+    const alternatives = parts.map((one) => (isJsonObject(one) ? withTemplates(one) : one)).filter(isJsonObject);
     return { ...about, ...anyOf(...alternatives) };
   }
   const inner = withInnerTemplates(rest);
@@ -91,12 +92,12 @@ function withInnerTemplates(schema: JsonSchema): JsonSchema {
   const { items, properties, additionalProperties } = schema;
   return {
     ...schema,
-    ...(isObject(items) ? { items: withTemplates(items) } : {}),
-    ...(isObject(additionalProperties) ? { additionalProperties: withTemplates(additionalProperties) } : {}),
-    ...(isObject(properties)
+    ...(isJsonObject(items) ? { items: withTemplates(items) } : {}),
+    ...(isJsonObject(additionalProperties) ? { additionalProperties: withTemplates(additionalProperties) } : {}),
+    ...(isJsonObject(properties)
       ? {
           properties: Object.fromEntries(
-            Object.entries(properties).map(([name, one]) => [name, isObject(one) ? withTemplates(one) : one]),
+            Object.entries(properties).map(([name, one]) => [name, isJsonObject(one) ? withTemplates(one) : one]),
           ),
         }
       : {}),

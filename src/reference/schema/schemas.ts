@@ -1,4 +1,5 @@
-import { isObject, type JsonSchema } from '../../module/params-schema.ts';
+import { isJsonObject } from '../../core/value.ts';
+import { type JsonSchema } from '../../module/params-schema.ts';
 import { builtinModules } from '../../modules/registry.ts';
 import { handlersSchema, playbookSchema, tasksSchema } from '../../playbook/schema/playbook.ts';
 import type { schemaNames } from './names.ts';
@@ -22,7 +23,7 @@ export function schemaText(name: SchemaName): string {
 
 function objectText(schema: JsonSchema): string {
   const lines = Object.entries(schema).map(([key, value]) => {
-    const text = key === 'definitions' && isObject(value) ? objectText(value) : JSON.stringify(value);
+    const text = key === 'definitions' && isJsonObject(value) ? objectText(value) : JSON.stringify(value);
     return `${JSON.stringify(key)}: ${text}`;
   });
   return `{\n${lines.join(',\n')}\n}`;

@@ -1,4 +1,10 @@
 # Prepares a host to run kubelet.
+- name: Prepare the next attempt where kubeadm has not finished
+  include_role:
+    name: join
+    tasks_from: clean
+  when: join_node.unfinished | default('') != ''
+
 - name: Check whether the host has joined a cluster
   stat:
     path: /etc/kubernetes/kubelet.conf

@@ -18,7 +18,7 @@ export const storageQuery = command(
 );
 
 /** https://etcd.io/docs/v3.6/dev-guide/limit/ */
-const defaultQuota = 2 * 2 ** 30;
+export const defaultQuota = 2 * 2 ** 30;
 
 const Statuses = z
   .array(
