@@ -251,6 +251,7 @@ interface Row {
 
 const rows: readonly Row[] = [
   { kind: 'single', size: { controlPlanes: 1, workers: 1 }, after: [movesToServices] },
+  { kind: 'proxied', size: { controlPlanes: 1, workers: 0 } },
   {
     kind: 'haproxy',
     size: { controlPlanes: 1, workers: 1 },

@@ -134,4 +134,17 @@ describe('the playbooks that change membership', skipFor(reason), () => {
     await converges(['cp3', 'cp4', 'w1'], hosts, 'remove-control-plane.yml', '--limit', 'cp2');
     await consistsOf({ control: ['cp3', 'cp4'], workers: ['w1'] });
   });
+
+  it('remove-control-plane.yml passes over a worker that is allowed to be down, which hlb plan finds on its return', async () => {
+    const hosts = { control: ['cp3', 'cp4'], workers: ['w1'] };
+    const removal = ['remove-control-plane.yml', '--limit', 'cp3'] as const;
+    await cluster.ok('w1', 'systemctl stop ssh');
+    await refuses(['--allow host/unreachable=w1'], hosts, ...removal);
+    const ran = await play(hosts, ...removal, '--allow', 'host/unreachable=w1');
+    expect(ran, ran.text).toMatchObject({ code: 0 });
+    await cluster.ok('w1', 'systemctl start ssh');
+    const left = { ...hosts, control: ['cp4'] };
+    await consistsOf(left);
+    expect((await ranHlb(['plan', '-i', inventoryWith(left)])).stdout).toContain('update-backends.yml: w1');
+  });
 });

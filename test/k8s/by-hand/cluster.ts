@@ -93,6 +93,7 @@ function kubeadmConfig(cluster: Cluster, kind: Kind, driver: string): string {
       localStorageCapacityIsolation: false,
       failSwapOn: false,
       maxPods: 77,
+      ...kind.kubelet,
     },
     { apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', conntrack: { maxPerCore: 0 } },
   ];

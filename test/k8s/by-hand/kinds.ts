@@ -19,6 +19,8 @@ import { seed, startBalancerPod } from './seed.ts';
 export interface Kind {
   /** The number of further hosts, lb1 and so on, that the operator has beside the nodes. */
   readonly otherHosts?: number;
+  /** Fields of the KubeletConfiguration. */
+  readonly kubelet?: object;
   /** Fields of the ClusterConfiguration. */
   readonly configuration?: (cluster: Cluster) => object;
   /** The addresses of a node's pods. Default: the range that the controller manager gives the Node. */
@@ -288,6 +290,15 @@ const encrypted: Kind = {
 export const kinds = {
   /** No controlPlaneEndpoint. */
   single: {},
+  /** The same, with images from a registry proxy and a different health port of kubelet. */
+  proxied: {
+    // With a port, kubeadm takes the mirror for a proxy, and expects CoreDNS without its folder: kubernetes/kubeadm#2714
+    configuration: () => ({
+      imageRepository: 'registry.k8s.io:443',
+      dns: { imageRepository: 'registry.k8s.io:443/coredns' },
+    }),
+    kubelet: { healthzPort: 10247 },
+  },
   /** The endpoint is a name of the first control plane. */
   named,
   /** The endpoint is a name of a haproxy on another host. */

@@ -119,6 +119,13 @@ it('a stale member of etcd comes with the whole command that removes it', async 
   expect(findings).toMatchObject([{ command: expect.stringMatching(/exec etcd-cp1 -- etcdctl .* member remove 4f$/) }]);
 });
 
+it('so does a stale learner', async () => {
+  const four = etcd([1, 2, 3, 4], [4]);
+  const members = four.answered ? four.value.members.map((one) => ({ ...one, learner: !one.healthy })) : [];
+  const { findings } = await judged({ api: { etcd: { answered: true, value: { members, voting: 3, healthy: 3 } } } });
+  expect(findings).toMatchObject([{ command: expect.stringMatching(/exec etcd-cp1 -- etcdctl .* member remove 4f$/) }]);
+});
+
 it('kubelet is asked at its own healthzPort', () => {
   expect(kubeletHealthUrl('healthzPort: 10249')).toBe('http://127.0.0.1:10249/healthz');
 });
