@@ -125,23 +125,24 @@ it(
   skipFor(noKubernetesReason()),
   async () => {
     onTestFinished(() => labGone(labName));
-    const first = await created('creation by hlb', () => changes('bootstrap.yml'));
-    const scriptUpgrade = await secondsOf('upgrade by the script', first.cluster, () => plainUpgrade(first.cluster));
-    // kubeadm skips the add-ons while a mirror pod still shows the old image.
-    await first.cluster.ok(
-      'cp3',
-      `kubeadm upgrade node --skip-phases=preflight,control-plane --patches=${patchesDirectory}`,
-    );
-    const ofKubeadm = await configurationOf(first.cluster);
-
     const { cluster, seconds } = await created('creation by hlb', () => changes('bootstrap.yml'));
     const upgrade = await secondsOf('upgrade by hlb', cluster, () => exits(0, `upgrade ${versions.newer} --verbose`));
-    expect.soft(await configurationOf(cluster)).toEqual(ofKubeadm);
+    const ofHlb = await configurationOf(cluster);
     const scriptRestart = await secondsOf('restart by the script', cluster, () => plainRestart(cluster, standard));
     const restarted = await secondsOf('restart by hlb', cluster, () => exits(0, 'restart --verbose'));
 
     const driver = /cgroup_driver: (\w+)/.exec(readFileSync(cluster.lab.vars, 'utf8'))?.[1] ?? 'systemd';
     const byHand = await created('creation by the script', (hosts) => create(hosts, kinds.named, standard, driver));
+
+    const second = await created('creation by hlb', () => changes('bootstrap.yml'));
+    const scriptUpgrade = await secondsOf('upgrade by the script', second.cluster, () => plainUpgrade(second.cluster));
+    // kubeadm skips the add-ons while a mirror pod still shows the old image.
+    await second.cluster.ok(
+      'cp3',
+      `kubeadm upgrade node --skip-phases=preflight,control-plane --patches=${patchesDirectory}`,
+    );
+    expect.soft(ofHlb).toEqual(await configurationOf(second.cluster));
+
     // docs/benchmarks.md has the goals and the figures. These limits only catch a regression.
     expect.soft(upgrade / scriptUpgrade).toBeLessThanOrEqual(0.8);
     expect.soft(seconds / byHand.seconds).toBeLessThanOrEqual(1.8);
