@@ -140,6 +140,10 @@
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
   tasks:
     - name: Wait until the stand-in has drained its connections
-      shell: while [ "$(systemctl is-active hlb-stand-in)" = deactivating ]; do sleep 1; done; rm -f /run/hlb-drain
-      disrupts: nothing
-      when: node_state.foreign_balancer is defined
+      command: systemctl show --property=ActiveState --value hlb-stand-in
+      register: stand_in
+      until: stand_in.stdout != 'deactivating'
+      retries: 45
+      delay: 2
+      changed_when: false
+      when: node_state.foreign_balancer is defined and not ansible_check_mode

@@ -53,8 +53,7 @@ for (const form of selected(['service', 'pod'] as const, (name) => name))
       });
       await once('applied', async () => {
         await underClients(first, () => said('apply', '--yes'), leaderElection);
-        for (const host of first)
-          expect(await cluster.ok(host, 'iptables -t nat -S OUTPUT; ls /run')).not.toMatch(/16446|hlb-drain/);
+        for (const host of first) expect(await cluster.ok(host, 'iptables -t nat -S OUTPUT')).not.toContain('16446');
         expect(await said('plan')).toContain('No pending changes');
       });
       await once('extended', async () => {

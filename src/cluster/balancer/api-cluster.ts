@@ -1,12 +1,18 @@
 import { perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { isJsonObject, type JsonObject } from '../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { type BalancerPlace, defaultPlace } from '../../ha/balancer-place.ts';
 import type { Cluster } from '../../ha/cluster.ts';
 import { ClusterModel, NodeModel } from '../settings/model.ts';
 import { missingHosts } from '../settings/conflicts.ts';
 import { clusterGroups, isHaproxy } from '../settings/topology.ts';
-import type { ClusterHost } from '../../module/guard.ts';
+
+/** A host of the inventory with the variables that `clusterVariables` names. */
+interface Host {
+  readonly name: string;
+  readonly groups: readonly string[];
+  readonly get: (variable: string) => Json | undefined;
+}
 
 export const clusterVariables: readonly string[] = ['hlb_cluster', 'hlb_node'];
 
@@ -16,7 +22,7 @@ const Balancer = NodeModel.pick({ runs_balancer: true, lb_health_port: true });
 const modelOf = perObject((json: JsonObject) => ClusterModel.safeParse(json));
 
 /** Returns the API servers and balancers that guards and `hlb status` ask, or what is wrong with the inventory. */
-export const clusterOf = perObject((hosts: readonly ClusterHost[]): Result<Cluster, string> => {
+export const clusterOf = perObject((hosts: readonly Host[]): Result<Cluster, string> => {
   const json = hosts[0]?.get('hlb_cluster') ?? null;
   const model = isJsonObject(json) ? modelOf(json).data : undefined;
   if (model === undefined)
