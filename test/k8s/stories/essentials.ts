@@ -117,6 +117,8 @@ export const upgrade: Story = {
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await expectHandEditStopsUpgrade(cluster);
+    // As after a join that was killed.
+    await cluster.ok('cp2', 'rm -rf /etc/kubernetes/hlb/applied');
     await measured(async () => {
       const saved = await savedBy(async () => {
         if (selection.tier === 'all') await killed('upgrade.yml', versions.newer);

@@ -8,6 +8,13 @@
   delay: 5
   when: survey_visit and upgrade_known_images | length > 0
 
+# An interrupted join leaves no record. A second run would then take all that the new kubeadm renders differently for hand edits.
+- name: Record settings that are in effect
+  kubeadm_config:
+    state: recorded
+  diff: false
+  when: upgrade_settings.outdated | default(false) and upgrade_settings.due == []
+
 # kubeadm upgrades from what the cluster stores and from the patches, and so would erase imported hand edits. Nothing restarts.
 - name: Write the patches of an adopted node
   kubeadm_config:
