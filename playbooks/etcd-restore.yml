@@ -158,3 +158,9 @@
       systemd:
         name: kubelet
         state: restarted
+
+    # The pods of the backup may have started before the present CA was published.
+    - name: Restart the workloads that mount the CA, if the backup has a different one
+      cluster_trust:
+        state: restarted
+      when: [not ansible_check_mode, inventory_hostname == hlb_survey.contact, ca_rotation_published is changed]
