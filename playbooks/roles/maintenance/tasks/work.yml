@@ -21,6 +21,13 @@
     - name: Drain this API server in the balancer of every node
       import_tasks: drain-api-server.yml
 
+    # The balancers close its connections five seconds after it stops listening. 60 seconds is the default --request-timeout.
+    - name: Let an API server without a graceful shutdown finish its requests
+      command: sleep 60
+      changed_when: false
+      disrupts: nothing
+      when: maintenance_balancers | length > 0 and hlb_node.node_name in rollout_check_found.abrupt | default([])
+
     - name: Move the shared address to another control plane
       import_role:
         name: kube_vip

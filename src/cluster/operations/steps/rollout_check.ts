@@ -61,6 +61,7 @@ export default defineStep({
     report: z
       .array(z.string())
       .meta({ description: 'What the rollout will do, lose and let clients notice, in lines' }),
+    abrupt: z.array(z.string()).optional().meta({ description: 'Nodes whose API server has no graceful shutdown' }),
     impact: z.array(z.string()).optional().meta({ description: 'The lines about workloads' }),
     announced: Announced.optional().meta({ description: 'The same for the module `workloads`' }),
   }),
@@ -84,6 +85,6 @@ export default defineStep({
   },
   result: (p, seen, _plan, _done, _inputs, { now }) => {
     const { summary, notices, drains: found } = judge(p, seen, now);
-    return { report: [...summary, ...notices], ...found };
+    return { report: [...summary, ...notices], ...found, ...(stops(p) && { abrupt: [...abruptServers(seen)] }) };
   },
 });
