@@ -54,8 +54,7 @@
     - role: balancer
       when: hlb_node.runs_balancer
       balancer_keep_loaded: true
-    - role: join
-      join_as_control_plane: true
+    - join
     - verify
   tasks:
     - name: Give the node its pod network

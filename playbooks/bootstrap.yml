@@ -104,15 +104,16 @@
         name: join
         tasks_from: read
 
-- name: Join the control planes, one at a time
-  hosts: control_plane
-  serial: 1
-  roles:
-    - role: join
-      join_as_control_plane: true
+    - name: Install the network plugin, whose pods start while the other nodes join
+      import_role:
+        name: network
+        tasks_from: plugin
+      when: network_choice.install == 'plugin' and network_is_early and not ansible_check_mode
 
-- name: Join the workers
-  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
+# etcd accepts one new member at a time. The pattern lists the control planes first.
+- name: Join the control planes one at a time, and the workers with the last one
+  hosts: "{{ hlb_cluster.patterns.nodes }}"
+  serial: "{{ [1] * (groups.control_plane | length - 1) + ['100%'] }}"
   roles:
     - join
 

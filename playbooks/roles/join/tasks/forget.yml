@@ -6,7 +6,7 @@
     member: "{{ hlb_node.node_address }}"
     state: absent
   delegate_to: "{{ hlb_survey.contact }}"
-  when: join_as_control_plane
+  when: hlb_node.is_control_plane
 
 - name: Wait until the former Node of the host is not ready
   kube_node:

@@ -15,7 +15,7 @@
     state: applied
     node: "{{ hostvars[hlb_survey.contact].hlb_node }}"
   delegate_to: "{{ hlb_survey.contact }}"
-  when: join_as_control_plane and not join_node.joined and settings_stored.offered is defined
+  when: hlb_node.is_control_plane and not join_node.joined and settings_stored.offered is defined
 
 - name: Remove an earlier installation of the host from the cluster
   include_tasks: forget.yml
@@ -24,7 +24,7 @@
 - name: Create a token and a certificate key for the join
   kubeadm_token:
     ttl: 30m
-    certificate_key: "{{ join_as_control_plane }}"
+    certificate_key: "{{ hlb_node.is_control_plane and not join_node.joined }}"
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   no_log: true
@@ -37,16 +37,16 @@
     tasks_from: copy
   vars:
     encryption_source: "{{ hlb_survey.contact }}"
-  when: join_as_control_plane and not join_node.joined
+  when: hlb_node.is_control_plane and not join_node.joined
 
 - name: Join the cluster
   kubeadm_join:
     endpoint: "{{ hlb_cluster.endpoint }}"
     token: "{{ join_secrets.token }}"
     ca_cert_hash: "{{ join_secrets.ca_cert_hash }}"
-    control_plane: "{{ join_as_control_plane }}"
-    certificate_key: "{{ join_secrets.certificate_key if join_as_control_plane else omit }}"
-    advertise_address: "{{ hlb_node.node_address if join_as_control_plane else omit }}"
+    control_plane: "{{ hlb_node.is_control_plane }}"
+    certificate_key: "{{ join_secrets.certificate_key if hlb_node.is_control_plane else omit }}"
+    advertise_address: "{{ hlb_node.node_address if hlb_node.is_control_plane else omit }}"
     api_port: "{{ hlb_cluster.api_port }}"
     node_registration: "{{ settings_staged.node_registration }}"
     patches: "{{ settings_staged.patches }}"
@@ -74,4 +74,4 @@
   import_role:
     name: kube_vip
     tasks_from: start
-  when: hlb_cluster.lb_placement == 'kube_vip' and join_as_control_plane
+  when: hlb_cluster.lb_placement == 'kube_vip' and hlb_node.is_control_plane

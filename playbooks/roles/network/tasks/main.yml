@@ -4,7 +4,7 @@
 
 - name: Install the chart or the manifest of the network plugin
   import_tasks: plugin.yml
-  when: network_choice.install == 'plugin' and (hlb_survey.has_api or not ansible_check_mode)
+  when: network_choice.install == 'plugin' and not network_is_early and (hlb_survey.has_api or not ansible_check_mode)
 
 - name: Wait until the plugin has made the node ready
   import_tasks: ready.yml

@@ -1,1 +1,0 @@
-join_as_control_plane: false
