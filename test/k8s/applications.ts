@@ -86,15 +86,24 @@ export const removeApplications = (cluster: Cluster, host: string): Promise<stri
     'delete deployments,statefulsets,services,pdb --selector=part=applications --cascade=foreground',
   );
 
-/** Sends four requests a second to each Service until stdin ends. It counts from the first answer of all of them. */
+/**
+ * Sends four requests a second to each Service until stdin ends, and repeats none. It counts from the first answer of all of them.
+ * Each DNS query (RFC 1035, 4.1) has a new source port. A random one may match the conntrack entry of an earlier query, which
+ * leads to a pod that has exited until kube-proxy learns of that: https://github.com/kubernetes/kubernetes/issues/129617
+ */
 const client = `
-const http = require('node:http'), { Resolver } = require('node:dns/promises');
+const http = require('node:http'), dgram = require('node:dgram'), { once } = require('node:events');
 const web = (host) => new Promise((done, fail) =>
   http.get({ host, agent: false, signal: AbortSignal.timeout(10000) }, (answer) => answer.on('data', (pod) => done(String(pod).trim())).on('error', fail)).on('error', fail));
-function dns(server) {
-  const resolver = new Resolver({ timeout: 10000, tries: 1 });
-  resolver.setServers([server]);
-  return resolver.resolve4('kubernetes.default.svc.cluster.local').then(String);
+const labels = 'kubernetes.default.svc.cluster.local.'.split('.').flatMap((label) => [label.length, ...Buffer.from(label)]);
+const query = Buffer.from([0, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, ...labels, 0, 1, 0, 1]);
+let queries = 0;
+async function dns(server) {
+  const socket = dgram.createSocket('udp4').bind(20000 + (queries++ % 10000));
+  socket.connect(53, server, () => socket.send(query));
+  const [answer] = await once(socket, 'message', { signal: AbortSignal.timeout(10000) }).finally(() => socket.close());
+  if (answer.readUInt16BE(6) === 0) throw { code: 'no record, response code ' + (answer[3] & 15) };
+  return answer.subarray(-4).join('.');
 }
 const all = process.argv.slice(1).map((one) => one.split('=')).map(([name, address]) =>
   ({ name, ask: () => (name === 'kube-dns' ? dns : web)(address), sent: 0, lost: [], pods: new Set() }));
