@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { noLabReason } from '../rig/lab.ts';
 import { lists } from '../rig/never-empty.ts';
 import { batchHosts, type Roll } from '../rig/rollout.ts';
-import { skipFor } from '../rig/selection.ts';
+import { onlyInAll, skipFor } from '../rig/selection.ts';
 import { createStage, expectNothingLost, other, update } from '../rig/stage.ts';
 import { faults } from './never-empty/faults.ts';
 import { onBalancerHosts } from './never-empty/on-balancer-hosts.ts';
@@ -64,7 +64,7 @@ describe('a change of all API servers under a client on every node', skipFor(rea
 
     it('loses no request', () => losesNone('hlb, static pods'));
 
-    it('is changed only by the first of two operators, and the second one sees their name', async () => {
+    it('is changed only by the first of two operators, and the second one sees their name', onlyInAll, async () => {
       const next = other[stage.listed];
       const second = stage.rig.inventory('second', lists[stage.listed].slice(1));
       let refused: Promise<Roll> | undefined;

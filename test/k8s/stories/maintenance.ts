@@ -57,6 +57,7 @@ const due: Story = {
   playbook: 'due',
   isReadOnly: true,
   does: 'finds a node that needs a reboot, as `hlb plan`',
+  isLong: true,
   run: async ({ cluster, measured }) => {
     await cluster.ok('cp1', 'touch /run/reboot-required');
     try {
@@ -131,6 +132,7 @@ const restart: Story = {
 const renew: Story = {
   playbook: 'renew-certificates',
   does: 'renews a certificate of cp1 that expires in 40 days, and restarts its API server',
+  isLong: true,
   stops: ['cp1'],
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
@@ -163,6 +165,7 @@ const repair: Story = {
 const defragment: Story = {
   playbook: 'defragment-etcd',
   does: 'shrinks all members after 20 MB were written and deleted',
+  isLong: true,
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await changesNothing('defragment-etcd.yml');

@@ -20,6 +20,7 @@ async function expectReset(cluster: Cluster, host: string): Promise<void> {
 const addWorker: Story = {
   playbook: 'add-worker',
   does: 'joins a second worker',
+  isLong: true,
   to: withTwoWorkers,
   run: async ({ cluster, measured }) => {
     await listHosts(cluster.lab, withTwoWorkers);
@@ -33,6 +34,7 @@ const removeWorker: Story = {
   playbook: 'remove-worker',
   drains: 'w2',
   does: 'removes the second worker',
+  isLong: true,
   from: withTwoWorkers,
   run: async ({ cluster, measured }) => {
     await measured(() => changes('remove-worker.yml', '--limit', 'w2'), namesOf(standard));
@@ -45,6 +47,7 @@ const removeControlPlane: Story = {
   playbook: 'remove-control-plane',
   drains: 'cp1',
   does: 'removes cp1',
+  isLong: true,
   to: withoutFirst,
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
@@ -57,6 +60,7 @@ const removeControlPlane: Story = {
 const addControlPlane: Story = {
   playbook: 'add-control-plane',
   does: 'joins cp1 to two control planes, and restarts neither',
+  isLong: true,
   from: withoutFirst,
   run: async ({ cluster, measured }) => {
     const running = (): Promise<unknown> =>

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { lists } from '../../rig/never-empty.ts';
+import { onlyInAll } from '../../rig/selection.ts';
 import { expectNothingLost, other, type Stage, update } from '../../rig/stage.ts';
 
 /** What hlb does when something is wrong, or breaks while a rollout goes on. */
@@ -102,7 +103,7 @@ export function faults(stage: Stage): void {
     await stage.place('services.yml');
   });
 
-  it('goes on when a balancer that was killed comes back', async () => {
+  it('goes on when a balancer that was killed comes back', onlyInAll, async () => {
     const inventory = stage.inventory(other[stage.listed]);
     const breaks = { batch: 2, does: () => stage.rig.kill('w1') };
     const measured = await stage.measured('hlb, a balancer is killed', 'one-roll.yml', inventory, { breaks });
@@ -114,7 +115,7 @@ export function faults(stage: Stage): void {
     await stage.place('services.yml');
   });
 
-  it('stops when a balancer that was killed stays away, and names its node', async () => {
+  it('stops when a balancer that was killed stays away, and names its node', onlyInAll, async () => {
     const { rig } = stage;
     const before = await rig.loaded();
     const dropIn = '/run/systemd/system/haproxy-apiserver-lb.service.d';
