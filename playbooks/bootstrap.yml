@@ -104,16 +104,24 @@
         name: join
         tasks_from: read
 
-    - name: Install the network plugin, whose pods start while the other nodes join
+# They pull their images and start their pods while the control planes join.
+- name: Join the workers
+  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
+  roles:
+    - join
+
+- name: Start the network plugin of a new cluster
+  hosts: control_plane
+  tasks:
+    - name: Install the chart or the manifest of the network plugin
       import_role:
         name: network
         tasks_from: plugin
       when: network_choice.install == 'plugin' and network_is_early and not ansible_check_mode
 
-# etcd accepts one new member at a time. The pattern lists the control planes first.
-- name: Join the control planes one at a time, and the workers with the last one
-  hosts: "{{ hlb_cluster.patterns.nodes }}"
-  serial: "{{ [1] * (groups.control_plane | length - 1) + ['100%'] }}"
+- name: Join the control planes, one at a time
+  hosts: control_plane
+  serial: 1
   roles:
     - join
 

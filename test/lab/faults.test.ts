@@ -48,8 +48,8 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
     };
     for (const [index, [host, text]] of Object.entries([
       ['cp1', 'Validate the settings, and write the files'],
+      ['w1', 'Join the workers'],
       ['cp2', 'BATCH 2 of'],
-      ['w1', 'BATCH 3 of'],
     ] as const)) {
       const boot = await bootOf(host);
       const run = rig.start(index === '0' ? args : [...args, '--resume-anyway']);

@@ -24,7 +24,7 @@
 - name: Create a token and a certificate key for the join
   kubeadm_token:
     ttl: 30m
-    certificate_key: "{{ hlb_node.is_control_plane and not join_node.joined }}"
+    certificate_key: "{{ hlb_node.is_control_plane }}"
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   no_log: true
