@@ -70,7 +70,7 @@ const beforeKubeadm =
         const wanted = view.cluster.kubernetes_version;
         if (!needsKubeadm(wanted, clusterVersion, versions)) return [];
         const isControlPlane = versions.pods !== null;
-        const problems = kubeadmProblems({ wanted, clusterVersion, kubeadm: undefined, isControlPlane, api: view.api });
+        const problems = kubeadmProblems({ wanted, clusterVersion, isControlPlane, api: view.api });
         return [
           problems.length === 0 ? undefined : `The upgrade to ${wanted} cannot begin: ${problems.join('; ')}`,
           ...further.flatMap((check) => check(view)),

@@ -3,7 +3,7 @@ import { versionIn, versionText } from './versions.ts';
 import { membersWithoutVote } from '../etcd/rules.ts';
 
 /** kubeadm does not check etcd before an upgrade, and hangs if a member is down. */
-export function etcdProblems(etcd: Answer<Etcd>): readonly string[] {
+function etcdProblems(etcd: Answer<Etcd>): readonly string[] {
   if (!etcd.answered) return [etcd.reason];
   return membersWithoutVote(etcd.value).map(
     ({ name, id, problem }) => `the etcd member ${name || id} does not vote: ${problem || 'it is a learner'}`,
@@ -11,19 +11,18 @@ export function etcdProblems(etcd: Answer<Etcd>): readonly string[] {
 }
 
 /**
- * Returns why `kubeadm upgrade` must not run on a node. `kubeadm` is its installed version, unless it is installed later.
+ * Returns why `kubeadm upgrade` must not run on a node.
  * Kubernetes allows one minor version at a time and never back, and kubelets at most three minor versions behind and never
  * ahead. The kubelets and etcd limit only the control planes. https://kubernetes.io/releases/version-skew-policy/
  */
 export function kubeadmProblems(of: {
   readonly wanted: string;
   readonly clusterVersion: string;
-  readonly kubeadm: string | undefined;
   readonly isControlPlane: boolean;
   readonly api: Pick<ClusterState, 'nodes' | 'etcd'>;
 }): readonly string[] {
   const { isControlPlane, api } = of;
-  const [wanted, cluster, kubeadm] = [of.wanted, of.clusterVersion, of.kubeadm ?? ''].map(versionIn);
+  const [wanted, cluster] = [of.wanted, of.clusterVersion].map(versionIn);
   if (wanted === undefined || cluster === undefined)
     return [`${of.wanted} cannot be compared with ${of.clusterVersion}, the version of the cluster`];
   if (isControlPlane && !api.nodes.answered) return [api.nodes.reason];
@@ -35,9 +34,6 @@ export function kubeadmProblems(of: {
     return [`the cluster is ${from} already, and there is no way back to ${to}`, ...ofEtcd];
   return [
     ...(wanted.minor > cluster.minor + 1 ? [`the cluster is ${from}: v1.${cluster.minor + 1} comes before ${to}`] : []),
-    ...(kubeadm !== undefined && (kubeadm.minor !== wanted.minor || kubeadm.patch < wanted.patch)
-      ? [`kubeadm is ${versionText(kubeadm)}: install ${to} of it first`]
-      : []),
     ...nodes.flatMap(([name, node]) => {
       const version = versionIn(node.version);
       if (version === undefined) return [];

@@ -10,4 +10,4 @@ host:
   - { ask: {"kind": "command", "argv": ["kubeadm", "version", "-o", "short"]}, fact: {"stdout": "v1.34.9\n"} }
   - { ask: {"kind": "command", "argv": ["kubelet", "--version"]}, fact: {"stdout": "Kubernetes v1.33.13\n"} }
   - { ask: {"kind": "command", "argv": ["kubectl", "--kubeconfig=/etc/kubernetes/kubelet.conf", "--request-timeout=20s", "--namespace=kube-system", "get", "configmap", "kubeadm-config", "-o", "json"]}, fact: {"stdout": "{\"data\": {\"ClusterConfiguration\": \"apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.33.13\\n\"}}"} }
-refuse: 'the cluster is v1.33.13: "apply" comes first, on one control plane'
+refuse: 'The cluster is v1.33.13: "apply" comes first, on one control plane'

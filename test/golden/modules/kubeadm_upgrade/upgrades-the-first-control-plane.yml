@@ -10,8 +10,6 @@ host:
   - { ask: {"kind": "command", "argv": ["kubeadm", "version", "-o", "short"]}, fact: {"stdout": "v1.34.9\n"} }
   - { ask: {"kind": "command", "argv": ["kubelet", "--version"]}, fact: {"stdout": "Kubernetes v1.33.13\n"} }
   - { ask: {"kind": "command", "argv": ["kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", "--namespace=kube-system", "get", "configmap", "kubeadm-config", "-o", "json"]}, fact: {"stdout": "{\"data\": {\"ClusterConfiguration\": \"apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nkubernetesVersion: v1.33.13\\n\"}}"} }
-  - { ask: {"kind": "command", "argv": ["kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "--request-timeout=20s", "get", "nodes", "-o", "json"]}, fact: {"stdout": "{\"items\": [{\"metadata\": {\"name\": \"cp1\"}, \"status\": {\"nodeInfo\": {\"kubeletVersion\": \"v1.33.13\"}}}, {\"metadata\": {\"name\": \"w1\"}, \"status\": {\"nodeInfo\": {\"kubeletVersion\": \"v1.33.13\"}}}]}"} }
-  - { ask: {"kind": "command", "timeoutMs": 20000}, fact: {"stdout": "252902638f78db76, started, cp1, https://10.77.0.11:2380, https://10.77.0.11:2379, false\nbeb3babe9bdff15e, started, cp2, https://10.77.0.12:2380, https://10.77.0.12:2379, false\n\nhttps://10.77.0.11:2379 is healthy: successfully committed proposal: took = 9.94ms\nhttps://10.77.0.12:2379 is healthy: successfully committed proposal: took = 9.94ms\n"} }
 changes:
   - kind: run
     argv:
