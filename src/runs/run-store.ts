@@ -80,7 +80,7 @@ export function createRunStore(directory: string): RunStore {
       }
       const read = readLines(text);
       if (!read.ok) return err(`${path}:${read.error.line}: ${read.error.message}`);
-      const progress = progressOf(read.value.records);
+      const progress = progressOf(read.value);
       return progress === undefined ? err(`${path}: Expected a journal that begins with its run`) : ok(progress);
     },
     remove: (runId) => {

@@ -14,14 +14,10 @@ export function toLine(record: JournalRecord): string {
   return `${text},"crc":"${checksum(text)}"}\n`;
 }
 
-export interface JournalText {
-  readonly records: readonly JournalRecord[];
-  /** True if the last line was incomplete, for example after a power failure, and was dropped. */
-  readonly torn: boolean;
-}
-
 /** Reads a journal. Only the last line may be damaged; for any other, returns an error with its number, from 1. */
-export function readLines(text: string): Result<JournalText, { readonly line: number; readonly message: string }> {
+export function readLines(
+  text: string,
+): Result<readonly JournalRecord[], { readonly line: number; readonly message: string }> {
   const lines = text.split('\n');
   // The text after the last line break is empty, or an incomplete line.
   const remainder = lines.pop();
@@ -29,10 +25,10 @@ export function readLines(text: string): Result<JournalText, { readonly line: nu
   for (const [index, line] of lines.entries()) {
     const record = readRecord(line);
     if (record !== undefined) records.push(record);
-    else if (index === lines.length - 1 && remainder === '') return ok({ records, torn: true });
+    else if (index === lines.length - 1 && remainder === '') return ok(records);
     else return err({ line: index + 1, message: 'The checksum does not match the line, or a later hlb wrote it' });
   }
-  return ok({ records, torn: remainder !== '' });
+  return ok(records);
 }
 
 /** Reads a line. Returns undefined if it is damaged. */

@@ -310,7 +310,7 @@ export const targets: Readonly<Record<string, Target>> = {
     seeds: () => [lines(journal), lines(journal.slice(0, 4))],
     read: (text) => {
       const read = readLines(text.split('\n').map(withChecksum).join('\n'));
-      if (read.ok) progressOf(read.value.records);
+      if (read.ok) progressOf(read.value);
       else if (!(read.error.line >= 1 && read.error.line <= text.split('\n').length)) throw new Error('No such line');
     },
   },

@@ -60,7 +60,7 @@ describe('the lines of a journal', () => {
     ).toMatchObject([run, {}, {}]);
     expect(readLines(text)).toEqual({
       ok: true,
-      value: { records: [run, intent('h1', 't1'), result('h1', 't1')], torn: false },
+      value: [run, intent('h1', 't1'), result('h1', 't1')],
     });
   });
 
@@ -68,7 +68,7 @@ describe('the lines of a journal', () => {
     const whole = text.lastIndexOf('\n', text.length - 2) + 1;
     for (let cut = whole + 1; cut < text.length; cut += 1) {
       const read = readLines(text.slice(0, cut));
-      expect(read.ok && read.value).toEqual({ records: [run, intent('h1', 't1')], torn: true });
+      expect(read.ok && read.value).toEqual([run, intent('h1', 't1')]);
     }
   });
 
@@ -135,13 +135,7 @@ describe('a journal in a file', () => {
     expect(journal.pending()).toHaveLength(3);
     await journal.close();
     const read = readLines(readFileSync(path, 'utf8'));
-    expect(read.ok && read.value.records.map(({ kind }) => kind)).toEqual([
-      'run',
-      'intent',
-      'intent',
-      'intent',
-      'notified',
-    ]);
+    expect(read.ok && read.value.map(({ kind }) => kind)).toEqual(['run', 'intent', 'intent', 'intent', 'notified']);
     expect(problems).toEqual([]);
   });
 
