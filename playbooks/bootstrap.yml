@@ -105,10 +105,11 @@
         tasks_from: read
 
 # They pull their images and start their pods while the control planes join.
-- name: Join the workers
+- name: Join the workers of a new cluster
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   roles:
-    - join
+    - role: join
+      when: not hlb_survey.has_api
 
 - name: Start the network plugin of a new cluster
   hosts: control_plane
@@ -124,6 +125,13 @@
   serial: 1
   roles:
     - join
+
+# Last, so that a worker that cannot join does not keep a control plane from returning.
+- name: Join the workers of an existing cluster
+  hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
+  roles:
+    - role: join
+      when: hlb_survey.has_api
 
 # A host receives the CA of the cluster when it joins.
 - name: Make the balancers verify the certificates of API servers

@@ -48,7 +48,7 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
     };
     for (const [index, [host, text]] of Object.entries([
       ['cp1', 'Validate the settings, and write the files'],
-      ['w1', 'Join the workers'],
+      ['w1', 'Join the workers of a new'],
       ['cp2', 'BATCH 2 of'],
     ] as const)) {
       const boot = await bootOf(host);
