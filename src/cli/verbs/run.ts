@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import type { Judged } from '../../cluster/judge/plan.ts';
 import { clusterGroups } from '../../cluster/settings/topology.ts';
-import { isOlder, sameVersion } from '../../cluster/upgrade/versions.ts';
+import { minorOf } from '../../cluster/upgrade/versions.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { didYouMean } from '../../core/suggest.ts';
@@ -161,7 +161,7 @@ export function restorationOf(
 }
 
 /** Returns the version that an undo or a finish leads to, also after an interrupted one. */
-function targetOf(way: 'undo' | 'finish', { reversible, api, hosts, joined }: Judged): string | undefined {
+export function targetOf(way: 'undo' | 'finish', { reversible, api, hosts, joined }: Judged): string | undefined {
   if (reversible !== undefined) return way === 'undo' ? reversible.from : reversible.to;
   if (!api.version.answered) return undefined;
   const stored = api.version.value;
@@ -170,9 +170,9 @@ function targetOf(way: 'undo' | 'finish', { reversible, api, hosts, joined }: Ju
     return versions?.answered ? versions.value : [];
   });
   const running = all.flatMap(({ pods }) => Object.values(pods ?? {}));
-  if (way === 'finish') return running.find((one) => isOlder(stored, one)) ?? stored;
+  if (way === 'finish') return running.find((one) => minorOf(one) > minorOf(stored)) ?? stored;
   const hasLeftovers =
-    all.some(({ kubeadm }) => !sameVersion(kubeadm, stored)) || joined.some((name) => hosts[name]?.out_of_service);
+    all.some(({ kubeadm }) => minorOf(kubeadm) > minorOf(stored)) || joined.some((name) => hosts[name]?.out_of_service);
   return hasLeftovers && running.every((one) => one === stored) && all.every((one) => !one.emulated)
     ? stored
     : undefined;

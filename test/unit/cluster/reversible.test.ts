@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { targetOf } from '../../../src/cli/verbs/run.ts';
 import { answered } from '../../../src/cluster/survey/state.ts';
 import { directionObstacle, reversibleUpgrade, unemulatedFlags } from '../../../src/cluster/upgrade/reversible.ts';
+import { everywhere, having, judged } from './rules/judged.ts';
+import { versions } from './rules/states.ts';
 
 const open = { from: 'v1.33.4', to: 'v1.34.3' };
 const running = (version: string, emulated?: string) => ({
@@ -35,6 +38,18 @@ describe('a reversible upgrade', () => {
     const run = { direction: 'reversible', wanted: open.to, stored: open.from, open: undefined } as const;
     expect(directionObstacle({ ...run, kubelets: [open.from] })).toBeUndefined();
     expect(directionObstacle({ ...run, kubelets: [open.to, open.from] })).toContain('hlb upgrade v1.34.3');
+  });
+
+  it('is not mistaken for an interrupted return to an earlier patch release', async () => {
+    const halfway = {
+      api: { version: answered('v1.34.0') },
+      states: { cp1: { versions: versions('v1.34.0', 'v1.34.0') } },
+    };
+    expect.soft(targetOf('finish', await judged(halfway))).toBe('v1.34.0');
+    const begun = {
+      states: everywhere(() => ({ ...having({ drained: [] }), versions: versions('v1.34.0', 'v1.34.9') })),
+    };
+    expect(targetOf('undo', await judged(begun))).toBeUndefined();
   });
 
   it('is ruled out only by alpha features that are turned on', () => {
