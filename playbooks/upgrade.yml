@@ -99,6 +99,12 @@
       run_once: true
       when: not ansible_check_mode
 
+    # A control plane that finished its restart while hlb was gone is not upgraded again.
+    - name: Let only root read the files that the upgrade has replaced
+      kubeadm_config:
+        state: restricted
+      when: hlb_node.is_control_plane and not ansible_check_mode
+
 - name: Upgrade the workers
   hosts: "{{ hlb_cluster.patterns.workers_not_skipped }}"
   rolling:

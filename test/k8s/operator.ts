@@ -38,6 +38,8 @@ const hangsAfterMs = 40 * 60_000;
 interface Phase {
   readonly task: string;
   readonly afterMs?: number;
+  /** What hlb must have printed before the task. */
+  readonly once?: RegExp;
 }
 
 /** Runs the built hlb in the project, on a controller that has no other program than ssh. */
@@ -57,7 +59,12 @@ function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
     createInterface({ input: child[stream] }).on('line', (line) => {
       printed[stream] += `${line}\n`;
       log(`  ${line}`);
-      if (kill !== undefined && line.startsWith('TASK [') && line.includes(kill.task))
+      if (
+        kill !== undefined &&
+        line.startsWith('TASK [') &&
+        line.includes(kill.task) &&
+        (kill.once?.test(printed.stdout) ?? true)
+      )
         setTimeout(() => child.kill('SIGKILL'), kill.afterMs ?? 400);
     });
   }

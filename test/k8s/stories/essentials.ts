@@ -17,6 +17,7 @@ import {
   hlb,
   inventory,
   io,
+  killedAt,
   listHosts,
   refuses,
   set,
@@ -24,7 +25,7 @@ import {
   succeeds,
 } from '../operator.ts';
 import { type Story, standard, versions } from '../story.ts';
-import { killed, reversible } from './reversible.ts';
+import { restartOf, reversible } from './reversible.ts';
 
 /** The fewest live API servers that the guards have seen behind the balancer of any node. */
 const lowestMargin = ({ text }: Recap): number => Number(/Lowest margin: (\d+)/.exec(text)?.[1]);
@@ -111,7 +112,7 @@ async function expectHandEditStopsUpgrade(cluster: Cluster): Promise<void> {
 export const upgrade: Story = {
   playbook: 'upgrade',
   drains: 'w1',
-  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version; test:all also kills it once',
+  does: 'is refused while a manifest has a flag that was added by hand, then upgrades all nodes to the next minor version; test:all also kills it on cp1 and on cp2',
   upgrades: true,
   stops: standard.control,
   tolerates: leaderElection,
@@ -121,7 +122,8 @@ export const upgrade: Story = {
     await cluster.ok('cp2', 'rm -rf /etc/kubernetes/hlb/applied');
     await measured(async () => {
       const saved = await savedBy(async () => {
-        if (selection.tier === 'all') await killed('upgrade.yml', versions.newer);
+        for (const host of selection.tier === 'all' ? ['cp1', 'cp2'] : [])
+          await killedAt(restartOf(host), 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         set({ kubernetes_version: versions.newer });
         expect(lowestMargin(ran)).toBeGreaterThan(0);

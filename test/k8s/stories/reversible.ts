@@ -20,14 +20,12 @@ export async function expectServers(cluster: Cluster, version: string, emulated:
   expect(new Set((await nodesOf(cluster, 'cp1')).map((node) => node.version))).toEqual(new Set([emulated]));
 }
 
+const restart = { task: ': Restart the co', afterMs: 8000 };
+export const restartOf = (host: string) => ({ ...restart, once: new RegExp(`^BATCH .*: ${host}$`, 'm') });
+
 /** Kills hlb while the first control plane is stopped. */
 export const killed = (playbook: string, version: string, ...inputs: readonly string[]) =>
-  killedAt(
-    { task: ': Restart the co', afterMs: 8000 },
-    playbook,
-    '-e',
-    [`kubernetes_version=${version}`, ...inputs].join(' '),
-  );
+  killedAt(restart, playbook, '-e', [`kubernetes_version=${version}`, ...inputs].join(' '));
 
 export const reversible: Story = {
   playbook: 'reversible-upgrade',
