@@ -30,7 +30,6 @@
 
 - name: Run the other phases of kubeadm
   kubeadm_upgrade:
-    # "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: "{{ upgrade_plan.command }}"
     version: "{{ hlb_cluster.kubernetes_version }}"
     skip_phases: [preflight]

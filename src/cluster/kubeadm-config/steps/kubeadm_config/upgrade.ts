@@ -123,6 +123,7 @@ function replacing(p: Params, sources: Sources, seen: Seen): Plan {
     changesOf(one, true).flatMap((change) => fixedSetting(one.target, change) ?? []),
   );
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
+  const kubelet = node.comparisons.filter(({ target }) => target === 'kubelet' && p.state === 'upgraded');
   return plan([
     controlPlaneReplaced({
       former,
@@ -133,7 +134,9 @@ function replacing(p: Params, sources: Sources, seen: Seen): Plan {
         seen(etcdImages)
           .stdout.split(' ')
           .filter((image) => tagOf(image) === etcd).length > 1,
-      records: comparisons.flatMap((one) => written(recordPath(one.target), contentOf(recordText(one.wanted)))),
+      records: [...comparisons, ...kubelet].flatMap((one) =>
+        written(recordPath(one.target), contentOf(recordText(one.wanted))),
+      ),
       seconds: p.cluster.return_seconds,
     }),
   ]);
