@@ -120,6 +120,9 @@ function isJson(data: Data): boolean {
   return isDataList(data) ? data.every(isJson) : !(data instanceof Exact) && hasOnlyJson(data);
 }
 
+export const valueAt = (value: Json | undefined, ...path: readonly string[]): Json | undefined =>
+  path.reduce((now, key) => (isJsonObject(now) ? now[key] : undefined), value);
+
 export function isJsonObject(json: Json | undefined): json is JsonObject {
   return json !== null && typeof json === 'object' && !isJsonList(json);
 }

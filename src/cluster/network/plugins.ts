@@ -1,5 +1,5 @@
 import { hostOfEndpoint } from '../../core/address.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
+import { type Json, type JsonObject, valueAt } from '../../core/value.ts';
 
 /** The network plugins that need only their name in `network_plugin`. */
 
@@ -45,10 +45,6 @@ export interface Plugin {
   readonly conflicts: (network: ClusterNetwork, values: JsonObject) => readonly (Conflict | false)[];
 }
 
-function at(value: Json | undefined, ...path: readonly string[]): Json | undefined {
-  return path.reduce((now, key) => (isJsonObject(now) ? now[key] : undefined), value);
-}
-
 const families = ['ipv4', 'ipv6'] as const;
 const portOf = (endpoint: string): string => endpoint.slice(endpoint.lastIndexOf(':') + 1);
 const prefixOf = (range: string): number => Number(range.split('/')[1]);
@@ -76,7 +72,7 @@ const cilium: Plugin = {
       }),
     };
     return {
-      ipam: at(given, 'ipam', 'mode') === 'cluster-pool' ? { operator: pool } : { mode: 'kubernetes' },
+      ipam: valueAt(given, 'ipam', 'mode') === 'cluster-pool' ? { operator: pool } : { mode: 'kubernetes' },
       ipv4: { enabled: has.ipv4 },
       ipv6: { enabled: has.ipv6 },
       ...(!has.ipv4 && !isNative && { underlayProtocol: 'ipv6' }),
@@ -94,13 +90,13 @@ const cilium: Plugin = {
     };
   },
   conflicts: (network, values) => {
-    const mode = at(values, 'ipam', 'mode');
+    const mode = valueAt(values, 'ipam', 'mode');
     const pools = ['clusterPoolIPv4PodCIDRList', 'clusterPoolIPv6PodCIDRList'];
-    const hasPool = pools.some((name) => at(values, 'ipam', 'operator', name) !== undefined);
+    const hasPool = pools.some((name) => valueAt(values, 'ipam', 'operator', name) !== undefined);
     const addresses = [
       values['k8sServiceHost'],
-      at(values, 'k8sServiceHostRef', 'name'),
-      at(values, 'k8s', 'apiServerURLs'),
+      valueAt(values, 'k8sServiceHostRef', 'name'),
+      valueAt(values, 'k8s', 'apiServerURLs'),
     ];
     return [
       network.proxyMode === undefined &&
@@ -123,7 +119,7 @@ const cilium: Plugin = {
         },
       ...families.map(
         (family): Conflict | false =>
-          isOn(at(values, family, 'enabled')) &&
+          isOn(valueAt(values, family, 'enabled')) &&
           mode === 'kubernetes' &&
           hasRange(network) &&
           network.pods[family] === '' && {
@@ -169,9 +165,9 @@ const calico: Plugin = {
     }),
   }),
   conflicts: ({ proxyMode }, values) => {
-    const network = at(values, 'installation', 'calicoNetwork');
-    const pools = at(network, 'ipPools');
-    const host = at(values, 'kubernetesServiceEndpoint', 'host');
+    const network = valueAt(values, 'installation', 'calicoNetwork');
+    const pools = valueAt(network, 'ipPools');
+    const host = valueAt(values, 'kubernetesServiceEndpoint', 'host');
     return [
       // https://github.com/projectcalico/calico/issues/9141
       typeof host === 'string' &&
@@ -181,7 +177,7 @@ const calico: Plugin = {
           help: 'Keep kube-proxy, or use an endpoint that pods reach: "lb_placement" external or kube_vip',
         },
       proxyMode === undefined &&
-        (at(network, 'linuxDataplane') !== 'BPF' || !host) && {
+        (valueAt(network, 'linuxDataplane') !== 'BPF' || !host) && {
           setting: 'network_plugin_values',
           message: 'Without kube-proxy, Calico needs "linuxDataplane: BPF" and "kubernetesServiceEndpoint"',
           help: 'Leave both out, since hlb fills them in, or turn "kube_proxy" on',

@@ -4,7 +4,7 @@ import type { Diff } from '../../core/events.ts';
 import { jsonOf } from '../../core/json-of.ts';
 import { createCache } from '../../core/memo.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
-import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
+import { isJsonObject, type Json, type JsonObject, valueAt } from '../../core/value.ts';
 import { scalarKind, yamlBool, yamlFloat, yamlInteger } from '../../python/yaml/scalar.ts';
 
 /** Objects of Kubernetes as JSON: how they are read, named, compared and shown. */
@@ -17,17 +17,14 @@ export function parseJson<T>(text: string, schema: z.ZodType<T>): T | undefined 
 }
 
 export function objectAt(value: Json | undefined, ...path: readonly string[]): JsonObject {
-  const found = valueAt(value, path);
+  const found = valueAt(value, ...path);
   return isJsonObject(found) ? found : {};
 }
 
 export function textAt(value: Json | undefined, ...path: readonly string[]): string {
-  const found = valueAt(value, path);
+  const found = valueAt(value, ...path);
   return typeof found === 'string' || typeof found === 'number' ? String(found) : '';
 }
-
-const valueAt = (value: Json | undefined, path: readonly string[]): Json | undefined =>
-  path.reduce((now, key) => (isJsonObject(now) ? now[key] : undefined), value);
 
 export const without = (object: JsonObject, ...keys: readonly string[]): JsonObject =>
   Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));
