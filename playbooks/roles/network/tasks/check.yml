@@ -19,3 +19,8 @@
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true
   register: network_choice
+
+# The plugin waits for all nodes if its pods need what node.yml prepares, or if no worker could run the hooks of its chart.
+- name: Record whether the plugin is installed before the control planes join
+  set_fact:
+    network_is_early: "{{ hlb_cluster.workers | length > 0 and not (hlb_survey.has_api or network_choice.annotations or hlb_cluster.network_plugin_images) }}"
