@@ -74,7 +74,7 @@ function upgrade({
     ...nothing,
     due: needsUpgrade(wanted, version.value, versions.value, running),
     cluster_version: version.value,
-    kubelet_version: isOlder(server, running) ? server : running,
+    kubelet_version: isOlder(server, running) || sameVersion(running, wanted) ? server : running,
     // "apply", on the first control plane, also upgrades the configuration of the cluster.
     command: sameVersion(version.value, wanted) ? 'node' : 'apply',
   });

@@ -97,3 +97,10 @@ it('a rollback never returns to a kubelet that is newer than the API server of i
   const view = { cluster, node: node('cp1'), state: healthy('cp1'), api: ahead, all: false };
   expect(decideOperation('upgrade', view)).toMatchObject({ value: { kubelet_version: 'v1.34.9' } });
 });
+
+it('a rollback of a downgrade returns kubelet to the version of the API server of its host', async () => {
+  const { cluster, node } = await inventory({ kubernetes_version: 'v1.34.0' });
+  const behind = { ...api, nodes: nodes({ cp1: { version: 'v1.34.0' } }) };
+  const view = { cluster, node: node('cp1'), state: healthy('cp1'), api: behind, all: false };
+  expect(decideOperation('upgrade', view)).toMatchObject({ value: { kubelet_version: 'v1.34.9' } });
+});
