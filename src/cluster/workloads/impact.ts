@@ -193,7 +193,7 @@ export function impactLines({ fates }: Impact): readonly string[] {
     ...[...byReason].map(([heading, titles]) => `${heading}: ${titles.join(', ')}`),
     ...(avoidable === undefined ? [] : [`To start the replacement first: ${surgeCommand(avoidable.workload)}`]),
     ...line('Will move after its replacement is ready', 'surges'),
-    ...line('Will move without an interruption', 'moves'),
+    ...line('Will move while other replicas serve', 'moves'),
     ...line('Unavailable already, and not waited for', 'unavailable'),
   ];
 }

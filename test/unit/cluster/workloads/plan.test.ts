@@ -146,7 +146,7 @@ describe('the plan', () => {
   });
 
   it.each<[string, Partial<DrainView>, string]>([
-    ['two replicas on one node', two(), 'Will move without an interruption'],
+    ['two replicas on one node', two(), 'Will move while other replicas serve'],
     [
       'two replicas of which one fits elsewhere',
       { ...two({ requests: { cpu: 1 } }), nodes: small },
@@ -155,7 +155,7 @@ describe('the plan', () => {
     [
       'a workload that recovers from a killed run',
       { ...degraded, progress: Progress.parse({ owed: { [web]: 2 } }) },
-      'Will move without an interruption',
+      'Will move while other replicas serve',
     ],
     [
       'one replica with the annotation and a budget',
