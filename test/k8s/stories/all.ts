@@ -7,7 +7,7 @@ import { membership } from './membership.ts';
 import { recoverQuorum } from './recovery.ts';
 import { rotateCa } from './rotate-ca.ts';
 
-/** In this order, one cluster serves all stories up to that of reset.yml. */
+/** In this order, one cluster serves all stories. */
 export const stories: readonly Story[] = [
   ...essentials.filter((one) => !membership.includes(one)),
   ...maintenance,

@@ -1,6 +1,7 @@
 import { expect, vi } from 'vitest';
 import { type Cluster, reinstall } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
+import { selection } from '../../rig/selection.ts';
 import { namesOf } from '../final-state.ts';
 import { leaderElection } from '../losses.ts';
 import { containersOf, nodesOf } from '../objects.ts';
@@ -95,19 +96,23 @@ const replaceControlPlane: Story = {
   },
 };
 
+/** What the story before it leaves: only test:all replaces a control plane. */
+const beforeReset = selection.tier === 'all' ? replaced : standard;
+
 const reset: Story = {
   playbook: 'reset',
   does: 'deletes the cluster; no clients run',
+  from: beforeReset,
   to: 'no cluster',
   outage: 'without clients',
   run: async ({ cluster, timed }) => {
     await timed(() => changes('reset.yml'));
-    for (const host of namesOf(standard)) await expectReset(cluster, host);
+    for (const host of namesOf(beforeReset)) await expectReset(cluster, host);
     await changesNothing('reset.yml');
   },
 };
 
-/** Each starts from the cluster that the one before it leaves, except the last. */
+/** Each starts from the cluster that the one before it leaves. */
 export const membership: readonly Story[] = [
   addWorker,
   removeWorker,
@@ -115,6 +120,6 @@ export const membership: readonly Story[] = [
   addControlPlane,
   // Here it upgrades a cluster whose settings have changed, and a control plane that has joined since.
   upgrade,
-  reset,
   replaceControlPlane,
+  reset,
 ];
