@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { request } from 'node:https';
 import { createServer, type Socket } from 'node:net';
-import { pipeline } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { hostOf } from '../../core/address.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
@@ -128,18 +128,17 @@ export async function openTunnel({ port, hosts, endpoint, warn, signal }: Tunnel
     for (const host of order) {
       const connection = await host.connection();
       const stream = connection.ok ? await connection.value.forward(to) : connection;
-      if (stream.ok) return void pipeline(socket, stream.value, socket, () => socket.destroy());
+      if (stream.ok) return pipeline(socket, stream.value, socket).catch(() => void stream.value.destroy());
       if (signal.aborted) return;
       warn(stream.error.message);
       order = [...order.filter((other) => other !== host), host];
     }
-    socket.destroy();
   };
 
   const server = createServer({ noDelay: true }, (socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket)).on('error', () => socket.destroy());
-    void forward(socket);
+    void forward(socket).finally(() => socket.destroy());
   });
   signal.addEventListener('abort', () => {
     for (const socket of sockets) socket.destroy();

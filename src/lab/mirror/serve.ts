@@ -1,7 +1,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import type { RequestListener } from 'node:http';
 import { unescape } from 'node:querystring';
-import { pipeline } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import type { ServedFiles } from './settings.ts';
 
 /** Returns a handler that answers with these files, and with 404 for any other URL. */
@@ -20,7 +20,7 @@ export const serveFiles =
     response.writeHead(200, { ...file.headers, 'content-length': size });
     if (request.method === 'HEAD') response.end();
     // The only error is that the client has gone.
-    else pipeline(createReadStream(file.path), response, () => undefined);
+    else pipeline(createReadStream(file.path), response).catch(() => undefined);
   };
 
 /**

@@ -4,7 +4,7 @@ import { get } from 'node:https';
 import { createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pipeline } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -62,7 +62,10 @@ describe('a running haproxy without a server that is up', needs('haproxy', binar
     const [ready, halfJoined] = [await apiServer(), await apiServer('127.0.0.1', 403)];
     const overloaded = createServer((client) => {
       client.on('error', () => undefined);
-      setTimeout(() => pipeline(client, createConnection(ready.port, '127.0.0.1'), client, () => undefined), 3000);
+      setTimeout(() => {
+        const server = createConnection(ready.port, '127.0.0.1');
+        pipeline(client, server, client).catch(() => server.destroy());
+      }, 3000);
     });
     const slow = { port: await freePort() };
     overloaded.listen(slow.port, '127.0.0.1');

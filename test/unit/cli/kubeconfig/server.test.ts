@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:https';
-import { createServer as createTcpServer, type Server } from 'node:net';
+import { connect, createServer as createTcpServer, type Server } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { findServer, openTunnel, serverChoices, whyRejected } from '../../../../src/cli/kubeconfig/server.ts';
@@ -73,9 +74,10 @@ describe('the server', () => {
 });
 
 describe('a tunnel', () => {
+  const transport = createTransport({ clock: realClock, random: Math.random, onWarning: () => undefined });
+  const target = { name: 'cp', connection: 'local', address: 'cp', connectTimeoutMs: 1000 } as const;
+
   it('goes through the next host when one is lost, and closes its port at the end', async () => {
-    const transport = createTransport({ clock: realClock, random: Math.random, onWarning: () => undefined });
-    const target = { name: 'cp', connection: 'local', address: 'cp', connectTimeoutMs: 1000 } as const;
     const [first, second] = await Promise.all([transport.connect(target, signal), transport.connect(target, signal)]);
     const warnings: string[] = [];
     const ended = new AbortController();
@@ -94,5 +96,20 @@ describe('a tunnel', () => {
     expect(warnings).toEqual(['The connection to "cp" is closed']);
     ended.abort();
     expect(await answers()).toBe(false);
+  });
+
+  it('closes the channel of a client that has gone while the channel was opened', async () => {
+    const api = createTcpServer((socket) => socket.resume().on('close', () => api.emit('hung up')));
+    const ended = new AbortController();
+    onTestFinished(() => ended.abort());
+    const connection = async () => {
+      client.resetAndDestroy();
+      await sleep(200);
+      return transport.connect(target, signal);
+    };
+    const spec = { port: 0, hosts: [{ connection }], warn: () => undefined, signal: ended.signal };
+    const tunnel = await openTunnel({ ...spec, endpoint: await urlOf(api) });
+    const client = connect(Number(tunnel.ok && new URL(tunnel.value).port), '127.0.0.1');
+    await once(api, 'hung up', { signal: AbortSignal.timeout(10_000) });
   });
 });
