@@ -79,9 +79,10 @@ describe('A backup', () => {
     ['the workers contradict the project', { ...newMachine, project: other.ids, nodes: { w1: own.ids } }],
   ])('is refused if %s', (_, owner) => expect(judged(backup(), owner)).toMatch(/may be forged|another cluster/));
 
-  const [real, made] = [own, other].map(({ key }) => createPrivateKey(key).export({ format: 'jwk' }));
-  const publicNumbers = Object.entries(real ?? {}).filter(([name]) => ['n', 'e', 'x', 'y'].includes(name));
-  const lookalike = createPrivateKey({ format: 'jwk', key: { ...made, ...Object.fromEntries(publicNumbers) } });
+  // A key of P-256 ends with the 64 bytes of its public point: https://www.rfc-editor.org/rfc/rfc5915#section-3
+  const bytesOf = (key: string) => createPrivateKey(key).export({ format: 'der', type: 'sec1' });
+  const mixed = Buffer.concat([bytesOf(other.key).subarray(0, -64), bytesOf(own.key).subarray(-64)]);
+  const lookalike = createPrivateKey({ format: 'der', type: 'sec1', key: mixed });
 
   it.each<[string, Files]>([
     ['junk as its key', { [`${pki}/ca.key`]: 'junk' }],
