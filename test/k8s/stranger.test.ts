@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -10,7 +10,7 @@ import { type Cluster, clusterOn } from '../rig/cluster.ts';
 import { labFor, labGone, noKubernetesReason } from '../rig/lab.ts';
 import { skipFor } from '../rig/selection.ts';
 
-// Follows the guides word for word, like a reader who has never used hlb: installs the package into an empty folder, then runs
+// Follows the guides word for word, like a reader who has never used hlb: installs the archive of a release, then runs
 // their commands on a lab with real Kubernetes. Only replaces addresses, the user and the version, and confirms with --yes.
 
 const name = 'stranger';
@@ -18,6 +18,10 @@ const [firstVersion, nextVersion] = ['1.33.4', '1.34.3'];
 const root = join(import.meta.dirname, '..', '..');
 const execute = promisify(execFile);
 const reason = noKubernetesReason();
+
+/** In a mount namespace, this hides Node and redirects what the reader installs into their home. */
+const ownMachine = `for place in /opt /usr/local/bin; do mkdir -p "$HOME$place"; mount --bind "$HOME$place" $place; done
+[ ! -e /usr/bin/node ] || mount --bind /dev/null /usr/bin/node`;
 
 /** Returns the blocks of commands of a guide, in their order. */
 function stepsOf(page: string): readonly string[] {
@@ -43,12 +47,13 @@ describe('a stranger', skipFor(reason), () => {
 
   /** Runs commands in a shell. Returns their output, and fails if one of them fails. */
   async function types(text: string): Promise<string> {
-    const { PATH } = process.env;
-    const env = { PATH: `${join(home, 'node_modules/.bin')}:${labPrograms}:${PATH}`, HOME: home, LANG: 'C.UTF-8' };
-    const script = `exec 2>&1\nset -e\n${text}\npwd > "$HOME/.folder"`;
-    const { stdout } = await execute('sh', ['-c', script], { cwd: folder, env, maxBuffer: 1e8 }).catch(
-      ({ stdout: shown }: { stdout?: string }) => Promise.reject(new Error(`${text}\n${shown}`)),
-    );
+    const env = { PATH: `/usr/local/bin:${labPrograms}:/usr/bin`, HOME: home, LANG: 'C.UTF-8' };
+    const script = `exec 2>&1\nset -e\n${ownMachine}\n${text}\npwd > "$HOME/.folder"`;
+    const { stdout } = await execute('unshare', ['--mount', 'sh', '-c', script], {
+      cwd: folder,
+      env,
+      maxBuffer: 1e8,
+    }).catch(({ stdout: shown }: { stdout?: string }) => Promise.reject(new Error(`${text}\n${shown}`)));
     folder = readFileSync(join(home, '.folder'), 'utf8').trim();
     return stdout;
   }
@@ -74,22 +79,14 @@ describe('a stranger', skipFor(reason), () => {
     rmSync(home, { recursive: true, force: true });
   });
 
-  it('installs the package into an empty folder', async () => {
-    if (!existsSync(join(root, 'dist/bundle/main.cjs'))) throw new Error('Run "npm run build" first');
-    await execute('npm', ['pack', '--ignore-scripts', '--pack-destination', home], { cwd: root });
-    const [archive = ''] = readdirSync(home).filter((file) => file.endsWith('.tgz'));
-    // Not in the reader's empty home: npm needs the settings of this machine, such as its registry and certificates.
-    // The scripts only compile the optional parts of ssh2, for which they download the headers of Node.
-    await execute('npm', [
-      'install',
-      '--prefix',
-      home,
-      '--ignore-scripts',
-      '--no-audit',
-      '--no-fund',
-      join(home, archive),
-    ]);
-    expect(await types('hlb --version')).toMatch(/^\d+\.\d+\.\d+/);
+  it('installs the archive on a machine without Node', async () => {
+    const node = join(home, 'node');
+    await execute('micromamba', ['create', '--yes', '--prefix', node, '--channel', 'conda-forge', 'nodejs=24']);
+    await execute(join(root, 'tools/release.sh'), ['--out', home, '--node', node]);
+    rmSync(node, { recursive: true });
+    await types('if node --version; then exit 1; fi');
+    const [install = ''] = stepsOf('install.md');
+    expect(await types(install)).toMatch(/^\d+\.\d+\.\d+/m);
   });
 
   it('has a Service that answers after "Create a cluster"', async () => {
