@@ -56,6 +56,13 @@ interface Observed {
   readonly samples: Sample[];
 }
 
+/**
+ * Returns the nodes that run the clients: in `npm run test:system`, only the first and the last. On two slow cores, the clients
+ * of four nodes leave hlb so little that a playbook takes three times as long. The balancers of all nodes are always sampled.
+ */
+const withClients = (nodes: readonly string[]): readonly string[] =>
+  nodes.filter((node) => selection.tier === 'all' || node === nodes[0] || node === nodes.at(-1));
+
 function stageFor(cluster: Cluster, hosts: Hosts, evidence: Evidence, { measurements, samples }: Observed): Stage {
   const timed: Stage['timed'] = async (work) => {
     const start = Date.now();
@@ -63,7 +70,7 @@ function stageFor(cluster: Cluster, hosts: Hosts, evidence: Evidence, { measurem
   };
   const underClients: Stage['underClients'] = async (work, nodes = namesOf(hosts)) => {
     const sampled = async () => samples.push(...(await sampleBalancers(labName, nodes, work)));
-    const measurement = await measure(cluster.lab, { hosts: nodes }, io, sampled);
+    const measurement = await measure(cluster.lab, { hosts: withClients(nodes) }, io, sampled);
     for (const line of linesOf(measurement)) log(line);
     measurements.push(measurement);
     evidence.clients = figuresOf(measurement.reports);
@@ -113,8 +120,10 @@ describe('on real Kubernetes', skipFor(noKubernetesReason()), () => {
     await (story.drains !== undefined && hasTime ? withApplications(cluster, story.drains, work) : work());
     if (to === 'no cluster') return;
     log('checking the final state');
-    await listHosts(cluster.lab, to);
-    if (selection.tier === 'all' || story.isReadOnly !== true) await expectCluster(cluster, to);
+    if (selection.tier === 'all' || story.isReadOnly !== true) {
+      await listHosts(cluster.lab, to);
+      await expectCluster(cluster, to);
+    }
     checked = { cluster, hosts: to };
     if (from === 'new hosts') await noteRuntime(to);
     judge(story, observed);
