@@ -1,19 +1,17 @@
+import { perObject } from '../core/memo.ts';
 import type { Value } from '../core/value.ts';
 import type { Term } from './term.ts';
-
-const known = new WeakMap<Term, { readonly value: Value | undefined }>();
 
 /** Returns the value of a term without templates, computed once. Returns `undefined` if the term has a template. */
 export function constantOf(term: Term): Value | undefined {
   if (term.kind === 'constant') return term.value;
   if (term.kind !== 'list' && term.kind !== 'mapping') return undefined;
-  let entry = known.get(term);
-  if (entry === undefined) {
-    entry = { value: term.kind === 'list' ? listOf(term.items) : mappingOf(term.entries) };
-    known.set(term, entry);
-  }
-  return entry.value;
+  return collectionOf(term).value;
 }
+
+const collectionOf = perObject((term: Extract<Term, { kind: 'list' | 'mapping' }>) => ({
+  value: term.kind === 'list' ? listOf(term.items) : mappingOf(term.entries),
+}));
 
 function listOf(items: readonly Term[]): Value | undefined {
   const values: Value[] = [];

@@ -1,5 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
-import { createMemo, perObject } from '../../core/memo.ts';
+import { createMemo, getOrAdd, perObject } from '../../core/memo.ts';
 import type { Result } from '../../core/result.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
@@ -37,19 +37,16 @@ export function createShells(
   };
   const shellOf = async (call: Call, reach: Promise<Result<Reach, Failure>>): Promise<Shell> => {
     const reached = await reach;
-    const key = `${call.context.check} ${keyOf(reached)}`;
-    const before = made.get(key);
-    if (before !== undefined) return before;
-    const worksOn = reached.ok ? batch.play.run.host(reached.value.target.name) : host;
-    const hasMarks = worksOn === host && reached.ok && reached.value.target.connection !== 'local';
-    const shell = createShell(call, () => reach, worksOn, batch, {
-      intend,
-      ...(changesNothing ? { answers: new Map() } : {}),
-      ...(host.kept === undefined ? {} : { kept: host.kept }),
-      ...(hasMarks ? { marks: host.marks } : {}),
+    return getOrAdd(made, `${call.context.check} ${keyOf(reached)}`, () => {
+      const worksOn = reached.ok ? batch.play.run.host(reached.value.target.name) : host;
+      const hasMarks = worksOn === host && reached.ok && reached.value.target.connection !== 'local';
+      return createShell(call, () => reach, worksOn, batch, {
+        intend,
+        ...(changesNothing ? { answers: new Map() } : {}),
+        ...(host.kept === undefined ? {} : { kept: host.kept }),
+        ...(hasMarks ? { marks: host.marks } : {}),
+      });
     });
-    made.set(key, shell);
-    return shell;
   };
   /** Most calls have the connection of the call before them, and need not look their shell up again. */
   const lastShell = createMemo<Promise<Shell>>();

@@ -1,3 +1,4 @@
+import { perKey } from '../../core/memo.ts';
 import type { Entry, Play, Role } from '../../playbook/tree.ts';
 import type { Term, Variables } from '../../vars/term.ts';
 import type { RunContext } from '../context.ts';
@@ -30,13 +31,8 @@ export function definitionsOf(
   for (const host of run.inventory.hosts.values()) layers.push(...host.vars);
   for (const group of run.inventory.groups.values()) layers.push(...group.vars);
   const distinct = [...new Set(layers)];
-  const known = new Map<string, readonly Term[]>();
-  return (name) => {
-    const before = known.get(name);
-    if (before !== undefined) return before;
+  return perKey((name: string) => {
     const files = [...fileVars.values()].flat();
-    const terms = [...distinct, ...files, ...run.includedVars].flatMap((layer) => layer.get(name)?.term ?? []);
-    known.set(name, terms);
-    return terms;
-  };
+    return [...distinct, ...files, ...run.includedVars].flatMap((layer) => layer.get(name)?.term ?? []);
+  });
 }

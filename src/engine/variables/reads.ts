@@ -1,7 +1,8 @@
+import { perObject } from '../../core/memo.ts';
 import type { FreeNames } from '../../expr/api.ts';
 import { formulasOf, type Read, readsOfTask } from '../../playbook/evaluated.ts';
 import type { Task } from '../../playbook/tree.ts';
-import type { Term, Variables } from '../../vars/term.ts';
+import type { Term } from '../../vars/term.ts';
 
 /** The variables that a task may read, directly or through other variables. */
 export interface Reads {
@@ -44,7 +45,6 @@ export function createReads(
   definitions: (name: string) => readonly Term[],
   templateNames: (task: Task) => FreeNames | undefined,
 ): (task: Task) => Reads {
-  const known = new Map<Task, Reads>();
   const collect = (task: Task, reads: readonly Read[], withTemplate = true): Collector => {
     const into: Collector = { names: new Set(), anything: false, lookups: false, passing: false };
     for (const { formula } of reads) addNames(into, formula.names);
@@ -58,32 +58,21 @@ export function createReads(
     const own = [...task.keywords.vars, ...(role === undefined ? [] : [role.defaults, role.vars, role.params])];
     for (const name of into.names) {
       if (wholes.has(name)) into.anything = true;
-      for (const term of [...definitions(name), ...termsNamed(own, name)])
+      for (const term of [...definitions(name), ...own.flatMap((layer) => layer.get(name)?.term ?? [])])
         for (const formula of formulasOf(term)) addNames(into, formula.names);
     }
     return into;
   };
-  return (task) => {
-    const before = known.get(task);
-    if (before !== undefined) return before;
+  return perObject((task: Task): Reads => {
     // Expressions that are evaluated after the changes do not make the task depend on earlier tasks of its group.
     const reads = readsOfTask(task).filter(({ moment }) => moment !== 'after');
     const all = collect(task, reads);
     const ofItems = reads.filter(({ moment }) => moment === 'item');
     const afterItems = task.loop === undefined ? [] : readsOfTask(task).filter(({ moment }) => moment === 'after');
-    const found: Reads = {
+    return {
       ...all,
       passing: (all.passing && collect(task, ofItems).passing) || collect(task, afterItems, false).lookups,
       hosts: [...all.names].some((name) => hostLists.has(name)),
     };
-    known.set(task, found);
-    return found;
-  };
-}
-
-function termsNamed(layers: readonly Variables[], name: string): Term[] {
-  return layers.flatMap((layer) => {
-    const variable = layer.get(name);
-    return variable === undefined ? [] : [variable.term];
   });
 }

@@ -279,19 +279,15 @@ function inferFrom({ syntax, place }: Template | Expression, typeOfName: TypeOfN
   }
 }
 
-const plain = new WeakMap<Body, boolean>();
-
 /**
  * Returns true if a formula cannot refuse any value. Most formulas only read names, so their types need not be
  * inferred.
  */
-export function takesAnything({ syntax }: Template | Expression): boolean {
-  const isPlain =
-    plain.get(syntax) ??
-    (expressionsIn(syntax).every(takesAny) && !statementsIn(syntax).some(({ kind }) => kind === 'for'));
-  plain.set(syntax, isPlain);
-  return isPlain;
-}
+export const takesAnything = ({ syntax }: Template | Expression): boolean => isPlain(syntax);
+
+const isPlain = perObject(
+  (syntax: Body) => expressionsIn(syntax).every(takesAny) && !statementsIn(syntax).some(({ kind }) => kind === 'for'),
+);
 
 /** Returns true for literals. They can be evaluated before the run. */
 function isWritten(node: Expr | undefined): boolean {

@@ -98,24 +98,14 @@ interface Source {
 }
 
 /** Returns the source for `content`. Hashes it once, although every function of the module needs it, for each host. */
-function sourceOf(content: NonNullable<Params['content']>, p: Params): Source {
-  const before = sources.get(p);
-  if (before !== undefined) return before;
-  const text = textOfContent(content);
-  const source = { content: contentOf(text), sha1: hashOf('sha1', text), md5: hashOf('md5', text) };
-  sources.set(p, source);
-  return source;
-}
-
-const sources = new WeakMap<Params, Source>();
+const sourceOf = perObject((p: Params): Source => {
+  const text = textOfContent(p.content ?? '');
+  return { content: contentOf(text), sha1: hashOf('sha1', text), md5: hashOf('md5', text) };
+});
 
 function workOf(p: Params, inputs: Inputs): Work {
   if (p.content !== undefined)
-    return {
-      kind: 'file',
-      to: { dest: p.dest, name: undefined, follow: p.follow },
-      source: sourceOf(p.content, p),
-    };
+    return { kind: 'file', to: { dest: p.dest, name: undefined, follow: p.follow }, source: sourceOf(p) };
   const src = p.src ?? '';
   const attributes = attributesOf(p);
   const directory = directoryAttributes(p);

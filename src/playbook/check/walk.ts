@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { perKey } from '../../core/memo.ts';
 import type { Term } from '../../vars/term.ts';
 import { type IncludedRole, type IncludedTasks, roleOf, tasksOf } from '../load-include.ts';
 import type { Loading } from '../loading.ts';
@@ -43,16 +44,13 @@ export function contentsOf(brought: readonly Brought[] | undefined): readonly Co
 }
 
 export function createExpander(loading: Loading): Expander {
-  const known = new Map<Include, Map<string, Omit<Brought, 'target'>>>();
-  const read = (include: Include, name: string): Omit<Brought, 'target'> => {
-    const before = known.get(include) ?? new Map<string, Omit<Brought, 'target'>>();
-    known.set(include, before);
-    const report = createReport();
-    const one = before.get(name) ?? { contents: readOne({ ...loading, report }, include, name), found: report.all() };
-    before.set(name, one);
-    return one;
-  };
-  return { read: (include, targets) => targets.map((target) => ({ target, ...read(include, target.name) })) };
+  const readerOf = perKey((include: Include) =>
+    perKey((name: string) => {
+      const report = createReport();
+      return { contents: readOne({ ...loading, report }, include, name), found: report.all() };
+    }),
+  );
+  return { read: (include, targets) => targets.map((target) => ({ target, ...readerOf(include)(target.name) })) };
 }
 
 function fromTerms(include: Include): readonly (Term | undefined)[] {

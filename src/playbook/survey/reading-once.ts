@@ -1,5 +1,5 @@
 import { normalize } from 'node:path';
-import { perText } from '../../core/memo.ts';
+import { perKey, perText } from '../../core/memo.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import type { LoadOptions } from '../loading.ts';
 
@@ -20,11 +20,6 @@ export function readingOnce(options: LoadOptions): LoadOptions {
 }
 
 function once<T>(read: (path: string) => T): (path: string) => T {
-  const known = new Map<string, { readonly value: T }>();
-  return (given) => {
-    const path = normalize(given);
-    const found = known.get(path) ?? { value: read(path) };
-    known.set(path, found);
-    return found.value;
-  };
+  const known = perKey(read);
+  return (path) => known(normalize(path));
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { perObject } from '../../../core/memo.ts';
 import { metaOf, type Parameterized } from '../../../module/arguments.ts';
 
 /** Information about the parameters of a module, computed once for all its tasks. */
@@ -11,13 +12,11 @@ interface Parameters {
   readonly haveRules: boolean;
 }
 
-const known = new WeakMap<z.ZodObject, Parameters>();
+export const parametersOf = ({ params }: Parameterized): Parameters => ofSchema(params);
 
-export function parametersOf({ params }: Parameterized): Parameters {
-  const before = known.get(params);
-  if (before !== undefined) return before;
+const ofSchema = perObject((params: z.ZodObject): Parameters => {
   const fields = Object.entries(params.shape);
-  const parameters: Parameters = {
+  return {
     required: fields.flatMap(([name, schema]) => (z.safeParse(schema, undefined).success ? [] : [name])),
     fromVariables: fields.flatMap(([name, schema]) => {
       const variable = metaOf(schema)?.['variable'];
@@ -25,6 +24,4 @@ export function parametersOf({ params }: Parameterized): Parameters {
     }),
     haveRules: (params.def.checks ?? []).length > 0,
   };
-  known.set(params, parameters);
-  return parameters;
-}
+});
