@@ -30,14 +30,12 @@ export function isAlive({ host, pid, started }: RunRecord['by']): boolean | unde
  * later one with the same id.
  */
 function startOf(pid: number): string | undefined {
-  try {
+  return tried(() => {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
       .replace(/^.*\) /s, '')
       .split(' ');
     return `${fields[19]} ${readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()}`;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** Returns the user name, or the numeric id if it has no name, as is possible in a container. */

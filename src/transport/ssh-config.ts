@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { homedir, userInfo } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { err, messageOf, ok, type Result } from '../core/result.ts';
+import { err, messageOf, ok, type Result, tried } from '../core/result.ts';
 import type { Target } from '../host/session.ts';
 import { quoteAll } from '../host/quote.ts';
 import { createGate } from './retry.ts';
@@ -220,15 +220,6 @@ type Scope = 'nothing' | 'all-hosts' | 'some-hosts';
 const mostSpecific = (scopes: readonly Scope[]): Scope =>
   (['some-hosts', 'all-hosts'] as const).find((one) => scopes.includes(one)) ?? 'nothing';
 
-/** A file that cannot be read has no settings. */
-function readOr<T>(otherwise: T, read: () => T): T {
-  try {
-    return read();
-  } catch {
-    return otherwise;
-  }
-}
-
 /** Returns the scope of a configuration file with those that it includes. */
 function scopeOf(path: string, reasons: ReadonlySet<string>): Scope {
   const from = dirname(path);
@@ -238,7 +229,8 @@ function scopeOf(path: string, reasons: ReadonlySet<string>): Scope {
     // Files that include each other would never end. ssh explains what is wrong.
     if (read.has(file)) return 'some-hosts';
     read.add(file);
-    const text = readOr('', () => readFileSync(file, 'utf8'));
+    // A file that cannot be read has no settings.
+    const text = tried(() => readFileSync(file, 'utf8')) ?? '';
     const found: Scope[] = [];
     let here: Scope = 'all-hosts';
     for (const line of text.split('\n')) {
@@ -267,7 +259,7 @@ function scopeOf(path: string, reasons: ReadonlySet<string>): Scope {
     const [, folder = '', ending] = /^(.*)\/\*(\.\w+)?$/.exec(path) ?? [];
     if (/["'\\$%~?*[]/.test(folder === '' ? path : folder)) return 'some-hosts';
     if (folder === '') return scopeOfFile(path);
-    const names = readOr([], () => readdirSync(folder));
+    const names = tried(() => readdirSync(folder)) ?? [];
     const files = names.filter((name) => name.endsWith(ending ?? ''));
     return mostSpecific(files.map((name) => scopeOfFile(join(folder, name))));
   };

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { tried } from '../../core/result.ts';
 import type { Origin } from '../../module/need.ts';
 
 export interface Owned {
@@ -30,23 +31,15 @@ export function accountIds(of: 'users' | 'groups'): ReadonlyMap<string, number> 
 
 /** Returns the user of this process, who may be missing in /etc/passwd if the account comes from a directory service. */
 function self(): readonly (readonly [number, string])[] {
-  try {
-    const { uid, username } = userInfo();
-    return [[uid, username]];
-  } catch {
-    return [];
-  }
+  const user = tried(() => userInfo());
+  return user === undefined ? [] : [[user.uid, user.username]];
 }
 
 /** Reads the names and numbers of accounts. The first name of a number counts. */
 function namesIn(path: string): readonly (readonly [number, string])[] {
-  try {
-    const lines = readFileSync(path, 'utf8').split('\n').reverse();
-    return lines.flatMap((line): [number, string][] => {
-      const [name = '', , id = ''] = line.split(':');
-      return /^\d+$/.test(id) ? [[Number(id), name]] : [];
-    });
-  } catch {
-    return [];
-  }
+  const lines = tried(() => readFileSync(path, 'utf8').split('\n').reverse()) ?? [];
+  return lines.flatMap((line): [number, string][] => {
+    const [name = '', , id = ''] = line.split(':');
+    return /^\d+$/.test(id) ? [[Number(id), name]] : [];
+  });
 }

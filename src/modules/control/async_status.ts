@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { command } from '../../host/ask.ts';
 import { quote, quotePath } from '../../host/quote.ts';
@@ -45,12 +46,8 @@ function jobOf(p: Params, seen: Seen): Job {
 }
 
 function parsed(text: string): JsonObject | undefined {
-  try {
-    const found: Json = JSON.parse(text);
-    return isJsonObject(found) ? found : undefined;
-  } catch {
-    return undefined;
-  }
+  const found = tried((): Json => JSON.parse(text));
+  return isJsonObject(found) ? found : undefined;
 }
 
 const noOutput: JsonObject = { stdout: '', stdout_lines: [], stderr: '', stderr_lines: [] };

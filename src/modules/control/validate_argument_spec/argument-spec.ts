@@ -1,12 +1,5 @@
-import {
-  type DataObject,
-  fromData,
-  isList,
-  isMapping,
-  type Json,
-  type Mapping,
-  type Value,
-} from '../../../core/value.ts';
+import { tried } from '../../../core/result.ts';
+import { type DataObject, fromData, isList, isMapping, type Mapping, type Value } from '../../../core/value.ts';
 import { repr, str } from '../../../python/repr.ts';
 
 /** Checks values against an argument spec of Ansible. Returns all problems in Ansible's wording and order. */
@@ -176,14 +169,7 @@ function isSize(value: Value, unit: 'B' | 'b'): boolean {
 function dictOf(value: Value): Mapping | undefined {
   if (isMapping(value)) return value;
   if (typeof value !== 'string') return undefined;
-  if (value.startsWith('{')) {
-    try {
-      const parsed: Json = JSON.parse(value);
-      return mappingOf(fromData(parsed));
-    } catch {
-      return undefined;
-    }
-  }
+  if (value.startsWith('{')) return tried(() => mappingOf(fromData(JSON.parse(value))));
   const pairs = value.split(/[,\s]+/).filter((part) => part !== '');
   if (pairs.length === 0 || !pairs.every((pair) => pair.includes('='))) return undefined;
   return new Map(pairs.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
