@@ -8,7 +8,7 @@ import type { Inventory } from '../inventory/model.ts';
 import type { Module } from '../module/define.ts';
 import type { Guard } from '../module/guard.ts';
 import type { BridgedTask } from '../playbook/check/bridged.ts';
-import type { IncludedRole, IncludedTasks } from '../playbook/load-include.ts';
+import type { FromNames, IncludedRole, IncludedTasks } from '../playbook/load-include.ts';
 import type { Include, Play, Playbook } from '../playbook/tree.ts';
 import type { Variables } from '../vars/term.ts';
 import type { Decrypt } from '../vars/vault.ts';
@@ -76,11 +76,7 @@ export type Loaded<T> =
 /** Loads the files and roles of dynamic includes while the play runs. */
 export interface Loader {
   readonly tasks: (path: string, include: Include) => Loaded<IncludedTasks>;
-  readonly role: (
-    name: string,
-    include: Include,
-    from: { readonly tasks?: string; readonly vars?: string; readonly defaults?: string; readonly handlers?: string },
-  ) => Loaded<IncludedRole>;
+  readonly role: (name: string, include: Include, from: FromNames) => Loaded<IncludedRole>;
 }
 
 export interface RunOptions {

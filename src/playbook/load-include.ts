@@ -1,10 +1,10 @@
 import { type Diagnostic, hasErrors } from '../core/diagnostic.ts';
 import type { Variables } from '../vars/term.ts';
 import { readers } from './read/entries.ts';
-import { roleFrom } from './read/import-role.ts';
 import { openFile, openTasks } from './read/import-tasks.ts';
 import type { Inherited } from './inherit.ts';
 import { createLoading, type Loading, type LoadOptions } from './loading.ts';
+import type { RoleFrom } from './read/role/role-key.ts';
 import { readRole } from './read/role/role.ts';
 import { named } from './read/role/role-use.ts';
 import { findFile } from './search.ts';
@@ -41,12 +41,7 @@ export function loadRole(
   name: string,
   include: Include,
   options: LoadOptions,
-  from: {
-    readonly tasks?: string;
-    readonly vars?: string;
-    readonly defaults?: string;
-    readonly handlers?: string;
-  } = {},
+  from: FromNames = {},
 ): Included<IncludedRole> {
   const loading = createLoading(options);
   return finished(loading, roleOf(loading, name, include, from));
@@ -73,12 +68,7 @@ export function tasksOf(loading: Loading, name: string, include: Include): Inclu
 }
 
 /** Values of `tasks_from` and the similar arguments. */
-export interface FromNames {
-  readonly tasks?: string;
-  readonly vars?: string;
-  readonly defaults?: string;
-  readonly handlers?: string;
-}
+export type FromNames = { readonly [Kind in keyof RoleFrom]?: string | undefined };
 
 export function roleOf(loading: Loading, name: string, include: Include, from: FromNames): IncludedRole | undefined {
   const parts = newParts();
@@ -91,12 +81,12 @@ export function roleOf(loading: Loading, name: string, include: Include, from: F
   };
   const request = {
     use,
-    from: roleFrom({
+    from: {
       tasks: file('tasks', include.tasksFrom?.at),
       vars: file('vars', include.varsFrom?.at),
       defaults: file('defaults', include.defaultsFrom?.at),
       handlers: file('handlers', include.handlersFrom?.at),
-    }),
+    },
     allowDuplicates: include.allowDuplicates,
     byTasks: [...include.ownVars, ...addedTo(include)],
     validates: include.validates,

@@ -254,10 +254,10 @@ export interface Include extends Named {
   readonly disrupts?: Task['disrupts'];
   /** The playbook's folder. */
   readonly baseDir: string;
-  readonly tasksFrom?: Term;
-  readonly varsFrom?: Term;
-  readonly defaultsFrom?: Term;
-  readonly handlersFrom?: Term;
+  readonly tasksFrom?: Term | undefined;
+  readonly varsFrom?: Term | undefined;
+  readonly defaultsFrom?: Term | undefined;
+  readonly handlersFrom?: Term | undefined;
   /** include_role only: true if the rest of the play sees the role's defaults and vars. */
   readonly public?: Term;
   /** include_role only. */

@@ -139,14 +139,6 @@ export function loadIncluded(
   batch: BatchContext,
 ): Loaded<IncludedTasks & { readonly role?: Role }> {
   const { load: loader } = batch.play.run.options;
-  if (one.include.what === 'role') {
-    const { tasks, vars, defaults, handlers } = one.from;
-    return loader.role(one.target, one.include, {
-      ...(tasks === undefined ? {} : { tasks }),
-      ...(vars === undefined ? {} : { vars }),
-      ...(defaults === undefined ? {} : { defaults }),
-      ...(handlers === undefined ? {} : { handlers }),
-    });
-  }
+  if (one.include.what === 'role') return loader.role(one.target, one.include, one.from);
   return loader.tasks(one.target, one.include);
 }

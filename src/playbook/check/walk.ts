@@ -66,12 +66,7 @@ function readOne(loading: Loading, include: Include, target: string): Contents |
   if (include.what === 'tasks') return tasksOf(loading, target, include);
   if (computedFrom(include) !== undefined) return undefined;
   const [tasks, vars, defaults, handlers] = fromTerms(include).map(literalOfTerm);
-  return roleOf(loading, target, include, {
-    ...(tasks === undefined ? {} : { tasks }),
-    ...(vars === undefined ? {} : { vars }),
-    ...(defaults === undefined ? {} : { defaults }),
-    ...(handlers === undefined ? {} : { handlers }),
-  });
+  return roleOf(loading, target, include, { tasks, vars, defaults, handlers });
 }
 
 /**

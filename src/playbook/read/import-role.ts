@@ -38,12 +38,12 @@ export function importRole(where: Where, fields: Fields, action: Action, read: R
     insideOf(where, fields, own),
     {
       use,
-      from: roleFrom({
+      from: {
         tasks: from('tasks_from'),
         vars: from('vars_from'),
         defaults: from('defaults_from'),
         handlers: from('handlers_from'),
-      }),
+      },
       byTasks: own.vars ?? [],
       validates: validates === undefined || (literalBoolean(loading, validates, 'rolespec_validate') ?? true),
       allowDuplicates:
@@ -55,15 +55,4 @@ export function importRole(where: Where, fields: Fields, action: Action, read: R
   if (found === undefined) return [];
   where.parts.roles.push(found.role);
   return found.entries;
-}
-
-/** Returns the given files of a role that replace `main`, without the undefined ones. */
-export function roleFrom(given: { readonly [Key in keyof RoleFrom]: RoleFrom[Key] | undefined }): RoleFrom {
-  const { tasks, vars, defaults, handlers } = given;
-  return {
-    ...(tasks === undefined ? {} : { tasks }),
-    ...(vars === undefined ? {} : { vars }),
-    ...(defaults === undefined ? {} : { defaults }),
-    ...(handlers === undefined ? {} : { handlers }),
-  };
 }

@@ -70,15 +70,11 @@ export function fromArguments(
     const node = args.get(name);
     return node === undefined ? undefined : textTerm(where.loading, node, name);
   };
-  const tasksFrom = read('tasks_from');
-  const varsFrom = read('vars_from');
-  const defaultsFrom = read('defaults_from');
-  const handlersFrom = read('handlers_from');
   return {
-    ...(tasksFrom === undefined ? {} : { tasksFrom }),
-    ...(varsFrom === undefined ? {} : { varsFrom }),
-    ...(defaultsFrom === undefined ? {} : { defaultsFrom }),
-    ...(handlersFrom === undefined ? {} : { handlersFrom }),
+    tasksFrom: read('tasks_from'),
+    varsFrom: read('vars_from'),
+    defaultsFrom: read('defaults_from'),
+    handlersFrom: read('handlers_from'),
   };
 }
 

@@ -6,10 +6,10 @@ import type { OwnKeywords } from '../../inherit.ts';
 
 /** Files of a role that replace `main`. */
 export interface RoleFrom {
-  readonly tasks?: NamedFile;
-  readonly vars?: NamedFile;
-  readonly defaults?: NamedFile;
-  readonly handlers?: NamedFile;
+  readonly tasks?: NamedFile | undefined;
+  readonly vars?: NamedFile | undefined;
+  readonly defaults?: NamedFile | undefined;
+  readonly handlers?: NamedFile | undefined;
 }
 export interface NamedFile {
   readonly name: string;
@@ -31,7 +31,7 @@ export interface RoleSetting {
 
 /** Computes `Role.key`. */
 export function roleKey(path: string, { params, vars = [], keywords = {}, from = {}, byTasks }: RoleSetting): string {
-  const files = Object.entries(from).map(([kind, { name }]) => [kind, name] as const);
+  const files = Object.entries({ ...from }).flatMap(([kind, file]) => (file ? [[kind, file.name] as const] : []));
   const when = (keywords.when ?? []).map(({ text }) => text);
   const all = [
     byTasks === true,
