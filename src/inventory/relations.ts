@@ -72,12 +72,7 @@ export function groupNames(inventory: Inventory, host: string): readonly string[
 }
 
 /** Returns `groups`: the hosts of each group. Computed once per inventory, since the templates of all hosts may read it. */
-export function groupsDictionary(inventory: Inventory): ReadonlyMap<string, readonly string[]> {
-  const found =
-    dictionaries.get(inventory) ??
-    new Map(Array.from(inventory.groups.keys(), (name) => [name, hostsOf(inventory, name)]));
-  dictionaries.set(inventory, found);
-  return found;
-}
-
-const dictionaries = new WeakMap<Inventory, ReadonlyMap<string, readonly string[]>>();
+export const groupsDictionary = perObject(
+  (inventory: Inventory): ReadonlyMap<string, readonly string[]> =>
+    new Map(Array.from(inventory.groups.keys(), (name) => [name, hostsOf(inventory, name)])),
+);

@@ -1,4 +1,3 @@
-import type { Location } from '../core/source.ts';
 import type { Term } from '../vars/term.ts';
 import { literalOfTerm } from './read/text.ts';
 import type { Entry, Include, Play, Playbook, Task } from './tree.ts';
@@ -33,7 +32,6 @@ function isSkipped(own: readonly string[], skip: readonly string[]): boolean {
 
 /** A task or include in the output of `--list-tasks`. */
 export interface ListedTask {
-  readonly at: Location;
   readonly name: string;
   readonly tags: readonly string[];
   readonly role?: string;
@@ -54,22 +52,10 @@ export function listTasks(playbook: Playbook, choice: TagChoice): readonly Liste
       .flatMap((section) => leaves(section.entries))
       .filter((entry) => isSelected(entry.keywords.tags, choice))
       .map((entry) => ({
-        at: entry.at,
         name: entryName(entry),
         tags: entry.keywords.tags,
         ...(entry.role === undefined ? {} : { role: entry.role.name }),
       })),
-  }));
-}
-
-/** Returns the tags of the selected tasks for each play, sorted. */
-export function listTags(
-  playbook: Playbook,
-  choice: TagChoice,
-): readonly { readonly play: Play; readonly tags: readonly string[] }[] {
-  return listTasks(playbook, choice).map(({ play, tasks }) => ({
-    play,
-    tags: [...new Set(tasks.flatMap((task) => task.tags))].sort(),
   }));
 }
 

@@ -11,7 +11,7 @@ import {
   rmSync,
   type Stats,
   statSync,
-  writeSync,
+  writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
@@ -43,7 +43,7 @@ export function replaceFile(
 function writeNew(path: string, content: Uint8Array | string, like: Stats | undefined): void {
   const handle = openSync(path, 'wx', 0o600);
   try {
-    writeWhole(handle, Buffer.from(content));
+    writeFileSync(handle, content);
     fsyncSync(handle);
   } finally {
     closeSync(handle);
@@ -66,11 +66,6 @@ export function wipeFile(path: string): void {
 }
 
 function overwrite(handle: number): void {
-  writeWhole(handle, randomBytes(fstatSync(handle).size));
+  writeFileSync(handle, randomBytes(fstatSync(handle).size));
   fsyncSync(handle);
-}
-
-/** Writes all bytes, from the beginning of the file. */
-function writeWhole(handle: number, bytes: Buffer): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(handle, bytes, at, bytes.length - at, at);
 }

@@ -1,6 +1,6 @@
 import { isList } from '../../core/value.ts';
 import { matchHosts } from '../../inventory/patterns.ts';
-import { listTags, listTasks } from '../../playbook/select.ts';
+import { listTasks } from '../../playbook/select.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { constantOf } from '../../vars/constant.ts';
 import type { Input } from '../input/load.ts';
@@ -19,9 +19,9 @@ export function listing(
   if (listHosts === undefined && tasks === undefined && tags === undefined) return undefined;
   const choice = { only: options.tags ?? [], skip: options.skipTags ?? [] };
   const lines = playbooks.flatMap((playbook) => {
-    const tagsOf = new Map(listTags(playbook, choice).map((one) => [one.play, one.tags]));
     const plays = listTasks(playbook, choice).flatMap((one, index) => {
       const pattern = patternOf(one.play);
+      const allTags = [...new Set(one.tasks.flatMap((task) => task.tags))].sort();
       return [
         '',
         `  play #${index + 1} (${pattern ?? '{{ … }}'}): ${one.name}`,
@@ -35,7 +35,7 @@ export function listing(
                 return `      ${full}\tTAGS: [${own.join(', ')}]`;
               }),
             ]),
-        ...(tags === undefined ? [] : [`    TASK TAGS: [${(tagsOf.get(one.play) ?? []).join(', ')}]`]),
+        ...(tags === undefined ? [] : [`    TASK TAGS: [${allTags.join(', ')}]`]),
       ];
     });
     return ['', `playbook: ${playbook.path}`, ...plays];

@@ -2,8 +2,8 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { placeText } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { Inventory } from '../../inventory/model.ts';
-import { matchHosts } from '../../inventory/patterns.ts';
 import { type SetByRun, setByRun } from '../../playbook/check/set-by-run.ts';
+import { hostsOfPlay } from '../../playbook/check/world.ts';
 import { createLoading } from '../../playbook/loading.ts';
 import { variablesOfFiles } from '../../playbook/read/play-variables.ts';
 import { literalOfTerm } from '../../playbook/read/text.ts';
@@ -61,8 +61,6 @@ export function findSetting(
 }
 
 function isIn(play: Play, inventory: Inventory, host: string): boolean {
-  const terms = play.hosts.kind === 'list' ? play.hosts.items : [play.hosts];
-  const patterns = terms.flatMap((term) => literalOfTerm(term) ?? []);
   // A pattern that is evaluated at run time may match any host.
-  return patterns.length < terms.length || matchHosts(patterns, inventory).hosts.includes(host);
+  return hostsOfPlay(play, inventory)?.includes(host) ?? true;
 }

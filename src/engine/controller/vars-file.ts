@@ -3,10 +3,11 @@ import { perObject, perText } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { fromData, isDataObject, isList, isMapping, type DataObject, toData, type Value } from '../../core/value.ts';
 import { compileTemplate, hasTemplate } from '../../expr/compile.ts';
+import { isNothing } from '../../playbook/read/text.ts';
 import type { Level, Term, Variable, Variables } from '../../vars/term.ts';
 import { variablesOf } from '../../vars/variables.ts';
 import { plainValue } from '../../vars/yaml11.ts';
-import type { YamlNode, YamlScalar } from '../../yaml/node.ts';
+import type { YamlScalar } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import { toValue } from '../../yaml/value.ts';
 import type { RunOptions } from '../options.ts';
@@ -77,11 +78,6 @@ function literal(text: string): string {
 /** Reads a scalar without quotes by the rules of YAML 1.1, so that `0644` and `yes` mean the same as in other variables. */
 function readAsAnsible({ style, tag, text, value }: YamlScalar): Value {
   return style === 'plain' && tag === undefined ? plainValue(text) : value;
-}
-
-/** Returns true for a file with nothing but `---` and comments. */
-function isNothing(root: YamlNode): boolean {
-  return root.kind === 'scalar' && root.value === null;
 }
 
 /** Creates the variables of `include_vars` from plain data, once for all hosts, and compiles the templates in it. */

@@ -1,4 +1,4 @@
-import { closeSync, fdatasync, openSync, writeSync } from 'node:fs';
+import { closeSync, fdatasync, openSync, writeFileSync } from 'node:fs';
 import { nextTick } from 'node:process';
 import { promisify } from 'node:util';
 import { messageOf } from '../../core/result.ts';
@@ -46,7 +46,8 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
   const flush = (): void => {
     const lines = Buffer.from(waiting);
     waiting = '';
-    attempt(() => writeAll(file, lines));
+    // Unlike writeSync, this continues an incomplete write, for example on a nearly full disk.
+    attempt(() => writeFileSync(file, lines));
   };
   const write: Journal['write'] = (records) => {
     if (waiting === '') nextTick(flush);
@@ -80,11 +81,6 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
       closeSync(file);
     },
   };
-}
-
-/** Writes all bytes. A single write may be incomplete, for example on a nearly full disk. */
-function writeAll(file: number, bytes: Buffer): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
 }
 
 /** Redacts the changes of an intent. No other field contains values of variables. */

@@ -168,7 +168,7 @@ export function readsModel({ readNames, play }: PlayScope): boolean {
 }
 
 /** Returns the hosts of the inventory that a literal pattern matches. */
-function hostsOfPlay(play: Play, inventory: Inventory): readonly string[] | undefined {
+export function hostsOfPlay(play: Play, inventory: Inventory): readonly string[] | undefined {
   const terms = play.hosts.kind === 'list' ? play.hosts.items : [play.hosts];
   const patterns = terms.flatMap((term) => literalOfTerm(term) ?? []);
   if (patterns.length < terms.length) return undefined;

@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { oneSlipAway } from '../../core/near.ts';
 import type { Location } from '../../core/source.ts';
 import { closest } from '../../core/suggest.ts';
+import { shortName } from '../../expr/types/attribute.ts';
 import { aliasesOf, parameterName } from '../../module/arguments.ts';
 import { computedModule } from '../../module/computed-module.ts';
 import type { Module } from '../../module/define.ts';
@@ -173,10 +174,6 @@ function pickMisspelt(loading: Loading, unknown: readonly Candidate[], holder: H
     free.find((one) => !isKeyword(one)) ??
     free.find(isNear)
   );
-}
-
-function shortName(name: string): string {
-  return name.slice(name.lastIndexOf('.') + 1);
 }
 
 /** Returns the module or inclusion that a misspelt name probably means. */

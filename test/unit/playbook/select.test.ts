@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entryName, isSelected, listTags, listTasks, startTask, tasksBefore } from '../../../src/playbook/select.ts';
+import { entryName, isSelected, listTasks, startTask, tasksBefore } from '../../../src/playbook/select.ts';
 import { load, tasks } from './harness.ts';
 
 const all = { only: [], skip: [] };
@@ -98,8 +98,10 @@ describe('Lists', () => {
       ['Three {{ inventory_hostname }}'],
       [],
     ]);
-    expect(listTags(site, all).map((one) => one.tags)).toEqual([['base', 'x'], []]);
-    expect(listTags(site, { only: ['never'], skip: [] }).map((one) => one.tags)).toEqual([['base', 'never'], []]);
+    const tagsOf = (choice: Parameters<typeof listTasks>[1]) =>
+      listTasks(site, choice).map(({ tasks }) => [...new Set(tasks.flatMap(({ tags }) => tags))].sort());
+    expect(tagsOf(all)).toEqual([['base', 'x'], []]);
+    expect(tagsOf({ only: ['never'], skip: [] })).toEqual([['base', 'never'], []]);
   });
 });
 
