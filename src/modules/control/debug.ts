@@ -9,10 +9,9 @@ const params = z
     var: optional(expression(), 'Variable or expression whose value is printed', { expression: true }),
     verbosity: withDefault(int({ min: 0 }), 0, 'Print only if hlb runs with at least this number of -v'),
   })
-  .superRefine((p, context) => {
-    if (p.msg !== undefined && p.var !== undefined) {
-      context.addIssue({ code: 'custom', message: 'Only one of "msg" and "var" can be given', path: ['var'] });
-    }
+  .refine((p) => p.msg === undefined || p.var === undefined, {
+    error: 'Only one of "msg" and "var" can be given',
+    path: ['var'],
   });
 
 const notLoudEnough = 'Verbosity threshold not met.';

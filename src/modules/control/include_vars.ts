@@ -22,10 +22,9 @@ const params = z
       'How to combine a mapping that is in two files',
     ),
   })
-  .superRefine((p, context) => {
-    if ((p.file === undefined) === (p.dir === undefined)) {
-      context.addIssue({ code: 'custom', message: 'Exactly one of "file" and "dir" is required', path: ['file'] });
-    }
+  .refine((p) => (p.file === undefined) !== (p.dir === undefined), {
+    error: 'Exactly one of "file" and "dir" is required',
+    path: ['file'],
   });
 
 type Params = z.output<typeof params>;

@@ -11,14 +11,9 @@ const params = z
     prompt: optional(text(), 'Question to the operator; without a time, the play continues when Enter is pressed'),
     echo: withDefault(bool(), true, 'Show the text while the operator types'),
   })
-  .superRefine((p, context) => {
-    if (p.seconds !== undefined && p.minutes !== undefined) {
-      context.addIssue({
-        code: 'custom',
-        message: 'Only one of "seconds" and "minutes" can be given',
-        path: ['minutes'],
-      });
-    }
+  .refine((p) => p.seconds === undefined || p.minutes === undefined, {
+    error: 'Only one of "seconds" and "minutes" can be given',
+    path: ['minutes'],
   });
 
 type Params = z.output<typeof params>;

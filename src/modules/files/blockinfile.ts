@@ -33,11 +33,9 @@ const params = z
     validate: optional(text(), 'Command that must accept the new file before it replaces the old one; %s is its path'),
     ...attributeParams,
   })
-  .superRefine((p, context) => {
-    if (p.insertafter !== undefined && p.insertbefore !== undefined) {
-      const message = 'Only one of "insertafter" and "insertbefore" can be given';
-      context.addIssue({ code: 'custom', message, path: ['insertbefore'] });
-    }
+  .refine((p) => p.insertafter === undefined || p.insertbefore === undefined, {
+    error: 'Only one of "insertafter" and "insertbefore" can be given',
+    path: ['insertbefore'],
   });
 
 type Params = z.output<typeof params>;

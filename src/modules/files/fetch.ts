@@ -19,14 +19,9 @@ const params = z
     validate_checksum: withDefault(bool(), true, 'Fail if the file changes while it is fetched'),
     fail_on_missing: withDefault(bool(), true, 'Fail if the host has no such file'),
   })
-  .superRefine((p, context) => {
-    if (p.src.endsWith('/')) {
-      context.addIssue({
-        code: 'custom',
-        message: 'Expected a file, found a path that ends with a slash',
-        path: ['src'],
-      });
-    }
+  .refine((p) => !p.src.endsWith('/'), {
+    error: 'Expected a file, found a path that ends with a slash',
+    path: ['src'],
   });
 
 type Params = z.output<typeof params>;

@@ -42,15 +42,9 @@ const params = z
     ),
     timeout: withDefault(float(), 180, 'Seconds to wait'),
   })
-  .superRefine((p, context) => {
-    const given = [p.template, p.content].filter((one) => one !== undefined).length;
-    if (p.state === 'present' && given !== 1) {
-      context.addIssue({
-        code: 'custom',
-        message: 'Exactly one of "template" and "content" is required',
-        path: ['template'],
-      });
-    }
+  .refine((p) => p.state !== 'present' || (p.template === undefined) !== (p.content === undefined), {
+    error: 'Exactly one of "template" and "content" is required',
+    path: ['template'],
   });
 type Params = z.output<typeof params>;
 

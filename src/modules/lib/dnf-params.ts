@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { bool, choice, int, list, optional, path, text, withDefault } from '../../module/params.ts';
-import { type DnfSpec, wrongSubject } from './dnf.ts';
+import type { DnfSpec } from './dnf.ts';
 import { listHelp } from './dnf-list.ts';
 
 export const dnfParams = z
@@ -43,9 +43,9 @@ export const dnfParams = z
     autoremove: withDefault(bool(), false, 'Also remove packages that no other package needs any more'),
     lock_timeout: withDefault(int({ min: 0 }), 30, "Seconds to wait for another package manager's lock"),
   })
-  .superRefine((p, context) => {
-    const message = wrongSubject(p);
-    if (message !== undefined) context.addIssue({ code: 'custom', message, path: ['name'] });
+  .refine((p) => p.list === undefined || p.name.length === 0, {
+    error: '"name" and "list" exclude each other',
+    path: ['name'],
   });
 
 export function specOf(p: z.output<typeof dnfParams>): DnfSpec {

@@ -29,14 +29,6 @@ function listingOf({ list, options, updateCache }: DnfSpec): Listing | undefined
   return list === undefined ? undefined : { what: list, options: updateCache ? [...options, '--refresh'] : options };
 }
 
-/** Returns what is wrong with the parameters that say what a task is about. */
-export function wrongSubject(p: {
-  readonly name: readonly string[];
-  readonly list?: string | undefined;
-}): string | undefined {
-  return p.list !== undefined && p.name.length > 0 ? '"name" and "list" exclude each other' : undefined;
-}
-
 /** Groups, files, patterns and URLs, which only dnf can resolve. */
 const isSpecial = (name: string): boolean => /^@|\/|\.rpm$|[*?[<>=]/.test(name);
 

@@ -17,12 +17,9 @@ const params = z
     value: optional(text(), 'The value', { aliases: ['answer'], secret: { vtype: 'password' } }),
     unseen: withDefault(bool(), false, 'Ask the question again at the next installation'),
   })
-  .superRefine((p, context) => {
-    const given = [p.question, p.vtype, p.value].filter((one) => one !== undefined).length;
-    if (given > 0 && given < 3) {
-      const message = '"question", "vtype" and "value" belong together';
-      context.addIssue({ code: 'custom', message, path: ['question'] });
-    }
+  .refine((p) => new Set([p.question, p.vtype, p.value].map((one) => one === undefined)).size === 1, {
+    error: '"question", "vtype" and "value" belong together',
+    path: ['question'],
   });
 
 type Params = z.output<typeof params>;

@@ -5,16 +5,7 @@ import { type AptParams, aptParams } from '../lib/apt-params.ts';
 import { aptDisrupts, aptObservations, aptResult, aptReturns, planApt } from '../lib/apt-plan.ts';
 import { aptMayDisrupt } from '../lib/apt-work.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
-import {
-  type DnfSpec,
-  dnfDisrupts,
-  dnfMayDisrupt,
-  dnfQueries,
-  dnfResult,
-  dnfReturns,
-  planDnf,
-  wrongSubject,
-} from '../lib/dnf.ts';
+import { type DnfSpec, dnfDisrupts, dnfMayDisrupt, dnfQueries, dnfResult, dnfReturns, planDnf } from '../lib/dnf.ts';
 import { listHelp } from '../lib/dnf-list.ts';
 import { dnfParams, specOf } from '../lib/dnf-params.ts';
 import { bool, choice, int, list, optional, text, withDefault } from '../../module/params.ts';
@@ -70,9 +61,8 @@ const fields = z.strictObject({
   ...ofDnf,
 });
 
-const params = fields.superRefine((p, context) => {
-  const message = wrongSubject(p);
-  if (message !== undefined) context.addIssue({ code: 'custom', message });
+const params = fields.refine((p) => p.list === undefined || p.name.length === 0, {
+  error: '"name" and "list" exclude each other',
 });
 
 type Params = z.output<typeof params>;

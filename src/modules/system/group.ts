@@ -18,11 +18,7 @@ const params = z
     non_unique: withDefault(bool(), false, 'Allow a number that another group has'),
     force: withDefault(bool(), false, 'Remove it even though it is the primary group of a user'),
   })
-  .superRefine((p, context) => {
-    if (p.non_unique && p.gid === undefined) {
-      context.addIssue({ code: 'custom', message: '"non_unique" needs "gid"', path: ['non_unique'] });
-    }
-  });
+  .refine((p) => !p.non_unique || p.gid !== undefined, { error: '"non_unique" needs "gid"', path: ['non_unique'] });
 
 export default defineModule({
   name: 'group',

@@ -24,10 +24,9 @@ const params = z
     reload: withDefault(bool(), true, 'Load the file if it changed, or if the kernel has another value'),
     ignoreerrors: withDefault(bool(), false, 'Ignore settings that the kernel does not know'),
   })
-  .superRefine((p, context) => {
-    if (p.state === 'present' && (p.value ?? '') === '') {
-      context.addIssue({ code: 'custom', message: '"value" is required with state "present"', path: ['value'] });
-    }
+  .refine((p) => p.state !== 'present' || (p.value ?? '') !== '', {
+    error: '"value" is required with state "present"',
+    path: ['value'],
   });
 
 type Params = z.output<typeof params>;
