@@ -31,7 +31,7 @@ import { flagChanges, flagQueries, flagsParam } from '../lib/file-flags.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import type { Inputs, Need } from '../../module/need.ts';
 import { bool, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse, staged } from '../../module/plan.ts';
+import { plan, planOr, refuse, staged } from '../../module/plan.ts';
 import { setAttributes } from '../lib/put-file.ts';
 
 const params = z
@@ -148,8 +148,7 @@ function differs(p: Params, archive: string, seen: Seen): boolean {
 function planUnpack(p: Params, archive: string, seen: Seen, cleanup: readonly Change[]): Plan {
   if (!seen(archiveQuery(archive)).exists) return refuse(`Source '${p.src}' does not exist`);
   if (!differs(p, archive, seen)) {
-    const changes = [...redress(p, archive, seen), ...cleanup];
-    return plan(changes, changes.length === 0 ? { why: 'all files of the archive are already unpacked' } : {});
+    return planOr([...redress(p, archive, seen), ...cleanup], 'all files of the archive are already unpacked');
   }
   const unpack: Unpack = {
     kind: 'unpack',

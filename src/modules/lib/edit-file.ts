@@ -1,9 +1,10 @@
 import { file, identity } from '../../host/ask.ts';
-import type { Attributes, Change, Guard } from '../../host/change.ts';
+import type { Attributes, Guard } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
 import type { FileFact, FileQuery } from '../../host/observation.ts';
 import { parentOf } from '../../host/path.ts';
-import { bytesOf, textOf } from '../../core/bytes.ts';
+import { textOf } from '../../core/bytes.ts';
+import { writeFile } from '../../module/change.ts';
 import {
   type AttributeParams,
   differingAttributes,
@@ -79,16 +80,13 @@ export function planEdit(spec: EditSpec, edit: (text: string) => Edited | string
     return plan([setAttributes(spec.path, differing, true)]);
   }
   if (!fact.exists && edited.msg === '') return plan([], { why: 'there is nothing to write' });
-  const write: Change = {
-    kind: 'write-file',
-    path: spec.path,
-    content: contentOf(bytesOf(edited.text)),
+  const write = writeFile(spec.path, contentOf(edited.text), {
     ...newAttributes(spec.attributes, fact.exists ? fact.mode : newFileMode(seen), false),
     ...(validate === undefined ? {} : { validate }),
     backup: spec.backup,
     follow: true,
     guard: guardOf(spec.path, fact),
-  };
+  });
   if (fact.exists || !fact.parentMissing) return plan([write]);
   return plan([{ kind: 'make-directory', path: parentOf(spec.path), parents: true }, write]);
 }

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import type { JsonObject } from '../../core/value.ts';
 import type { Attributes, Change, ChangeOutcome, Content, FillFile } from '../../host/change.ts';
 import type { FileFact } from '../../host/observation.ts';
+import { writeFile } from '../../module/change.ts';
 import type { FileInput } from '../../module/need.ts';
 import {
   type AttributeParams,
@@ -104,15 +105,12 @@ export function fileChange(spec: FileSpec, fact: FileFact, seen: Seen): Change |
   }
   const validate = validateWords(spec.validate);
   if (typeof validate === 'string') return validate;
-  return {
-    kind: 'write-file',
-    path: spec.path,
-    content: spec.content,
+  return writeFile(spec.path, spec.content, {
     ...newAttributes(spec.attributes, isFile ? fact.mode : newFileMode(seen), false, spec.sourceMode),
     ...(validate === undefined ? {} : { validate }),
     backup: spec.backup,
     follow: spec.follow,
-  };
+  });
 }
 
 export function setAttributes(path: string, attributes: Attributes, follow: boolean): Change {

@@ -20,7 +20,7 @@ import {
   text,
   withDefault,
 } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, planOr, refuse } from '../../module/plan.ts';
 
 const params = z
   .strictObject({
@@ -181,7 +181,7 @@ export default defineModule({
       ...(key === undefined ? [] : fileChange(keyPath(p, key), key, p, seen)),
       ...fileChange(sourcePath(p), sourceText(p, seen), p, seen),
     ];
-    return plan(changes, changes.length === 0 ? { why: 'the source is as asked' } : {});
+    return planOr(changes, 'the source is as asked');
   },
   result: (p, seen) => {
     const key = fetchedKey(p, seen);

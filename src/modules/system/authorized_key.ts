@@ -10,7 +10,7 @@ import { type AuthorizedKey, editKeys, parseKey } from './authorized_key/authori
 import { writeFile } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, planOr, refuse } from '../../module/plan.ts';
 
 const params = z
   .strictObject({
@@ -111,7 +111,7 @@ function planKeys(p: Params, fact: Extract<UserFact, { exists: true }>, seen: Se
       }),
     );
   }
-  return plan(changes, changes.length === 0 ? { why: `the keys are ${p.state} already` } : {});
+  return planOr(changes, `the keys are ${p.state} already`);
 }
 
 function missing(p: Params, context: Context): Plan {

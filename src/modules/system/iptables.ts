@@ -5,7 +5,7 @@ import type { CommandQuery, Observation } from '../../host/observation.ts';
 import { run } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { bool, choice, list, optional, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { planOr, refuse } from '../../module/plan.ts';
 import { ruleWords } from './iptables/rule.ts';
 
 const params = z
@@ -175,7 +175,7 @@ export default defineModule({
   plan: (p, seen) => {
     const changes = isAboutChain(p) ? chainChanges(p, seen) : ruleChanges(p, seen);
     if (typeof changes === 'string') return refuse(changes);
-    return plan(changes, changes.length === 0 ? { why: `it is ${p.state} already` } : {});
+    return planOr(changes, `it is ${p.state} already`);
   },
   result: (p) => ({
     chain: p.chain ?? null,

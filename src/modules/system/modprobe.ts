@@ -7,7 +7,7 @@ import { textOf } from '../../core/bytes.ts';
 import { run, writeFile } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { choice, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { planOr } from '../../module/plan.ts';
 import { wordsOf } from '../../python/shell-words.ts';
 
 const params = z.strictObject({
@@ -130,10 +130,7 @@ export default defineModule({
     }
     if (p.state === 'absent' && loaded) changes.push(run(['modprobe', '-r', p.name], { touches }));
     if (p.persistent !== 'disabled') changes.push(...fileChanges(p, seen));
-    return plan(
-      changes,
-      changes.length === 0 ? { why: `the module is ${builtin ? 'part of the kernel' : p.state}` } : {},
-    );
+    return planOr(changes, `the module is ${builtin ? 'part of the kernel' : p.state}`);
   },
   result: (p) => ({ name: p.name, state: p.state, params: p.params }),
   fuses: true,

@@ -5,7 +5,7 @@ import { contentOf } from '../../host/content.ts';
 import { run } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { bool, choice, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, planOr, refuse } from '../../module/plan.ts';
 import { type Edited, type EditSpec, editQuery, planEdit } from '../lib/edit-file.ts';
 import { backupFields } from '../lib/put-file.ts';
 import { type FstabEntry, withEntry, withoutEntry } from './mount/fstab.ts';
@@ -136,8 +136,7 @@ function planMount(p: Params, seen: Seen, context: Context): Plan {
     p.state === 'absent' && table.changes.length > 0 && seen(file(p.path, { follow: true })).exists
       ? [run(['rmdir', '--', p.path], { touches: [`file:${p.path}`] })]
       : [];
-  const changes = [...table.changes, ...mounting, ...removal];
-  return plan(changes, changes.length === 0 ? { why: `the mount is ${p.state} already` } : {});
+  return planOr([...table.changes, ...mounting, ...removal], `the mount is ${p.state} already`);
 }
 
 export default defineModule({

@@ -5,7 +5,7 @@ import { run } from '../../module/change.ts';
 import { defineModule } from '../../module/define.ts';
 import { type Edited, type EditSpec, editQuery, planEdit } from '../lib/edit-file.ts';
 import { bool, choice, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { plan, planOr } from '../../module/plan.ts';
 
 const params = z.strictObject({
   state: withDefault(choice(['absent', 'present']), 'absent', 'Whether the host swaps'),
@@ -56,7 +56,7 @@ export default defineModule({
     const changes: Change[] = [...file.changes];
     if (p.state === 'absent' && active.length > 0) changes.push(run(['swapoff', '-a'], { touches }));
     if (p.state === 'present' && active.length === 0) changes.push(run(['swapon', '-a'], { touches }));
-    return plan(changes, changes.length === 0 ? { why: `swap is ${p.state} already` } : {});
+    return planOr(changes, `swap is ${p.state} already`);
   },
   result: (_p, seen) => ({ devices: seen(swap()).active.map((one) => one.device) }),
   fuses: true,

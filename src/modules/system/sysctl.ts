@@ -5,7 +5,7 @@ import { run } from '../../module/change.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { type Edited, type EditSpec, editableText, editQuery, planEdit } from '../lib/edit-file.ts';
 import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { planOr } from '../../module/plan.ts';
 import { truthOf } from '../../python/truth.ts';
 
 /** Converts words for true and false to 1 and 0. */
@@ -100,7 +100,7 @@ export default defineModule({
     if (p.reload && !isLoaded) {
       changes.push(run(['sysctl', ...lenient, '-p', p.sysctl_file], { touches: touchedBy(p, seen) }));
     }
-    return plan(changes, changes.length === 0 ? { why: 'the file and the kernel have this value' } : {});
+    return planOr(changes, 'the file and the kernel have this value');
   },
   result: () => ({}),
   fuses: true,

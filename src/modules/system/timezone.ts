@@ -7,7 +7,7 @@ import { textOf } from '../../core/bytes.ts';
 import { run, writeFile } from '../../module/change.ts';
 import { defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { choice, optional, text } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { planOr, refuse } from '../../module/plan.ts';
 
 const params = z
   .strictObject({
@@ -75,7 +75,7 @@ function planZone(p: Params, seen: Seen): Plan {
     ...(p.name === undefined ? [] : zoneChanges(p.name, seen)),
     ...(p.hwclock === undefined ? [] : clockChanges(p.hwclock, seen)),
   ];
-  return plan(changes, changes.length === 0 ? { why: 'the time zone is set' } : {});
+  return planOr(changes, 'the time zone is set');
 }
 
 export default defineModule({

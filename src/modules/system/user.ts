@@ -9,7 +9,7 @@ import { accountName } from '../lib/account-name.ts';
 import { run, runShell } from '../../module/change.ts';
 import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
 import { bool, choice, float, int, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, planOr, refuse } from '../../module/plan.ts';
 import { keyFields, keyPath, keyQueries, makeKey } from './user/ssh-key.ts';
 
 const params = z
@@ -198,7 +198,7 @@ function planExisting(p: Params, fact: Present, seen: Seen, context: Context): P
     changes.push(makeHome(p, home, fact));
   }
   if (p.generate_ssh_key && !seen(file(keyPath(p, home))).exists) changes.push(makeKey(p, home, context));
-  return plan(changes, changes.length === 0 ? { why: 'the user is as asked' } : {});
+  return planOr(changes, 'the user is as asked');
 }
 
 /** Compares password hashes. A leading `!`, which locks the account, is not part of the hash. */

@@ -10,7 +10,7 @@ import type { Seen } from '../../../module/define.ts';
 import { caKeyQuery } from '../../../module/kubeadm-progress.ts';
 import { kubeletConfig, kubeletKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, int, withDefault } from '../../../module/params.ts';
-import { plan } from '../../../module/plan.ts';
+import { planOr } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -82,10 +82,7 @@ export default defineStep({
   returns: HostCa.extend({ folder: text('The folder that holds both CAs while the rotation lasts') }),
   convergence: ({ state }) => (state === 'read' ? 'reads' : state === 'generated' ? 'converges' : 'always'),
   observe: ({ state }) => [newCa, marks, caKeyQuery, ...(state === 'read' ? [usedFiles] : [])],
-  plan: (p, seen) => {
-    const changes = changesOf(p, seen);
-    return plan(changes, changes.length === 0 ? { why: 'no file has to change' } : {});
-  },
+  plan: (p, seen) => planOr(changesOf(p, seen), 'no file has to change'),
   result: ({ state }, seen) => ({
     folder: rotationDirectory,
     next: certificateFingerprints(caText(seen(newCa)))[0] ?? '',

@@ -8,7 +8,7 @@ import type { CommandQuery } from '../../../host/observation.ts';
 import type { Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { plan, planOr, refuse } from '../../../module/plan.ts';
 import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
@@ -81,7 +81,7 @@ function publishing(seen: Seen): Plan {
     ...(kubeconfig === stored ? [] : [settingCas('kube-public', 'cluster-info', { kubeconfig })]),
     ...(idOf(accepted) === idOf(own) ? [] : [settingCas('kube-system', authentication, { 'client-ca-file': own })]),
   ];
-  return plan(changes, changes.length === 0 ? { why: 'the cluster publishes these CAs' } : {});
+  return planOr(changes, 'the cluster publishes these CAs');
 }
 
 /** It also waits for a workload that has the mark, since an interrupted run may have set it a moment ago. */

@@ -16,7 +16,7 @@ import { parseGoJson } from '../../../host/go-json.ts';
 import type { Plan, Seen, Stage } from '../../../module/define.ts';
 import type { Inputs } from '../../../module/need.ts';
 import { choice, int, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse, staged } from '../../../module/plan.ts';
+import { plan, planOr, refuse, staged } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { asking, containerdHost, containerdUnit } from '../host/containerd-host.ts';
 import { fileNeed, rollbackMessage } from '../../kubeadm-config/host/kubeadm-render.ts';
@@ -90,8 +90,7 @@ function applying(p: Params, found: ReturnType<typeof compared>, decision: Decis
         });
   const enable = isEnabled && host.unit.state !== 'absent' ? [] : [systemctl('enable')];
   if (decision.restarts.length === 0) {
-    const changes = [...written(decision.files), ...enable];
-    return plan(changes, changes.length === 0 ? { why: 'containerd runs with the settings of the inventory' } : {});
+    return planOr([...written(decision.files), ...enable], 'containerd runs with the settings of the inventory');
   }
   const former = { ran: host.unit.state === 'running', servedCri: host.servesCri };
   return staged([...reconfigured(decision, former, p.timeout), ...enable], readBack(decision));

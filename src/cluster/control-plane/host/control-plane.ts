@@ -1,12 +1,13 @@
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
+import { fileText } from '../../../host/content.ts';
 import { pathOnHost } from '../../backup/contents.ts';
 import type { Component } from '../../kubeadm-config/files.ts';
 import { endpointText } from '../../../core/address.ts';
 import { ofThisCluster } from '../../../ha/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change, WaitUntil } from '../../../host/change.ts';
-import type { Condition } from '../../../host/condition.ts';
+import { answersAt, type Condition } from '../../../host/condition.ts';
 import { crictl, crictlWords } from '../../../host/crictl.ts';
 import type { FileQuery } from '../../../host/observation.ts';
 import { runShell } from '../../../module/change.ts';
@@ -42,9 +43,8 @@ export function stoppedQueryOf(component: Component): FileQuery {
 
 /** Returns the manifest of a component, even if `apiserver_restart` has stopped it; undefined if the host has none. */
 export function manifestText(component: Component, seen: Seen): string | undefined {
-  for (const fact of [seen(manifestQueryOf(component)), seen(stoppedQueryOf(component))])
-    if (fact.exists && fact.content !== undefined) return new TextDecoder().decode(fact.content);
-  return undefined;
+  const [running, away] = [seen(manifestQueryOf(component)), seen(stoppedQueryOf(component))];
+  return fileText(running) ?? fileText(away);
 }
 
 /** Returns the value of a flag in a manifest of kubeadm, which has one flag per line. */
@@ -89,22 +89,21 @@ export function healthOf(component: Component, manifest: string): HttpCondition 
     case 'kube-apiserver': {
       const url = at(flag('advertise-address', '127.0.0.1'), flag('secure-port', '6443'), '/readyz');
       // If anonymous requests are disabled, a healthy API server returns 401.
-      return { ...answers(url, flag('anonymous-auth', 'true') === 'false' ? [200, 401] : [200]), ...ofThisCluster };
+      return {
+        ...answersAt(url, { statuses: flag('anonymous-auth', 'true') === 'false' ? [200, 401] : [200] }),
+        ...ofThisCluster,
+      };
     }
     case 'etcd':
-      return answers(
+      return answersAt(
         `${flag('listen-metrics-urls', 'http://127.0.0.1:2381').split(',')[0]?.replace('//0.0.0.0', '//127.0.0.1')}/health`,
       );
+    // The controller manager and the scheduler sign their certificates themselves.
     case 'kube-controller-manager':
-      return answers(at(localOf(flag('bind-address', '127.0.0.1')), flag('secure-port', '10257'), '/healthz'));
+      return answersAt(at(localOf(flag('bind-address', '127.0.0.1')), flag('secure-port', '10257'), '/healthz'));
     case 'kube-scheduler':
-      return answers(at(localOf(flag('bind-address', '127.0.0.1')), flag('secure-port', '10259'), '/healthz'));
+      return answersAt(at(localOf(flag('bind-address', '127.0.0.1')), flag('secure-port', '10259'), '/healthz'));
   }
-}
-
-/** The controller manager and the scheduler sign their certificates themselves. */
-function answers(url: string, statuses: readonly number[] = [200]): HttpCondition {
-  return { kind: 'http', url, statuses, verifyTls: false, timeoutMs: 3000 };
 }
 
 const localOf = (address: string): string => (address === '0.0.0.0' || address === '::' ? '127.0.0.1' : address);

@@ -20,7 +20,7 @@ import { run, runShell, writeFile } from '../../../module/change.ts';
 import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, int, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { plan, planOr, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { kubectlWords } from '../../../modules/lib/kubectl.ts';
 import { bootFileQueries, inEffect, inEffectQueries, serviceLink, staleFiles } from '../host/prerequisites.ts';
@@ -71,7 +71,7 @@ function present(p: Params, seen: Seen): Plan {
     const script = `! command -v sysctl >/dev/null || exec sysctl --quiet --load=${sysctlFile}\nexec ${systemdSysctl} ${sysctlFile}`;
     changes.push(runShell(script, { touches, summary: `load ${sysctlFile}` }));
   }
-  return plan(changes, changes.length === 0 ? { why: 'the files and the kernel have these values' } : {});
+  return planOr(changes, 'the files and the kernel have these values');
 }
 
 const apiQuery = ({ timeout }: Params, { check }: Context) =>

@@ -9,7 +9,7 @@ import { contentOf } from '../../../host/content.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { run, writeFile } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { planOr, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { firewalld } from './machine_info/firewalld.ts';
@@ -85,6 +85,6 @@ export default defineStep({
       ...networkManagerChanges(p, seen),
       ...selinuxChanges(p, seen),
     ];
-    return plan(changes, changes.length === 0 ? { why: 'nothing of the system hinders the cluster' } : {});
+    return planOr(changes, 'nothing of the system hinders the cluster');
   },
 });

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { heldPackages } from '../package-repository.ts';
 import type { Seen } from '../../../module/define.ts';
-import { plan } from '../../../module/plan.ts';
+import { planOr } from '../../../module/plan.ts';
 import { managerOf, managerQueries } from '../../../modules/lib/package-manager/detect.ts';
 import { withExcluded } from '../../../modules/lib/package-manager/dnf-ini.ts';
 import { textAt, textQuery, writeText } from '../../../modules/lib/package-manager/text-file.ts';
@@ -70,7 +70,6 @@ export default defineStep({
   ],
   plan: (_p, seen) => {
     const format = managerOf({ proxy_environment: {} }, seen)?.format;
-    const changes = format === 'deb' ? ofApt(seen) : ofDnf(seen);
-    return plan(changes, changes.length === 0 ? { why: 'no installation restarts them' } : {});
+    return planOr(format === 'deb' ? ofApt(seen) : ofDnf(seen), 'no installation restarts them');
   },
 });

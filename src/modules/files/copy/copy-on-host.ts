@@ -17,7 +17,7 @@ import {
 import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../../lib/destination.ts';
 import type { ModeSpec } from '../../../module/mode.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { plan, planOr, refuse } from '../../../module/plan.ts';
 import { setAttributes } from '../../lib/put-file.ts';
 
 /** A copy within the host (`remote_src`). */
@@ -97,7 +97,7 @@ function planTree(copy: HostCopy, source: PresentFile, seen: Seen): Plan {
     if (typeof change === 'string') return refuse(change);
     if (change !== undefined) changes.push(change);
   }
-  return plan(changes, changes.length === 0 ? { why: 'every file of the directory is as asked' } : {});
+  return planOr(changes, 'every file of the directory is as asked');
 }
 
 /** New directories and files of a tree keep the permission bits of their sources. */

@@ -5,7 +5,7 @@ import type { FileFact, Observation } from '../../../host/observation.ts';
 import { differingAttributes, isEmpty, newAttributes, newFileMode } from '../../lib/attributes.ts';
 import type { Plan, Seen } from '../../../module/define.ts';
 import { type PathSpec, stateWord } from './path-spec.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { planOr, refuse } from '../../../module/plan.ts';
 import { setAttributes } from '../../lib/put-file.ts';
 
 /** Returns the path of the target for `state: link`. A relative target is resolved from the directory of the link. */
@@ -59,7 +59,7 @@ export function planLink(p: PathSpec, seen: Seen): Plan {
     const differing = differingAttributes({ ...p, mode: undefined }, fact);
     if (!isEmpty(differing)) changes.push(setAttributes(p.path, differing, false));
   }
-  return plan(changes, changes.length === 0 ? { why: `the link already points at ${src}` } : {});
+  return planOr(changes, `the link already points at ${src}`);
 }
 
 export function hardLinkQueries(p: PathSpec, seen: Seen): readonly Observation[] {
@@ -89,7 +89,7 @@ export function planHardLink(p: PathSpec, seen: Seen): Plan {
 function planAttributes(p: PathSpec, fact: Extract<FileFact, { exists: true }>, first: readonly Change[]): Plan {
   const differing = differingAttributes(p, fact);
   const changes = isEmpty(differing) ? first : [...first, setAttributes(p.path, differing, p.follow)];
-  return plan(changes, changes.length === 0 ? { why: 'the link and its attributes are as asked' } : {});
+  return planOr(changes, 'the link and its attributes are as asked');
 }
 
 function obstacleTo(p: PathSpec, fact: FileFact, what: 'symlink' | 'hard link', seen: Seen): Plan | undefined {
