@@ -18,7 +18,7 @@ import { type LabFiles, type LabPlaces, labFiles, labPlaces } from './places.ts'
 import { problem } from './problem.ts';
 import { isAlive, type ProcessId } from './processes.ts';
 import { sshAnswers, systemState, waitForHost } from './ready.ts';
-import { type LabHost, type LabShape, labHosts, labNetwork, labSubnets, unionShape } from './shape.ts';
+import { type LabHost, labHosts, labNetwork, labSubnets, unionShape } from './shape.ts';
 import { freeIndex, hasDoubles, type LabState, readState, writeState } from './state.ts';
 
 /** The result of `up`. */
@@ -30,7 +30,6 @@ export interface LabUpDone {
   readonly hosts: readonly LabHost[];
   /** The hosts that were created or started. */
   readonly started: readonly string[];
-  readonly doubles: boolean;
   /** The path of a kubectl for this machine, if the lab has one. */
   readonly kubectl?: string;
 }
@@ -69,15 +68,13 @@ export function nspawnUp(options: LabUpOptions, io: LabIo): Promise<LabUpDone> {
     const started = await startMissing({ ...state, versions }, files, parts, places);
     if (started.length > 0) io.say(`Started ${started.join(', ')}`);
     writeAccess(state, files, hosts);
-    const doubles = hasDoubles(state);
     const { inventory } = state;
     return {
       inventory,
       vars: varsPath(inventory),
       hosts,
       started,
-      doubles,
-      ...(doubles ? {} : { kubectl: files.kubectl }),
+      ...(hasDoubles(state) ? {} : { kubectl: files.kubectl }),
     };
   });
 }
@@ -216,7 +213,6 @@ export interface LabHostStatus extends LabHost {
 export interface LabStatus {
   readonly name: string;
   readonly provider: 'nspawn' | 'vagrant';
-  readonly shape: LabShape;
   readonly inventory: string;
   /** What the hosts run, in words. */
   readonly kubernetes: string;
@@ -235,10 +231,10 @@ export async function nspawnStatus(name: string, io: LabIo): Promise<LabStatus |
       ssh: await sshAnswers(host.address),
     })),
   );
-  const { shape, inventory, versions } = state;
+  const { inventory, versions } = state;
   const crictl = existsSync(files.doubles) ? ' with a test double of crictl' : '';
   const kubernetes = hasDoubles(state) ? 'test doubles of Kubernetes' : `Kubernetes ${versions.join(' and ')}${crictl}`;
-  return { name, provider: 'nspawn', shape, inventory, kubernetes, hosts };
+  return { name, provider: 'nspawn', inventory, kubernetes, hosts };
 }
 
 /**

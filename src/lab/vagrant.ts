@@ -137,7 +137,7 @@ export async function vagrantUp(options: LabUpOptions, io: LabIo): Promise<LabUp
     await must('vagrant', ['up', ...started], { env, onOutput });
   }
   await writeAccess(lab, dir, env, await kubernetesVars(lab, options));
-  return { inventory: lab.inventory, vars: varsPath(lab.inventory), hosts: lab.hosts, started, doubles: false };
+  return { inventory: lab.inventory, vars: varsPath(lab.inventory), hosts: lab.hosts, started };
 }
 
 /** Machines install Kubernetes from the official repository, unless they have got its programs from a folder. */
@@ -208,7 +208,6 @@ export async function vagrantStatus(lab: VagrantLab, io: LabIo): Promise<LabStat
   return {
     name: lab.name,
     provider: 'vagrant',
-    shape: lab.shape,
     inventory: lab.inventory,
     kubernetes: 'real Kubernetes',
     hosts,
