@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { someOf } from '../core/some-of.ts';
+import { readyText } from '../ha/api-server.ts';
 import { marginQueries, nameOf } from '../ha/cluster-view.ts';
 import {
   marginOf,
@@ -370,12 +371,7 @@ function loadProblem(
 
 function stateText(name: string, { view }: Observed): string {
   const status = view.ready.get(name);
-  if (status === undefined) return 'not asked';
-  if (status.ready) return 'ready';
-  if (status.foreign === true) return `belongs to another cluster (${status.error ?? ''})`;
-  return status.status === undefined
-    ? `does not answer (${status.error ?? 'no reason given'})`
-    : `answers ${status.status}`;
+  return status === undefined ? 'not asked' : readyText(status);
 }
 
 function marginRefusal(

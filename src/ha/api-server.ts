@@ -83,3 +83,9 @@ export function apiServerAt(
     apiServers.find((one) => one.name === name && one.port === port && isIP(one.address) !== isIP(address))
   );
 }
+
+export function readyText({ ready, status, error, foreign }: ReadyStatus): string {
+  if (ready) return 'ready';
+  if (foreign === true) return `belongs to another cluster (${error ?? ''})`;
+  return status === undefined ? `does not answer (${error ?? 'no reason given'})` : `answers ${status}`;
+}

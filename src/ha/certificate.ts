@@ -1,4 +1,5 @@
 import { createHash, X509Certificate } from 'node:crypto';
+import { tried } from '../core/result.ts';
 import { file } from '../host/ask.ts';
 import { fileText } from '../host/content.ts';
 import type { FileFact } from '../host/observation.ts';
@@ -28,14 +29,9 @@ export function certificateFingerprints(pem: string): readonly string[] {
 
 /** Returns the names and addresses for which a certificate is valid. */
 export function certificateNames(pem: string | undefined): readonly string[] {
-  try {
-    return (new X509Certificate(pem ?? '').subjectAltName ?? '')
-      .split(', ')
-      .flatMap((one) => /^(?:DNS|IP Address):(.+)/.exec(one)?.[1] ?? []);
-  } catch {
-    // The rule about certificates reports a damaged one.
-    return [];
-  }
+  // The rule about certificates reports a damaged one.
+  const names = tried(() => new X509Certificate(pem ?? '').subjectAltName) ?? '';
+  return names.split(', ').flatMap((one) => /^(?:DNS|IP Address):(.+)/.exec(one)?.[1] ?? []);
 }
 
 /**

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { endpointText } from '../core/address.ts';
+import { hashOf } from '../host/content.ts';
 import { shuttingDown, staleSessionsScript, type SupportFile } from './stale-sessions.ts';
 
 /** An API server behind the balancer. */
@@ -52,7 +52,7 @@ export const sessionsScript: SupportFile = supportFile('sessions', 'lua', staleS
 
 /** Names a file after its content. haproxy reads the file only on reload, so the configuration must change with it. */
 export function supportFile(name: string, ending: string, text: string): SupportFile {
-  return { name: `${name}-${hashOf(text).slice(0, 12)}.${ending}`, text };
+  return { name: `${name}-${hashOf('sha256', text).slice(0, 12)}.${ending}`, text };
 }
 
 /** The oldest version of haproxy that supports all settings of the configuration. */
@@ -73,7 +73,7 @@ export const oldestVersion: HaproxyVersion = { major: 2, minor: 6 };
  */
 export function renderConfig(config: BalancerConfig): string {
   const lines = linesOf(config);
-  const hash = hashOf(lines.join('\n'));
+  const hash = hashOf('sha256', lines.join('\n'));
   const served = `  http-request return status 200 content-type text/plain string "${hash}" if { path /hlb-config }`;
   return `${lines.map((line) => (line === hashPlace ? served : line)).join('\n')}\n`;
 }
@@ -83,7 +83,7 @@ export function renderConfig(config: BalancerConfig): string {
  * serves it.
  */
 export function configHash(config: BalancerConfig): string {
-  return hashOf(linesOf(config).join('\n'));
+  return hashOf('sha256', linesOf(config).join('\n'));
 }
 
 /**
@@ -93,7 +93,7 @@ export function configHash(config: BalancerConfig): string {
 export function writtenHash(text: string): string | undefined {
   const lines = text.replace(/\n$/, '').split('\n');
   const at = lines.findIndex((line) => servedLine.test(line));
-  return at === -1 ? undefined : hashOf(lines.with(at, hashPlace).join('\n'));
+  return at === -1 ? undefined : hashOf('sha256', lines.with(at, hashPlace).join('\n'));
 }
 
 /** Returns the addresses where the clients reach the API, in a text that `renderConfig` has written. */
@@ -109,10 +109,6 @@ const lastResort = ['force-persist', 'use-server %[lua.slow_server]'].map(
 
 const hashPlace = '#hash#';
 const servedLine = /^ {2}http-request return .* if \{ path \/hlb-config \}$/;
-
-function hashOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
-}
 
 function linesOf(config: BalancerConfig): readonly string[] {
   const { aliveStatuses } = config;

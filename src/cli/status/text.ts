@@ -4,6 +4,7 @@ import { type Paint, painter } from '../../core/paint.ts';
 import { printableLine } from '../../core/printable.ts';
 import { someOf } from '../../core/some-of.ts';
 import { textWidth } from '../../core/width.ts';
+import { readyText } from '../../ha/api-server.ts';
 import type {
   ApiServerStatus,
   ClusterStatus,
@@ -116,11 +117,8 @@ function configCell({ servedHash, fileHash, reloadFailed }: NodeStatus, paint: P
   return style(`${servedHash.slice(0, 8)}, file ${fileHash?.slice(0, 8) ?? "not hlb's"}`);
 }
 
-function apiText({ name, ready, status, error, foreign }: ApiServerStatus, paint: Paint): string {
-  if (ready) return `${name} ${paint('green', 'ready')}`;
-  if (foreign === true) return `${name} ${paint('red', `belongs to another cluster (${error ?? ''})`)}`;
-  return `${name} ${paint('red', status === undefined ? `does not answer (${error ?? 'no reason given'})` : `answers ${status}`)}`;
-}
+const apiText = (server: ApiServerStatus, paint: Paint): string =>
+  `${server.name} ${paint(server.ready ? 'green' : 'red', readyText(server))}`;
 
 function addressText(vip: NonNullable<ClusterStatus['vip']>, paint: Paint): string {
   const { address, holders, announcers, problem } = vip;
