@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { type DiagnosticFormat, formatDiagnostics } from '../core/diagnostic-text.ts';
 import { exitCodes } from '../core/exit-codes.ts';
+import { painter } from '../core/paint.ts';
 import type { Redactor } from '../core/redact.ts';
 import { counted } from '../report/counted.ts';
 import type { Output, System } from '../system/system.ts';
@@ -49,4 +50,12 @@ function summary(diagnostics: readonly Diagnostic[]): string {
     ...(warnings > 0 ? [counted(warnings, 'warning')] : []),
   ];
   return parts.join(' and ');
+}
+
+/** Returns what paints lines for an output, and writes them there without secrets. */
+export function writerOf(output: Output, { redactor }: { readonly redactor: Redactor }, { color }: OutputOptions) {
+  return {
+    paint: painter(color && output.color, { ...output, redact: redactor.text }),
+    write: (lines: readonly string[]): void => output.write(`${redactor.text(lines.join('\n'))}\n`),
+  };
 }

@@ -3,7 +3,6 @@ import { reasonsAgainst } from '../../cluster/adoption/recognize.ts';
 import { settings } from '../../cluster/settings/all.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { painter } from '../../core/paint.ts';
 import { pathIn } from '../../core/path-in.ts';
 import { createRedactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -15,7 +14,7 @@ import { localFiles } from '../../system/files.ts';
 import { runProgram } from '../../system/run-program.ts';
 import type { System } from '../../system/system.ts';
 import { written } from '../../vars/written.ts';
-import { writeDiagnostics } from '../diagnostics.ts';
+import { refuse as refuseWith, writerOf } from '../diagnostics.ts';
 import { findDue } from '../due/find.ts';
 import { dueText } from '../due/text.ts';
 import { readExtraVars } from '../input/extra-vars.ts';
@@ -40,11 +39,8 @@ export async function adopt(contact: string, folder: string, options: AdoptOptio
   return withNodes(hints.value, around, (nodes) => adoptNodes(nodes, folder, around));
 }
 
-function refuse(diagnostics: readonly Diagnostic[], { options, system, redactor }: Around): number {
-  const color = options.color && system.err.color;
-  writeDiagnostics(diagnostics, { output: system.err, format: options.format, color, redactor });
-  return exitCodes.badInput;
-}
+const refuse = (diagnostics: readonly Diagnostic[], { options, system, redactor }: Around): number =>
+  refuseWith(diagnostics, system, { ...options, redactor });
 
 async function hintsOf(contact: string, options: AdoptOptions): Promise<Result<Hints, readonly Diagnostic[]>> {
   const wrong = (expected: string, found: string, example: string) =>
@@ -74,15 +70,10 @@ function extraOf({ extraVars = [] }: AdoptOptions): JsonObject {
   return Object.fromEntries(kept.map(([name, { term }]) => [name, toJson(written(term))]));
 }
 
-function printer({ options, system: { out }, redactor }: Around) {
-  const paint = painter(options.color && out.color, { ...out, redact: redactor.text });
-  return { paint, print: (lines: readonly string[]): void => out.write(`${redactor.text(lines.join('\n'))}\n`) };
-}
-
 async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise<number> {
   const { found, hosts, unreached, signal } = nodes;
   const { system, redactor } = around;
-  const { paint, print } = printer(around);
+  const { paint, write: print } = writerOf(around.system.out, around, around.options);
   const now = (): number => system.clock.now() / 1000;
   const against = reasonsAgainst(found);
   const result = against.length === 0 ? await importCluster(found, hosts) : undefined;
@@ -136,7 +127,7 @@ export const withoutLookups = (folder: string) => ({
 
 /** Reads the project back from its files, and lets the rules of `hlb plan` judge it. */
 async function showPlan({ passwords, logins }: Nodes, folder: string, files: Written, around: Around): Promise<number> {
-  const { paint, print } = printer(around);
+  const { paint, write: print } = writerOf(around.system.out, around, around.options);
   const into = folder === '.' ? '' : `, after "cd ${shellQuote(folder)}"`;
   const extra = readExtraVars(around.options.extraVars ?? [], localFiles.readFile).variables.values();
   const ofOperator = JSON.stringify([...logins.values(), ...[...extra].map(({ term }) => toJson(written(term)))]);

@@ -6,6 +6,7 @@ import { withoutSecrets } from '../../cluster/kubeadm-config/secrets.ts';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import { settings } from '../../cluster/settings/all.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
+import { objectAt } from '../../modules/lib/kube-objects.ts';
 
 export interface NewInventory {
   readonly draft: Draft;
@@ -38,15 +39,10 @@ function common([first = {}, ...others]: readonly JsonObject[], mergesFields = t
       if (ofOneHost.includes(name)) return [];
       if (!mergesFields || !isJsonObject(value))
         return others.every((other) => isDeepStrictEqual(other[name], value)) ? [[name, value]] : [];
-      const shared = common([value, ...others.map((other) => mappingAt(other, name))], false);
+      const shared = common([value, ...others.map((other) => objectAt(other, name))], false);
       return Object.keys(shared).length === 0 ? [] : [[name, shared]];
     }),
   );
-}
-
-function mappingAt(values: JsonObject, name: string): JsonObject {
-  const value = values[name];
-  return isJsonObject(value) ? value : {};
 }
 
 function without(values: JsonObject, shared: JsonObject): JsonObject {
@@ -54,7 +50,7 @@ function without(values: JsonObject, shared: JsonObject): JsonObject {
     Object.entries(values).flatMap(([name, value]): (readonly [string, Json])[] => {
       if (isDeepStrictEqual(shared[name], value)) return [];
       if (!isJsonObject(value)) return [[name, value]];
-      const own = Object.entries(value).filter(([field]) => !(field in mappingAt(shared, name)));
+      const own = Object.entries(value).filter(([field]) => !(field in objectAt(shared, name)));
       return [[name, Object.fromEntries(own)]];
     }),
   );

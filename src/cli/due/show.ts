@@ -2,15 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { painter } from '../../core/paint.ts';
 import { localFiles } from '../../system/files.ts';
-import { printProblems } from '../diagnostics.ts';
+import { printProblems, writerOf } from '../diagnostics.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
 import { problem } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
-import type { Output, System } from '../../system/system.ts';
+import type { System } from '../../system/system.ts';
 import { blockingIn, duePath, duePlayText } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { doctorText, dueJson, dueText, type PreviewedWork, warningText } from './text.ts';
@@ -104,13 +103,6 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
 
 const isBlocked = ({ work }: FoundDue): boolean => blockingIn(work).length > 0;
 const dueIn = ({ work }: FoundDue): readonly PreviewedWork[] => work.filter((one) => one.kind === 'due');
-
-function writerOf(output: Output, { redactor }: FoundDue, { color }: DueOptions) {
-  return {
-    paint: painter(color && output.color, { ...output, redact: redactor.text }),
-    write: (lines: readonly string[]): void => output.write(`${redactor.text(lines.join('\n'))}\n`),
-  };
-}
 
 function print(found: FoundDue, given: string, options: ShowDueOptions, { out }: System): void {
   const { json, limit } = options;
