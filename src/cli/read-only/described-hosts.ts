@@ -7,10 +7,9 @@ import { type Json, toJson } from '../../core/value.ts';
 import { hostShell } from '../../engine/connection/open-shell.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import type { RunContext } from '../../engine/context.ts';
-import { answererFor } from '../../engine/controller/answerer.ts';
-import { createAnswers, settle } from '../../engine/controller/ask.ts';
+import { settle } from '../../engine/controller/ask.ts';
 import { openPlay } from '../../engine/play/open-play.ts';
-import { environmentOf } from '../../engine/variables/variables.ts';
+import { scopeOfPlay } from '../../engine/variables/variables.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { valueOf } from '../../vars/value-of.ts';
 
@@ -35,8 +34,7 @@ export async function describedHosts(run: RunContext, play: Play): Promise<Resul
   const batch = { play: context, hosts: context.hosts, size: context.hosts.length };
   const found: DescribedHost[] = [];
   for (const host of context.hosts) {
-    const answers = createAnswers(answererFor(context, { file: play.at.source.path }));
-    const env = environmentOf(batch, host, {}, answers);
+    const { env, answers } = scopeOfPlay(batch, host);
     const values: Json[] = [];
     // The size of the cluster grows with the hosts, so only the first one reads it.
     for (const name of ['hlb_node', 'ansible_host', ...(found.length === 0 ? ['hlb_cluster'] : [])]) {

@@ -1,13 +1,12 @@
 import type { Failure } from '../../core/failure.ts';
+import { once } from '../../core/memo.ts';
 import { type Result, err } from '../../core/result.ts';
 import type { JsonObject } from '../../core/value.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { Call } from '../task/call.ts';
 import { templateFailure } from '../failures.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfPlay, scopeOfTask } from '../variables/variables.ts';
 import type { ConnectionPool } from './connections.ts';
 import type { Intend, Shell } from './shell.ts';
 import { type Reach, reachOf } from './target.ts';
@@ -107,17 +106,11 @@ function openerOf(
  */
 export function hostShell(host: HostState, batch: BatchContext, purpose?: string): Shell {
   const { pool, options } = batch.play.run;
-  const { keywords, at } = batch.play.play;
-  const reach = async (): Promise<Result<Reach, Failure>> => {
-    const answers = createAnswers(answererFor(batch.play, { file: at.source.path }));
-    const found = await reachOf(host.name, keywords, environmentOf(batch, host, {}, answers), answers, options);
+  const reached = once(async (): Promise<Result<Reach, Failure>> => {
+    const { env, answers } = scopeOfPlay(batch, host);
+    const found = await reachOf(host.name, batch.play.play.keywords, env, answers, options);
     return found.ok ? found : err(templateFailure(found.error));
-  };
-  let found: Promise<Result<Reach, Failure>> | undefined;
-  const reached = (): Promise<Result<Reach, Failure>> => {
-    found ??= reach();
-    return found;
-  };
+  });
   return {
     check: true,
     assumed: [],
@@ -134,11 +127,9 @@ export function hostShell(host: HostState, batch: BatchContext, purpose?: string
  */
 export async function findReach(call: Call, host: HostState, batch: BatchContext): Promise<Result<Reach, Failure>> {
   const { options } = batch.play.run;
-  const { keywords, role } = call.task;
-  const { delegate, item } = call;
-  const setting = { keywords, role, ...(item === undefined ? {} : { extra: item.variables }) };
-  const answers = delegate === undefined ? call.answers : createAnswers(answererFor(batch.play, call.task));
-  const env = delegate === undefined ? call.env : environmentOf(batch, batch.play.run.host(delegate), setting, answers);
-  const found = await reachOf(delegate ?? host.name, keywords, env, answers, options);
+  const { task, delegate, item } = call;
+  const { env, answers } =
+    delegate === undefined ? call : scopeOfTask(batch, batch.play.run.host(delegate), task, item?.variables);
+  const found = await reachOf(delegate ?? host.name, task.keywords, env, answers, options);
   return found.ok ? found : err(templateFailure(found.error));
 }

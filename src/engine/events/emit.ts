@@ -8,10 +8,8 @@ import type { Term } from '../../vars/term.ts';
 import type { BatchContext, Inside, PlayContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { failedResult } from '../failures.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
 import { handlersOf } from '../play/handler-names.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 
 /** Returns the display name of a task, as Ansible prints it: `role : name`, or the action if it has no name. */
 function nameOf(task: Task | Include, batch: BatchContext, host: HostState | undefined): string {
@@ -31,11 +29,7 @@ export function ownName(task: Task | Include, batch: BatchContext, host: HostSta
 function textOf(term: Term, task: Task | Include, batch: BatchContext, host: HostState | undefined): string {
   if (term.kind === 'constant') return toText(term.value);
   if (host !== undefined) {
-    const answers = createAnswers(answererFor(batch.play, task));
-    const outcome = evaluateTerm(
-      term,
-      environmentOf(batch, host, { keywords: task.keywords, role: task.role }, answers),
-    );
+    const outcome = evaluateTerm(term, scopeOfTask(batch, host, task).env);
     if (outcome.kind === 'value') return toText(outcome.value);
   }
   return term.kind === 'template' ? term.template.text : '';

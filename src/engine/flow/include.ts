@@ -3,15 +3,13 @@ import { type DataObject, toData } from '../../core/value.ts';
 import type { IncludedTasks } from '../../playbook/load-include.ts';
 import type { Include, Role } from '../../playbook/tree.ts';
 import type { BatchContext, Inside, RunEntries } from '../context.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
 import { reportFailure, reportIncluded, reportSkipped, reportUnknown, startTask } from '../events/emit.ts';
 import type { Uncertainty, HostState } from '../host-state.ts';
 import { noteRoles } from '../play/role-once.ts';
 import { refused } from '../failures.ts';
 import { flag } from '../task/keyword.ts';
 import { markHostUncertain } from '../task/uncertain.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 import { loadIncluded, type Wanted, wantedBy, withVars } from '../play/included.ts';
 
 /** A dynamic include that is running. */
@@ -107,10 +105,9 @@ async function includers(
   hosts: readonly HostState[],
   batch: BatchContext,
 ): Promise<readonly HostState[]> {
-  const { keywords, role } = include;
   const [first] = hosts;
-  if (first === undefined || keywords.runOnce === undefined) return hosts;
-  const answers = createAnswers(answererFor(batch.play, include));
-  const once = await flag(keywords.runOnce, environmentOf(batch, first, { keywords, role }, answers), answers, false);
+  if (first === undefined || include.keywords.runOnce === undefined) return hosts;
+  const { env, answers } = scopeOfTask(batch, first, include);
+  const once = await flag(include.keywords.runOnce, env, answers, false);
   return once.ok && once.value ? [first] : hosts;
 }

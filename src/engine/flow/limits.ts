@@ -5,9 +5,7 @@ import type { BatchContext } from '../context.ts';
 import { ownName } from '../events/emit.ts';
 import { type HostState, isOut } from '../host-state.ts';
 import { flag, numeric } from '../task/keyword.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 
 /**
  * Returns whether a task may ignore errors: `ignore_errors` is set to anything but a literal false. `any_errors_fatal`
@@ -24,8 +22,7 @@ function mayIgnore({ keywords: { ignoreErrors } }: Task): boolean {
 export async function enforceLimits(task: Task, hosts: readonly HostState[], batch: BatchContext): Promise<void> {
   const first = hosts.find(isOut);
   if (first === undefined) return;
-  const answers = createAnswers(answererFor(batch.play, task));
-  const env = environmentOf(batch, first, { keywords: task.keywords, role: task.role }, answers);
+  const { env, answers } = scopeOfTask(batch, first, task);
   const fatal = await flag(task.keywords.anyErrorsFatal, env, answers, false);
   if (fatal.ok && fatal.value && !mayIgnore(task))
     return stopAll(task, hosts, batch, `"any_errors_fatal" is set and "${first.name}" failed`);

@@ -1,4 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
+import { once } from '../../core/memo.ts';
 import { toText } from '../../expr/runtime/text.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
@@ -11,7 +12,7 @@ import { holds } from '../task/conditions.ts';
 import { markHostUncertain } from '../task/uncertain.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { createAnswers, settle } from '../controller/ask.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { environmentOf, scopeOfTask } from '../variables/variables.ts';
 
 type Flush = (batch: BatchContext, hosts: readonly HostState[]) => Promise<void>;
 
@@ -89,15 +90,6 @@ export async function runMeta(
   }
 }
 
-/** Returns a function that does something at its first call only. */
-function once(act: () => void): () => void {
-  let isDone = false;
-  return () => {
-    if (!isDone) act();
-    isDone = true;
-  };
-}
-
 type Decision =
   | { readonly kind: 'run' }
   | { readonly kind: 'skip'; readonly condition: string }
@@ -107,8 +99,7 @@ type Decision =
 
 /** Evaluates the condition of a `meta` task on a host. */
 async function decide(task: Task, host: HostState, batch: BatchContext): Promise<Decision> {
-  const answers = createAnswers(answererFor(batch.play, task));
-  const env = environmentOf(batch, host, { keywords: task.keywords, role: task.role }, answers);
+  const { env, answers } = scopeOfTask(batch, host, task);
   const verdict = await holds(task.keywords.when, env, answers);
   const isUnknown = verdict.kind === 'failed' && verdict.error.reason === 'unknown';
   const because = host.uncertain?.because ?? (isUnknown ? verdict.error.message : undefined);
@@ -122,8 +113,7 @@ async function decide(task: Task, host: HostState, batch: BatchContext): Promise
 async function actionOf(task: Task, host: HostState, batch: BatchContext): Promise<string> {
   const term = task.args.kind === 'mapping' ? [...task.args.entries.values()][0] : undefined;
   if (term === undefined) return '';
-  const answers = createAnswers(answererFor(batch.play, task));
-  const env = environmentOf(batch, host, { keywords: task.keywords, role: task.role }, answers);
+  const { env, answers } = scopeOfTask(batch, host, task);
   const outcome = await settle(() => evaluateTerm(term, env), answers);
   return outcome.kind === 'value' ? toText(outcome.value) : '';
 }

@@ -12,8 +12,6 @@ import type { Play } from '../../playbook/tree.ts';
 import { evaluateFormula } from '../../vars/evaluate.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import type { BatchContext, PlayContext, RunContext } from '../context.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
 import type { HostState } from '../host-state.ts';
 import { openPlay } from '../play/open-play.ts';
 import { selects } from '../play/selection.ts';
@@ -21,7 +19,7 @@ import { holds } from '../task/conditions.ts';
 import { interpretersOf } from '../task/interpreters.ts';
 import { optional } from '../task/keyword.ts';
 import { type Knowledge, observe } from '../task/observe.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 
 interface Obstacle {
   readonly message: string;
@@ -90,8 +88,7 @@ async function hostOf(
 ): Promise<HostState | undefined> {
   // An earlier task may create the environment of Python that this one names.
   if (task.keywords.vars.some((layer) => layer.has('ansible_python_interpreter'))) return undefined;
-  const answers = createAnswers(answererFor(batch.play, task));
-  const env = environmentOf(batch, host, { keywords: task.keywords, role: task.role, extra }, answers);
+  const { env, answers } = scopeOfTask(batch, host, task, extra);
   for (const condition of [...includes, task].flatMap(({ keywords }) => keywords.when)) {
     const { variables, computed, lookups } = condition.names;
     // Before the facts are there, `ansible_facts` is an empty mapping.

@@ -13,9 +13,7 @@ import { runGroupOnHost } from '../task/host-group.ts';
 import { flag, numeric } from '../task/keyword.ts';
 import type { TaskResult } from '../task/task-result.ts';
 import { dependsOn } from '../task/unknown.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 import { isLastGroup, leaveHosts } from './leave-hosts.ts';
 import { enforceLimits, stopAll } from './limits.ts';
 
@@ -123,8 +121,7 @@ async function groupSettings(task: Task, host: HostState, batch: BatchContext): 
   const { runOnce, throttle } = task.keywords;
   const always = onceByNature.has(task.module.name);
   if (runOnce === undefined && throttle === undefined) return { once: always, throttle: undefined };
-  const answers = createAnswers(answererFor(batch.play, task));
-  const env = environmentOf(batch, host, { keywords: task.keywords, role: task.role }, answers);
+  const { env, answers } = scopeOfTask(batch, host, task);
   const once = await flag(runOnce, env, answers, false);
   const most = await numeric('throttle', throttle, env, answers);
   const number = most.ok ? (most.value ?? 0) : 0;
@@ -183,8 +180,7 @@ async function settleTask(
 }
 
 async function ignoresUnreachable(task: Task, host: HostState, batch: BatchContext): Promise<boolean> {
-  const answers = createAnswers(answererFor(batch.play, task));
-  const env = environmentOf(batch, host, { keywords: task.keywords, role: task.role }, answers);
+  const { env, answers } = scopeOfTask(batch, host, task);
   const ignored = await flag(task.keywords.ignoreUnreachable, env, answers, false);
   return ignored.ok && ignored.value;
 }

@@ -8,7 +8,7 @@ import type { HostState } from '../host-state.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { createAnswers, settle } from '../controller/ask.ts';
 import type { Call } from '../task/call.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { environmentOf, scopeOfTask } from '../variables/variables.ts';
 import { handlersNamed, handlersOf } from './handler-names.ts';
 
 /**
@@ -115,10 +115,9 @@ async function namesOfHandlers(host: HostState, batch: BatchContext): Promise<Re
 }
 
 async function nameOf(handler: Handler, host: HostState, batch: BatchContext): Promise<Value | undefined> {
-  const { name, keywords, role } = handler;
+  const { name } = handler;
   if (name === undefined || name.kind === 'constant') return name?.value;
-  const answers = createAnswers(answererFor(batch.play, handler));
-  const env = environmentOf(batch, host, { keywords, role }, answers);
+  const { env, answers } = scopeOfTask(batch, host, handler);
   const outcome = await settle(() => evaluateTerm(name, env), answers);
   return outcome.kind === 'value' ? outcome.value : undefined;
 }

@@ -7,10 +7,9 @@ import type { Bridged, BridgedContext } from '../../module/define.ts';
 import type { Task } from '../../playbook/tree.ts';
 import { valueOf } from '../../vars/value-of.ts';
 import type { BatchContext } from '../context.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers, settle } from '../controller/ask.ts';
+import { settle } from '../controller/ask.ts';
 import type { HostState } from '../host-state.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 import type { Evaluated } from './keyword.ts';
 
 interface Place {
@@ -29,9 +28,7 @@ export async function interpretersOf(
 ): Promise<Evaluated<Pick<BridgedContext, 'python' | 'interpreter'>>> {
   const { run } = batch.play;
   const worksOn = delegate === undefined ? host : run.host(delegate);
-  const answers = createAnswers(answererFor(batch.play, task));
-  const setting = { keywords: task.keywords, role: task.role, ...(extra === undefined ? {} : { extra }) };
-  const env = environmentOf(batch, worksOn, setting, answers);
+  const { env, answers } = scopeOfTask(batch, worksOn, task, extra);
   const read = async (name: string | undefined): Promise<Evaluated<string | undefined>> => {
     if (name === undefined || env.resolve(name) === undefined) return ok(undefined);
     const outcome = await settle(() => valueOf(name, env) ?? { kind: 'value', value: null }, answers);

@@ -5,9 +5,7 @@ import { parameterName } from '../../module/arguments.ts';
 import type { Task } from '../../playbook/tree.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers } from '../controller/ask.ts';
-import { environmentOf } from '../variables/variables.ts';
+import { scopeOfTask } from '../variables/variables.ts';
 import { defaultsOf, evaluateArgument, evaluateArguments } from './arguments.ts';
 
 /** The known part of a task's arguments, for tasks whose plan is unknown. */
@@ -25,13 +23,7 @@ export async function knownArguments(
   host: HostState,
   batch: BatchContext,
 ): Promise<KnownArguments> {
-  const answers = createAnswers(answererFor(batch.play, task));
-  const setting = {
-    keywords: task.keywords,
-    role: task.role,
-    ...(variables === undefined ? {} : { extra: variables }),
-  };
-  const env = environmentOf(batch, host, setting, answers);
+  const { env, answers } = scopeOfTask(batch, host, task, variables);
   const all = await evaluateArguments(task, env, answers, batch.play.run.options.onSecret);
   if (all.ok) return argumentsIn(all.value.params);
   const texts = new Map<string, string | undefined>();

@@ -11,10 +11,9 @@ import type { BatchContext, PlayEvaluator, RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { RunOptions } from '../options.ts';
 import { refused, templateFailure } from '../failures.ts';
-import { answererFor } from '../controller/answerer.ts';
-import { createAnswers, settle } from '../controller/ask.ts';
+import { settle } from '../controller/ask.ts';
 import { candidates } from '../controller/search.ts';
-import { environmentOf, known } from './variables.ts';
+import { known, scopeOfPlay } from './variables.ts';
 import { readVariables } from '../controller/vars-file.ts';
 
 /**
@@ -116,9 +115,7 @@ async function loadOne(
   files: VarsFiles,
   warn: (message: string) => void,
 ): Promise<Result<Variables, Failure>> {
-  const { play } = batch.play;
-  const answers = createAnswers(answererFor(batch.play, { file: play.at.source.path }));
-  const env = environmentOf(batch, host, {}, answers);
+  const { env, answers } = scopeOfPlay(batch, host);
   const tried: string[] = [];
   for (const term of file.candidates) {
     const outcome = await settle(() => evaluateTerm(term, env), answers);

@@ -6,11 +6,12 @@ import { hostLayers } from '../../inventory/layers.ts';
 import { noKeywords } from '../../playbook/inherit.ts';
 import { inOrder } from '../../playbook/precedence.ts';
 import { bareRoleName } from '../../playbook/read/role/role-files.ts';
-import type { Keywords, Role } from '../../playbook/tree.ts';
+import type { Include, Keywords, Role, Task } from '../../playbook/tree.ts';
 import { createScope } from '../../vars/scope.ts';
 import type { Level, Term, Variable, Variables } from '../../vars/term.ts';
 import type { BatchContext } from '../context.ts';
-import type { Answers } from '../controller/ask.ts';
+import { answererFor } from '../controller/answerer.ts';
+import { type Answers, createAnswers } from '../controller/ask.ts';
 import { rolesAround } from '../controller/search.ts';
 import type { HostState } from '../host-state.ts';
 import { failedTask } from './failed-task.ts';
@@ -23,7 +24,7 @@ export interface Setting {
   readonly keywords?: Keywords;
   readonly role?: Role | undefined;
   /** Loop variables and other variables of this evaluation only. They have the highest precedence. */
-  readonly extra?: ReadonlyMap<string, Value>;
+  readonly extra?: ReadonlyMap<string, Value> | undefined;
   /** The task's own result under its `register` name, for conditions such as `failed_when`. */
   readonly own?: Variables;
   /** The host that the task is delegated to. */
@@ -107,6 +108,18 @@ export function environmentOf(batch: BatchContext, host: HostState, setting: Set
     now: () => clock.now(),
     random,
   };
+}
+
+/** Returns what a term of a task needs on a host: its variables, and the answers to its lookups. */
+export function scopeOfTask(batch: BatchContext, host: HostState, task: Task | Include, extra?: Setting['extra']) {
+  const answers = createAnswers(answererFor(batch.play, task));
+  return { env: environmentOf(batch, host, { keywords: task.keywords, role: task.role, extra }, answers), answers };
+}
+
+/** Like `scopeOfTask`, for a term of the play itself. */
+export function scopeOfPlay(batch: BatchContext, host: HostState) {
+  const answers = createAnswers(answererFor(batch.play, { file: batch.play.play.at.source.path }));
+  return { env: environmentOf(batch, host, {}, answers), answers };
 }
 
 function scopeOf(batch: BatchContext, host: HostState, setting: Setting, answers: Answers): Environment {
