@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { Failure } from '../../core/failure.ts';
+import { getOrAdd } from '../../core/memo.ts';
 import type { Result } from '../../core/result.ts';
 import type { Become, Connection, Session, Target, Transport } from '../../host/session.ts';
 
@@ -35,11 +36,8 @@ export function createConnectionPool(transport: Transport, signal: AbortSignal, 
   const spent = new Map<string, number>();
   const dropped = new Set<string>();
 
-  const opening = (key: string, target: Target): Promise<Result<Connection, Failure>> => {
-    const found = open.get(key) ?? transport.connect(target, dropped.has(key) ? halted : ended);
-    open.set(key, found);
-    return found;
-  };
+  const opening = (key: string, target: Target): Promise<Result<Connection, Failure>> =>
+    getOrAdd(open, key, () => transport.connect(target, dropped.has(key) ? halted : ended));
 
   const connection = async (target: Target): Promise<Result<Connection, Failure>> => {
     const key = keyOf(target);

@@ -204,13 +204,8 @@ function exists(cache: InputCache, path: string): boolean {
   return tried(() => find(cache, path) !== undefined) ?? false;
 }
 
-function hashes(bytes: Uint8Array): { readonly sha256: string; readonly sha1: string; readonly md5: string } {
-  return { sha256: hash('sha256', bytes), sha1: hash('sha1', bytes), md5: hash('md5', bytes) };
-}
-
-function inlineFile(path: string, mode: number, bytes: Uint8Array): FileInput {
-  const { sha256, sha1, md5 } = hashes(bytes);
-  return { path, mode, content: { kind: 'bytes', bytes, sha256 }, sha1, md5 };
+function inlineFile(path: string, mode: number, bytes: Uint8Array): TemplateInput {
+  return { path, mode, content: contentOf(bytes), sha1: hash('sha1', bytes), md5: hash('md5', bytes) };
 }
 
 /** Reads a large file piece by piece, since an image may be larger than the memory. */
@@ -225,16 +220,12 @@ async function streamedFile(path: string, mode: number, checksums: boolean): Pro
 async function cachedFile(cache: InputCache, path: string, checksums: boolean): Promise<FileInput> {
   const info = infoOf(cache, path);
   const key = `${path}\0${info.ctimeMs}\0${info.size}\0${checksums || info.size <= inlineLimit}`;
-  const before = cache.files.get(key);
-  if (before !== undefined) return before;
-  const reading = (async (): Promise<FileInput> => {
+  return getOrAdd(cache.files, key, async () => {
     const mode = info.mode & 0o7777;
     if (info.size > inlineLimit) return streamedFile(path, mode, checksums);
     // All hosts wait for this, and an asynchronous read takes four turns of a busy event loop.
     return inlineFile(path, mode, info.isFile() ? readFileSync(path) : await readFile(path));
-  })();
-  cache.files.set(key, reading);
-  return reading;
+  });
 }
 
 /** Decrypts a file that is completely encrypted with Ansible Vault. Returns other files unchanged. */
@@ -243,9 +234,7 @@ async function opened(file: FileInput, decrypts: boolean, cache: InputCache): Pr
   if (vault === undefined) return ok(file);
   const plain = cache.open(file.path, vault);
   if (!plain.ok) return err({ kind: 'missing', message: plain.error });
-  const bytes = bytesOf(plain.value);
-  const { sha256, sha1, md5 } = hashes(bytes);
-  return ok({ ...file, content: { kind: 'bytes', bytes, sha256 }, sha1, md5 });
+  return ok({ ...file, ...inlineFile(file.path, file.mode, bytesOf(plain.value)) });
 }
 
 /**
@@ -390,11 +379,7 @@ async function renderTemplate(
   if (outcome.kind === 'failed') return err({ kind: 'template', error: outcome.error });
   const mode = infoOf(setting.cache, path).mode & 0o7777;
   return ok(
-    lastRendered(compiled.value, [outcome, mode], () => {
-      const bytes = bytesOf(toText(outcome.value));
-      const { sha256, sha1, md5 } = hashes(bytes);
-      return { path, mode, content: { kind: 'bytes', bytes, sha256 }, sha1, md5 };
-    }),
+    lastRendered(compiled.value, [outcome, mode], () => inlineFile(path, mode, bytesOf(toText(outcome.value)))),
   );
 }
 

@@ -1,10 +1,11 @@
 import { formatDiagnostics } from '../../core/diagnostic-text.ts';
+import { hasErrors } from '../../core/diagnostic.ts';
 import { perObject, perText } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { fromData, isDataObject, isList, isMapping, type DataObject, toData, type Value } from '../../core/value.ts';
 import { compileTemplate, hasTemplate } from '../../expr/compile.ts';
 import { isNothing } from '../../playbook/read/text.ts';
-import type { Level, Term, Variable, Variables } from '../../vars/term.ts';
+import type { Term, Variable, Variables } from '../../vars/term.ts';
 import { variablesOf } from '../../vars/variables.ts';
 import { plainValue } from '../../vars/yaml11.ts';
 import type { YamlScalar } from '../../yaml/node.ts';
@@ -18,7 +19,6 @@ type VarsSource = Pick<RunOptions, 'readFile' | 'decrypt'>;
 /** Reads the variables of a YAML or JSON file with their templates and places. Returns errors as readable text. */
 export function readVariables(
   path: string,
-  level: Level,
   origin: string,
   { readFile, decrypt }: VarsSource,
 ): Result<Variables, string> {
@@ -27,11 +27,11 @@ export function readVariables(
   const parsed = parseYaml({ path, text });
   const complain = (diagnostics: typeof parsed.diagnostics): Result<Variables, string> =>
     err(formatDiagnostics(diagnostics, 'text', { color: false }));
-  if (parsed.diagnostics.some((one) => one.severity === 'error')) return complain(parsed.diagnostics);
+  if (hasErrors(parsed.diagnostics)) return complain(parsed.diagnostics);
   if (parsed.root === undefined || isNothing(parsed.root)) return ok(new Map());
   if (parsed.root.kind !== 'mapping') return err(`Expected "${path}" to hold a mapping of variables`);
-  const { variables, diagnostics } = variablesOf(parsed.root, level, origin, { decrypt });
-  return diagnostics.some((one) => one.severity === 'error') ? complain(diagnostics) : ok(variables);
+  const { variables, diagnostics } = variablesOf(parsed.root, 'vars-file', origin, { decrypt });
+  return hasErrors(diagnostics) ? complain(diagnostics) : ok(variables);
 }
 
 /**
@@ -51,8 +51,7 @@ export function createVarsReader({ readFile, decrypt }: VarsSource): VarsReader 
 
 function parseVars(path: string, text: string, decrypt: VarsSource['decrypt']): Result<DataObject, string> {
   const { root, diagnostics } = parseYaml({ path, text });
-  if (diagnostics.some((one) => one.severity === 'error'))
-    return err(formatDiagnostics(diagnostics, 'text', { color: false }));
+  if (hasErrors(diagnostics)) return err(formatDiagnostics(diagnostics, 'text', { color: false }));
   if (root === undefined || isNothing(root)) return ok({});
   let problem: string | undefined;
   const read = (scalar: YamlScalar): Value => {

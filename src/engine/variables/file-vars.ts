@@ -66,7 +66,7 @@ type VarsFiles = (name: string) => Result<Variables, string> | undefined;
 export function createVarsFiles(play: Play, run: RunContext): VarsFiles {
   return perKey((name) => {
     const path = candidates({ play, run }, { file: play.at.source.path }, 'vars', name).find((one) => existsSync(one));
-    return path === undefined ? undefined : readVariables(path, 'vars-file', `vars_files ${name}`, run.options);
+    return path === undefined ? undefined : readVariables(path, `vars_files ${name}`, run.options);
   });
 }
 
