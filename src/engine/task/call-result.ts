@@ -8,9 +8,9 @@ import type { Effect } from '../../module/effect.ts';
 import { modeWarnings } from '../../module/mode.ts';
 import { seenIn } from '../../module/seen.ts';
 import { withReported } from './bridged-result.ts';
-import type { Call, CallResult } from './call.ts';
+import { type Call, type CallResult, nothingDone } from './call.ts';
 import { disruptionOf, disruptionOfRefused } from './disruption.ts';
-import { changeFailure, refused } from '../failures.ts';
+import { changeFailure, failedResult, refused } from '../failures.ts';
 import { str } from '../../python/repr.ts';
 import type { Planned } from './plan.ts';
 import { dependsOn } from './unknown.ts';
@@ -120,15 +120,12 @@ function durationOf(outcomes: readonly ChangeOutcome[]): number {
 export function refusedCall(call: Call, plan: Extract<Plan, { kind: 'refuse' }>, facts: Facts): CallResult {
   const failure = refused(plan.reason, call.task.at, plan.help);
   return {
+    ...nothingDone,
     item: call.item,
     outcome: 'failed',
     failure,
     result: { changed: false, msg: plan.reason, ...plan.result, failed: true },
-    diffs: [],
-    effects: [],
-    changes: [],
     ...(call.context.check ? { disruption: disruptionOfRefused(call, plan, facts) } : {}),
-    durationMs: 0,
   };
 }
 
@@ -143,14 +140,5 @@ export function staleCall(call: Call, changes: readonly Change[], outcomes: read
     at: call.task.at,
     help: 'Find the other program that writes there, then run the play again',
   };
-  return {
-    item: call.item,
-    outcome: 'failed',
-    failure,
-    result: { changed: false, failed: true, msg: message },
-    diffs: [],
-    effects: [],
-    changes,
-    durationMs: 0,
-  };
+  return { ...nothingDone, item: call.item, outcome: 'failed', failure, result: failedResult(failure), changes };
 }

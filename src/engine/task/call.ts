@@ -83,3 +83,6 @@ export interface CallResult {
   readonly disruption?: PlanDisruption;
   readonly durationMs: number;
 }
+
+/** The fields of a call that has done nothing. */
+export const nothingDone = { diffs: [], effects: [], changes: [], durationMs: 0 };

@@ -3,7 +3,7 @@ import type { Failure } from '../../core/failure.ts';
 import { fromData, type Data, type DataObject, toData, type Value } from '../../core/value.ts';
 import type { Task } from '../../playbook/tree.ts';
 import type { Term } from '../../vars/term.ts';
-import type { CallResult, Item } from './call.ts';
+import { type CallResult, type Item, nothingDone } from './call.ts';
 import { failedResult, falseCondition, noItems } from '../failures.ts';
 import type { Prepared } from './prepare.ts';
 import { callTerm, mappingTerm, unknownCall } from './unknown.ts';
@@ -88,20 +88,10 @@ function loopTerm(task: Task, results: readonly CallResult[], result: DataObject
 function withoutTerm(task: Task, prepared: Prepared, results: readonly CallResult[]): Omit<TaskResult, 'term'> {
   const common = { diffs: [], hidden: prepared.hidden, durationMs: 0 };
   if (prepared.kind === 'skipped') {
-    const result: DataObject = {
-      changed: false,
-      skipped: true,
-      ...(prepared.note === noItems
-        ? { skipped_reason: noItems }
-        : { skip_reason: 'Conditional result was False', false_condition: written(prepared.note) }),
-    };
-    return {
-      ...common,
-      outcome: 'skipped',
-      ignored: false,
-      note: prepared.note === noItems ? noItems : falseCondition(prepared.note),
-      result: prepared.note === noItems ? { ...result, results: [] } : result,
-    };
+    const { note } = prepared;
+    const empty = { result: { changed: false, skipped: true, skipped_reason: noItems, results: [] }, note };
+    const skipped = note === noItems ? empty : skippedFields(note);
+    return { ...common, outcome: 'skipped', ignored: false, ...skipped };
   }
   if (prepared.kind === 'unknown') {
     const { note } = prepared;
@@ -151,31 +141,33 @@ function written(condition: string): Data {
   return condition === 'false' ? false : condition;
 }
 
-const nothing = { diffs: [], effects: [], changes: [], durationMs: 0 };
-
-export function skippedCall(item: Item | undefined, condition: string): CallResult {
+function skippedFields(condition: string): { readonly result: DataObject; readonly note: string } {
   const result: DataObject = {
     changed: false,
     skipped: true,
     skip_reason: 'Conditional result was False',
     false_condition: written(condition),
   };
-  return { ...nothing, item, outcome: 'skipped', result, note: falseCondition(condition) };
+  return { result, note: falseCondition(condition) };
+}
+
+export function skippedCall(item: Item | undefined, condition: string): CallResult {
+  return { ...nothingDone, item, outcome: 'skipped', ...skippedFields(condition) };
 }
 
 /** Returns the result of a call that an interrupted run had finished, so that it is not repeated. */
 export function doneCall(item: Item | undefined, result: DataObject): CallResult {
-  return { ...nothing, item, outcome: 'ok', result, note: 'done before the run was interrupted' };
+  return { ...nothingDone, item, outcome: 'ok', result, note: 'done before the run was interrupted' };
 }
 
 export function failedCall(item: Item | undefined, failure: Failure): CallResult {
-  return { ...nothing, item, outcome: 'failed', failure, result: failedResult(failure) };
+  return { ...nothingDone, item, outcome: 'failed', failure, result: failedResult(failure) };
 }
 
 /** Returns the result of an item whose host could not be reached. */
 export function lostCall(item: Item | undefined, failure: Failure): CallResult {
   const result: DataObject = { unreachable: true, msg: failure.message };
-  return { ...nothing, item, outcome: 'unreachable', failure, result };
+  return { ...nothingDone, item, outcome: 'unreachable', failure, result };
 }
 
 /** Returns whether the operator stopped the run, or another run has the host. It then counts as failed. */

@@ -2,7 +2,7 @@ import { placeText } from '../../core/source.ts';
 import { fromData, type Value } from '../../core/value.ts';
 import type { Task } from '../../playbook/tree.ts';
 import type { Term } from '../../vars/term.ts';
-import type { CallResult, Item } from './call.ts';
+import { type CallResult, type Item, nothingDone } from './call.ts';
 
 /** Returns the reason for an unknown result in check mode. */
 export function dependsOn(task: Task): string {
@@ -22,17 +22,8 @@ function titleOf({ name, action, at }: Task): string {
 
 /** Returns the result of a call whose plan is unknown in check mode; it may not even run. */
 export function unknownCall(item: Item | undefined, because: string): CallResult {
-  return {
-    item,
-    outcome: 'unknown',
-    result: { msg: because, failed: false },
-    unknown: because,
-    diffs: [],
-    effects: [],
-    note: because,
-    changes: [],
-    durationMs: 0,
-  };
+  const result = { msg: because, failed: false };
+  return { ...nothingDone, item, outcome: 'unknown', result, unknown: because, note: because };
 }
 
 /** Fields that every result may have. */
