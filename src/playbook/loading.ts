@@ -1,4 +1,4 @@
-import { type Diagnostic, ifReached } from '../core/diagnostic.ts';
+import { hasErrors, ifReached } from '../core/diagnostic.ts';
 import type { Source } from '../core/source.ts';
 import type { Compiled, Template } from '../expr/api.ts';
 import type { Inventory } from '../inventory/model.ts';
@@ -97,11 +97,11 @@ export function createLoading(options: LoadOptions, report = createReport()): Lo
     const result = (options.parse ?? parseYaml)(source);
     report.add(result.diagnostics);
     // With a tab, the structure of the file is unclear, and other errors would only follow from that.
-    if (result.diagnostics.some((one) => isError(one) && one.code === 'yaml/tab-indent')) {
+    if (result.diagnostics.some((one) => one.severity === 'error' && one.code === 'yaml/tab-indent')) {
       gaps.add(path);
       return undefined;
     }
-    return result.diagnostics.some(isError) && result.root === undefined ? undefined : { source, root: result.root };
+    return hasErrors(result.diagnostics) && result.root === undefined ? undefined : { source, root: result.root };
   };
   return {
     options,
@@ -115,8 +115,4 @@ export function createLoading(options: LoadOptions, report = createReport()): Lo
     gaps,
     ifRead: () => (ifRead ??= createLoading(options, changingErrors(report, ifReached))),
   };
-}
-
-function isError(diagnostic: Diagnostic): boolean {
-  return diagnostic.severity === 'error';
 }

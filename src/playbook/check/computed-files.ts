@@ -89,7 +89,7 @@ function lastSlash(written: string): number {
   return written.replace(/\{\{.*?\}\}/g, (inside) => 'x'.repeat(inside.length)).lastIndexOf('/');
 }
 
-function escaped(text: string): string {
+export function escaped(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 

@@ -2,6 +2,7 @@ import { oneSlipAway } from '../../core/near.ts';
 import type { Location } from '../../core/source.ts';
 import { didYouMean, fold } from '../../core/suggest.ts';
 import type { Value } from '../../core/value.ts';
+import { emptyEnvironment } from '../../expr/session.ts';
 import { isLocalhost } from '../../inventory/address.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { splitPattern } from '../../inventory/pattern-text.ts';
@@ -44,8 +45,7 @@ function computedOf(world: World, inventory: Inventory, play: Play, term: Term):
   const { names } = term.template;
   if (names.computed || names.lookups || names.variables.some(({ name }) => valueOf(name) === undefined))
     return undefined;
-  const environment = { resolve: valueOf, names: () => [], answer: () => undefined, now: () => 0, random: () => 0 };
-  const outcome = evaluateFormula(term.template, environment);
+  const outcome = evaluateFormula(term.template, { ...emptyEnvironment, resolve: valueOf });
   return outcome.kind === 'value' && typeof outcome.value === 'string' ? outcome.value : undefined;
 }
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type Json, toJson, type Value } from '../../core/value.ts';
 import type { Environment, FreeNames } from '../../expr/api.ts';
+import { emptyEnvironment } from '../../expr/session.ts';
 import type { Module } from '../../module/define.ts';
 import { constantOf } from '../../vars/constant.ts';
 import { evaluateTerm } from '../../vars/evaluate.ts';
@@ -69,11 +70,9 @@ function readsOnly(names: FreeNames, name: string | undefined): boolean {
 
 function environmentOf(loopVar: string | undefined, item: Value): Environment {
   return {
+    ...emptyEnvironment,
     resolve: (name) => (name === loopVar ? item : undefined),
     names: () => (loopVar === undefined ? [] : [loopVar]),
-    answer: () => undefined,
-    now: () => 0,
-    random: () => 0,
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Expression } from '../../expr/api.ts';
+import { emptyEnvironment } from '../../expr/session.ts';
 import { evaluateFormula } from '../../vars/evaluate.ts';
 import type { Report } from '../read/report.ts';
 import { literalOfTerm } from '../read/text.ts';
@@ -22,8 +23,7 @@ export function checkNever(report: Report, entry: Task | Include): void {
 
 function isFalse({ names, ...expression }: Expression): boolean {
   if (names.variables.length > 0 || names.computed || names.lookups) return false;
-  const nothing = { resolve: () => undefined, names: () => [], answer: () => undefined, now: () => 0, random: () => 0 };
-  const outcome = evaluateFormula({ names, ...expression }, nothing);
+  const outcome = evaluateFormula({ names, ...expression }, emptyEnvironment);
   return outcome.kind === 'value' && (outcome.value === false || outcome.value === '' || outcome.value === null);
 }
 

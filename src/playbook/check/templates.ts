@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { getOrAdd } from '../../core/memo.ts';
 import type { Location, Source } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import type { Compiled, Template } from '../../expr/api.ts';
@@ -28,12 +29,8 @@ export interface TemplateFiles {
 
 export function createTemplateFiles(loading: Loading): TemplateFiles {
   const compiled = loading.options.templateFiles ?? new Map<string, Compiled<Template>>();
-  const compileOnce = (source: Source, options: TemplateOptions): Compiled<Template> => {
-    const key = `${source.path} ${JSON.stringify(options)}`;
-    const one = compiled.get(key) ?? compile(source, options);
-    compiled.set(key, one);
-    return one;
-  };
+  const compileOnce = (source: Source, options: TemplateOptions): Compiled<Template> =>
+    getOrAdd(compiled, `${source.path} ${JSON.stringify(options)}`, () => compile(source, options));
   return {
     read: (path, options, from) => {
       const { sources, missing } = familyOf(loading, path, from);
