@@ -11,7 +11,7 @@ import { looks } from './never-empty/snapshots.ts';
 
 /**
  * The promise, measured: all three control planes of a cluster are replaced by three new ones while a client on
- * each of five nodes asks 100 times a second through its balancer. Beside it, what is commonly done instead, and what hlb
+ * each of five nodes sends requests through its balancer. Beside it, what is commonly done instead, and what hlb
  * does when something breaks meanwhile.
  */
 const reason = noLabReason();

@@ -8,6 +8,13 @@ import { type Ran, ranHlb } from './hlb.ts';
 import { labFor, labGone, type TestLab } from './lab.ts';
 import { type Fault, type Losses, type LowestMargin, lossesOf, lowestMargin, type Run } from './losses.ts';
 import { type Roll, roll, type NamedValues } from './rollout.ts';
+import { selection } from './selection.ts';
+
+/**
+ * The requests per second of each node. At 100, the clients leave hlb little of two slow cores. The control that restarts the
+ * service shows that either rate notices a gap of a quarter of a second.
+ */
+export const requestRate = selection.tier === 'all' ? 100 : 30;
 
 const root = join(import.meta.dirname, '..', '..');
 
@@ -156,7 +163,7 @@ async function makeRig(lab: TestLab): Promise<NeverEmptyRig> {
         hosts,
         {
           url: `https://${through}:16443/readyz`,
-          perSecond: 100,
+          perSecond: requestRate,
           tlsEvery: 10,
           serversUrl: 'http://127.0.0.1:16444/hlb-servers',
         },

@@ -7,11 +7,12 @@ import {
   type MeasureOptions,
   type NeverEmptyRig,
   neverEmptyRig,
+  requestRate,
 } from './never-empty.ts';
 import { batchHosts, type Roll, type NamedValues } from './rollout.ts';
 
 /** With fewer requests a short gap would not be seen. */
-export const leastPerSecond = 50;
+export const leastPerSecond = requestRate / 2;
 export const update = 'playbooks/update-backends.yml';
 export const other: Readonly<Record<ListName, ListName>> = { old: 'new', new: 'old' };
 
