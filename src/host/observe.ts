@@ -99,7 +99,7 @@ function partsOf(observations: readonly Question[]): readonly Part[] {
     ...ifAny(of('port'), observePorts),
     ...observeUnits(of('unit')),
     ...observePackages(of('package')),
-    ...of('containers').map(observeContainers),
+    ...ifAny(of('containers'), observeContainers),
     ...of('haproxy').map(observeHaproxy),
     ...of('http').map(observeHttp),
     ...of('command').map(observeCommand),

@@ -2,24 +2,26 @@ import { crictl, idsWhere, nodeNameWord } from '../crictl.ts';
 import { parseGoJson } from '../go-json.ts';
 import type { ContainersFact, ContainersQuery } from '../observation.ts';
 import { quote } from '../quote.ts';
-import { type Finished, type Part, asking, single, utf8, type Answer, failed } from './part.ts';
+import { type Finished, type Part, asking, together, utf8, type Answer, failed } from './part.ts';
 
 /**
  * Asks crictl for its JSON, and for the first process of each running container, which only `crictl inspect` returns.
- * If a container ends between the two commands, the list is outdated, and the host makes it again.
+ * If a container ends between the two commands, the list is outdated, and the host makes it again. All queries share one list.
  */
-export function observeContainers(query: ContainersQuery): Part {
-  const ofPod = query.pod === undefined ? [] : ([['labels/io.kubernetes.pod.name', quote(query.pod)]] as const);
-  const running = idsWhere([['state', 'CONTAINER_RUNNING'], ...ofPod]);
+export function observeContainers(queries: readonly ContainersQuery[]): Part {
+  const running = queries.map(({ pod }) => {
+    const ofPod = pod === undefined ? [] : ([['labels/io.kubernetes.pod.name', quote(pod)]] as const);
+    return `printf '%s\\n' "$c" | ${idsWhere([['state', 'CONTAINER_RUNNING'], ...ofPod])}`;
+  });
   const script = `for try in 1 2 3; do
   p=$(${crictl} pods -o json) && c=$(${crictl} ps -a -o json) || exit
-  i=$(printf '%s\\n' "$c" | ${running})
+  i=$(${running.join('; ')})
   d=
   [ ! "$i" ] || d=$(${crictl} inspect -o json $i) || continue
   case $d in *'"CONTAINER_EXITED"'*) ;; *) break;; esac
 done
 printf '%s\\0%s\\0%s\\0%s' "$p" "$c" ${nodeNameWord} "$d"`;
-  return single(query, asking(script, { timeoutMs: 60_000 }), (done) => read(query, done));
+  return together(queries, asking(script, { timeoutMs: 60_000 }), (done) => queries.map((one) => read(one, done)));
 }
 
 function read(query: ContainersQuery, done: Finished): Answer {
