@@ -120,7 +120,7 @@ describe('on real Kubernetes', skipFor(noKubernetesReason()), () => {
     await (story.drains !== undefined && hasTime ? withApplications(cluster, story.drains, work) : work());
     if (to === 'no cluster') return;
     log('checking the final state');
-    if (selection.tier === 'all' || story.isReadOnly !== true) {
+    if (selection.tier === 'all' || story.isCheckedLater !== true) {
       await listHosts(cluster.lab, to);
       await expectCluster(cluster, to);
     }

@@ -35,8 +35,8 @@ export interface Story {
   readonly upgrades?: true;
   /** Whether only `npm run test:all` runs the story. */
   readonly isLong?: true;
-  /** Whether the playbook only reads. `npm run test:system` then leaves the check of the cluster to the next story. */
-  readonly isReadOnly?: true;
+  /** Whether `npm run test:system` leaves the check of the cluster to a later story, because this one changes little. */
+  readonly isCheckedLater?: true;
   /** The control planes whose API server every balancer must see drained and stopped. */
   readonly stops?: readonly string[];
   /** A node that the story drains. It gets workloads without a budget; in `npm run test:system` only for drain-node.yml. */

@@ -140,7 +140,7 @@ export const upgrade: Story = {
 
 const snapshot: Story = {
   playbook: 'etcd-snapshot',
-  isReadOnly: true,
+  isCheckedLater: true,
   does: 'saves a snapshot on a controller without sudo, and then an encrypted backup',
   run: async ({ cluster, measured }) => {
     const saved = await savedBy(() => measured(() => changes('etcd-snapshot.yml')));

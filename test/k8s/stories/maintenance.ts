@@ -26,7 +26,7 @@ async function leaveOutOfService(cluster: Cluster): Promise<void> {
 
 const doctor: Story = {
   playbook: 'doctor',
-  isReadOnly: true,
+  isCheckedLater: true,
   does: 'finds nothing missing, as `hlb doctor`; the story also checks `hlb kubeconfig`',
   run: async ({ cluster, measured }) => {
     // The hosts share the disk of this machine, which may be almost full.
@@ -55,7 +55,7 @@ async function fastest(...args: readonly string[]): Promise<number> {
 
 const due: Story = {
   playbook: 'due',
-  isReadOnly: true,
+  isCheckedLater: true,
   does: 'finds a node that needs a reboot, as `hlb plan`',
   isLong: true,
   run: async ({ cluster, measured }) => {
@@ -83,6 +83,7 @@ const due: Story = {
 
 const takeBack: Story = {
   playbook: 'return-to-service',
+  isCheckedLater: true,
   does: 'puts cp1 back into service, which was left cordoned and drained',
   run: async ({ cluster, measured }) => {
     await leaveOutOfService(cluster);
@@ -93,6 +94,7 @@ const takeBack: Story = {
 
 const drain: Story = {
   playbook: 'drain-node',
+  isCheckedLater: true,
   drains: 'w1',
   does: 'drains a node and uncordons it, while cp1 refuses SSH',
   run: async ({ cluster, measured }) => {
