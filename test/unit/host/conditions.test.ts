@@ -10,6 +10,7 @@ import { containers, http as httpQuery, wait } from '../../../src/host/ask.ts';
 import type { Condition } from '../../../src/host/condition.ts';
 import { factOf, problemOf } from '../../../src/host/facts.ts';
 import type { WaitFact } from '../../../src/host/observation.ts';
+import { compileObservations } from '../../../src/host/observe.ts';
 import { observe, problemsIn } from '../../rig/apply.ts';
 import { selfSigned } from '../../rig/certificate.ts';
 import { requires } from '../../rig/selection.ts';
@@ -341,6 +342,10 @@ describe.each(rig.shells)('conditions polled through $name', (shell) => {
         },
       ],
     });
+    const other = containers('other');
+    expect(compileObservations([other, query]).steps).toHaveLength(1);
+    const { facts } = await observe(shell, [other, query], crictl(pods, ps));
+    expect([factOf(facts, other), factOf(facts, query)]).toEqual([{ sandboxes: [], containers: [] }, seen]);
     const gone = problemOf((await observe(shell, [query], down)).facts, query);
     expect(gone).toMatchObject({ stderr: expect.stringContaining('connection refused') });
     mkdirSync(join(folder, 'none'));
