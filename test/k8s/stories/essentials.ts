@@ -50,7 +50,7 @@ const bootstrap: Story = {
     for (const host of Object.keys(crictlFiles)) await cluster.ok(host, 'rm /etc/crictl.yaml');
     await deployWorkload(cluster.lab, io);
     await underClients(() => changesNothing('bootstrap.yml'));
-    await succeeds('bootstrap.yml', '--check', '--exit-code');
+    if (selection.tier === 'all') await succeeds('bootstrap.yml', '--check', '--exit-code');
     for (const host of namesOf(standard)) await cluster.ok(host, `test ! -e ${standaloneDropIn}`);
   },
 };
