@@ -43,7 +43,7 @@ export async function ansibleCore(): Promise<AnsibleCore> {
   const cache = join(process.env['HLB_CACHE'] ?? join(homedir(), '.cache', 'hlb'), 'ansible-core-2.19-general');
   if (!existsSync(join(cache, 'version'))) {
     if (selection.tier === 'quick')
-      throw new Error('it needs ansible-core 2.19, which "npm run test:all -- ansible" downloads');
+      throw new Error('it needs ansible-core 2.19, which "npm run test:system" downloads');
     await unpack(cache);
   }
   const packagesAt = join(cache, 'usr', 'lib', 'python3', 'dist-packages');

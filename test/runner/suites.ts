@@ -39,13 +39,12 @@ export const suites: readonly Suite[] = [
   suite('system', 'never-empty', 'lab/never-empty'),
   suite('system', 'modules', 'lab/laws'),
   suite('system', 'balancers', 'lab/migrate-balancers'),
-  // It needs programs that must be downloaded or installed, which `npm test` never does.
+  // These two need programs that must be downloaded or installed, which `npm test` never does.
+  suite('system', 'ansible', 'cli/ansible-modules', ...unrecorded.map((name) => `oracle/${name}`)),
   suite('system', 'package', 'cli/package', 'cli/nodes', 'cli/collect'),
   suite('system', 'adopt', 'k8s/adopt'),
   suite('system', 'stories', 'k8s/stories'),
 
-  // `npm test` compares hlb with Ansible's recorded answers. These tests install Ansible.
-  suite('all', 'ansible', 'cli/ansible-modules', ...unrecorded.map((name) => `oracle/${name}`)),
   suite('all', 'worst-day', 'k8s/worst-day'),
   suite('all', 'workloads', 'k8s/workloads'),
   suite('all', 'upgrades', 'k8s/upgrades'),
