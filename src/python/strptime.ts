@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../core/escape-regexp.ts';
 import type { Moment } from './datetime.ts';
 import { fail } from './error.ts';
 import { months, weekdays } from './strftime.ts';
@@ -37,7 +38,7 @@ export function strptime(text: string, format: string): Moment {
       used += letter;
       return part;
     }
-    return /^\s/.test(whole) ? String.raw`\s+` : whole.replaceAll(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
+    return /^\s/.test(whole) ? String.raw`\s+` : escapeRegExp(whole);
   });
   const match = new RegExp(`^${source}$`, 'i').exec(text);
   if (match === null) return fail('value', `"${text}" does not have the form "${format}"`);

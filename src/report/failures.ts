@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../core/escape-regexp.ts';
 import { addTo } from '../core/lists-by-key.ts';
 import type { Event, HostResult, ItemResult, TaskStart } from '../core/events.ts';
 import type { Failure } from '../core/failure.ts';
@@ -67,7 +68,7 @@ export function createFailures(): Failures {
  * Returns a key for grouping failures. Failures that differ only in the host's own name or address have the same key.
  */
 function keyOf({ reason, message, command, exitCode, stderr }: Failure, host: string, task?: TaskStart): string {
-  const own = new RegExp(`(?<![\\w.-])${host.replaceAll(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')}(?![\\w-])`, 'g');
+  const own = new RegExp(`(?<![\\w.-])${escapeRegExp(host)}(?![\\w-])`, 'g');
   const common = (text: string | undefined): string | undefined =>
     text?.replaceAll(own, '{host}').replaceAll(/\b\d{1,3}(\.\d{1,3}){3}\b/g, '{address}');
   const place = task === undefined ? [] : [task.name, placeText(task.place)];

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../core/escape-regexp.ts';
 import { perObject } from '../../core/memo.ts';
 import { lexCode } from './code-lexer.ts';
 import type { Delimiters, LexerOptions, SyntaxProblem, Token } from './token.ts';
@@ -122,24 +123,22 @@ const patternsOf = perObject(
   (options: LexerOptions): Patterns => ({ opening: openingOf(options.delimiters), closing: closingsOf(options) }),
 );
 
-const quote = (text: string): string => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
-
 /** Returns a pattern for the start of a tag. If one delimiter is a prefix of another, the longer one matches. */
 function openingOf({ variable, block, comment }: Delimiters): RegExp {
-  const [blockBegin, blockEnd] = [quote(block[0]), quote(block[1])];
+  const [blockBegin, blockEnd] = [escapeRegExp(block[0]), escapeRegExp(block[1])];
   const raw = `(?<raw>${blockBegin}(?<rawSign>[-+]?)\\s*raw\\s*(?:-${blockEnd}\\s*|${blockEnd}))`;
   const begins = [
     { name: 'comment', text: comment[0] },
     { name: 'block', text: block[0] },
     { name: 'variable', text: variable[0] },
   ].sort((a, b) => b.text.length - a.text.length);
-  const others = begins.map(({ name, text }) => `(?<${name}>${quote(text)})`).join('|');
+  const others = begins.map(({ name, text }) => `(?<${name}>${escapeRegExp(text)})`).join('|');
   return new RegExp(`${raw}|(?:${others})(?<mark>[-+]?)`, 'g');
 }
 
 function closingsOf({ delimiters, trimBlocks }: LexerOptions): Record<Kind | 'raw', RegExp> {
   const [variable, block, comment] = [delimiters.variable, delimiters.block, delimiters.comment].map(([, end]) =>
-    quote(end),
+    escapeRegExp(end),
   );
   const trim = trimBlocks ? '(?:\\r?\\n|\\r)?' : '';
   const blockEnd = `(?:\\+${block}|-${block}\\s*|${block}${trim})`;
@@ -147,6 +146,6 @@ function closingsOf({ delimiters, trimBlocks }: LexerOptions): Record<Kind | 'ra
     variable: new RegExp(`-${variable}\\s*|${variable}`, 'y'),
     block: new RegExp(blockEnd, 'y'),
     comment: new RegExp(`\\+${comment}|-${comment}\\s*|${comment}${trim}`, 'g'),
-    raw: new RegExp(`${quote(delimiters.block[0])}(?<sign>[-+]?)\\s*endraw\\s*${blockEnd}`, 'g'),
+    raw: new RegExp(`${escapeRegExp(delimiters.block[0])}(?<sign>[-+]?)\\s*endraw\\s*${blockEnd}`, 'g'),
   };
 }

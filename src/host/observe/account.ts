@@ -1,7 +1,8 @@
+import { escapeRegExp } from '../../core/escape-regexp.ts';
 import type { GroupQuery, UserFact, UserQuery } from '../observation.ts';
 import { quote, quoteAll } from '../quote.ts';
 import { type Answer, type Finished, type Part, asking, together, utf8, failed } from './part.ts';
-import { escaped, filledLines, type Section, sectionsOf } from './sections.ts';
+import { filledLines, type Section, sectionsOf } from './sections.ts';
 
 /**
  * Looks up users and groups with getent, or in the files if the host has no getent. Only the requested password hashes
@@ -30,7 +31,7 @@ const lookup = (byService: string, path: string): string => `if [ "$g" ]; then $
 
 /** Users without the right to read the shadow file get no password data. This is not an error. */
 const shadow = (users: readonly string[]): string =>
-  `if [ -r /etc/shadow ]; then grep -E ${quote(`^(${users.map(escaped).join('|')}):`)} /etc/shadow; fi`;
+  `if [ -r /etc/shadow ]; then grep -E ${quote(`^(${users.map(escapeRegExp).join('|')}):`)} /etc/shadow; fi`;
 
 type Table = readonly (readonly string[])[];
 

@@ -1,7 +1,8 @@
+import { escapeRegExp } from '../../core/escape-regexp.ts';
 import type { PackageFact, PackageQuery } from '../observation.ts';
 import { quote, quoteAll } from '../quote.ts';
 import { type Answer, asking, failed, type Finished, ifAny, type Part, together, utf8 } from './part.ts';
-import { escaped, filledLines, type Section, sectionsOf } from './sections.ts';
+import { filledLines, type Section, sectionsOf } from './sections.ts';
 
 /**
  * Queries all packages with one dpkg-query or rpm. Asks the slow package index only for missing packages, or if
@@ -39,7 +40,7 @@ function aptScript(queries: readonly PackageQuery[]): string {
     const base = withoutArchitecture(name);
     return `case $o in *${quote(`|${base}|install ok installed|`)}*|*${quote(`|${base}|hold ok installed|`)}*) ;; *) set -- "$@" ${quote(name)};; esac`;
   });
-  const provided = names.map((name) => escaped(withoutArchitecture(name))).join('|');
+  const provided = names.map((name) => escapeRegExp(withoutArchitecture(name))).join('|');
   return `command -v dpkg-query >/dev/null || exit 127
 o=$(dpkg-query -W -f='|\${Package}|\${Status}|\${Version}|\${Architecture}|\\n' -- ${quoteAll(names)}); c=$?
 printf '%s\\n. %s\\n' "$o" $c
@@ -136,13 +137,13 @@ const aptFact: FactReader = (query, sections, complaints) => {
   if (state === undefined && !complaints.includes(`no packages found matching ${query.name}\n`)) return undefined;
   const isThere = isInstalled(state?.[1]);
   const provider = new RegExp(
-    String.raw`^(?:install|hold) ok installed\|.*, ${escaped(name)}[ ,:].*\|(\S+)$`,
+    String.raw`^(?:install|hold) ok installed\|.*, ${escapeRegExp(name)}[ ,:].*\|(\S+)$`,
     'm',
   ).exec(provided.text)?.[1];
   const candidate = aptCandidate(query.name, policy.text);
-  const ofArchitecture = state?.[3] === 'all' ? String.raw`\S+` : escaped(state?.[3] ?? '');
+  const ofArchitecture = state?.[3] === 'all' ? String.raw`\S+` : escapeRegExp(state?.[3] ?? '');
   const isAutomatic = new RegExp(
-    `^Package: ${escaped(name)}\nArchitecture: ${ofArchitecture}\nAuto-Installed: 1$`,
+    `^Package: ${escapeRegExp(name)}\nArchitecture: ${ofArchitecture}\nAuto-Installed: 1$`,
     'm',
   ).test(marked.text);
   return {
@@ -157,9 +158,10 @@ const aptFact: FactReader = (query, sections, complaints) => {
 
 function aptCandidate(name: string, policy: string): string | undefined {
   const [, section] =
-    new RegExp(String.raw`^(?:${escaped(name)}|${escaped(withoutArchitecture(name))}):\n((?: .*\n)*)`, 'm').exec(
-      policy,
-    ) ?? [];
+    new RegExp(
+      String.raw`^(?:${escapeRegExp(name)}|${escapeRegExp(withoutArchitecture(name))}):\n((?: .*\n)*)`,
+      'm',
+    ).exec(policy) ?? [];
   const candidate = /^ {2}Candidate: (.*)$/m.exec(section ?? '')?.[1];
   return candidate === '(none)' ? undefined : candidate;
 }
@@ -170,14 +172,14 @@ const dnfFact: FactReader = (query, sections) => {
   if (installed === undefined || provided === undefined || locks === undefined || index?.code !== 0) return undefined;
   const version = rows(installed.text).findLast((row) => row[0] === query.name)?.[1];
   if (version === undefined && !installed.text.includes(`package ${query.name} is not installed`)) return undefined;
-  const providers = new RegExp(String.raw`^\?${escaped(query.name)}\n((?:\|.*\n)*)`, 'm').exec(provided.text)?.[1];
+  const providers = new RegExp(String.raw`^\?${escapeRegExp(query.name)}\n((?:\|.*\n)*)`, 'm').exec(provided.text)?.[1];
   const provider = rows(providers)[0]?.[0];
   const isUnheard = provided.text.includes(`no package provides ${query.name}`);
   if (version === undefined && provider === undefined && !isUnheard) return undefined;
   if (filledLines(index.text).some((line) => !line.startsWith('|'))) return undefined;
   const candidate = rows(index.text).find((row) => row[0] === query.name)?.[1];
   // An entry is name-epoch:version-release.architecture; a leading "!" excludes that version.
-  const lock = new RegExp(String.raw`^${escaped(query.name)}-(\d+:)?\d[^-]*-[^-]+$`, 'm');
+  const lock = new RegExp(String.raw`^${escapeRegExp(query.name)}-(\d+:)?\d[^-]*-[^-]+$`, 'm');
   return {
     installed: version !== undefined,
     held: lock.test(locks.text),

@@ -1,6 +1,3 @@
-/** Escapes a name for an extended regular expression of grep. */
-export const escaped = (name: string): string => name.replace(/[.+*?^${}()|[\]\\]/g, String.raw`\$&`);
-
 /** One section of a script's output, with the exit code of its program. */
 export interface Section {
   readonly code: number;

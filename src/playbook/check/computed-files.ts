@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { escapeRegExp } from '../../core/escape-regexp.ts';
 import type { Location } from '../../core/source.ts';
 import type { Term } from '../../vars/term.ts';
 import { folderOf, resolvePath } from '../files.ts';
@@ -63,7 +64,7 @@ function matchingFiles(loading: Loading, from: SearchFrom, kind: string, text: s
   const pattern = new RegExp(
     `^${name
       .split(/\{\{.*?\}\}/)
-      .map(escaped)
+      .map(escapeRegExp)
       .join('[^/]+')}$`,
   );
   const places = folder.startsWith(here)
@@ -87,10 +88,6 @@ function absolute(path: string): string {
 /** Returns the position of the last slash outside templates. */
 function lastSlash(written: string): number {
   return written.replace(/\{\{.*?\}\}/g, (inside) => 'x'.repeat(inside.length)).lastIndexOf('/');
-}
-
-export function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
 /** Returns the items that `{{ item }}` stands for: those of a literal list, or the files of with_first_found. */

@@ -1,8 +1,8 @@
+import { escapeRegExp } from '../../core/escape-regexp.ts';
 import { closest, didYouMean } from '../../core/suggest.ts';
 import type { Term } from '../../vars/term.ts';
 import { literalOfTerm } from '../read/text.ts';
 import type { Handler, Task } from '../tree.ts';
-import { escaped } from './computed-files.ts';
 import type { Reach } from './inside.ts';
 import { loadingAt } from './only-if.ts';
 import { reachOf } from './reach.ts';
@@ -24,9 +24,9 @@ function addName(names: HandlerNames, name: Term | undefined, role: string | und
   if (name?.kind === 'template') {
     const pattern = name.template.text
       .split(/\{\{.*?\}\}|\{%.*?%\}/s)
-      .map(escaped)
+      .map(escapeRegExp)
       .join('.*');
-    names.patterns.push(new RegExp(`^(${prefixes.map(escaped).join('|')})${pattern}$`, 's'));
+    names.patterns.push(new RegExp(`^(${prefixes.map(escapeRegExp).join('|')})${pattern}$`, 's'));
     return;
   }
   const text = literalOfTerm(name);

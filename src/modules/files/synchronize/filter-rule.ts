@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../../core/escape-regexp.ts';
 import type { TreeRule } from '../../../module/tree-filter.ts';
 
 /**
@@ -29,5 +30,5 @@ function pieceOf(piece: string): string {
     return `(?!/)[${negated ? '^' : ''}${inside}]`;
   }
   const char = piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece;
-  return char.replace(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`);
+  return escapeRegExp(char);
 }
