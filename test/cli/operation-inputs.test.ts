@@ -48,6 +48,15 @@ describe('an operation', () => {
     expect(answer).toEqual([5, expect.stringContaining(`"${name}" is an internal variable`)]);
   });
 
+  it.each([
+    ['defragment-etcd.yml', 'defragment_guarded'],
+    ['defragment-etcd.yml', 'etcd_before'],
+    ['upgrade.yml', 'maintenance_fallback'],
+  ])('does not let -e replace what %s keeps in "%s", although the inventory has that name', async (playbook, name) => {
+    const answer = await typed(`check ${playbook} -e ${name}=false`, { 'group_vars/all.yml': `${name}: true` });
+    expect(answer).toEqual([5, expect.stringContaining(`"${name}" is an internal variable`)]);
+  });
+
   it('accepts the inputs of its imports, settings, ansible_*, and what the inventory defines or reads', async () => {
     const files = { 'group_vars/all.yml': 'site: a\nnode_labels: {rack: "{{ rack }}"}\n' };
     const words = 'check upgrade.yml -e snapshots_kept=3 -e worker_batch=2 -e ansible_user=ops -e site=b -e rack=r1';

@@ -2,7 +2,7 @@ import { removedInputs, removedSettings } from '../../cluster/settings/names.ts'
 import { settings } from '../../cluster/settings/all.ts';
 import { didYouMean } from '../../core/suggest.ts';
 import { everyLayer } from './sources.ts';
-import type { Variables } from '../../vars/term.ts';
+import type { Term, Variables } from '../../vars/term.ts';
 import type { Loading } from '../loading.ts';
 import type { DeclaredOperation } from '../tree.ts';
 import { isReadByVariable, placeOfName } from './cluster-settings.ts';
@@ -13,11 +13,12 @@ import type { PlayScope } from './world.ts';
  * the run would change the whole cluster. `accounted` are the names that the check of the settings has judged.
  */
 export function checkOperationInputs(
-  { options: { inventory, extraVars }, report }: Loading,
+  loading: Loading,
   operations: readonly DeclaredOperation[],
   scopes: readonly PlayScope[],
   accounted: ReadonlySet<string>,
 ): void {
+  const { inventory, extraVars } = loading.options;
   if (extraVars === undefined) return;
   const inputs = [...new Set(operations.flatMap((one) => [...one.inputs.keys()]))];
   const layers: readonly Variables[] = inventory === undefined ? [] : [...everyLayer(inventory)];
@@ -31,9 +32,14 @@ export function checkOperationInputs(
     layers.some((layer) => layer.has(name)) || isReadByVariable(name, new Set([...layers, extraVars]));
   for (const [name, { term }] of extraVars) {
     const successor = removedInputs.get(name) ?? removedSettings.get(name);
-    if (isKnown(name) || (successor === undefined && isOfInventory(name))) continue;
+    if (isKnown(name)) continue;
+    if (successor === undefined && isOfInventory(name)) {
+      // "-e" outranks even what a task has registered.
+      if (shippedIn(loading, scopes).some((one) => sets(one, name, layers))) refuseInternal(loading, name, term);
+      continue;
+    }
     const listed = inputs.length === 0 ? 'It has no inputs' : `Its inputs are ${inputs.join(', ')}`;
-    report.error(
+    loading.report.error(
       'cluster/unknown-input',
       placeOfName(name, term.at),
       `"${name}" is not an input of ${operations.map((one) => one.name).join(' or ')}, a setting or a variable of the inventory`,
@@ -45,16 +51,29 @@ export function checkOperationInputs(
 }
 
 /** Refuses inventory variables that would replace the defaults of hlb's own roles, and could thereby turn off a check. */
-export function checkInternalVariables({ options, report }: Loading, scopes: readonly PlayScope[]): void {
-  const declared = scopes.filter(({ play }) => play.operation !== undefined);
-  if (options.inventory === undefined || declared.length === 0) return;
-  const shipped = options.commonPlaybooks?.() ?? [];
-  const roles = declared.flatMap((one) =>
-    shipped.includes(one.play.operation?.name ?? '') ? [...one.checkedRoles] : [],
-  );
+export function checkInternalVariables(loading: Loading, scopes: readonly PlayScope[]): void {
+  const { inventory } = loading.options;
+  const roles = shippedIn(loading, scopes).flatMap((one) => [...one.checkedRoles]);
+  if (inventory === undefined || roles.length === 0) return;
   const names = new Set(roles.flatMap((role) => [...role.defaults.keys()].filter((key) => key.startsWith(role.name))));
+  for (const [name, { term }] of everyLayer(inventory).flatMap((layer) => [...layer]))
+    if (names.has(name)) refuseInternal(loading, name, term);
+}
+
+function shippedIn({ options }: Loading, scopes: readonly PlayScope[]): readonly PlayScope[] {
+  const declared = scopes.filter(({ play }) => play.operation !== undefined);
+  const shipped = declared.length === 0 ? [] : (options.commonPlaybooks?.() ?? []);
+  return declared.filter(({ play }) => shipped.includes(play.operation?.name ?? ''));
+}
+
+/** Reports whether a play, a role or a task gives a variable a value. The inventory's values are among the sources too. */
+function sets({ world, sources, layers }: PlayScope, name: string, inventory: readonly Variables[]): boolean {
+  const given = new Set(inventory.flatMap((layer) => layer.get(name)?.term.at ?? []));
+  const found = [world.global, sources].flatMap((all) => all.get(name) ?? []);
+  return [...layers].some((layer) => layer.has(name)) || found.some(({ at }) => at !== undefined && !given.has(at));
+}
+
+function refuseInternal({ report }: Loading, name: string, { at }: Term): void {
   const help = 'Rename or remove the variable. Only --allow overrides a refusal';
-  for (const [name, { term }] of everyLayer(options.inventory).flatMap((layer) => [...layer]))
-    if (names.has(name))
-      report.error('cluster/unknown-input', placeOfName(name, term.at), `"${name}" is an internal variable`, help);
+  report.error('cluster/unknown-input', placeOfName(name, at), `"${name}" is an internal variable`, help);
 }
