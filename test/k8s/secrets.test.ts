@@ -73,9 +73,9 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
     expect(await kubectl(cluster, 'cp1', 'get pods -A -o yaml')).toContain(secret);
   });
 
-  it('hlb plan does not wait for a kubeadm that is stuck', async () => {
-    await cluster.ok('cp1', 'cp /bin/sleep /opt/kubeadm && systemd-run --unit=stuck /opt/kubeadm 240');
-    await (await controller(small)).ends(0, 'plan');
+  it('hlb plan reports a kubeadm that is stuck, and does not wait for it', async () => {
+    await cluster.ok('cp1', 'cp /bin/sleep /opt/kubeadm && systemd-run --unit=stuck /opt/kubeadm 240 && sleep 10');
+    expect(await (await controller(small)).ends(0, 'plan')).toContain('kubeadm has been running there');
     await cluster.ok('cp1', 'systemctl is-active stuck && systemctl stop stuck');
   });
 

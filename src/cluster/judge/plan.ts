@@ -16,7 +16,7 @@ import { outOfService, SurveyedHost, surveyedHostsOf } from '../operations/out-o
 import { pendingUpgrade } from '../upgrade/rules.ts';
 import { unfinishedRestore } from '../backup/restore.ts';
 import type { AskedHost, NodeView, Rule, RuleCluster } from './rule.ts';
-import { unfinishedKubeadm } from '../membership/unfinished-kubeadm.ts';
+import { runningKubeadm, unfinishedKubeadm } from '../membership/unfinished-kubeadm.ts';
 import { wrongClock } from '../machine/wrong-clock.ts';
 
 const withCode = <One extends Work>(code: Fault, all: readonly One[]): readonly One[] =>
@@ -153,7 +153,8 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const workersFirst = lost
     .map((host) => ({ ...common, ...host }))
     .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
-  const { findings: all, passed } = judgeHosts(views, workersFirst);
+  const { findings: ofHosts, passed } = judgeHosts(views, workersFirst);
+  const all = [...ofHosts, ...findingsOf([runningKubeadm], views)];
   const reversible = reversibleUpgrade(
     api.version,
     controlPlanes.map(({ state }) => state),

@@ -13,3 +13,13 @@ export const unfinishedKubeadm: Rule = ({ node, state: { unfinished }, clusterEx
     reason: `"kubeadm ${unfinished}" has begun there and has not finished`,
   };
 };
+
+/** A kubeadm that only reads, as for a second survey, ends sooner. */
+const leastSeconds = 10;
+
+export const runningKubeadm: Rule = ({ state: { health } }) => {
+  const seconds = health?.kubeadm_seconds ?? 0;
+  if (seconds < leastSeconds) return undefined;
+  const reason = `kubeadm has been running there for ${seconds} s. Operations that join or restart the host wait for it`;
+  return { kind: 'warning', reason, command: 'pgrep -a kubeadm' };
+};

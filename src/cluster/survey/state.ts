@@ -78,6 +78,8 @@ const NodeHealth = z.object({
   damaged_manifests: z.array(z.string()),
   /** The files that define the same static pod as another file. */
   rival_manifests: z.array(z.string()).exactOptional(),
+  /** For how long the oldest process of kubeadm has been running. */
+  kubeadm_seconds: z.int().exactOptional(),
   /** For components that do not run: the error with which each has ended. */
   crashes: z.record(z.string(), z.string()),
   /** Why the member of etcd does not serve. It is asked only while the API server is not ready, and empty otherwise. */

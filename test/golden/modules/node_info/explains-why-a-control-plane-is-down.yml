@@ -13,6 +13,7 @@ host:
   - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1700000000\n" } }
   - ask: { kind: command, argv: [df, -Pk, /var/lib/etcd, /var/lib/containerd, /var/lib/kubelet, /etc/kubernetes] }
     fact: { stdout: "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda 9000000 4000000 5000000 45% /\n/dev/sdb 409600 407552 2048 100% /var/lib/etcd\n" }
+  - { ask: { kind: command, argv: [ps, -C, kubeadm, -o, etimes=] }, fact: { stdout: "      3\n    265\n" } }
   - ask: { kind: command, timeoutMs: 10000 }
     fact: { stdout: "{\"level\":\"fatal\",\"ts\":\"2026-01-02T03:04:05Z\",\"caller\":\"etcdmain/etcd.go:204\",\"msg\":\"discovery failed\",\"error\":\"walpb: crc mismatch\",\"stacktrace\":\"main\"}\n" }
   - { ask: { kind: containers }, fact: { containers: [{ name: etcd, state: exited }] } }
@@ -22,16 +23,19 @@ host:
   - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-apiserver.yaml }, fact: { exists: true, content: "spec: [" } }
   - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-scheduler.yaml }, fact: { exists: false } }
   - { ask: { kind: file, path: /etc/kubernetes/manifests/kube-controller-manager.yaml }, fact: { exists: false } }
-  - { ask: { kind: file, path: /var/lib/kubelet/config.yaml }, fact: { exists: true, content: "clusterDNS: [10.96.0.10]\nclusterDomain: cluster.local\n" } }
+  - { ask: { kind: file, path: /var/lib/kubelet/config.yaml }, fact: { exists: true, content: "healthzPort: 10249\nclusterDNS: [10.96.0.10]\nclusterDomain: cluster.local\n" } }
   - { ask: { kind: file }, fact: { exists: true } }
   - { ask: { kind: hostname }, fact: { current: cp1 } }
   - { ask: { kind: command }, fact: { stdout: "server: https://127.0.0.1:16443\n" } }
+  - { ask: { kind: http, url: "http://127.0.0.1:10249/healthz" }, fact: { status: 200 } }
   - { ask: { kind: http }, fact: { status: 0, error: Connection refused } }
   - { ask: { kind: wait }, fact: { met: false, last: Connection refused } }
 result:
   api_ready: false
+  kubelet_healthy: true
   health:
     drained: [cp2]
+    kubeadm_seconds: 265
     full_disk: { path: /var/lib/etcd, free_mb: 2 }
     containerd_stopped: true
     kubelet_expired: ""

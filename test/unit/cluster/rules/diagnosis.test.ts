@@ -38,6 +38,11 @@ describe('the survey names', () => {
       'broken cp1 .*etcd.yaml.bak',
     ],
     [
+      'a kubeadm that is stuck',
+      { states: { w1: having({ kubeadm_seconds: 265 }) } },
+      'warning w1 -: kubeadm has been running there for 265 s',
+    ],
+    [
       'a partition, and advises no restart',
       { states: { cp1: down }, blocked: { cp1: ports(2380, 'cp2', 'cp3') } },
       'broken cp1 -: a network partition .*cp2:2380, cp3:2380',
@@ -72,7 +77,7 @@ describe('the survey names', () => {
     [
       'an expired CA, and advises no restart',
       { states: { cp1: { ...down, certificates: certificates(300, { ca: -1 }) } } },
-      'broken cp1 -: the CA "ca" has expired',
+      'broken cp1 -: the CA "ca" has expired.* by hand: https://kubernetes.io/.*manual-rotation-of-ca-certificates',
     ],
     [
       'the CA of etcd',
@@ -97,6 +102,23 @@ describe('the survey names', () => {
 
   it('the fault of a control plane, although a worker claims to belong to Kubespray', async () => {
     expect(await found({ states: { w1: { kubespray: true }, cp1: down } })).toContainEqual(starting('broken cp1'));
+  });
+
+  it('no kubeadm that only reads, as that of a second survey', async () => {
+    expect(await found({ states: { cp1: having({ kubeadm_seconds: 2 }) } })).toEqual([]);
+  });
+
+  it.each([
+    ['etcd-ca', 'etcd/ca'],
+    ['front-proxy-ca', 'front-proxy-ca'],
+  ])('the command that extends %s, before and after it expires', async (name, file) => {
+    for (const days of [19, -1]) {
+      const state = { certificates: answered({ leaves: [], authorities: [{ name, days }] }) };
+      const { findings } = await judged({ states: { cp1: state } });
+      expect(findings).toMatchObject([
+        { command: expect.stringContaining(`-signkey /etc/kubernetes/pki/${file}.key`) },
+      ]);
+    }
   });
 
   it("the controller's clock only if all hosts agree", async () => {

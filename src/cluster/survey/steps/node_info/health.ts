@@ -50,6 +50,7 @@ function fullDiskOf(seen: Seen): NodeHealth['full_disk'] {
   return path === undefined ? null : { path, free_mb: Math.floor(Number(free) / 1024) };
 }
 
+const kubeadmAges = probe('ps', '-C', 'kubeadm', '-o', 'etimes=');
 const containerd = attempt(unit('containerd'));
 const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
 function serversQueries({ cluster: { lb_placement: placement } }: HealthSubject, seen: Seen) {
@@ -152,6 +153,7 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     ...balancerConfigs,
     ...serversQueries(subject, seen),
     port(subject.cluster.lb_port),
+    kubeadmAges,
     ...(subject.mayHaveJoined ? [disks, containerd, allManifests] : []),
     ...manifestFiles(seen).map(([, query]) => query),
     ...(asksDns(subject) ? [kubeletFile] : []),
@@ -171,7 +173,11 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
   const rivals = rivalManifests(
     Object.fromEntries(manifestFiles(seen).map(([name, query]) => [name, textOf(seen, query)])),
   );
+  const ages = outputOf(seen, kubeadmAges)
+    .match(/^ *\d{1,9}$/gm)
+    ?.map(Number);
   return {
+    ...(ages && { kubeadm_seconds: Math.max(...ages) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
     ...drainedOf(subject, seen),
     full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
