@@ -32,7 +32,12 @@ async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promis
   for (let work = first, round = 0; work.length > 0; work = await planned(), round += 1) {
     expect(round, `still due after ${done.join('; ')}: ${linesOf(work).join('; ')}`).toBeLessThan(mostRounds);
     const commands = commandsOf(work).flatMap((command) => (command?.startsWith('hlb play ') === true ? command : []));
-    if (commands.length === 0) {
+    if (commands.length === 0 && fault.shell !== undefined) {
+      for (const command of commandsOf(work)) {
+        await cluster.ok(fault.shell, `export KUBECONFIG=/etc/kubernetes/admin.conf\n${command}`);
+        done.push(`${command}`);
+      }
+    } else if (commands.length === 0) {
       if (fault.byHand === undefined || done.includes('by hand'))
         throw new Error(`Expected a playbook, found none for: ${linesOf(work).join('; ')}`);
       await fault.byHand(cluster);

@@ -28,6 +28,8 @@ export interface Fault {
   readonly refuses?: Readonly<Record<string, RegExp>>;
   /** What only a person can do. It is done once, when hlb prints no playbook. */
   readonly byHand?: Step;
+  /** The host on which the operator types the printed commands that are not those of hlb. */
+  readonly shell?: string;
   /** The arguments with which the operator decides what a recovery asks. */
   readonly decides?: readonly string[];
   /** Further checks, and whatever gives the next fault the cluster as it was. */
@@ -126,6 +128,23 @@ export const faults: readonly Fault[] = [
     causes: [/^cp1: .*kube-scheduler.yaml.bak .* define the same pod/],
     refuses: { 'configure.yml': /yaml\.bak/, 'upgrade.yml': /yaml\.bak/ },
     byHand: on(`mv ${manifests}/kube-scheduler.yaml.bak /root`),
+  },
+  {
+    name: 'a stale learner in etcd',
+    breaks: on(etcdPost('cluster/member/add', `'{"peerURLs": ["https://198.18.255.9:2380"], "isLearner": true}'`)),
+    causes: [/^cp1: etcd has a member that is not in the group "control_plane": 198.18.255.9/],
+    shell: 'cp1',
+  },
+  {
+    name: 'an expired CA of the front proxy',
+    breaks: on(
+      'cd /etc/kubernetes/pki; cp front-proxy-ca.crt /root; openssl x509 -in /root/front-proxy-ca.crt -signkey front-proxy-ca.key -days 0 -out front-proxy-ca.crt; sleep 1',
+    ),
+    causes: [/^cp1: the CA "front-proxy-ca" has expired/],
+    shell: 'cp1',
+    afterwards: on(
+      'cd /etc/kubernetes/pki; openssl verify -CAfile front-proxy-ca.crt front-proxy-client.crt; cp /root/front-proxy-ca.crt .',
+    ),
   },
   {
     name: 'a worker that reaches one API server',

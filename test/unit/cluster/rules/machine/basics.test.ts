@@ -21,6 +21,12 @@ describe('hlb doctor', () => {
     expect(await found({ cp1 })).toEqual([expect.stringMatching(text)]);
   });
 
+  it("advises no change of the hosts' clocks if all differ from the controller's by the same amount", async () => {
+    const ahead = { clock_offset: 7200 };
+    const findings = await found({ cp1: ahead, cp2: ahead, cp3: ahead, w1: ahead });
+    expect(findings).toEqual(Array(4).fill(expect.stringMatching(/Check the clock of this machine first.* \| $/)));
+  });
+
   it('does not report what matters only before a host joins, or only to control planes', async () => {
     const cp1 = { joined: true, ports_in_use: [6443], package_manager: 'dnf' };
     expect(await found({ cp1, w1: { processors: 1 } })).toEqual([]);
