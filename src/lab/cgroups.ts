@@ -63,44 +63,34 @@ export function makeHostCgroups(cgroups: Cgroups, lab: string, host: string): re
   return paths;
 }
 
-const weights = [
-  ['cpu.shares', '20480'],
-  ['cpu.weight', '2000'],
-] as const;
-
 /**
  * Gives a cgroup twenty times the default CPU weight. With the default, all labs would share the weight of a single
  * process. On a busy machine a balancer then stalled for 35 s, which would distort test results.
  */
 function prefer(dir: string): void {
-  for (const [file, weight] of weights) if (existsSync(join(dir, file))) writeFileSync(join(dir, file), weight);
+  for (const [file, weight] of [
+    ['cpu.shares', '20480'],
+    ['cpu.weight', '2000'],
+  ] as const)
+    if (existsSync(join(dir, file))) writeFileSync(join(dir, file), weight);
 }
 
-/** No lab can have these names. */
-const [instruments, controller] = ['_instruments', '_controller'];
-
-/** Moves a process into a cgroup beside the labs, in the hierarchy that has the CPU weights. Returns that cgroup. */
-function enter(name: string, pid: number | undefined): readonly string[] {
-  const hasWeight = (dir: string): boolean => weights.some(([file]) => existsSync(join(dirname(dir), file)));
-  const dirs = pid === undefined ? [] : cgroupPaths(machineCgroups(), name).filter(hasWeight);
-  for (const dir of dirs) {
-    mkdirSync(dir, { recursive: true });
-    writeFileSync(join(dir, 'cgroup.procs'), String(pid));
-  }
-  return dirs;
-}
+/** No lab can have this name. */
+const instruments = '_instruments';
 
 /**
  * Gives a process that measures a running lab priority over its hosts. `nice` cannot, since it ranks a process only within
  * its cgroup or session: https://man7.org/linux/man-pages/man7/sched.7.html, "The nice value and group scheduling".
  */
-export const prioritize = (pid: number | undefined): void => enter(instruments, pid).forEach(prefer);
-
-/**
- * Gives a process that manages a running lab, and its children, the CPU weight of a whole lab. With a twentieth of that,
- * hlb waited for a core two to four times as long as it ran.
- */
-export const runAsController = (pid: number | undefined): void => void enter(controller, pid);
+export function prioritize(pid: number | undefined): void {
+  if (pid === undefined) return;
+  for (const dir of cgroupPaths(machineCgroups(), instruments)) {
+    if (!['cpu.shares', 'cpu.weight'].some((file) => existsSync(join(dirname(dir), file)))) continue;
+    mkdirSync(dir, { recursive: true });
+    prefer(dir);
+    writeFileSync(join(dir, 'cgroup.procs'), String(pid));
+  }
+}
 
 /**
  * Lets child cgroups of version 2 use the controllers of their parent. Controllers that cannot be delegated are
@@ -132,7 +122,7 @@ export async function removeCgroups(cgroups: Cgroups, lab: string, host?: string
     const pids = labProcesses(cgroups, lab, host);
     for (const pid of pids) tried(() => process.kill(pid, 'SIGKILL'));
     if (pids.length === 0 && removeDirs(cgroupPaths(cgroups, lab, host).flatMap(subtree))) {
-      removeDirs([instruments, controller, ''].flatMap((name) => cgroupPaths(cgroups, name)));
+      removeDirs([...cgroupPaths(cgroups, instruments), ...cgroupPaths(cgroups, '')]);
       return true;
     }
     await sleep(50);

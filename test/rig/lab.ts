@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { runAsController } from '../../src/lab/cgroups.ts';
 import { condaPrograms } from '../../src/lab/kubernetes/conda.ts';
 import { labDown, labExec, labStatus, labUp } from '../../src/lab/lab.ts';
 import { takeLock } from '../../src/lab/lock.ts';
@@ -69,7 +68,6 @@ export async function labFor(name: string, { fresh, ...options }: LabForOptions 
   const shape = { ...defaultShape, ...options.shape };
   const doubles = options.k8sVersions === undefined;
   const up = value(await labUp({ ...options, provider: 'nspawn', name, project, shape, doubles }, io));
-  if (!doubles) runAsController(process.pid);
   return {
     name,
     inventory: up.inventory,

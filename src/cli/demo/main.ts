@@ -5,7 +5,6 @@ import { parseArgs } from 'node:util';
 import { configName, podLayout, socketName } from '../../ha/layout.ts';
 import { parseServersState } from '../../ha/servers-state.ts';
 import { quote } from '../../host/quote.ts';
-import { runAsController } from '../../lab/cgroups.ts';
 import { measure } from '../../lab/clients/cluster.ts';
 import { deployWorkload } from '../../lab/clients/workload.ts';
 import { defaultVersion } from '../../lab/kubernetes/release.ts';
@@ -189,7 +188,6 @@ async function hlb(...args: readonly string[]): Promise<void> {
       cwd: project,
       stdio: 'inherit',
     });
-    runAsController(child.pid);
     child.on('error', () => resolve(1));
     child.on('close', (status) => resolve(status ?? 1));
   });
