@@ -200,6 +200,14 @@ function inherited(key: string, one: FileFact, other: FileFact): void {
   expect([key, rule(one.parent)]).toEqual([key, rule(other.parent)]);
 }
 
+const linkToItsDirectory: [Start, Draft[]] = [
+  [
+    { path: 'b', kind: 'directory', mode: 0o755, target: 'a' },
+    { path: 'b/x', kind: 'link', mode: 0o644, target: '../b' },
+  ],
+  [(at) => ({ kind: 'make-directory', path: at('b'), parents: false, mode: 0o700 })],
+];
+
 describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions, against $name', (shell) => {
   it('match what is observed after the changes', async () => {
     let known = 0;
@@ -223,7 +231,7 @@ describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions,
         }
         rmSync(folder, { recursive: true, force: true });
       }),
-      { numRuns: 80 },
+      { numRuns: 80, examples: [linkToItsDirectory] },
     );
     // A prediction that knows nothing is right too, and worth nothing. The share is 0.7, with a standard deviation of 0.05.
     expect(known / total).toBeGreaterThan(0.45);

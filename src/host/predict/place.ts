@@ -15,6 +15,8 @@ export function relationTo(facts: Facts, path: string): (other: string, follow: 
   return (other, follow) => {
     const plain = normalPath(other);
     const direct = relation(plain, own);
+    // A link inside a directory may lead back to that directory.
+    if (direct === 'below' && links.size > 0 && resolved(links, plain, follow) === real) return 'unclear';
     if (direct !== 'apart') return direct;
     if (homeOf(plain) !== homeOf(own)) return 'unclear';
     return links.size === 0 || relation(resolved(links, plain, follow), real) === 'apart' ? 'apart' : 'unclear';
