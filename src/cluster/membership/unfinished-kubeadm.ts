@@ -20,6 +20,6 @@ const leastSeconds = 10;
 export const runningKubeadm: Rule = ({ state: { health } }) => {
   const seconds = health?.kubeadm_seconds ?? 0;
   if (seconds < leastSeconds) return undefined;
-  const reason = `kubeadm has been running there for ${seconds} s. Operations that join or restart the host wait for it`;
+  const reason = `kubeadm has been running there for ${seconds} s, and may hold up the next operation`;
   return { kind: 'warning', reason, command: 'pgrep -a kubeadm' };
 };
