@@ -24,7 +24,7 @@
     # An interrupted upgrade leaves these behind.
     despite: [kubelet/down, host/unreadable, pods/no-network]
     inputs:
-      finish: { type: bool, description: "Whether a reversible upgrade is finished, which ends the way back" }
+      finish: { type: bool, description: "Whether to finish a reversible upgrade, which then cannot be undone" }
 
 - name: Check the upgrade
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"

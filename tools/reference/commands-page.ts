@@ -26,8 +26,10 @@ export function commandsPage(program: Command): Page {
   };
 }
 
-function optionRow({ flags, description, defaultValue }: Option): readonly string[] {
-  return [`\`${flags}\``, `${description}${defaultText(defaultValue)}`];
+function optionRow({ flags, description, defaultValue, defaultValueDescription }: Option): readonly string[] {
+  const fallback =
+    defaultValueDescription === undefined ? defaultText(defaultValue) : ` (default: ${defaultValueDescription})`;
+  return [`\`${flags}\``, `${description}${fallback}`];
 }
 
 function commandParts(command: Command, isCommon: (option: Option) => boolean): readonly Part[] {

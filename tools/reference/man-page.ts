@@ -62,9 +62,9 @@ function optionLines(option: Option): readonly string[] {
   return ['.TP', `.B ${text(option.flags)}`, text(meaningOf(option))];
 }
 
-function meaningOf({ description, argChoices = [], defaultValue }: Option): string {
-  const fallback =
-    typeof defaultValue === 'string' || typeof defaultValue === 'number' ? [`default: ${defaultValue}`] : [];
+function meaningOf({ description, argChoices = [], defaultValue, defaultValueDescription }: Option): string {
+  const shown: unknown = defaultValueDescription ?? defaultValue;
+  const fallback = typeof shown === 'string' || typeof shown === 'number' ? [`default: ${shown}`] : [];
   const more = [...(argChoices.length === 0 ? [] : [argChoices.join(', ')]), ...fallback].join('; ');
   return more === '' ? description : `${description} (${more})`;
 }
