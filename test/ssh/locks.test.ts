@@ -48,6 +48,8 @@ describe('the lock of a host', skipFor(noSshd), () => {
     const refused = await second.hlb([...args, '--lock-timeout', '1']);
     expect(refused.code).toBe(3);
     expect(refused.stdout + refused.stderr).toMatch(/Another run has the lock of w1: .*@.* since .* at "\w+ \w+"/);
+    // Only "hlb play" has this option, but every command can meet a lock.
+    expect(refused.stdout + refused.stderr).not.toContain('--lock-timeout');
     expect((await second.hlb([...args, '--check'])).code).toBe(0);
     const listed = await second.hlb(['lock', 'list', '-i', 'hosts']);
     expect(listed.stdout).toMatch(/^the lock of w1: .*"(First change|Long work)"/);

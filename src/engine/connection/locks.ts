@@ -187,7 +187,7 @@ function lockedFailure(host: string, holder: LockHolder): Failure {
     reason: 'locked',
     message: `Nothing was changed by this task. Another run has ${holderText(host, holder)}`,
     retry: 'transient',
-    help: `Wait until that run is over, or give a longer --lock-timeout; "hlb lock break" removes the lock`,
+    help: 'Repeat the command when that run has ended. If it hangs, see "hlb lock --help"',
   };
 }
 
