@@ -28,7 +28,7 @@ export interface RunSummary {
 export interface RunStore {
   /** Creates the folder of a run and returns the path of its journal. Throws errors of the file system. */
   readonly add: (runId: string) => string;
-  /** Returns the path of the event log of a run. Runs of earlier versions have none. */
+  /** Returns the path of the event log of a run. A run that could not write it has none. */
   readonly eventsOf: (runId: string) => string;
   /** Returns the run ids, latest first. */
   readonly list: () => readonly string[];
