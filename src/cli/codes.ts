@@ -124,8 +124,7 @@ export const cliCodes = {
   },
   'cli/no-events': {
     title: 'A run has left no events for a report',
-    explanation:
-      'A run keeps its events beside its journal. A run that could not write them has none.',
+    explanation: 'A run keeps its events beside its journal. A run that could not write them has none.',
   },
   'cli/unknown-host': {
     title: 'The inventory has no such host',
