@@ -37,7 +37,7 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
       run.child.kill('SIGKILL');
       await run.ended;
     };
-    return { ends, killedAtJoin };
+    return { start, ends, killedAtJoin };
   }
 
   const beforeKubeadm = (host: string, script: string) =>
@@ -75,7 +75,9 @@ describe('on real Kubernetes', skipFor(noLabReason()), () => {
 
   it('hlb plan reports a kubeadm that is stuck, and does not wait for it', async () => {
     await cluster.ok('cp1', 'cp /bin/sleep /opt/kubeadm && systemd-run --unit=stuck /opt/kubeadm 240 && sleep 10');
-    expect(await (await controller(small)).ends(0, 'plan')).toContain('kubeadm has been running there');
+    const { code, stderr } = await (await controller(small)).start('plan').ended;
+    expect(stderr).toContain('cp1: kubeadm has been running there');
+    expect(code).toBe(0);
     await cluster.ok('cp1', 'systemctl is-active stuck && systemctl stop stuck');
   });
 
