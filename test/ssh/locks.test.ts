@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { verbs } from '../../src/cli/verbs/table.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
 import { skipFor } from '../rig/selection.ts';
 import { noSshd, startSshd } from '../rig/sshd.ts';
@@ -35,6 +36,14 @@ const slow = (dir: string): string =>
     `      shell: echo three >> ${dir}`,
   );
 
+it.each(['play', 'run', 'apply', ...verbs.map(({ name }) => name)])(
+  'hlb %s takes --lock-timeout, which the refusal by a lock advises',
+  async (name) => {
+    const { hlb } = await setupHlb({});
+    expect((await hlb([...name.split(' '), '--help'])).stdout).toContain('--lock-timeout');
+  },
+);
+
 describe('the lock of a host', skipFor(noSshd), () => {
   it('stops the second run until the lock is broken, and then the first one', async () => {
     const at = `/tmp/hlb-lock-${process.pid}`;
@@ -48,8 +57,6 @@ describe('the lock of a host', skipFor(noSshd), () => {
     const refused = await second.hlb([...args, '--lock-timeout', '1']);
     expect(refused.code).toBe(3);
     expect(refused.stdout + refused.stderr).toMatch(/Another run has the lock of w1: .*@.* since .* at "\w+ \w+"/);
-    // Only "hlb play" has this option, but every command can meet a lock.
-    expect(refused.stdout + refused.stderr).not.toContain('--lock-timeout');
     expect((await second.hlb([...args, '--check'])).code).toBe(0);
     const listed = await second.hlb(['lock', 'list', '-i', 'hosts']);
     expect(listed.stdout).toMatch(/^the lock of w1: .*"(First change|Long work)"/);

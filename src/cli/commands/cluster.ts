@@ -14,7 +14,7 @@ import {
   positiveInteger,
 } from '../option-values.ts';
 import type { PlanOptions } from '../plan/plan.ts';
-import { addReportOptions } from '../play/add-options.ts';
+import { addLockOption, addReportOptions } from '../play/add-options.ts';
 import { addReachOptions, addReadOnlyOptions } from '../reach-options.ts';
 import type { StatusOptions } from '../status/options.ts';
 import { addDeadlineOption } from './deadline.ts';
@@ -134,7 +134,7 @@ export function addApply(program: Command, system: System, end: End): void {
     .option('-D, --diff', 'show what changes in files')
     .option('--plan <file>', 'run only if the plan still equals the one that "hlb plan --out" has saved')
     .option('-f, --forks <count>', 'how many hosts to work on at once', positiveInteger, 20);
-  addDeadlineOption(command, system.clock);
+  addDeadlineOption(addLockOption(command), system.clock);
   addReportOptions(addReachOptions(command))
     .addHelpText(
       'after',

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { addDeadlineOption } from './deadline.ts';
-import { addAllowOption, addPlaybookOptions, collectList, type End, integer } from '../option-values.ts';
+import { addAllowOption, addPlaybookOptions, collectList, type End } from '../option-values.ts';
 import { addForksOptions, addLimitOption, addReportOptions } from '../play/add-options.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { addReachOptions } from '../reach-options.ts';
@@ -30,12 +30,6 @@ export function addPlay(program: Command, system: System, end: End): void {
     .option('--syntax-check', 'check everything without connecting and end, as "hlb check" does');
   addForksOptions(command)
     .option('-y, --yes', 'do not ask before a disruptive or irreversible operation')
-    .option(
-      '--lock-timeout <seconds>',
-      'how long to wait for the lock of a host that another run is changing',
-      integer,
-      60,
-    )
     .option('--no-fuse', 'send each task to the hosts separately; slower, with the same results');
   addDeadlineOption(command, system.clock);
   addReachOptions(command);

@@ -1,14 +1,23 @@
 import { type Command, Option } from 'commander';
-import { addOutputOptions, count, positiveInteger } from '../option-values.ts';
+import { addOutputOptions, count, integer, positiveInteger } from '../option-values.ts';
 
 /** Adds `--limit`, which playbooks and ad-hoc commands share. */
 export function addLimitOption(command: Command): Command {
   return command.option('-l, --limit <pattern>', 'only the hosts of this pattern, such as web:!w3 or @failed.txt');
 }
 
+/** Adds `--lock-timeout`. The refusal by a lock advises it, so every command that changes hosts needs it. */
+export function addLockOption(command: Command): Command {
+  return command.option(
+    '--lock-timeout <seconds>',
+    'how long to wait for a host that another run is changing',
+    integer,
+    60,
+  );
+}
+
 export function addForksOptions(command: Command): Command {
-  return command
-    .optionsGroup('Run:')
+  return addLockOption(command.optionsGroup('Run:'))
     .option('-C, --check', 'change nothing: show what would change, and what is unknown')
     .option('--exit-code', 'with --check: exit code 10 if changes are pending or unknown')
     .option('-D, --diff', 'show what changes in files')

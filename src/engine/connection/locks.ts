@@ -187,7 +187,7 @@ function lockedFailure(host: string, holder: LockHolder): Failure {
     reason: 'locked',
     message: `Nothing was changed by this task. Another run has ${holderText(host, holder)}`,
     retry: 'transient',
-    help: 'Repeat the command when that run has ended. If it hangs, see "hlb lock --help"',
+    help: 'Repeat the command when that run has ended, or wait for it with --lock-timeout. If it hangs, see "hlb lock --help"',
   };
 }
 
