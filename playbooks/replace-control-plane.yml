@@ -79,7 +79,7 @@
     guard:
       - api_backends: {nodes: "all:!retiring", allow_unknown: "{{ hlb_cluster.skipped_hosts }}"}
   tasks:
-    - name: Ask the guard whether the host may go down
+    - name: Check that the cluster stays available without the host
       command: "true"
       changed_when: false
       disrupts: node

@@ -3,7 +3,7 @@
 #
 #   hlb upgrade v1.35.1 --reversible
 #   hlb upgrade --undo        returns to the old programs, and keeps every write
-#   hlb upgrade --finish      runs upgrade.yml, which ends the way back
+#   hlb upgrade --finish      runs upgrade.yml, after which the upgrade cannot be undone
 #
 # etcd, the kubelets, the add-ons and kubeadm's ConfigMap keep the old version, and no node is drained.
 

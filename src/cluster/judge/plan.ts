@@ -159,7 +159,7 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
     api.version,
     controlPlanes.map(({ state }) => state),
   );
-  // Only the operator ends the way back, and never "hlb apply".
+  // Finishing is irreversible, so only the operator does it, and never "hlb apply".
   const findings: readonly Finding[] =
     reversible === undefined
       ? all

@@ -34,7 +34,7 @@ export const waysOn = ({ from, to }: Reversible) =>
   [
     {
       kind: 'optional',
-      reason: `the reversible upgrade from ${from} to ${to} is open. To finish it, which ends the way back`,
+      reason: `the reversible upgrade from ${from} to ${to} is open. To finish it, after which it cannot be undone`,
       command: 'hlb upgrade --finish',
     },
     { kind: 'optional', reason: `to return to ${from}, keeping every write`, command: 'hlb upgrade --undo' },
@@ -53,7 +53,7 @@ export function directionObstacle(of: {
   const { direction, stored, wanted, open } = of;
   if (direction === 'undo') return wanted === stored ? undefined : `An undo returns to ${stored}, and not to ${wanted}`;
   if (open !== undefined && (direction === 'upgrade' || wanted !== open.to))
-    return `The reversible upgrade to ${open.to} is open\n  Run "hlb upgrade --finish", which ends the way back, or "hlb upgrade --undo"`;
+    return `The reversible upgrade to ${open.to} is open\n  Run "hlb upgrade --finish", which is irreversible, or "hlb upgrade --undo"`;
   if (direction !== 'reversible') return undefined;
   const ahead = of.kubelets.find((version) => minorOf(version) > minorOf(stored));
   if (ahead !== undefined && open === undefined)
