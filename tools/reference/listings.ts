@@ -91,7 +91,7 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   internal: 'A bug of hlb.',
   failed: 'A host failed.',
   refused:
-    'A check, a guard or a lock refused the work, or it was not confirmed; earlier batches may have changed hosts. From `hlb plan`, `status` and `doctor`: something is broken, missing or would be refused.',
+    'A check, a guard or a lock refused the work, or it was not confirmed; earlier batches may have changed hosts. From `hlb plan`, `status` and `doctor`: something is broken, missing or would be refused. From `hlb apply --plan`: the saved plan is out of date. From `hlb adopt`: hlb does not support the cluster, and wrote only the report.',
   unreachable: 'A host could not be reached, and none failed.',
   badInput: 'Bad input; nothing was connected to.',
   pending:
