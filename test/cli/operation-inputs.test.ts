@@ -30,6 +30,9 @@ describe('an operation', () => {
     ['remove-worker.yml --limit w1,cp1', 'a host of the group "workers" in --limit, found "cp1"'],
     ['reset.yml --limit w1', 'concerns the whole cluster'],
     ['remove-worker.yml --limit w1 --start-at-task Mark*removal', 'would skip the checks of remove-worker.yml'],
+    ['remove-worker.yml --limit w1 --tags drain', 'would skip steps of remove-worker.yml'],
+    ['wrapper.yml --limit w1 --skip-tags untagged', 'would skip steps of remove-worker.yml'],
+    ['reboot-nodes.yml -e ansible_check_mode=true', 'Use --check'],
     ['wrapper.yml --limit workers', 'remove-worker.yml expects the name'],
   ])('refuses "%s" before it connects', async (words, reason) => {
     const files = {

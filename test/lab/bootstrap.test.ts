@@ -111,9 +111,11 @@ describe('playbooks/bootstrap.yml', skipFor(reason), () => {
     killed.child.kill('SIGKILL');
     expect((await killed.ended).code).toBeNull();
     expect(await manifest()).toContain('path: /etc/kubernetes/super-admin.conf');
-    const next = await rig.hlb([...args, '--tags', 'none']);
-    expect(next.stdout + next.stderr).toContain('pod kube-vip with a manifest that must not last');
-    expect(await manifest()).toContain('path: /etc/kubernetes/admin.conf');
+    const next = rig.start(args);
+    await expect.poll(manifest, { timeout: 120_000 }).toContain('path: /etc/kubernetes/admin.conf');
+    next.child.kill('SIGKILL');
+    const { stdout, stderr } = await next.ended;
+    expect(stdout + stderr).toContain('pod kube-vip with a manifest that must not last');
     await lab.down();
   });
 

@@ -10,6 +10,7 @@ import { printProblems } from '../diagnostics.ts';
 import { type Input, loadInput } from '../input/load.ts';
 import { noInventory, problem } from '../problem.ts';
 import { withFailedHosts } from '../runs/failed-hosts.ts';
+import { shippedPlaybooks } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
 import { execute, type PlayExtras } from './execute.ts';
@@ -88,6 +89,18 @@ function entriesOf({ playbooks }: Input): readonly (Task | Include)[] {
 }
 
 function startProblems(input: Input, { startAtTask, tags = [], skipTags = [] }: PlayOptions): readonly Diagnostic[] {
+  const declared = input.playbooks.flatMap(({ plays }) => plays).flatMap((one) => one.declared?.name ?? []);
+  // Built-in playbooks have no tags, so a selection would skip their steps and still report success.
+  const [builtIn] =
+    tags.length + skipTags.length > 0 ? shippedPlaybooks().filter((one) => declared.includes(one.name)) : [];
+  if (builtIn !== undefined)
+    return [
+      problem(
+        'cli/unknown-task',
+        `--tags and --skip-tags would skip steps of ${builtIn.name}`,
+        'Run the whole playbook',
+      ),
+    ];
   if (startAtTask === undefined) return [];
   const name = input.playbooks.flatMap(({ plays }) => plays).find(({ operation }) => operation)?.operation?.name;
   if (name !== undefined)

@@ -35,7 +35,7 @@ export const removedInputs = byName({
   'Name hosts with --limit': ['node', 'nodes', 'host', 'limit'],
   'Use "--allow host/lost=HOSTS"': ['gone', 'lost'],
   'Answer the question, or use --yes': ['confirm'],
-  'Use --check': ['check', 'dry_run'],
+  'Use --check with "hlb play", or --dry-run with other commands': ['check', 'dry_run', 'ansible_check_mode'],
   'Write "-e kubernetes_version=VERSION"': ['version'],
 });
 

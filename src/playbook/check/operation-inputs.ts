@@ -26,7 +26,7 @@ export function checkOperationInputs(
     inputs.includes(name) ||
     settings.has(name) ||
     accounted.has(name) ||
-    name.startsWith('ansible_') ||
+    (name.startsWith('ansible_') && !removedInputs.has(name)) ||
     scopes.some(({ play, readNames }) => play.operation === undefined && readNames.has(name));
   const isOfInventory = (name: string): boolean =>
     layers.some((layer) => layer.has(name)) || isReadByVariable(name, new Set([...layers, extraVars]));
