@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import type { Code } from './finding-codes.ts';
 
-/** What repair-nodes.yml can do on a host. `kubelet` restarts it, and the name of a component writes its manifest again. */
+/** What repair-nodes.yml can do on a host. `kubelet` restarts it, `node` also labels the new Node, and a component gets a new manifest. */
 export const Repair = z.enum([
   'containerd',
   'kubelet',
+  'node',
   'kubelet_certificate',
   'balancer',
   'kubeadm_objects',

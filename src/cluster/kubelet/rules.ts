@@ -52,7 +52,7 @@ export const deletedNodeText = (name: string): string =>
 
 export const deletedNode: Rule = ({ node, api, kubeNode }) =>
   node.is_node && api.nodes.answered && kubeNode === undefined
-    ? repairing('kubelet', `The cluster has no node "${node.node_name}". A restart of kubelet makes it again`)
+    ? repairing('node', `The cluster has no node "${node.node_name}". A restart of kubelet makes it again`)
     : undefined;
 
 /** The balancer of such a Node learns of no change of the API servers, and no guard counts it. */

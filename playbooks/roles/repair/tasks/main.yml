@@ -21,7 +21,7 @@
   systemd:
     name: kubelet
     state: restarted
-  when: repair_parts | intersect(['containerd', 'kubelet', 'kubelet_certificate', 'kube-apiserver']) | length > 0
+  when: repair_parts | intersect(['containerd', 'kubelet', 'node', 'kubelet_certificate', 'kube-apiserver']) | length > 0
 
 - name: Start the balancer
   include_role:
@@ -48,3 +48,18 @@
   delegate_to: "{{ hlb_survey.contact }}"
   ignore_errors: true
   when: hlb_node.is_node and hlb_survey.has_api
+
+# kubelet registers a bare Node, since it may not give itself a role.
+- name: Label and taint the new Node
+  when: "'node' in repair_parts"
+  delegate_to: "{{ hlb_survey.contact }}"
+  block:
+    - name: Give a control plane the labels of kubeadm
+      kube_node:
+        name: "{{ hlb_node.node_name }}"
+        labels: {node-role.kubernetes.io/control-plane: "", node.kubernetes.io/exclude-from-external-load-balancers: ""}
+      when: hlb_node.is_control_plane
+
+    - name: Set the labels and taints of the inventory
+      labels_and_taints:
+        node: "{{ hlb_node | combine({'allow': ['drift/labels']}) }}"
