@@ -43,6 +43,8 @@ const controlPlane = fc.constantFrom<State>(
   { ...down, ...having({ crashes: { etcd: 'crc mismatch' } }) },
   { ...down, ...having({ etcd_problem: 'RAFT NO LEADER' }) },
   having({ damaged_manifests: ['kube-apiserver'] }),
+  having({ missing_files: ['/etc/kubernetes/admin.conf'] }),
+  { joined: false },
 );
 const full = answered({ quota: 1, revision: 1, no_space: true, clusters: 1, members: [] });
 const cases = fc.record({

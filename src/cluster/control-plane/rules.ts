@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import { advised } from '../judge/advised.ts';
-import { documentIn } from '../kubeadm-config/fields.ts';
+import { documentIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
 import type { ComponentState, Leaders } from '../survey/state.ts';
 import { replacingMember } from '../etcd/rules.ts';
 import { type Finding, Repair, repairing } from '../judge/finding.ts';
@@ -37,6 +37,24 @@ export const brokenManifest: Rule = (view) => {
       ? replacingMember(view, `${problem}. Put the right one back if you have it`)
       : repairing(repair, `${problem}. Correct that, or let hlb write it again from the inventory`);
   });
+};
+
+/** kubeadm mounts these at the same path. Other paths in a flag may exist only inside the container. */
+const ofKubeadm = /^\/etc\/kubernetes\/(pki\/(etcd\/)?[\w-]+\.(crt|key|pub)|(scheduler|controller-manager)\.conf)$/;
+
+/** Returns the certificates, keys and kubeconfigs that the flags of these manifests name. */
+export const credentialsIn = (manifests: readonly string[]): readonly string[] =>
+  manifests
+    .flatMap((text) => podIn(text) ?? [])
+    .flatMap(flagsOfPod)
+    .flatMap(({ value }) => (ofKubeadm.test(value) ? value : []));
+
+/** The components keep these files in memory, so they would fail only after hlb has stopped them. */
+export const missingFiles: Rule = (view) => {
+  const { node, state } = view;
+  if (!node.is_control_plane || !state.control_plane) return undefined;
+  const missing = state.joined ? state.health?.missing_files : ['/etc/kubernetes/kubelet.conf'];
+  return missing && replacingMember(view, `it lacks ${missing.join(', ')}. Put the files back if you have them`);
 };
 
 const Named = z.object({ metadata: z.object({ name: z.string(), namespace: z.string().default('default') }) });

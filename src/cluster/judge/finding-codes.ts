@@ -4,6 +4,7 @@ export const faults = {
   'host/unreadable': 'A host, the API or etcd gives no usable answer.',
   'host/clock': 'The clock of a host differs from that of the controller by more than `clock_seconds`.',
   'host/disk-full': 'A file system of Kubernetes is full.',
+  'host/missing-files': 'A control plane lacks a certificate, a key or a kubeconfig.',
   'host/kubespray': 'Kubespray manages the host.',
   'host/other-cluster': 'A control plane has the CA of a different cluster.',
   'node/wrong-name': 'A host claims a different Node than the inventory states.',

@@ -33,6 +33,7 @@ const hostSteps: readonly Rule[] = [
   fault('host/kubespray', ofKubespray),
   nodes.reinstalledWorker,
   unfinishedKubeadm,
+  fault('host/missing-files', controlPlane.missingFiles),
   nodes.notJoined,
   fault('node/wrong-name', nodes.otherNodeName),
   fault('host/disk-full', machine.fullDisk),
@@ -119,6 +120,7 @@ const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boo
   ({ node }) => !node.retiring && !node.skipped,
   ({ state }) => state.joined,
   ({ state }) => state.unfinished === 'init',
+  ({ state }) => state.health?.missing_files === undefined,
   // kubectl needs the balancer of its host, and etcdctl needs containerd.
   ({ state }) => state.endpoint_answers && state.components.answered,
 ];
@@ -153,7 +155,10 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const workersFirst = lost
     .map((host) => ({ ...common, ...host }))
     .toSorted((one, other) => Number(one.node.is_control_plane) - Number(other.node.is_control_plane));
-  const { findings: ofHosts, passed } = judgeHosts(views, workersFirst);
+  const allowed = new Map(hosts.map(({ node }) => [node.name, node.allow]));
+  const isAllowed: IsAllowed = ({ host, code = '' }) =>
+    (allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host)) === true;
+  const { findings: ofHosts, passed } = judgeHosts(views, workersFirst, isAllowed);
   const all = [...ofHosts, ...findingsOf([runningKubeadm], views)];
   const reversible = reversibleUpgrade(
     api.version,
@@ -169,14 +174,9 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
         ];
   const repairs = new Map<string, Repair[]>();
   for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
-  const allowed = new Map(hosts.map(({ node }) => [node.name, node.allow]));
-  const isAllowed = ({ host, code = '' }: Finding) =>
-    allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host);
   return {
     findings: findings.map((one) =>
-      isAllowed(one) === true
-        ? { host: one.host, kind: 'warning', reason: `${one.code} is allowed: ${one.reason}` }
-        : one,
+      isAllowed(one) ? { host: one.host, kind: 'warning', reason: `${one.code} is allowed: ${one.reason}` } : one,
     ),
     working: Object.fromEntries(passed.map((view) => [view.node.name, comparisonsOn(view)])),
     joined: controlPlanes.filter(({ state }) => state.joined).map(({ node }) => node.name),
@@ -191,7 +191,9 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   };
 }
 
-function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[]): Passing {
+type IsAllowed = (finding: Finding) => boolean;
+
+function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[], isAllowed: IsAllowed): Passing {
   const foreign = fault('host/other-cluster', machine.otherCluster(views));
   const controlPlanes = views.filter(({ node }) => node.is_control_plane);
   // With any of these, the other rules would give harmful advice.
@@ -208,7 +210,7 @@ function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[
   };
   const ofHosts = passing([fault('host/clock', wrongClock(views)), ...hostSteps], start);
   if (views[0]?.contact === undefined) return withoutApi(ofHosts, views);
-  const { findings, passed } = withApi(ofHosts, views);
+  const { findings, passed } = withApi(ofHosts, views, isAllowed);
   const ofCluster = [
     fault('etcd/unknown-member', etcd.unknownEtcdMembers),
     fault('pods/webhook', controlPlane.deadWebhooks),
@@ -237,7 +239,7 @@ function withoutApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
   return { findings, passed: passed.filter(({ node }) => !node.is_node) };
 }
 
-function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
+function withApi(ofHosts: Passing, views: readonly NodeView[], isAllowed: IsAllowed): Passing {
   const served = passing(servingSteps, ofHosts);
   const isDegraded = isBroken(served.findings) || views.some(({ state }) => state.health?.endpoint_silent === true);
   // Without writes, leases expire: the scheduler, the controller manager and kube-vip end, and Nodes seem lost.
@@ -258,7 +260,7 @@ function withApi(ofHosts: Passing, views: readonly NodeView[]): Passing {
     served,
   );
   const all = [...findings, ...findingsOf(dueRules, passed)];
-  if (isBroken(all)) return { findings: all, passed };
+  if (isBroken(all.filter((one) => !isAllowed(one)))) return { findings: all, passed };
   const leaderless = withCode('api/no-leader', controlPlane.noLeader(passed));
   return {
     findings: [...all, ...(leaderless.length > 0 ? leaderless : withCode('pods/no-dns', controlPlane.noDns(passed)))],
@@ -271,11 +273,16 @@ interface Passing {
   readonly passed: readonly NodeView[];
 }
 
+/** A host works with these until its next restart, so one that is allowed must not hide the findings of later steps. */
+const latentFaults: readonly string[] = ['manifest/duplicate', 'host/missing-files'] satisfies Fault[];
+
 function passing(steps: readonly Rule[], start: Passing): Passing {
   return steps.reduce<Passing>(({ findings, passed }, rule) => {
     const found = findingsOf([rule], passed);
-    const stopped = new Set(found.map(({ host }) => host));
-    return { findings: [...findings, ...found], passed: passed.filter(({ node }) => !stopped.has(node.name)) };
+    const stopped = new Map(found.map(({ host, code = '' }) => [host, code]));
+    const passes = ({ node }: NodeView, code = stopped.get(node.name)): boolean =>
+      code === undefined || (latentFaults.includes(code) && node.allow.includes(code));
+    return { findings: [...findings, ...found], passed: passed.filter((view) => passes(view)) };
   }, start);
 }
 

@@ -78,6 +78,8 @@ const NodeHealth = z.object({
   damaged_manifests: z.array(z.string()),
   /** The files that define the same static pod as another file. */
   rival_manifests: z.array(z.string()).exactOptional(),
+  /** The certificates, keys and kubeconfigs that a control plane needs and does not have. */
+  missing_files: z.array(z.string()).exactOptional(),
   /** For how long the oldest process of kubeadm has been running. */
   kubeadm_seconds: z.int().exactOptional(),
   /** For components that do not run: the error with which each has ended. */

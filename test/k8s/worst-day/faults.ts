@@ -110,6 +110,18 @@ export const faults: readonly Fault[] = [
     byHand: on(`${admin} delete ValidatingWebhookConfiguration/policy`),
   },
   {
+    name: 'a deleted Node',
+    breaks: on(`${admin} delete node cp1`),
+    causes: [/^cp1: The cluster has no node "cp1"/],
+    afterwards: on(`${admin} get nodes --selector=node-role.kubernetes.io/control-plane | grep -w cp1`),
+  },
+  {
+    name: 'deleted keys',
+    breaks: on('rm /etc/kubernetes/admin.conf /etc/kubernetes/pki/sa.key'),
+    causes: [/^cp1: it lacks \S+admin.conf, \S+sa.key/],
+    refuses: { 'restart-control-plane.yml -e restart_all=true': /blocked by host\/missing-files/ },
+  },
+  {
     name: 'a deleted kubeadm-config',
     breaks: on(`${admin} --namespace=kube-system delete configmap/kubeadm-config rolebinding/kubeadm:kubelet-config`),
     causes: [/^cp1: the cluster lacks .*kubeadm:kubelet-config, configmap\/kubeadm-config/],

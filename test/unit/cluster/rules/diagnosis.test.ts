@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { imageConfiguration } from '../../../../src/cluster/offline/kubeadm.ts';
-import { rivalManifests } from '../../../../src/cluster/control-plane/rules.ts';
+import { credentialsIn, rivalManifests } from '../../../../src/cluster/control-plane/rules.ts';
 import { answered, unanswered } from '../../../../src/cluster/survey/state.ts';
 import { kubeletHealthUrl } from '../../../../src/cluster/survey/host/node-state.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
@@ -36,6 +36,16 @@ describe('the survey names', () => {
       'a copy of a manifest',
       { states: { cp1: having({ rival_manifests: ['etcd.yaml', 'etcd.yaml.bak'] }) } },
       'broken cp1 .*etcd.yaml.bak',
+    ],
+    [
+      'a deleted key, before a restart needs it',
+      { states: { cp1: having({ missing_files: ['/etc/kubernetes/pki/sa.key'] }) } },
+      'broken cp1 remove-control-plane.yml: it lacks /etc/kubernetes/pki/sa.key',
+    ],
+    [
+      'a control plane without kubelet.conf, and advises no join',
+      { states: { cp1: { joined: false } } },
+      'broken cp1 remove-control-plane.yml: it lacks /etc/kubernetes/kubelet.conf',
     ],
     [
       'a kubeadm that is stuck',
@@ -104,6 +114,20 @@ describe('the survey names', () => {
     expect(await found({ states: { w1: { kubespray: true }, cp1: down } })).toContainEqual(starting('broken cp1'));
   });
 
+  it('a dead DNS, although a different fault is allowed', async () => {
+    const noDns = everywhere(() => having({ dns: { server: '10.96.0.10', answers: false } }));
+    const states = { ...noDns, cp1: { kubelet_healthy: false } };
+    expect(await found({ states, vars: { allow: ['kubelet/down=cp1'] } })).toContainEqual(starting('broken w1 .*DNS'));
+  });
+
+  it('a later fault of a host whose copied manifest is allowed', async () => {
+    const states = { cp1: { ...down, ...having({ rival_manifests: ['etcd.yaml', 'etcd.yaml.bak'] }) } };
+    expect(await found({ states, vars: { allow: ['manifest/duplicate=cp1'] } })).toEqual([
+      starting('warning cp1'),
+      starting('broken cp1 restart-control-plane.yml'),
+    ]);
+  });
+
   it('no kubeadm that only reads, as that of a second survey', async () => {
     expect(await found({ states: { cp1: having({ kubeadm_seconds: 2 }) } })).toEqual([]);
   });
@@ -134,6 +158,16 @@ it('manifests are duplicates only with the same name and namespace', () => {
     'etcd.yaml',
     'etcd.yaml~',
   ]);
+});
+
+it("only kubeadm's own credentials in a manifest are expected on the host", () => {
+  const command = [
+    '--tls-private-key-file=/etc/kubernetes/pki/apiserver.key',
+    '--oidc-ca-file=/oidc/ca.crt',
+    '--cluster-signing-key-file=',
+  ];
+  const pod = { spec: { containers: [{ name: 'a', image: 'a', command: ['kube-apiserver', ...command] }] } };
+  expect(credentialsIn([JSON.stringify(pod), ': ['])).toEqual(['/etc/kubernetes/pki/apiserver.key']);
 });
 
 it('a stale member of etcd comes with the whole command that removes it', async () => {

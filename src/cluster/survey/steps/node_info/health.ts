@@ -5,7 +5,7 @@ import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { documentIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
 import type { ClusterModel } from '../../../settings/model.ts';
-import { rivalManifests } from '../../../control-plane/rules.ts';
+import { credentialsIn, rivalManifests } from '../../../control-plane/rules.ts';
 import type { NodeHealth } from '../../state.ts';
 import { isHaproxy } from '../../../settings/topology.ts';
 import { defaultPlace, socketOf } from '../../../../ha/balancer-place.ts';
@@ -18,7 +18,7 @@ import { crictl } from '../../../../host/crictl.ts';
 import type { Observation } from '../../../../host/observation.ts';
 import { quote } from '../../../../host/quote.ts';
 import type { Seen } from '../../../../module/define.ts';
-import { manifestsDirectory } from '../../../../module/kubernetes.ts';
+import { adminKubeconfig, manifestsDirectory } from '../../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { kubeletCertificateOf } from '../../../kubelet/host/node-name.ts';
 import { clockQuery, kubeletFile } from '../../host/node-state.ts';
@@ -105,6 +105,15 @@ function manifestFiles(seen: Seen) {
   );
 }
 
+const credentials = probe('find', '-L', '/etc/kubernetes', '-maxdepth', '3', '-type', 'f');
+
+/** An empty listing is a failed command, since the manifests themselves are in it. */
+function missingFilesOf(subject: HealthSubject, seen: Seen): readonly string[] {
+  const present = subject.readsComponents ? outputOf(seen, credentials) : '';
+  const needed = new Set([adminKubeconfig, ...credentialsIn([...manifestsOf(subject, seen).values()])]);
+  return present === '' ? [] : [...needed].filter((path) => !present.split('\n').includes(path));
+}
+
 function crashQuery(component: Component) {
   const logs = `${crictl} logs --tail 300 "$(${crictl} ps --state exited -q --name '^${component}$' | head -n 1)" 2>&1`;
   return attempt(command(['sh', '-c', `${logs} | grep -E ${quote(fatalLine)} | head -n 1`], { timeoutMs: 10_000 }));
@@ -156,6 +165,7 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     kubeadmAges,
     ...(subject.mayHaveJoined ? [disks, containerd, allManifests] : []),
     ...manifestFiles(seen).map(([, query]) => query),
+    ...(subject.readsComponents ? [credentials] : []),
     ...(asksDns(subject) ? [kubeletFile] : []),
     ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
     ...(subject.missedEndpoint ? [endpointQuery(subject)] : []),
@@ -176,7 +186,9 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
   const ages = outputOf(seen, kubeadmAges)
     .match(/^ *\d{1,9}$/gm)
     ?.map(Number);
+  const missing = missingFilesOf(subject, seen);
   return {
+    ...(missing.length > 0 && { missing_files: [...missing] }),
     ...(ages && { kubeadm_seconds: Math.max(...ages) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
     ...drainedOf(subject, seen),
