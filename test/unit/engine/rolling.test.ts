@@ -83,11 +83,9 @@ describe('a guarded rollout', () => {
     const body = `- shell: "touch ${sick}; sleep 4; rm ${sick}"\n  when: inventory_hostname == 'h1'`;
     const run = await plays.play(guarded('batch: 1', body), options);
     const backends = run.events.filter((event) => event.type === 'api-backends');
-    expect(backends.map(({ nodes }) => nodes.map(({ live }) => live).join(' '))).toEqual([
-      '1 1 1 1',
-      'unknown 1 0 1',
-      '1 1 1 1',
-    ]);
+    const shown = backends.map(({ nodes }) => nodes.map(({ live }) => live).join(' '));
+    // A sample may fall between the recovery of h3 and the end of the batch.
+    expect(shown.filter((one) => one !== 'unknown 1 1 1')).toEqual(['1 1 1 1', 'unknown 1 0 1', '1 1 1 1']);
   });
 
   it('counts only what a task disrupts: a task can declare that it disrupts nothing', async () => {
