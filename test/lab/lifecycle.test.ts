@@ -156,7 +156,7 @@ describe('a running cluster', skipFor(reason), () => {
     expect((await ranHlb(['status', '-i', cluster.lab.inventory])).stdout).not.toContain('DRAIN');
     await cluster.ok('cp1', 'systemctl start ssh');
     expect(await schedulable()).toBe(false);
-    await losesNothing('drain-node.yml', ['--limit', 'w1', '-e', 'uncordon=true']);
+    await losesNothing('uncordon-node.yml', ['--limit', 'w1']);
     expect(await schedulable()).toBe(true);
   });
 

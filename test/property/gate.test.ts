@@ -118,6 +118,13 @@ describe('the gate', () => {
     expect(await blocking(['host/unreachable=w1'])).toEqual([]);
   });
 
+  it('admits an uncordon in spite of any fault, since the cordon may be its cause', async () => {
+    const admits = async (one: Case) => {
+      expect(blockingFaults(request('uncordon-node.yml', 'w1'), await findingsIn(one))).toEqual([]);
+    };
+    await fc.assert(fc.asyncProperty(cases, admits));
+  });
+
   it('blocks every operation on a cluster of Kubespray', async () => {
     const findings = await findingsIn({ states: { cp1: { kubespray: true } } });
     for (const name of shipped.keys()) expect(blockingFaults(request(name), findings), name).toHaveLength(1);

@@ -82,8 +82,6 @@ export async function runVerb(
     ...given,
     fuse: true,
     extraVars: [...(given.extraVars ?? []), JSON.stringify(inputs)],
-    // It shares its operation with the drain, but disrupts nothing.
-    ...(verb.name === 'uncordon' && { yes: true }),
     ...(dryRun && { check: true }),
     ...(hosts.length > 0 && { limit: hosts.join(',') }),
     ...(dead && { allow: [...(given.allow ?? []), `host/lost=${hosts.join(',')}`] }),

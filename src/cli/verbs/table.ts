@@ -34,7 +34,6 @@ export const verbs: readonly Verb[] = [
     argument: '<hosts...>',
     summary: 'evict the pods of nodes, and keep the nodes cordoned',
     playbooks: ['drain-node.yml'],
-    sets: { uncordon: false },
     next: 'hlb uncordon',
     examples: { w1: 'until "hlb uncordon w1"' },
   },
@@ -42,8 +41,7 @@ export const verbs: readonly Verb[] = [
     name: 'uncordon',
     argument: '<hosts...>',
     summary: 'let drained nodes take pods again',
-    playbooks: ['drain-node.yml'],
-    sets: { uncordon: true },
+    playbooks: ['uncordon-node.yml'],
     examples: { w1: 'after "hlb drain w1"' },
   },
   {

@@ -9,7 +9,7 @@ import { needsUpgrade } from '../upgrade/rules.ts';
 import type { RuleCluster, RuleNode } from '../judge/rule.ts';
 
 export const operations = ['renew_certificates', 'restart', 'upgrade', 'reboot'] as const;
-export type Operation = (typeof operations)[number];
+export type NodeOperation = (typeof operations)[number];
 
 export interface OperationView {
   readonly cluster: RuleCluster;
@@ -32,7 +32,7 @@ export type Decision = z.output<typeof Decision>;
 const nothing = { components: [], cluster_version: '', kubelet_version: '', command: '' };
 
 /** Decides whether an operation is due on one node, by the rules of `hlb plan`. The error is why that cannot be decided. */
-export function decideOperation(operation: Operation, view: OperationView): Result<Decision, string> {
+export function decideOperation(operation: NodeOperation, view: OperationView): Result<Decision, string> {
   if (operation === 'reboot') return ok({ ...nothing, due: view.all || view.state.reboot_required });
   return operation === 'upgrade' ? upgrade(view) : restart(view, { renews: operation === 'renew_certificates' });
 }

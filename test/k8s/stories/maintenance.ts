@@ -107,11 +107,26 @@ const drain: Story = {
         await changes('drain-node.yml', '--limit', node);
         expect(await evictable()).not.toContain(node);
         expect((await nodesOf(cluster, 'cp2')).filter(({ cordoned }) => cordoned)).toMatchObject([{ name: node }]);
-        await changes('drain-node.yml', '--limit', node, '-e', 'uncordon=true');
+        await changes('uncordon-node.yml', '--limit', node);
       });
     } finally {
       await cluster.ok('cp1', 'systemctl start ssh');
     }
+  },
+};
+
+const uncordon: Story = {
+  playbook: 'uncordon-node',
+  isLong: true,
+  does: 'uncordons a node that kubectl has cordoned, while the kubelet of cp1 is stopped',
+  run: async ({ cluster, measured }) => {
+    await kubectl(cluster, 'cp2', 'cordon w1');
+    await measured(async () => {
+      await cluster.ok('cp1', 'systemctl stop kubelet');
+      await changes('uncordon-node.yml', '--limit', 'w1').finally(() => cluster.ok('cp1', 'systemctl start kubelet'));
+    });
+    expect((await nodesOf(cluster, 'cp2')).filter(({ cordoned }) => cordoned)).toEqual([]);
+    await changesNothing('uncordon-node.yml', '--limit', 'w1');
   },
 };
 
@@ -292,6 +307,7 @@ export const maintenance: readonly Story[] = [
   due,
   takeBack,
   drain,
+  uncordon,
   restart,
   renew,
   repair,

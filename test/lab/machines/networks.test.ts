@@ -88,7 +88,7 @@ workers: {hosts: {${worker}: {ansible_host: ${w1}, ${settings}}}}`;
     expect(await hlb('plan')).toMatchObject({ code: 0, stdout: expect.not.stringContaining('no node') });
     for (const words of [
       ['drain-node.yml', '--limit', 'renamed'],
-      ['drain-node.yml', '--limit', 'renamed', '-e', 'uncordon=true'],
+      ['uncordon-node.yml', '--limit', 'renamed'],
       ['remove-worker.yml', '--limit', 'renamed'],
     ]) {
       const [file = '', ...rest] = words;

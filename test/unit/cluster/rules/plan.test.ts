@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideOperation, type Operation } from '../../../../src/cluster/operations/pending.ts';
+import { decideOperation, type NodeOperation } from '../../../../src/cluster/operations/pending.ts';
 import { inOrderOfWork } from '../../../../src/cluster/judge/order.ts';
 import {
   answered,
@@ -226,20 +226,20 @@ describe('what is due', () => {
 });
 
 describe('hlb plan and the playbook of an operation', () => {
-  const playbooks: Readonly<Record<Operation, string>> = {
+  const playbooks: Readonly<Record<NodeOperation, string>> = {
     renew_certificates: 'renew-certificates.yml',
     restart: 'restart-control-plane.yml',
     upgrade: 'upgrade.yml',
     reboot: 'reboot-nodes.yml',
   };
-  const decided = async (operation: Operation, host: string, state: Partial<NodeState>, more = {}, all = false) => {
+  const decided = async (operation: NodeOperation, host: string, state: Partial<NodeState>, more = {}, all = false) => {
     const { cluster, node } = await inventory();
     const view = { cluster, node: node(host), state: { ...healthy(host), ...state }, api: { ...api, ...more }, all };
     return decideOperation(operation, view);
   };
   const renewed = { components: components({ files: [{ path: '/apiserver.crt', changed_at: 2000 }] }) };
 
-  it.each<readonly [string, Operation, string, Partial<NodeState>, Partial<ClusterState>, boolean]>([
+  it.each<readonly [string, NodeOperation, string, Partial<NodeState>, Partial<ClusterState>, boolean]>([
     ['91 days are left', 'renew_certificates', 'cp1', { certificates: certificates(91) }, {}, false],
     ['90 days are left', 'renew_certificates', 'cp1', { certificates: certificates(90) }, {}, true],
     [
