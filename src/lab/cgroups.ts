@@ -101,10 +101,10 @@ function delegate(dir: string): void {
     tried(() => writeFileSync(join(dir, 'cgroup.subtree_control'), `+${controller}`));
 }
 
+/** A host creates and removes cgroups meanwhile, so each may be gone by the time it is read. */
 function subtree(dir: string): readonly string[] {
-  if (!existsSync(dir)) return [];
-  const children = readdirSync(dir, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  return [...children.flatMap((entry) => subtree(join(dir, entry.name))), dir];
+  const children = tried(() => readdirSync(dir, { withFileTypes: true }))?.filter((entry) => entry.isDirectory());
+  return children === undefined ? [] : [...children.flatMap((entry) => subtree(join(dir, entry.name))), dir];
 }
 
 /** Returns every process of a lab or of one of its hosts. */

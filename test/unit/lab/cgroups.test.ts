@@ -1,5 +1,10 @@
-import { describe, expect, it } from 'vitest';
-import { parseCgroups } from '../../../src/lab/cgroups.ts';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { labProcesses, parseCgroups } from '../../../src/lab/cgroups.ts';
 
 describe('the cgroups of a machine', () => {
   it('are several hierarchies on version 1, the unified one among them', () => {
@@ -19,5 +24,24 @@ describe('the cgroups of a machine', () => {
       version: 2,
       mounts: ['/sys/fs/cgroup'],
     });
+  });
+});
+
+describe('the processes of a lab', () => {
+  it('are found while a host removes its own cgroups', async () => {
+    const mount = mkdtempSync(join(tmpdir(), 'hlb-cgroups-'));
+    const cwd = join(mount, 'hlb-lab', 'lab');
+    mkdirSync(cwd, { recursive: true });
+    writeFileSync(join(cwd, 'cgroup.procs'), '42\n');
+    const churn = "console.log(); for (;;) { fs.mkdirSync('unit'); fs.rmdirSync('unit'); }";
+    const host = spawn(process.execPath, ['-e', churn], { cwd });
+    onTestFinished(async () => {
+      host.kill();
+      await once(host, 'close');
+      rmSync(mount, { recursive: true });
+    });
+    await once(host.stdout, 'data');
+    for (let round = 0; round < 5000; round += 1)
+      expect(labProcesses({ version: 2, mounts: [mount] }, 'lab')).toEqual([42]);
   });
 });
