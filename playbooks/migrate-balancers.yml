@@ -94,6 +94,7 @@
     - name: Drain the connections of the old balancer, for up to 70 seconds
       command: sh /run/hlb-drain {{ hlb_cluster.lb_port }}
       when: node_state.foreign_balancer is defined
+      disrupts: nothing
 
     - name: Stop the old balancer
       import_role:
@@ -147,3 +148,4 @@
       delay: 2
       changed_when: false
       when: node_state.foreign_balancer is defined and not ansible_check_mode
+      disrupts: nothing

@@ -20,6 +20,7 @@
       register: own_age
       changed_when: false
       check_mode: false
+      disrupts: nothing
 
     - name: Install age
       host_packages:

@@ -20,6 +20,7 @@ describe('The files in playbooks/', () => {
   it('define no name that is also registered', () => expect(shipped.registeredAndDefined).toEqual([]));
   it("begin a role's own names with the name of the role", () => expect(shipped.withoutPrefix).toEqual([]));
   it('define no variable with the name of a setting', () => expect(shipped.hiddenSettings).toEqual([]));
+  it('declare what each command disrupts', () => expect(shipped.undeclaredCommands).toEqual([]));
 
   it('have at most 5 tasks that run a shell', () => {
     expect(shipped.shellTasks.length, shipped.shellTasks.join('\n')).toBeLessThanOrEqual(5);
@@ -39,7 +40,7 @@ describe('The search for broken conventions', () => {
         '- command: {argv: [/bin/sh, -ec, ls]}',
         '  register: listing',
         '- command: bash -c "ls {{ force }}"',
-        '- command: ls -c',
+        '- {command: ls -c, disrupts: nothing}',
         '- set_fact: {count: "{% set one = 1 %}{{ one }}"}',
         '- import_role: {name: db}',
         '  vars: {db_name: a, ansible_become: false}',
@@ -60,6 +61,7 @@ describe('The search for broken conventions', () => {
         'roles/web/vars/main.yml:2:9 helper',
       ],
       hiddenSettings: ['roles/web/defaults/main.yml:3:10 lb_port'],
+      undeclaredCommands: ['roles/web/tasks/main.yml:1:3', `${other}:1:3`, `${other}:3:3`],
       shellTasks: ['roles/web/tasks/main.yml:1:3', `${other}:1:3`, `${other}:3:3`],
     });
   });

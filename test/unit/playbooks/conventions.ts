@@ -185,6 +185,10 @@ function runsShell(task: Task): boolean {
   return shell >= 0 && words.slice(shell).some((word) => /^-\w*c\w*$/.test(word));
 }
 
+/** A guard assumes that such a task takes the whole node down, which refuses it on the only control plane. */
+const hidesDisruption = ({ module, disrupts }: Task): boolean =>
+  ['command', 'shell', 'raw', 'script'].includes(module.name) && disrupts === undefined;
+
 /** Returns the places that break each convention. A file that several playbooks use is listed once. */
 export function findings(texts: Texts) {
   const tree = readTree(texts);
@@ -197,6 +201,7 @@ export function findings(texts: Texts) {
     registeredAndDefined: once(registeredAndDefined(tree)),
     withoutPrefix: once(withoutPrefix(tree, texts)),
     hiddenSettings: once(tree.definitions.filter(({ name }) => settings.has(name)).map(describe)),
+    undeclaredCommands: once(tree.tasks.filter(hidesDisruption).map(({ at }) => placeText(at))),
     shellTasks: once(tree.tasks.filter(runsShell).map(({ at }) => placeText(at))),
   };
 }

@@ -6,6 +6,7 @@
   check_mode: false
   ignore_errors: true
   ignore_unreachable: true
+  disrupts: nothing
 
 - name: Report a host without a connection
   due:

@@ -6,6 +6,7 @@
   changed_when: false
   failed_when: false
   check_mode: false
+  disrupts: nothing
 
 # grep exits with 1 only if the file exists and has no such line.
 - name: Write the manifest of kube-vip

@@ -19,6 +19,7 @@
   loop: "{{ network_images.results | selectattr('changed') | list }}"
   loop_control:
     label: "{{ item.dest }}"
+  disrupts: nothing
 
 - name: Give the Node the annotations that the network plugin reads
   k8s:

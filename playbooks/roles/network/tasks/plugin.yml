@@ -68,6 +68,7 @@
           command: helm {{ network_choice.crds }}
           changed_when: false
           register: network_crds
+          disrupts: nothing
 
         # helm 4 reports the download of an OCI chart before the first document.
         - name: Apply the CustomResourceDefinitions

@@ -16,6 +16,7 @@
       command:
         cmd: /usr/local/sbin/hlb-pod-network remove
         removes: /usr/local/sbin/hlb-pod-network
+      disrupts: node
 
     - name: Remove the script of the pod network
       file:

@@ -4,6 +4,7 @@
   register: node_routes
   changed_when: false
   check_mode: false
+  disrupts: nothing
 
 # With 0, a program such as systemd-networkd handles the advertisements instead of the kernel.
 - name: Read whether the kernel accepts advertisements on their interfaces
@@ -12,6 +13,7 @@
   register: node_accepts
   changed_when: false
   check_mode: false
+  disrupts: nothing
 
 - name: Keep that default route when the host forwards IPv6
   sysctl:
