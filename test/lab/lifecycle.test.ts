@@ -81,8 +81,13 @@ describe('a running cluster', skipFor(reason), () => {
 
     const failed = await run('fails');
     expect(failed, failed.text).toMatchObject({ code: 2 });
-    expect(failed.text).toContain('The task "Break" failed on cp2.');
-    expect(failed.text).toContain('was "no space". The API server of cp2 is ready, and back in service. Fix the cause');
+    expect(failed.text.split(/\n */)).toEqual(
+      expect.arrayContaining([
+        'The task "Break" failed on cp2.',
+        'The last line of its error output was "no space".',
+        'The API server of cp2 is ready, and back in service.',
+      ]),
+    );
     expect(await cluster.ok('w1', states)).not.toContain('DRAIN');
   });
 
