@@ -14,7 +14,7 @@ import { choice, filledText, list, required, withDefault } from '../../../module
 import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { nodesOf } from '../../kubelet/host/kube-nodes.ts';
-import { kubeProxyPods, kubeProxyRestarted, readyProxyNodes } from '../../network/host/kube-proxy.ts';
+import { kubeProxyQueries, kubeProxyRestarted, readyProxyNodes } from '../../network/host/kube-proxy.ts';
 import { applyConfigMap, kubectlList, kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
@@ -60,7 +60,7 @@ const mapQueries = (p: Params) => [
 
 function queries(p: Params): readonly CommandQuery[] {
   const keys = endpointConfigMaps.map((place) => keyQuery(p, place));
-  if (p.state === 'applied') return [...keys, kubeProxyPods];
+  if (p.state === 'applied') return [...keys, ...kubeProxyQueries];
   if (p.state === 'compared') return [...keys, get(p, 'nodes'), everywhere(p, 'services')];
   return [...workloadQueries(p).map(([, query]) => query), ...mapQueries(p)];
 }
@@ -116,7 +116,7 @@ function applying(p: Params, seen: Seen): Plan {
   const changes = changesOf(p, seen);
   if (!changes.ok) return changes.error;
   if (changes.value.size === 0) return plan([], { why: 'the cluster stores this endpoint' });
-  const nodes = readyProxyNodes(seen(kubeProxyPods));
+  const nodes = readyProxyNodes(seen);
   if (!nodes.ok) return refuse(nodes.error);
   // kube-proxy reads its kubeconfig only when it starts.
   const restart = kubeProxyRestarted(nodes.value, p.cluster.return_seconds);

@@ -57,7 +57,7 @@ import {
   sourcesOf,
   withKubeadmInput,
 } from '../host/kubeadm-render.ts';
-import { kubeProxyPods, readyProxyNodes } from '../../network/host/kube-proxy.ts';
+import { kubeProxyQueries, readyProxyNodes } from '../../network/host/kube-proxy.ts';
 import { kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { coreDnsReconfigured, kubeProxyReconfigured, overridden } from './cluster_config/add-ons.ts';
@@ -149,7 +149,7 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
 
 export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
   if (p.state === 'completed') return [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer, objectsQuery];
-  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? [kubeProxyPods] : [];
+  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? kubeProxyQueries : [];
   const first = [
     kubeadmVersion,
     file(p.cluster.encryption_file),
@@ -268,7 +268,7 @@ function changing(
   if (target === 'coredns' && coreDns && keeps !== undefined) return coreDnsReconfigured(install, coreDns, seconds);
   if (target === 'coredns' || former === undefined || next === undefined || p.state === 'upgraded')
     return { kind: 'transaction', summary: `install ${titleOf(target)}`, do: install, verify: [], undo: [] };
-  const nodes = readyProxyNodes(seen(kubeProxyPods));
+  const nodes = readyProxyNodes(seen);
   return nodes.ok ? kubeProxyReconfigured({ former, next, nodes: nodes.value, seconds }) : nodes.error;
 }
 

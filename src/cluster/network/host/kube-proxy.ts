@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../core/result.ts';
 import type { Change } from '../../../host/change.ts';
-import type { CommandFact } from '../../../host/observation.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { runShell } from '../../../module/change.ts';
+import type { Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { reported } from '../../kubeadm-config/host/kubeadm-render.ts';
+import { nodesOf, nodesQuery } from '../../kubelet/host/kube-nodes.ts';
 import { kubectlList, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
 
 export const inSystem = ['--namespace=kube-system'];
@@ -43,15 +44,10 @@ done`;
   return runShell(script, { summary: `restart kube-proxy on ${nodes.join(', ')}`, touches: ['kubernetes'] });
 }
 
-export const kubeProxyPods = kubectlQuery(adminKubeconfig, [
-  ...inSystem,
-  'get',
-  'pods',
-  '-l',
-  'k8s-app=kube-proxy',
-  '-o',
-  'json',
-]);
+const proxyPods = kubectlQuery(adminKubeconfig, [...inSystem, 'get', 'pods', '-l', 'k8s-app=kube-proxy', '-o', 'json']);
+const allNodes = nodesQuery(adminKubeconfig);
+export const kubeProxyQueries = [proxyPods, allNodes];
+
 const ProxyPods = z.object({
   items: z.array(
     z.object({
@@ -61,14 +57,18 @@ const ProxyPods = z.object({
   ),
 });
 
-/** The pod of a node that is switched off is not ready. It reads the ConfigMap when the node is back. */
-export function readyProxyNodes(fact: CommandFact): Result<readonly string[], string> {
-  const pods = kubectlList(fact, ProxyPods);
+/**
+ * The pod of a node that is switched off is not ready, and reads the ConfigMap when the node is back. That of a deleted Node
+ * stays ready until it is collected: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-garbage-collection
+ */
+export function readyProxyNodes(seen: Seen): Result<readonly string[], string> {
+  const [pods, nodes] = [kubectlList(seen(proxyPods), ProxyPods), nodesOf(seen(allNodes))];
   if (!pods.ok) return err(`kubectl did not list the pods of kube-proxy: ${pods.error}`);
-  const nodes = pods.value.items
+  if (!nodes.ok) return err(`kubectl did not list the Nodes: ${nodes.error}`);
+  const ready = pods.value.items
     .filter(({ status }) => status.conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True'))
     .flatMap(({ spec }) => spec.nodeName ?? []);
-  return ok(nodes.toSorted());
+  return ok(nodes.value.flatMap(({ name }) => (ready.includes(name) ? name : [])).toSorted());
 }
 
 /**

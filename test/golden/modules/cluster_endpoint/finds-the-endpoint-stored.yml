@@ -8,4 +8,6 @@ host:
     fact: { stdout: '{"data": {"ClusterConfiguration": "kind: ClusterConfiguration\ncontrolPlaneEndpoint: 127.0.0.1:16443\n"}}' }
   - ask: { argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, --namespace=kube-system, get, pods, -l, k8s-app=kube-proxy, -o, json] }
     fact: { stdout: '{"items": []}' }
+  - ask: { argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, nodes, --output=json] }
+    fact: { stdout: '{"items": []}' }
   - { ask: { kind: command }, fact: { stdout: "" } }

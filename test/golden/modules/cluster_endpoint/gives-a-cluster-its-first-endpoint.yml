@@ -7,6 +7,8 @@ host:
     fact: { stdout: '{"data": {"ClusterConfiguration": "kind: ClusterConfiguration\n"}}' }
   - ask: { argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, --namespace=kube-system, get, pods, -l, k8s-app=kube-proxy, -o, json] }
     fact: { stdout: '{"items": []}' }
+  - ask: { argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=20s, get, nodes, --output=json] }
+    fact: { stdout: '{"items": []}' }
   - { ask: { kind: command }, fact: { stdout: "" } }
 changes:
   - kind: run

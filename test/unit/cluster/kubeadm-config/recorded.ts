@@ -141,12 +141,16 @@ const kubectl = [
 export const got = (kind: string, name: string, object?: object) =>
   printed([...kubectl, 'get', kind, name, '--ignore-not-found', '-o', 'json'], object ? JSON.stringify(object) : '');
 
-export function proxyPods(ready: Readonly<Record<string, boolean>>) {
+export function proxyPods(ready: Readonly<Record<string, boolean>>, deleted?: string) {
   const items = Object.entries(ready).map(([nodeName, isReady]) => ({
     spec: { nodeName },
     status: { conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }] },
   }));
-  return printed([...kubectl, 'get', 'pods', '-l', 'k8s-app=kube-proxy', '-o', 'json'], JSON.stringify({ items }));
+  const nodes = Object.keys(ready).flatMap((name) => (name === deleted ? [] : { metadata: { name }, status: {} }));
+  return [
+    printed([...kubectl, 'get', 'pods', '-l', 'k8s-app=kube-proxy', '-o', 'json'], JSON.stringify({ items })),
+    printed([...kubectl.slice(0, -1), 'get', 'nodes', '--output=json'], JSON.stringify({ items: nodes })),
+  ];
 }
 
 function clusterFacts({ version, made = 'plain', wanted = made, edit }: Situation): readonly object[] {
@@ -166,7 +170,7 @@ function clusterFacts({ version, made = 'plain', wanted = made, edit }: Situatio
     workload('deployment', 'coredns', stored.coreDns),
     map('coredns', 'Corefile', z.string().parse(stored.coreDns?.overridable['Corefile'])),
     got('configmap', 'hlb-applied'),
-    proxyPods({ cp1: true, w1: true }),
+    ...proxyPods({ cp1: true, w1: true }),
     kubeadmIs(version),
     dryRun({ stdout: edited('dry run', recorded(version, wanted, 'cluster.txt'), edit) }),
     { ask: { kind: 'file' }, fact: { exists: false } },

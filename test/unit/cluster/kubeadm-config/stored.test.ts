@@ -61,9 +61,10 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
     ]);
   });
 
-  it('restarts kube-proxy on one node, then on a tenth at a time, and not where it is not ready', async () => {
+  it('restarts kube-proxy on one node, then on a tenth at a time, and not where it is not ready or the Node was deleted', async () => {
     const names = 'a b c d e f g h i j k l'.split(' ');
-    const host = [proxyPods({ ...Object.fromEntries(names.map((name) => [name, true])), off: false })];
+    const ready = Object.fromEntries([...names, 'deleted'].map((name) => [name, true]));
+    const host = proxyPods({ ...ready, off: false }, 'deleted');
     const { changes } = await on({ wanted: 'tuned', host }, applied);
     expect(summaries(changes[0]?.['do']).slice(2)).toEqual(
       ['a', 'b, c', 'd, e', 'f, g', 'h, i', 'j, k', 'l'].map((nodes) => `restart kube-proxy on ${nodes}`),
