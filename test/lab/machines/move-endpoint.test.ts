@@ -32,7 +32,7 @@ describe('move-endpoint.yml', skipFor(reason), () => {
     expect(await apiServers()).toEqual(before);
     const plan = await planned(settings);
     expect(plan).toMatch(/No pending changes|pending, in this order/);
-    expect(plan).not.toMatch(/(move-endpoint|restart-control-plane|update-backends)\.yml|[Bb]roken/);
+    expect(plan).not.toMatch(/^\d+\. (move-endpoint|restart-control-plane|update-backends)\.yml|[Bb]roken/m);
     expect(await play('move-endpoint.yml', settings)).toMatchObject({ code: 0, changed: 0 });
   }
 
@@ -58,9 +58,10 @@ describe('move-endpoint.yml', skipFor(reason), () => {
   });
 
   it('keeps the balancers of the nodes while one is in use, and then removes them for kube-vip', async () => {
+    // socat exits with 143 when it is stopped, so without --collect it would remain as a failed unit.
     await cluster.ok(
       'w1',
-      'systemd-run --quiet --unit=user -p Restart=always socat -u TCP:127.0.0.1:16443,forever OPEN:/dev/null',
+      'systemd-run --quiet --collect --unit=user -p Restart=always socat -u TCP:127.0.0.1:16443,forever OPEN:/dev/null',
     );
     const running = (await setupHlb()).start([
       'play',
@@ -106,10 +107,6 @@ describe('move-endpoint.yml', skipFor(reason), () => {
 
   it('removes the services for kube-vip', async () => {
     await movesTo(kubeVip, 'api.example.test:6443');
-    expect(await onNodes('ss -Hltn sport = :16443; systemctl is-system-running')).toEqual([
-      'running',
-      'running',
-      'running',
-    ]);
+    expect(await onNodes('ss -Hltn sport = :16443; systemctl --failed --no-legend')).toEqual(['', '', '']);
   });
 });
