@@ -123,7 +123,11 @@ const uncordon: Story = {
     await kubectl(cluster, 'cp2', 'cordon w1');
     await measured(async () => {
       await cluster.ok('cp1', 'systemctl stop kubelet');
-      await changes('uncordon-node.yml', '--limit', 'w1').finally(() => cluster.ok('cp1', 'systemctl start kubelet'));
+      try {
+        await changes('uncordon-node.yml', '--limit', 'w1');
+      } finally {
+        await cluster.ok('cp1', 'systemctl start kubelet');
+      }
     });
     expect((await nodesOf(cluster, 'cp2')).filter(({ cordoned }) => cordoned)).toEqual([]);
     await changesNothing('uncordon-node.yml', '--limit', 'w1');
