@@ -208,6 +208,14 @@ const linkToItsDirectory: [Start, Draft[]] = [
   [(at) => ({ kind: 'make-directory', path: at('b'), parents: false, mode: 0o700 })],
 ];
 
+const linkInTheMiddleOfAChain: [Start, Draft[]] = [
+  [
+    { path: 'b', kind: 'link', mode: 0o644, target: 'a' },
+    { path: 'a', kind: 'link', mode: 0o644, target: 'nowhere' },
+  ],
+  [(at) => ({ kind: 'make-link', path: at('a'), target: '..', hard: false, force: true })],
+];
+
 describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions, against $name', (shell) => {
   it('match what is observed after the changes', async () => {
     let known = 0;
@@ -231,7 +239,7 @@ describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions,
         }
         rmSync(folder, { recursive: true, force: true });
       }),
-      { numRuns: 80, examples: [linkToItsDirectory] },
+      { numRuns: 80, examples: [linkToItsDirectory, linkInTheMiddleOfAChain] },
     );
     // A prediction that knows nothing is right too, and worth nothing. The share is 0.7, with a standard deviation of 0.05.
     expect(known / total).toBeGreaterThan(0.45);

@@ -19,7 +19,8 @@ export function relationTo(facts: Facts, path: string): (other: string, follow: 
     if (direct === 'below' && links.size > 0 && resolved(links, plain, follow) === real) return 'unclear';
     if (direct !== 'apart') return direct;
     if (homeOf(plain) !== homeOf(own)) return 'unclear';
-    return links.size === 0 || relation(resolved(links, plain, follow), real) === 'apart' ? 'apart' : 'unclear';
+    // The changed path may be a link in the middle of a chain.
+    return hopsOf(links, plain, follow).every((hop) => relation(hop, real) === 'apart') ? 'apart' : 'unclear';
   };
 }
 
@@ -63,12 +64,12 @@ function targetPath(link: string, target: string): string {
   return normalPath(parts.join('/') || '/');
 }
 
-function resolved(links: ReadonlyMap<string, string>, path: string, follow: boolean): string {
-  let current = path;
-  for (let hops = 0; hops < 16; hops += 1) {
-    const link = [...links.keys()].find((one) => isWithin(current, one) && (follow || one !== current));
-    if (link === undefined) return current;
-    current = normalPath(`${links.get(link) ?? ''}${current.slice(link.length)}`);
-  }
-  return current;
+const resolved = (links: ReadonlyMap<string, string>, path: string, follow: boolean): string =>
+  hopsOf(links, path, follow).at(-1) ?? path;
+
+/** Returns the path, and then what it becomes after each link. A loop ends after 16 links. */
+function hopsOf(links: ReadonlyMap<string, string>, path: string, follow: boolean, left = 16): readonly string[] {
+  const link = [...links.keys()].find((one) => isWithin(path, one) && (follow || one !== path));
+  if (link === undefined || left === 0) return [path];
+  return [path, ...hopsOf(links, normalPath(`${links.get(link) ?? ''}${path.slice(link.length)}`), follow, left - 1)];
 }
