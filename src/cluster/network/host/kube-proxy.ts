@@ -18,7 +18,7 @@ export const report = (selector: string): string => `said=$(${kubectl} get pods 
 )} | while read -r pod ready waiting; do
 [ "$ready" = true ] || { printf '%s\\n' "$waiting"; ${kubectl} logs --tail=1 "$pod" 2>/dev/null; }
 done | grep . | tail -n 1)
-printf '%s %s\\n' ${quote(reported)} "$said" >&2`;
+[ -z "$said" ] || printf '%s %s\\n' ${quote(reported)} "$said" >&2`;
 
 /**
  * Replaces the pods of kube-proxy on some nodes, and waits until the new ones have run for five seconds. The DaemonSet's own
@@ -35,6 +35,7 @@ end=$(($(date +%s) + ${seconds})) good=0
 while [ $good -lt 5 ]; do
 now=$(rows)
 if printf '%s\\n' "$now" | grep -qE ' [1-9][0-9]* [a-z]+$' || [ $(date +%s) -ge $end ]; then
+echo ${quote(`kube-proxy did not become ready on ${nodes.join(', ')}.`)} >&2
 ${report('k8s-app=kube-proxy')}
 exit 1
 fi
