@@ -86,6 +86,7 @@ describe('a running cluster', skipFor(reason), () => {
         'The task "Break" failed on cp2.',
         'The last line of its error output was "no space".',
         'The API server of cp2 is ready, and back in service.',
+        'Fix the cause and run the playbook again, which continues with this node.',
       ]),
     );
     expect(await cluster.ok('w1', states)).not.toContain('DRAIN');

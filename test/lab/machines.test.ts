@@ -104,7 +104,8 @@ describe('a host for real Kubernetes', skipFor(reason), () => {
     const said: string[] = [];
     const env = { ...process.env, PATH: dirs.join(':'), HLB_K8S_DOWNLOADS: 'http://127.0.0.1:9' };
     const up = await labUp({ provider: 'nspawn', name, project, shape }, { say: (line) => said.push(line), env });
-    expect(up).toMatchObject({ ok: true, value: { doubles: true } });
+    expect(up).toMatchObject({ ok: true });
     expect(said.join('\n')).toMatch(/no source has it[^]*127\.0\.0\.1:9[^]*runs test doubles instead/);
+    expect((await ranHlb(['lab', 'status', '--name', name])).stdout).toContain('test doubles of Kubernetes');
   });
 });
