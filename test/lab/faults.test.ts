@@ -17,7 +17,9 @@ const reason = noLabReason();
 
 const all: Hosts = { control: ['cp1', 'cp2', 'cp3'], workers: ['w1'] };
 const nodes = [...all.control, ...all.workers];
-const fewerServers = ['--allow', 'etcd/unknown-member'];
+/** The fault of an inventory that leaves out a running control plane. */
+const omitted = 'etcd/unknown-member';
+const fewerServers = ['--allow', omitted];
 /** Where balancers have their configuration. On cp3 it is a small file system of its own, which can be full. */
 const folder = '/etc/kubernetes/haproxy';
 
@@ -76,6 +78,7 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
       mend: `rm ${folder}/.fill`,
       says: 'No space left on device',
       hosts: { ...all, control: ['cp3', 'cp1'] },
+      known: [omitted],
     },
     {
       disk: 'is read-only',
@@ -83,10 +86,11 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
       mend: `mount -o remount,rw ${folder}`,
       says: 'Read-only file system',
       hosts: { ...all, control: ['cp3', 'cp1', 'cp2'] },
+      known: [],
     },
   ])(
     'leaves every balancer at work where the disk of the first host $disk, and goes on when it is mended',
-    async ({ fault, mend, says, hosts }) => {
+    async ({ fault, mend, says, hosts, known }) => {
       const rig = await rigFor(hosts);
       const inventory = join(rig.dir, 'hosts.yml');
       await cluster.ok('cp3', fault);
@@ -100,7 +104,7 @@ describe('when hosts fail while a playbook runs, hlb', skipFor(reason), () => {
       });
       const again = await play(shipped('update-backends.yml'), inventory, fewerServers, rig);
       expect(again, again.text).toMatchObject({ code: 0, changed: 0 });
-      await expectSettled(cluster, inventory, nodes);
+      await expectSettled(cluster, inventory, nodes, known);
     },
   );
 

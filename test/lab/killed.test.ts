@@ -41,7 +41,8 @@ describe('a playbook that is killed at every change', skipFor(reason), () => {
     const again = await rig.hlb(args);
     expect(again, again.stdout + again.stderr).toMatchObject({ code: 0 });
     expect(again.stdout).not.toMatch(/changed=[1-9]/);
-    await expectSettled(cluster, join(rig.dir, 'hosts.yml'), [...hosts.control, ...hosts.workers]);
+    const allowed = more.filter((_, at) => more[at - 1] === '--allow');
+    await expectSettled(cluster, join(rig.dir, 'hosts.yml'), [...hosts.control, ...hosts.workers], allowed);
   }
 
   beforeAll(async () => {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { z } from 'zod';
 import type { Cluster } from './cluster.ts';
 import { type HlbRig, ranHlb } from './hlb.ts';
 
@@ -41,15 +42,23 @@ const left = `ls -d /var/lib/hlb/job.* /var/lib/hlb/shell.* /var/lib/hlb/mark.* 
 find /etc /var/lib/kubelet -xdev -name '*.hlb-*'
 test ! -S /run/haproxy-apiserver-lb/admin.sock || echo 'show servers state' | socat - /run/haproxy-apiserver-lb/admin.sock | awk '$6 != 2 && $4 ~ /./ && NR > 2 { print "not up:", $4 }'`;
 
+const Status = z.object({ broken: z.array(z.object({ hosts: z.array(z.object({ code: z.string() })) })) });
+
 /**
  * Expects that nothing of interrupted runs is left on these hosts, that no node is cordoned, and that `hlb status` finds
- * nothing wrong.
+ * nothing wrong but the faults with the codes in `known`.
  */
-export async function expectSettled(cluster: Cluster, inventory: string, hosts: readonly string[]): Promise<void> {
+export async function expectSettled(
+  cluster: Cluster,
+  inventory: string,
+  hosts: readonly string[],
+  known: readonly string[] = [],
+): Promise<void> {
   // hlb does not wait for its shells, which end a moment later.
   for (const host of hosts)
     await expect.poll(() => cluster.ok(host, left), { timeout: 20_000, message: host }).toBe('');
   expect((await cluster.kubectl('get nodes', hosts[0])).stdout).not.toContain('SchedulingDisabled');
-  const status = await ranHlb(['status', '-i', inventory]);
-  expect(status.code, status.stdout).toBe(0);
+  const { code, stdout } = await ranHlb(['status', '-i', inventory, '--json']);
+  const faults = Status.parse(JSON.parse(stdout)).broken.flatMap((work) => work.hosts.map((one) => one.code));
+  expect({ code, faults }, stdout).toEqual({ code: known.length === 0 ? 0 : 3, faults: known });
 }
