@@ -77,6 +77,18 @@ function etcdDataDir(): string {
   return /--data-dir=(\S+)/.exec(manifest)?.[1] ?? '/var/lib/etcd';
 }
 
+/** kubelet may restart the removed member, which then writes to the directory. kubeadm, too, only warns of that. */
+function emptyEtcdData(dir: string): void {
+  try {
+    empty(dir);
+    print(`[reset] Deleted contents of the etcd data directory: ${dir}`);
+  } catch (error) {
+    warn(
+      `${klogHead('W', 'removeetcdmember.go:89')}[reset] Failed to delete contents of the etcd directory: "${dir}", error: ${String(error)}`,
+    );
+  }
+}
+
 /** kubeadm, too, tries each pod five times: a container that is just being started cannot be removed. */
 async function tried(times: number, work: () => Promise<void>): Promise<void> {
   for (let left = times - 1; ; left -= 1) {
@@ -126,8 +138,7 @@ export async function reset(flags: Parsed): Promise<void> {
       );
     }
     rmSync(`${manifestDir}/etcd.yaml`);
-    empty(dataDir);
-    print(`[reset] Deleted contents of the etcd data directory: ${dataDir}`);
+    emptyEtcdData(dataDir);
   }
   print('[reset] Stopping the kubelet service');
   systemctl('stop', 'kubelet');
