@@ -67,20 +67,26 @@ describe('A cluster whose kubeadm fails at one phase after another', skipFor(rea
     expect(refused.text).toContain('has not finished: run bootstrap.yml');
   });
 
-  it('completes that init with the data that etcd has, and shows a join that left a learner', async () => {
+  // The workers of a new cluster join before its other control planes.
+  it('completes that init with the data that etcd has, and shows the unfinished join of a worker', async () => {
     expect(await kubectl('create namespace in-use')).toContain('created');
-    await cut('cp2', 'Creating static Pod manifest for "etcd"');
+    await cut('w1', 'Waiting for the kubelet to perform the TLS Bootstrap');
     await failedBootstrap();
     expect(await kubectl('get namespace in-use -o name')).toBe('namespace/in-use');
     const { stdout } = await hlb('status');
-    expect(stdout).toContain('(learner)');
-    expect(stdout).toContain('cp2: "kubeadm join" has not finished; add-control-plane.yml completes it');
+    expect(stdout).toContain('w1: "kubeadm join" has not finished; add-worker.yml completes it');
     expect(stdout).not.toContain('cp1: "kubeadm');
   });
 
-  it('completes the learner and a worker that has registered, and runs the proof pods', async () => {
-    await cut('w1', 'Waiting for the kubelet to perform the TLS Bootstrap');
+  it('shows a join that left a learner', async () => {
+    await cut('cp2', 'Creating static Pod manifest for "etcd"');
     await failedBootstrap();
+    const { stdout } = await hlb('status');
+    expect(stdout).toContain('(learner)');
+    expect(stdout).toContain('cp2: "kubeadm join" has not finished; add-control-plane.yml completes it');
+  });
+
+  it('completes the learner and the worker, and runs the proof pods', async () => {
     const { code, text } = await playShipped('bootstrap.yml', lab.inventory);
     expect(code, text).toBe(0);
     const status = await hlb('status');
