@@ -160,7 +160,7 @@ describe('doubles with two control planes that are two minor versions behind', s
     const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 3, renew));
     expect(refused).toContain('one member of two has no quorum');
     const renewed = await hlbOn(cluster, 0, [...renew, ...remediesIn(refused)]);
-    expect(renewed).toContain('Restart the components of the control plane cp2 changed');
+    expect(renewed).toMatch(/✔ cp2, 2 of 2: \d+ changes/);
   });
 
   it('are checked for both steps first, and then get each version on all nodes in turn', async () => {
