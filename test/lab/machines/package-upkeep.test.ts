@@ -102,7 +102,7 @@ echo 'deb [signed-by=/etc/apt/keyrings/k8s.asc] ${repositoryUrl('v1.33')} /' > /
   it('restart neither containerd nor the balancer in an unattended upgrade, or in one by hand', async () => {
     await sh(`${['libssl3', 'haproxy', 'containerd'].map((one) => offerUpdate(one)).join('\n')}; apt-get -qq update`);
     const [before, sshd] = [await pidOf(guarded), await pidOf('ssh')];
-    await sh('unattended-upgrade');
+    await sh('unattended-upgrade --verbose >&2 || { tail -n 30 /var/log/unattended-upgrades/*dpkg.log >&2; exit 1; }');
     expect(await versionOf('containerd haproxy libssl3')).toMatch(/^\S+(?<!\+1) \S+\+1 \S+\+1 $/);
     await sh('DEBIAN_FRONTEND=noninteractive apt-get -qq upgrade');
     expect(await versionOf('containerd')).toMatch(/\+1 $/);
