@@ -75,8 +75,10 @@ describe('the packages of a running cluster', skipFor(reason), () => {
     cluster = clusterOn(await labFor(name, { shape, k8sVersions: ['1.33.4', '1.34.3'], fresh: true }));
     await offer('needrestart', 'unattended-upgrades', 'libssl3');
     // As on Ubuntu Server, needrestart restarts services without asking. The repository is that of kubernetes.io's guide.
+    // A restart of unattended-upgrades.service would end the upgrade that has caused it.
     await sh(`set -e; DEBIAN_FRONTEND=noninteractive apt-get -qq install --no-install-recommends needrestart unattended-upgrades
 echo '$nrconf{restart} = "a";' > /etc/needrestart/conf.d/auto.conf
+echo '$nrconf{override_rc}{qr(^unattended-upgrades)} = 0;' >> /etc/needrestart/conf.d/auto.conf
 echo 'Unattended-Upgrade::Origins-Pattern { "o=*"; };' > /etc/apt/apt.conf.d/51everything
 curl -fsS ${repositoryUrl('v1.33')}Release.key -o /etc/apt/keyrings/k8s.asc
 echo 'deb [signed-by=/etc/apt/keyrings/k8s.asc] ${repositoryUrl('v1.33')} /' > /etc/apt/sources.list.d/kubernetes.list`);
@@ -102,7 +104,7 @@ echo 'deb [signed-by=/etc/apt/keyrings/k8s.asc] ${repositoryUrl('v1.33')} /' > /
   it('restart neither containerd nor the balancer in an unattended upgrade, or in one by hand', async () => {
     await sh(`${['libssl3', 'haproxy', 'containerd'].map((one) => offerUpdate(one)).join('\n')}; apt-get -qq update`);
     const [before, sshd] = [await pidOf(guarded), await pidOf('ssh')];
-    await sh('unattended-upgrade --verbose >&2 || { tail -n 30 /var/log/unattended-upgrades/*dpkg.log >&2; exit 1; }');
+    await sh('unattended-upgrade --verbose');
     expect(await versionOf('containerd haproxy libssl3')).toMatch(/^\S+(?<!\+1) \S+\+1 \S+\+1 $/);
     await sh('DEBIAN_FRONTEND=noninteractive apt-get -qq upgrade');
     expect(await versionOf('containerd')).toMatch(/\+1 $/);
