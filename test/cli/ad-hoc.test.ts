@@ -17,6 +17,12 @@ describe('hlb run', () => {
     expect([code, stdout, stderr]).toEqual([0, 'w1 | CHANGED | rc=0 >>\nw1\n', '']);
   });
 
+  it('takes the --allow that the message of a module may suggest', async () => {
+    const { hlb } = await setupHlb(files);
+    const ran = await hlb(['run', 'w1', '-i', 'hosts', '-a', 'echo {{ allow }}', '--allow', 'change:/etc/motd']);
+    expect(ran).toMatchObject({ code: 0, stdout: expect.stringContaining('change:/etc/motd') });
+  });
+
   it('reports that a command or a module is missing', async () => {
     const { hlb } = await setupHlb(files);
     const { code, stderr } = await hlb(['run', 'web', '-i', 'hosts']);

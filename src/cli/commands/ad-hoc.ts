@@ -1,6 +1,13 @@
 import type { Command } from 'commander';
 import type { AdHocOptions } from '../play/ad-hoc.ts';
-import { addInputOptions, addOutputOptions, addPlaybookOptions, collectList, type End } from '../option-values.ts';
+import {
+  addAllowOption,
+  addInputOptions,
+  addOutputOptions,
+  addPlaybookOptions,
+  collectList,
+  type End,
+} from '../option-values.ts';
 import { addRunOptions } from '../play/add-options.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { System } from '../../system/system.ts';
@@ -13,7 +20,7 @@ export function addAdHoc(program: Command, system: System, end: End): void {
     .argument('<pattern>', 'hosts: names, groups or patterns, such as web:!w3')
     .option('-m, --module <name>', 'which module', 'command')
     .option('-a, --args <args>', 'its arguments: free text, name=value, or YAML or JSON that begins with "{"');
-  addRunOptions(addPlaybookOptions(run));
+  addRunOptions(addAllowOption(addPlaybookOptions(run)));
   addRest(run)
     .addHelpText(
       'after',
