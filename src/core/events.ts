@@ -84,6 +84,8 @@ const Intent = fields({
   host: text,
   /** One line per change, such as `write /etc/haproxy/haproxy.cfg (1,204 bytes, mode 0644)`. */
   changes: texts,
+  /** True if none of them counts as a change, as with an update of the package index. */
+  quiet: z.boolean().optional(),
 });
 
 const HostRetry = fields({

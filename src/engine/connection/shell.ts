@@ -16,6 +16,7 @@ import type { Call } from '../task/call.ts';
 export interface Intention {
   readonly call: Call;
   readonly summary: string;
+  readonly quiet: boolean;
 }
 
 /** A change that was made, with the data to undo it; `keeping` is undefined if it cannot be undone. */

@@ -141,7 +141,8 @@ export function createResultReporter(
       ]);
       for (const index of new Set(changes.map((one) => one.call.index))) {
         const own = texts.filter((_, at) => changes[at]?.call.index === index);
-        add(index, { type: 'intent', at: clock.now(), taskId: idOf(index), host: host.name, changes: own });
+        const quiet = changes.every((one) => one.call.index !== index || one.quiet);
+        add(index, { type: 'intent', at: clock.now(), taskId: idOf(index), host: host.name, changes: own, quiet });
       }
       return Object.values(notified).flat();
     },

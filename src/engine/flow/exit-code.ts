@@ -24,7 +24,7 @@ export function createExitCode(options: {
   let isUntouched = options.isOperation;
   return {
     note: (event) => {
-      if (event.type === 'intent' && isUntouched) sent.add(event.taskId);
+      if (event.type === 'intent' && event.quiet !== true && isUntouched) sent.add(event.taskId);
       // A change that has failed may have been made in part.
       if (event.type === 'host-result' || event.type === 'item-result')
         isUntouched &&= event.outcome !== 'changed' && (event.failure === undefined || !sent.has(event.taskId));

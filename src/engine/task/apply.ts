@@ -61,7 +61,9 @@ export async function applyChanges(
   if (!taken.ok) return taken;
   if (taken.value === 'waited')
     return ok(work.map(({ changes }) => changes.map(() => ({ status: 'stale', message: 'another run had the host' }))));
-  const marks = await shell.intend(all.map(({ call, change }) => ({ call, summary: describeChange(change) })));
+  const marks = await shell.intend(
+    all.map(({ call, change }) => ({ call, summary: describeChange(change), quiet: change.quiet === true })),
+  );
   const keptBefore = shell.kept?.length ?? 0;
   const changes = all.map(({ change }) => change);
   const saved = await keepWhatIsReplaced(changes, shell);

@@ -71,7 +71,7 @@ const samples: Samples = {
     hosts: [said],
     place,
   },
-  intent: { type: 'intent', at: 0, taskId: 'task-1', host: said, changes: [said] },
+  intent: { type: 'intent', at: 0, taskId: 'task-1', host: said, changes: [said], quiet: false },
   'host-retry': {
     type: 'host-retry',
     at: 0,

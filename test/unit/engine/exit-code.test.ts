@@ -27,6 +27,19 @@ describe('the exit code', () => {
     expect(exitCode.of({ halted: undefined, states }, problem)).toBe(expected);
   });
 
+  it.each([
+    [3, 'has only updated a cache', { quiet: true } as const],
+    [2, 'has begun a change', {}],
+  ])('is %d for an operation whose first failed task %s', (expected, _name, intent) => {
+    const failure = { reason: 'module-refused', message: '', retry: 'never' } as const;
+    const failed = newHostState('h', new Map());
+    failed.stopped = { kind: 'failed', failure };
+    const exitCode = createExitCode({ isOperation: true, signal: new AbortController().signal, pending: false });
+    exitCode.note({ type: 'intent', at: 0, taskId: 't', host: 'h', changes: ['apt-get update'], ...intent });
+    exitCode.note(hostResult('t', 'h', { outcome: 'failed', failure }));
+    expect(exitCode.of({ halted: undefined, states: new Map([['h', failed]]) }, undefined)).toBe(expected);
+  });
+
   it('is 130 when the operator stopped the run', () => {
     const exitCode = createExitCode({ isOperation: false, signal: AbortSignal.abort(), pending: false });
     expect(exitCode.of({ halted: 'failed', states: new Map() }, undefined)).toBe(130);
