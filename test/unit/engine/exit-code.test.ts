@@ -31,7 +31,7 @@ describe('the exit code', () => {
     [3, 'has only updated a cache', { quiet: true } as const],
     [2, 'has begun a change', {}],
   ])('is %d for an operation whose first failed task %s', (expected, _name, intent) => {
-    const failure = { reason: 'module-refused', message: '', retry: 'never' } as const;
+    const failure = { reason: 'module-refused', message: '', retry: 'permanent' } as const;
     const failed = newHostState('h', new Map());
     failed.stopped = { kind: 'failed', failure };
     const exitCode = createExitCode({ isOperation: true, signal: new AbortController().signal, pending: false });
