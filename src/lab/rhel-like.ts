@@ -32,6 +32,8 @@ mkdir /tmp/root /srv/hlb-dnf
 apt-get update -q
 apt-get install -qy --no-install-recommends ${Object.keys(offered).join(' ')}
 dpkg --purge --force-depends ${Object.keys(offered).join(' ')}
+# RHEL's package of haproxy creates this user, and the purge has deleted that of Debian.
+useradd --system --user-group --home-dir /var/lib/haproxy --shell /usr/sbin/nologin haproxy
 for pair in ${Object.entries(offered)
   .map((pair) => pair.join(':'))
   .join(' ')}; do
