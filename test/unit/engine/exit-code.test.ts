@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../src/core/events.ts';
 import { createExitCode } from '../../../src/engine/flow/exit-code.ts';
 import { newHostState } from '../../../src/engine/host-state.ts';
+import { task } from '../playbook/harness.ts';
 import { hostResult } from '../report/events.ts';
 
 const refusal: Event = { type: 'guard-verdict', at: 0, playId: 'p', guard: 'g', verdict: 'refuse', message: '' };
@@ -33,7 +34,7 @@ describe('the exit code', () => {
   ])('is %d for an operation whose first failed task %s', (expected, _name, intent) => {
     const failure = { reason: 'module-refused', message: '', retry: 'permanent' } as const;
     const failed = newHostState('h', new Map());
-    failed.stopped = { kind: 'failed', failure };
+    failed.stopped = { kind: 'failed', task: task('- ping:'), name: 't', result: {}, failure, more: false };
     const exitCode = createExitCode({ isOperation: true, signal: new AbortController().signal, pending: false });
     exitCode.note({ type: 'intent', at: 0, taskId: 't', host: 'h', changes: ['apt-get update'], ...intent });
     exitCode.note(hostResult('t', 'h', { outcome: 'failed', failure }));
