@@ -1,6 +1,7 @@
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parseDocument } from 'yaml';
 import { machineCgroups } from '../../../src/lab/cgroups.ts';
 import { labFiles, labPlaces } from '../../../src/lab/places.ts';
 import { type Cluster, clusterOn } from '../../rig/cluster.ts';
@@ -98,9 +99,12 @@ describe('a host with sudo-rs and coreutils in Rust', skipFor(reason), () => {
   });
 
   it('is not upgraded to a version that its cgroups and etcd do not allow', async () => {
-    const vars = { kubernetes_version: 'v1.37.4', allow: [] };
+    // The lab allows both, and no option takes back what an inventory allows.
+    const vars = parseDocument(readFileSync(cluster.lab.vars, 'utf8'));
+    vars.delete('allow');
+    writeFileSync(cluster.lab.vars, vars.toString());
     const ran = await unchanged(cluster.lab, () =>
-      hlb('play', '--yes', 'upgrade.yml', ...password, '-e', JSON.stringify(vars)),
+      hlb('play', '--yes', 'upgrade.yml', ...password, '-e', 'kubernetes_version=v1.37.4'),
     );
     expect(ran.code, ran.text).toBe(3);
     expect(ran.text).toContain('the upgrade to etcd 3.7 is safe only from 3.6.11 on');
