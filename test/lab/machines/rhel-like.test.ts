@@ -66,6 +66,13 @@ describe('hosts of the RHEL family', skipFor(reason), () => {
 
   it('are not changed by a second bootstrap', async () => {
     await cluster.ok('cp1', 'kubectl --kubeconfig /etc/kubernetes/admin.conf delete pod web --grace-period=1');
-    await unchanged(cluster.lab, () => hlb(0, ['play', 'bootstrap.yml']));
+    const tasks = () =>
+      Promise.all(['cp1', 'w1'].map((host) => cluster.ok(host, 'ctr -n k8s.io tasks list | grep RUNNING | sort')));
+    await unchanged(cluster.lab, async () => {
+      const before = await tasks();
+      await hlb(0, ['play', 'bootstrap.yml']);
+      // The pods of the smoke test have no grace period, so their containers end a moment after their deletion.
+      await expect.poll(tasks, { timeout: 30_000, interval: 1000 }).toEqual(before);
+    });
   });
 });
