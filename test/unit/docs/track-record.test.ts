@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { loneStories, stories } from '../../k8s/stories/all.ts';
 import { standard } from '../../k8s/story.ts';
 import { setupHlb } from '../../rig/hlb.ts';
+import { selection } from '../../rig/selection.ts';
 import { trackRecordPage, withFigures } from '../../runner/page.ts';
 import {
   cleanCommit,
@@ -34,7 +35,8 @@ describe('The stories on real Kubernetes', () => {
   });
 
   it('need only one cluster in test:system, since each starts from the one that the story before leaves', () => {
-    const short = stories.filter(({ isLong }) => !isLong);
+    // In test:all the last story, the reset, starts from the cluster that a long story leaves.
+    const short = stories.filter(({ isLong }) => !isLong).slice(0, selection.tier === 'all' ? -1 : undefined);
     const left = short.map(({ to = standard }) => to);
     expect(short.map(({ from = standard }) => from)).toEqual(['new hosts', ...left.slice(0, -1)]);
   });
