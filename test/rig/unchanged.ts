@@ -10,7 +10,10 @@ find $places -xdev ! -path '/var/lib/hlb/lock*' -type f -exec md5sum {} +
 dpkg-query --show --showformat='package ${'$'}{Package} ${'$'}{Version} ${'$'}{Status}\n'
 rpm --query --all
 systemctl list-unit-files --no-legend --state=enabled,masked
-systemctl list-units --no-legend --plain --type=service --state=running | cut -d' ' -f1 | grep -vE '^(user@|systemd-|dbus|polkit)' |
+ignored='user@|systemd-|dbus|polkit'
+# Without a configuration, kubelet exits at once, and systemd starts it again every 10 s.
+[ -e /var/lib/kubelet/config.yaml ] || ignored="$ignored|kubelet"
+systemctl list-units --no-legend --plain --type=service --state=running | cut -d' ' -f1 | grep -vE "^($ignored)" |
   while read -r unit; do echo "unit $unit $(systemctl show --property=InvocationID --value "$unit")"; done
 [ ! -S /run/containerd/containerd.sock ] || ctr --namespace k8s.io tasks list | grep RUNNING
 grep -H . /proc/sys/net/ipv4/ip_forward
