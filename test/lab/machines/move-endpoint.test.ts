@@ -58,11 +58,10 @@ describe('move-endpoint.yml', skipFor(reason), () => {
   });
 
   it('keeps the balancers of the nodes while one is in use, and then removes them for kube-vip', async () => {
+    // The client speaks TLS, because the balancer closes a connection that has sent nothing for 3 s.
+    const client = 'socat -u OPENSSL:127.0.0.1:16443,verify=0,forever OPEN:/dev/null';
     // socat exits with 143 when it is stopped, so without --collect it would remain as a failed unit.
-    await cluster.ok(
-      'w1',
-      'systemd-run --quiet --collect --unit=user -p Restart=always socat -u TCP:127.0.0.1:16443,forever OPEN:/dev/null',
-    );
+    await cluster.ok('w1', `systemd-run --quiet --collect --unit=user -p Restart=always ${client}`);
     const running = (await setupHlb()).start([
       'play',
       '--view=lines',
