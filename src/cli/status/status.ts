@@ -11,7 +11,7 @@ import { backupsPlay, createDiagnosing, withDiagnosis } from './diagnosis.ts';
 import type { StatusOptions } from './options.ts';
 import { show } from './show.ts';
 
-/** A play without effect, to give the guards the hosts and variables as any play sees them. */
+/** A play without effect, to give the guards the same hosts and variables that other plays see. */
 const path = 'hlb status';
 const play = `- hosts: all
   gather_facts: false
