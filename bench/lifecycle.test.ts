@@ -3,11 +3,12 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { patchesDirectory } from '../src/cluster/kubeadm-config/files.ts';
 import { seriesOf } from '../src/cluster/upgrade/versions.ts';
 import { measure } from '../src/lab/clients/cluster.ts';
-import { lostBy, sentBy } from '../src/lab/clients/verdict.ts';
+import { lostBy, type Measurement, sentBy } from '../src/lab/clients/verdict.ts';
 import { deployWorkload } from '../src/lab/clients/workload.ts';
 import { create } from '../test/k8s/by-hand/cluster.ts';
 import { kinds } from '../test/k8s/by-hand/kinds.ts';
 import { namesOf } from '../test/k8s/final-state.ts';
+import { expectNoLoss, leaderElection, linesOf } from '../test/k8s/losses.ts';
 import { labWith } from '../test/k8s/new-cluster.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../test/k8s/objects.ts';
 import { changes, exits, io, labName, log } from '../test/k8s/operator.ts';
@@ -114,10 +115,12 @@ async function created(name: string, work: (cluster: Cluster) => Promise<unknown
   return { cluster, seconds };
 }
 
-async function secondsOf(name: string, { lab }: Cluster, work: () => Promise<unknown>): Promise<number> {
-  const { seconds, reports } = await measure(lab, { hosts: namesOf(standard) }, io, work);
+async function measured(name: string, { lab }: Cluster, work: () => Promise<unknown>): Promise<Measurement> {
+  const measurement = await measure(lab, { hosts: namesOf(standard) }, io, work);
+  const { seconds, reports } = measurement;
   report(`${name}: ${Math.round(seconds)} s, ${lostBy(reports)} of ${sentBy(reports)} requests lost`);
-  return seconds;
+  for (const line of linesOf(measurement)) log(line);
+  return measurement;
 }
 
 it(
@@ -126,16 +129,16 @@ it(
   async () => {
     onTestFinished(() => labGone(labName));
     const { cluster, seconds } = await created('creation by hlb', () => changes('bootstrap.yml'));
-    const upgrade = await secondsOf('upgrade by hlb', cluster, () => exits(0, `upgrade ${versions.newer} --verbose`));
+    const upgrade = await measured('upgrade by hlb', cluster, () => exits(0, `upgrade ${versions.newer} --verbose`));
     const ofHlb = await configurationOf(cluster);
-    const scriptRestart = await secondsOf('restart by the script', cluster, () => plainRestart(cluster, standard));
-    const restarted = await secondsOf('restart by hlb', cluster, () => exits(0, 'restart --verbose'));
+    const scriptRestart = await measured('restart by the script', cluster, () => plainRestart(cluster, standard));
+    const restarted = await measured('restart by hlb', cluster, () => exits(0, 'restart --verbose'));
 
     const driver = /cgroup_driver: (\w+)/.exec(readFileSync(cluster.lab.vars, 'utf8'))?.[1] ?? 'systemd';
     const byHand = await created('creation by the script', (hosts) => create(hosts, kinds.named, standard, driver));
 
     const second = await created('creation by hlb', () => changes('bootstrap.yml'));
-    const scriptUpgrade = await secondsOf('upgrade by the script', second.cluster, () => plainUpgrade(second.cluster));
+    const scriptUpgrade = await measured('upgrade by the script', second.cluster, () => plainUpgrade(second.cluster));
     // kubeadm skips the add-ons while a mirror pod still shows the old image.
     await second.cluster.ok(
       'cp3',
@@ -144,8 +147,11 @@ it(
     expect.soft(ofHlb).toEqual(await configurationOf(second.cluster));
 
     // docs/benchmarks.md has the goals and the figures. These limits only catch a regression.
-    expect.soft(upgrade / scriptUpgrade).toBeLessThanOrEqual(0.8);
+    expect.soft(upgrade.seconds / scriptUpgrade.seconds).toBeLessThanOrEqual(0.8);
     expect.soft(seconds / byHand.seconds).toBeLessThanOrEqual(1.8);
-    expect.soft(restarted / scriptRestart).toBeLessThanOrEqual(2.2);
+    expect.soft(restarted.seconds / scriptRestart.seconds).toBeLessThanOrEqual(2.2);
+
+    for (const one of [upgrade, restarted]) expectNoLoss(one, leaderElection);
+    expect(() => expectNoLoss(scriptUpgrade, leaderElection), 'the control').toThrow();
   },
 );
