@@ -385,7 +385,7 @@ function marginRefusal(
     if (node.listed === 'unknown') {
       const silence = observed.cluster.hasNoBalancer
         ? 'its kubeconfig names no endpoint'
-        : 'its balancer does not say what it has loaded';
+        : 'its balancer does not report what it has loaded';
       const status = snapshot.get(node.node);
       const reason = status?.kind === 'unreachable' ? status.reason : silence;
       return `node ${node.node} cannot be asked (${reason}) and counts as having no live backend`;

@@ -90,7 +90,7 @@ describe('hlb plan', () => {
         'Each of these failures would stop it:',
         '  the API server of cp3 dies, before batch 1: api_backends refuses: while cp1, cp2 are unavailable: node cp1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node cp2 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node cp3 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); node w1 keeps 0 of 3 backends (cp1 would be unavailable, cp2 would be unavailable, cp3 does not answer (supposed to be down)); needs 1',
         '    done by then: no host; not touched: cp1, cp2, cp3',
-        '  one of cp1, cp2, cp3, w1 cannot be asked, before any batch: api_backends refuses: while cp1, cp2 are unavailable: node cp1 cannot be asked (its balancer does not say what it has loaded) and counts as having no live backend; needs 1',
+        '  one of cp1, cp2, cp3, w1 cannot be asked, before any batch: api_backends refuses: while cp1, cp2 are unavailable: node cp1 cannot be asked (its balancer does not report what it has loaded) and counts as having no live backend; needs 1',
         '    done by then: no host; not touched: cp1, cp2, cp3',
       ),
     );

@@ -6,9 +6,9 @@ const commonFrom = 14;
 
 /** Creates the reference page of the command line from the help texts. */
 export function commandsPage(program: Command): Page {
-  const all = program.commands.flatMap((command) =>
-    command.commands.length === 0 ? [command] : [command, ...command.commands],
-  );
+  const all = program.commands
+    .toSorted((one, other) => one.name().localeCompare(other.name(), 'en'))
+    .flatMap((command) => [command, ...command.commands]);
   const rows = all.flatMap(({ options }) => options.map(optionRow));
   const common = new Map(
     rows
@@ -44,6 +44,7 @@ function commandParts(command: Command, isCommon: (option: Option) => boolean): 
   return [
     { kind: 'heading', text: `hlb ${parent}${command.name()}` },
     { kind: 'text', text: `${upperFirst(command.description())}.` },
+    { kind: 'text', text: `Usage: \`hlb ${parent}${command.name()} ${command.usage()}\`` },
     ...(args.length === 0 ? [] : [{ kind: 'table', head: ['argument', 'meaning'], rows: args } as const]),
     ...(options.length === 0 ? [] : [{ kind: 'table', head: ['option', 'meaning'], rows: options } as const]),
     ...(common.length === 0

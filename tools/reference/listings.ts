@@ -92,7 +92,8 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
   failed: 'A host failed.',
   refused:
     'A check, a guard or a lock refused the work, or it was not confirmed; earlier batches may have changed hosts. From `hlb plan`, `status` and `doctor`: something is broken, missing or would be refused. From `hlb apply --plan`: the saved plan is out of date. From `hlb adopt`: hlb does not support the cluster, and wrote only the report.',
-  unreachable: 'A host could not be reached, and none failed.',
+  unreachable:
+    'A host could not be reached, and none failed. `hlb plan`, `hlb apply` and the operations exit with 3 instead if an unreachable node blocks them from the start.',
   badInput: 'Bad input; nothing was connected to.',
   pending:
     'Work remains after `hlb apply` or a `--deadline`. With `--exit-code`: changes are pending or unknown, or there is drift.',

@@ -21,10 +21,10 @@ export const verbs: readonly Verb[] = [
   {
     name: 'upgrade',
     argument: '[version]',
-    summary: 'upgrade Kubernetes, one node after the other',
+    summary: 'upgrade Kubernetes: control planes, then workers',
     playbooks: ['upgrade.yml', 'reversible-upgrade.yml'],
     examples: {
-      'v1.35.1 --dry-run': 'list everything that would stop it',
+      'v1.35.1 --dry-run': 'run the preflight checks, and change nothing',
       'v1.35.1': 'upgrade, then update the inventory',
       'v1.35.1 --reversible': 'try the new control plane; then --finish or --undo',
     },

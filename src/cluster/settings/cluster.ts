@@ -23,7 +23,7 @@ export const cluster = {
         .default(defaultVersion),
       {
         description: 'The version of Kubernetes. "hlb init" writes a maintained one. The default never changes.',
-        change: 'upgrade.yml upgrades the nodes, one after the other.',
+        change: 'upgrade.yml upgrades the control planes one at a time, then the workers in batches.',
       },
     ),
     kubernetes_packages: setting(bool.default(true), {

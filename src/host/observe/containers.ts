@@ -51,7 +51,8 @@ function read(query: ContainersQuery, done: Finished): Answer {
   const containers = containerItems.map((one) => containerOf(one, pids)).filter(isWanted);
   // Process id 0 must not be used: a signal to it would reach hlb's own processes.
   const lost = containers.find((one) => one.state === 'running' && one.pid === 0);
-  if (lost !== undefined) return failed(query, `crictl did not say which process runs container "${lost.name}"`, done);
+  if (lost !== undefined)
+    return failed(query, `crictl did not report which process runs container "${lost.name}"`, done);
   return { observation: query, fact: { sandboxes: sandboxItems.map(sandboxOf).filter(isWanted), containers } };
 }
 

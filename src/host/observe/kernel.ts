@@ -126,7 +126,11 @@ fi; done`;
     return queries.map((observation, index): Answer => {
       const state = states[index] ?? '';
       if (!['loaded', 'builtin', 'absent'].includes(state))
-        return failed(observation, `The host did not say whether it has the kernel module "${observation.name}"`, done);
+        return failed(
+          observation,
+          `Cannot determine whether the host has the kernel module "${observation.name}"`,
+          done,
+        );
       return { observation, fact: { loaded: state === 'loaded', builtin: state === 'builtin' } };
     });
   });
@@ -138,7 +142,7 @@ export function observeHostname(query: HostnameQuery): Part {
 [ ! -e /etc/hostname ] || while read -r n || [ "$n" ]; do printf '%s\\n' "$n"; done </etc/hostname`;
   return single(query, asking(script), (done) => {
     const [current = '', ...file] = utf8(done.stdout).split('\n');
-    if (done.code !== 0 || current === '') return failed(query, 'The host did not say its name', done);
+    if (done.code !== 0 || current === '') return failed(query, 'Cannot read the hostname', done);
     const fixed = file.map((line) => line.trim()).find((line) => line !== '' && !line.startsWith('#'));
     return { observation: query, fact: { current, static: fixed ?? '' } };
   });
@@ -155,7 +159,7 @@ echo $#; exec grep -h -e ${quote(' 0A ')} -e local_address "$@"`;
     const [count = '', ...lines] = utf8(done.stdout).split('\n');
     const heads = lines.filter((line) => line.includes('local_address'));
     if (done.code !== 0 || heads.length !== Number(count))
-      return queries.map((one) => failed(one, `The host did not say who listens on port ${one.port}`, done));
+      return queries.map((one) => failed(one, `Cannot determine which process listens on port ${one.port}`, done));
     const sockets = lines
       .map((line) => /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A /.exec(line))
       .filter((found) => found !== null)

@@ -71,7 +71,7 @@ function read(queries: readonly UnitQuery[], done: Finished): readonly Answer[] 
     if (!isScript(block)) return { observation: query, fact: factOf(block) };
     const state = states.get(query.name) ?? '';
     if (state !== 'enabled' && state !== 'disabled')
-      return failed(query, `systemctl does not say whether "${query.name}" starts at boot`, done);
+      return failed(query, `systemctl does not report whether "${query.name}" starts at boot`, done);
     return { observation: query, fact: { ...factOf(block), unitFileState: state } };
   });
 }
@@ -79,7 +79,7 @@ function read(queries: readonly UnitQuery[], done: Finished): readonly Answer[] 
 function globalAnswer(query: UnitQuery, state: string, done: Finished): Answer {
   const isAbsent = state === 'not-found' || /^Failed to get unit file state .*No such file/.test(state);
   if (!isAbsent && !words.has(state))
-    return failed(query, `systemctl does not say whether "${query.name}" is enabled for all users`, done);
+    return failed(query, `systemctl does not report whether "${query.name}" is enabled for all users`, done);
   const properties = {
     Id: query.name,
     LoadState: isAbsent ? 'not-found' : 'loaded',

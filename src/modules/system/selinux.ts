@@ -81,13 +81,13 @@ function obstacle(p: Params, seen: Seen): Plan | undefined {
   const mode = seen(modeQuery);
   if (mode.code !== 0) {
     const help = 'Install it (libselinux-utils), or skip this task on hosts without SELinux';
-    return refuse('`getenforce` does not say which mode SELinux is in', { help });
+    return refuse('`getenforce` does not report the SELinux mode', { help });
   }
   if (!seen(editQuery(p.configfile)).exists) {
     return refuse(`Unable to find file ${p.configfile}`, { help: 'Install a policy, such as selinux-policy-targeted' });
   }
   if (p.update_kernel_param && seen(kernelQuery).code !== 0) {
-    return refuse('`grubby` does not say how the kernels start', {
+    return refuse('`grubby` does not report the kernel arguments', {
       help: 'Install it, or leave out update_kernel_param',
     });
   }

@@ -51,7 +51,7 @@ export function expirationOf(fact: CommandFact): Answer<Expiration> {
   const found = fact.code === 0 ? expirationIn(fact.stdout) : undefined;
   if (found !== undefined) return answered(found);
   const why = fact.code === 0 ? 'it printed no JSON with certificates' : complaintOf(fact);
-  return unanswered(`kubeadm did not say when the certificates expire: ${why}`);
+  return unanswered(`kubeadm did not report when the certificates expire: ${why}`);
 }
 
 export const daysLeft = (one: Certificate, now: number): number =>

@@ -66,7 +66,7 @@ export function certificatesOf(seen: Seen, now: number): Answer<Certificates> {
     .filter(({ missing }) => !missing)
     .map((one) => ({ name: one.name, days: daysLeft(one, now) }));
   const undated = [...leaves, ...authorities].find(({ days }) => Number.isNaN(days));
-  if (undated !== undefined) return unanswered(`kubeadm did not say when the certificate ${undated.name} expires`);
+  if (undated !== undefined) return unanswered(`kubeadm did not report when the certificate ${undated.name} expires`);
   return answered({ leaves, authorities });
 }
 
