@@ -152,6 +152,6 @@ it(
     expect.soft(restarted.seconds / scriptRestart.seconds).toBeLessThanOrEqual(2.2);
 
     for (const one of [upgrade, restarted]) expectNoLoss(one, leaderElection);
-    expect(() => expectNoLoss(scriptUpgrade, leaderElection), 'the control').toThrow();
+    expect(lostBy(scriptUpgrade.reports), 'the control').toBeGreaterThan(leaderElection.most);
   },
 );
