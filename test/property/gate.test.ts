@@ -52,6 +52,7 @@ const cases = fc.record({
   api: fc.constantFrom<NonNullable<Case['api']>>(
     {},
     { etcd: etcd([2, 3]) },
+    { etcd: etcd([1, 2, 3], [1]) },
     { etcd: etcd([1, 2, 3, 4], [4]) },
     { nodes: nodes({ w1: null }) },
     { nodes: unanswered('refused') },

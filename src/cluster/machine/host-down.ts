@@ -80,6 +80,10 @@ function hasLeft({ cluster, node, api: { nodes, etcd } }: LostHost): boolean {
   return !isMember && !isNode;
 }
 
+/** Proves that a machine runs. A ready Node does not: it stays ready for most of a minute after its machine has died. */
+export const hasHealthyMember = ({ node, api: { etcd } }: Pick<LostHost, 'node' | 'api'>): boolean =>
+  etcd.answered && etcd.value.members.some((member) => member.healthy && isMemberAt(member, [node.node_address]));
+
 export function unreachableHost(host: LostHost): Work {
   const { node, state, contact } = host;
   if (node.skipped && !node.is_control_plane) {
@@ -93,6 +97,8 @@ export function unreachableHost(host: LostHost): Work {
   // The playbooks that remove a host need the API.
   if (contact === undefined)
     return { kind: 'broken', reason: cause + (node.is_node && !node.is_control_plane ? skipping(node) : '') };
+  if (hasHealthyMember(host))
+    return { kind: 'broken', reason: `${cause}. Its etcd member is healthy, so the machine runs. Restore SSH access` };
   if (hasLeft(host))
     return {
       kind: 'broken',

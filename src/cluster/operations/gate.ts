@@ -5,6 +5,7 @@ import type { Finding } from '../judge/finding.ts';
 import { judgeMembership } from '../membership/rules.ts';
 import type { Judged } from '../judge/plan.ts';
 import type { RuleCluster } from '../judge/rule.ts';
+import { hasHealthyMember } from '../machine/host-down.ts';
 import { clockObstacle } from '../machine/wrong-clock.ts';
 
 /** An operation with the hosts of `--limit`, which are undefined for all hosts. */
@@ -72,11 +73,14 @@ export function unmetNeed(
   { operation, hosts: limit }: Request,
   cluster: RuleCluster,
   nodes: readonly NodeModel[],
-  { hosts, findings, reinstalled, reversible }: Judged,
+  { hosts, api, findings, reinstalled, reversible }: Judged,
 ): string | undefined {
   const { name, joins, needsOneCa } = operation;
   if (reversible !== undefined && operation.danger !== 'read-only' && !operation.duringUpgrade)
     return `${name} cannot run during the reversible upgrade to ${reversible.to}. Run "hlb upgrade --finish" or "hlb upgrade --undo" first`;
+  const alive = nodes.find((node) => node.allow.includes('host/lost') && hasHealthyMember({ node, api }));
+  if (alive !== undefined && operation.removes === 'control_plane')
+    return `${alive.name} is not dead: its etcd member is healthy. Switch the machine off first, or remove it over SSH, without --dead or "--allow host/lost"`;
   const asked = nodes.flatMap((node) => {
     const { state } = hosts[node.name] ?? {};
     return state && node.is_node && (node.is_control_plane || limit?.has(node.name) !== false) ? { node, state } : [];

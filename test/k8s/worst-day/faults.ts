@@ -171,6 +171,13 @@ export const faults: readonly Fault[] = [
     byHand: (cluster) => firewall('D', 'cp1', 'cp2', 'cp3')(cluster).then(() => apiIs(cluster, true)),
   },
   {
+    name: 'a stopped sshd',
+    breaks: on('systemctl stop ssh'),
+    causes: [/^cp1: it cannot be reached.*Restore SSH access/s],
+    refuses: { 'remove-control-plane.yml --limit cp1 --allow host/lost=cp1': /cp1 is not dead/ },
+    byHand: on('systemctl start ssh'),
+  },
+  {
     name: 'a stopped kubelet',
     breaks: on('systemctl stop kubelet'),
     causes: [/^cp1: its kubelet does not run/],

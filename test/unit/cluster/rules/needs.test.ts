@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { unmetNeed } from '../../../../src/cluster/operations/gate.ts';
 import type { Operation } from '../../../../src/cluster/operations/operation.ts';
 import { type Case, everywhere, judged } from './judged.ts';
-import { fresh, hosts, inventory } from './states.ts';
+import { etcd, fresh, hosts, inventory } from './states.ts';
 
 const operation: Operation = {
   name: 'join.yml',
@@ -42,4 +42,16 @@ it.each<readonly [string, Case, string]>([
   const { cluster, node } = await inventory();
   const unmet = unmetNeed({ operation, hosts: undefined }, cluster, hosts.map(node), await judged(one));
   expect(unmet ?? 'admitted').toContain(verdict);
+});
+
+it.each([
+  ['is healthy', [], 'cp1 is not dead'],
+  ['is down', [1], 'admitted'],
+])('the gate judges the removal of a lost control plane whose etcd member %s', async (_, down, verdict) => {
+  const vars = { allow: ['host/lost=cp1'] };
+  const { cluster, node } = await inventory(vars);
+  const survey = await judged({ vars, states: { cp1: 'unreachable' }, api: { etcd: etcd([1, 2, 3], down) } });
+  const { joins: _joins, ...common } = operation;
+  const request = { operation: { ...common, removes: 'control_plane' }, hosts: undefined } as const;
+  expect(unmetNeed(request, cluster, hosts.map(node), survey) ?? 'admitted').toContain(verdict);
 });

@@ -25,7 +25,8 @@ describe('what is broken', () => {
   });
 
   it('lists unreachable workers before unreachable control planes, each with its removal', async () => {
-    expect((await judged({ states: { cp2: 'unreachable', w1: 'unreachable' } })).findings).toMatchObject([
+    const states = { cp2: 'unreachable', w1: 'unreachable' } as const;
+    expect((await judged({ states, api: { etcd: etcd([1, 2, 3], [2]) } })).findings).toMatchObject([
       {
         playbook: 'remove-worker.yml',
         limit: 'w1',
@@ -34,6 +35,10 @@ describe('what is broken', () => {
       },
       { playbook: 'remove-control-plane.yml', limit: 'cp2', allow: 'host/lost=cp2', kind: 'broken' },
     ]);
+  });
+
+  it('offers no removal for an unreachable control plane whose etcd member is healthy', async () => {
+    expect(await found({ states: { cp1: 'unreachable' } })).toEqual([starting('broken cp1 -: .*Restore SSH access')]);
   });
 
   it('skips an unreachable worker that is allowed to be, and says what it needs later', async () => {
