@@ -158,8 +158,9 @@ export const cliCodes = {
       'hlb plan shows what "rolling:" of a play, role or block would do, batch by batch. It does not look into include_tasks and include_role.',
   },
   'cli/no-plan': {
-    title: 'A rollout cannot be previewed',
-    explanation: 'A value that the rollout needs before its first batch cannot be evaluated. The message names it.',
+    title: 'hlb has no valid plan for the command',
+    explanation:
+      'Nothing was changed. The message gives the cause: a saved plan is missing or out of date, a restore needs the name of a backup, no reversible upgrade is open, or a value of a rollout cannot be evaluated.',
   },
   'cli/nothing-to-ask': {
     title: 'The inventory has no host to ask',

@@ -48,7 +48,9 @@ describe('hlb init', () => {
       .map((name) => readFileSync(join(guides, name), 'utf8'))
       .join('');
     const created =
-      text.match(/(?<=age-keygen -o |identity=|^hlb kubeconfig .*(--output|-o|>) |tar -xz -C )[a-z][\w./-]*/gm) ?? [];
+      text.match(
+        /(?<=age-keygen -o |identity=|--report (?=run)|hlb plan --out |^hlb kubeconfig .*(--output|-o|>) |tar -xz -C )[a-z][\w./-]*/gm,
+      ) ?? [];
     expect(created).toEqual(expect.arrayContaining(['backup-key.txt', 'ci.kubeconfig', 'snapshots/opened']));
     const git = (...words: readonly string[]) => execFileSync('git', words, { cwd: dir, encoding: 'utf8' });
     git('init', '--quiet');

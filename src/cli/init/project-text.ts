@@ -17,14 +17,13 @@ export function readHosts(text: string): readonly NewHost[] | string {
 export const settingsText = (inventory: string): string =>
   `# Applies to every hlb command in this folder and below it.\n${stringify({ inventory })}`;
 
-/** Returns a .gitignore with the lines that it lacks for the snapshots, keys and kubeconfigs of the guides. */
+/** Returns a .gitignore with the lines that it lacks for the snapshots, keys, kubeconfigs and reports of the guides. */
 export function gitignoreText(before: string): string {
   const present = before.split(/\r?\n/);
-  const missing = ['snapshots/', 'kubeconfig', '*.kubeconfig', '*admin.conf', '*key.txt', '*.age'].filter(
-    (line) => !present.includes(line),
-  );
+  const secrets = ['snapshots/', 'kubeconfig', '*.kubeconfig', '*admin.conf', '*key.txt', '*.age'];
+  const missing = [...secrets, '/run*.html', '/plan.json'].filter((line) => !present.includes(line));
   if (missing.length === 0) return before;
-  const reason = "# A snapshot of etcd contains the cluster's Secrets, and the other files contain private keys.";
+  const reason = "# Snapshots of etcd, which contain the cluster's Secrets; private keys; reports and saved plans.";
   return [...(before === '' ? [] : [before.replace(/\n?$/, '\n')]), reason, ...missing, ''].join('\n');
 }
 

@@ -133,7 +133,8 @@ const notRun = (): Promise<never> => Promise.reject(new Error('--untrusted execu
 /** With `--untrusted`, these are no mistakes of the project. */
 function asUnchecked(one: Diagnostic): Diagnostic {
   const codes = ['inventory/program-failed', 'cli/module-unreadable', 'inventory/encrypted', 'vars/vault-locked'];
-  const help = '--untrusted leaves this unchecked. Check without it after you have reviewed the project';
+  const help =
+    '--untrusted leaves this unchecked, and all settings of the cluster if it is part of the inventory. Check without the option after you have reviewed the project';
   return codes.includes(one.code) ? { ...one, severity: 'warning', help } : one;
 }
 

@@ -101,7 +101,7 @@ export async function runVerb(
     verb.name === 'restore' && typeof found === 'object' ? restorationOf(found.work, file, given) : playbook;
   if (restoration === undefined) {
     const help =
-      '"hlb plan" shows what is broken, and a repair that may lose less. To restore a backup anyway, name it: hlb restore FILE';
+      '"hlb plan" shows whether something is broken, and a repair that may lose less. To restore a backup anyway, name it: hlb restore FILE';
     reject(problem('cli/no-plan', 'The cluster may have newer data than any backup', help));
     return exitCodes.refused;
   }
