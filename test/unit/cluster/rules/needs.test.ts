@@ -51,7 +51,9 @@ it.each([
   const vars = { allow: ['host/lost=cp1'] };
   const { cluster, node } = await inventory(vars);
   const survey = await judged({ vars, states: { cp1: 'unreachable' }, api: { etcd: etcd([1, 2, 3], down) } });
-  const { joins: _joins, ...common } = operation;
-  const request = { operation: { ...common, removes: 'control_plane' }, hosts: undefined } as const;
+  const request = {
+    operation: { ...operation, joins: undefined, removes: 'control_plane' },
+    hosts: undefined,
+  } as const;
   expect(unmetNeed(request, cluster, hosts.map(node), survey) ?? 'admitted').toContain(verdict);
 });
