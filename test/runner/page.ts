@@ -113,7 +113,7 @@ ${table(['what happened', 'the same operation with hlb'], outages)}
 
 \`\`\`sh
 npm ci
-npm run test:all                           # everything, several hours on two cores
+npm run test:all                           # everything, an estimated 14 to 20 hours on two cores
 npm run test:all -- stories:reboot-nodes   # one playbook
 \`\`\`
 
