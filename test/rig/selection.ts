@@ -44,10 +44,15 @@ export const requires = (...names: readonly string[]) => needs(lacking(names).jo
 export const onlyInAll = skipFor(selection.tier === 'all' ? undefined : 'it takes long: "npm run test:all" runs it');
 
 /** Returns the parts of a suite that are to run, in their order. Throws if the command line names an unknown one. */
-export function selected<T>(parts: readonly T[], nameOf: (part: T) => string): readonly T[] {
-  const { only, done } = selection;
+export function selected<T>(
+  parts: readonly T[],
+  nameOf: (part: T) => string,
+  { only, done } = selection,
+): readonly T[] {
   const names = parts.map(nameOf);
   const unknown = only.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`Expected one of the parts "${names.join('", "')}", found "${unknown}"`);
-  return parts.filter((part) => (only.length > 0 ? only.includes(nameOf(part)) : !done.includes(nameOf(part))));
+  const left = parts.filter((part) => (only.length > 0 ? only.includes(nameOf(part)) : !done.includes(nameOf(part))));
+  // A suite without a test fails. Its own row also covers its teardown, which the rows of its parts do not.
+  return left.length > 0 ? left : parts.slice(0, 1);
 }

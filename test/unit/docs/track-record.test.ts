@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { loneStories, stories } from '../../k8s/stories/all.ts';
 import { standard } from '../../k8s/story.ts';
 import { setupHlb } from '../../rig/hlb.ts';
-import { selection } from '../../rig/selection.ts';
+import { selected, selection } from '../../rig/selection.ts';
 import { trackRecordPage, withFigures } from '../../runner/page.ts';
 import {
   cleanCommit,
@@ -27,6 +27,18 @@ it('Every file of tests belongs to a suite', () => {
   );
   expect(files.filter((path) => path.endsWith('.test.ts') && suiteOf(path) === undefined)).toEqual([]);
   expect(suiteOf('test/lab/forgotten.test.ts')).toBeUndefined();
+});
+
+describe('A resumed suite', () => {
+  const left = (...done: string[]) => selected(['service', 'pod'], (name) => name, { only: [], done });
+
+  it('skips the parts that have passed', () => {
+    expect(left('pod')).toEqual(['service']);
+  });
+
+  it('repeats its first part if all have passed, so that the suite itself can pass', () => {
+    expect(left('service', 'pod')).toEqual(['service']);
+  });
 });
 
 describe('The stories on real Kubernetes', () => {
