@@ -22,7 +22,7 @@ import { addVerbs } from './commands/verbs.ts';
 export function createProgram(system: System, end: End, wanted?: string): Command {
   const program = new Command('hlb')
     .description(
-      'Agentless orchestration for kubeadm clusters: Ansible-style playbooks, checked before the first connection, and rollouts that never leave a node without a live API backend.',
+      'Agentless orchestration for kubeadm clusters: Ansible-style playbooks, checked before the first connection, and rollouts that keep a live API backend for every node unless you allow downtime.',
     )
     .version(version(), '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
