@@ -3,8 +3,8 @@
 #
 #   hlb play repair-nodes.yml -i inventory
 #
-# It starts containerd, kubelet or a balancer, replaces an expired certificate of kubelet, and writes the broken manifest of an
-# API server, a controller manager or a scheduler again. It has no guards, since it touches only what does not work.
+# It starts containerd, kubelet or a balancer, replaces an expired certificate of kubelet, and rewrites the broken file of a
+# kubelet, an API server, a controller manager or a scheduler. It has no guards, since it touches only what does not work.
 #
 # One fault of a host may hide the next, so run "hlb plan" again afterwards.
 

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { perObject } from '../../core/memo.ts';
-import { documentIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
+import { kubeletConfigIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
 import { kubesprayTrace } from './kubespray.ts';
 import { validName } from '../kubelet/rules.ts';
 import { externalEtcd, type Flag } from '../settings/types.ts';
@@ -141,4 +141,4 @@ export const apiPortOf = ({ nodes }: FoundCluster): number =>
   Number(flagOf(nodes[0], 'kube-apiserver', 'secure-port') ?? 6443);
 
 const Kubelet = z.object({ cgroupDriver: z.string().default('cgroupfs') });
-export const kubeletOf = (host: Installation) => documentIn(host.kubeletConfig, Kubelet) ?? Kubelet.parse({});
+export const kubeletOf = (host: Installation) => kubeletConfigIn(host.kubeletConfig, Kubelet) ?? Kubelet.parse({});

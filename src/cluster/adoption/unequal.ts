@@ -1,7 +1,7 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
 import { fieldName, valueText } from '../kubeadm-config/describe.ts';
-import { documentIn, fieldsOf, leaves, Mapping, podEntries } from '../kubeadm-config/fields.ts';
+import { kubeletConfigIn, fieldsOf, leaves, Mapping, podEntries } from '../kubeadm-config/fields.ts';
 import { components } from '../kubeadm-config/files.ts';
 import { addressOf, type FoundCluster, isControlPlane, podsOn, type ReachedNode, reachedOf } from './found.ts';
 
@@ -18,7 +18,7 @@ export function unequalControlPlanes({ nodes }: FoundCluster): readonly string[]
   return [...components, 'kubelet' as const].flatMap((target) => {
     const all = controlPlanes.map((node) => {
       const pod = podsOn(node.host).get(`${target}.yaml`);
-      const ofKubelet = target === 'kubelet' ? leaves(documentIn(node.host.kubeletConfig, Mapping) ?? {}) : [];
+      const ofKubelet = target === 'kubelet' ? leaves(kubeletConfigIn(node.host.kubeletConfig, Mapping) ?? {}) : [];
       return { node, fields: fieldsOf(pod === undefined ? ofKubelet : podEntries(pod)) };
     });
     return [...new Set(all.flatMap(({ fields }) => [...fields.keys()]))].flatMap((field) => {

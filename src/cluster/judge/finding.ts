@@ -7,6 +7,7 @@ export const Repair = z.enum([
   'kubelet',
   'node',
   'kubelet_certificate',
+  'kubelet_config',
   'balancer',
   'kubeadm_objects',
   'kube-apiserver',

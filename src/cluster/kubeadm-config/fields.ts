@@ -1,5 +1,6 @@
-import { parseDocument } from 'yaml';
+import { type Document, parseAllDocuments, parseDocument } from 'yaml';
 import { z } from 'zod';
+import { tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import type { Fields } from './differences.ts';
 import type { Flag } from '../settings/types.ts';
@@ -22,11 +23,25 @@ function sorted(value: Json): Json {
   return Object.fromEntries(entries.map(([key, inner]) => [key, sorted(inner)]));
 }
 
+/** `toJS` throws at an alias without an anchor. */
+const valueIn = <T>(document: Document, schema: z.ZodType<T>): T | undefined =>
+  document.errors.length > 0 ? undefined : schema.safeParse(tried(() => document.toJS())).data;
+
 /** Parses one YAML document; undefined if it does not have that shape. */
-export function documentIn<T>(text: string, schema: z.ZodType<T>): T | undefined {
-  const document = parseDocument(text, { logLevel: 'silent' });
-  return document.errors.length > 0 ? undefined : schema.safeParse(document.toJS()).data;
+export const documentIn = <T>(text: string, schema: z.ZodType<T>): T | undefined =>
+  valueIn(parseDocument(text, { logLevel: 'silent' }), schema);
+
+/** kubelet reads the first document, and the last value of a repeated key: DecodeKubeletConfiguration decodes leniently. */
+export function kubeletConfigIn<T>(text: string, schema: z.ZodType<T>): T | undefined {
+  const [first] = parseAllDocuments(text, { logLevel: 'silent', uniqueKeys: false });
+  return first && valueIn(first, schema);
 }
+
+const KubeletType = z.object({
+  apiVersion: z.string().startsWith('kubelet.config.k8s.io/'),
+  kind: z.literal('KubeletConfiguration'),
+});
+export const isKubeletConfig = (text: string): boolean => kubeletConfigIn(text, KubeletType) !== undefined;
 
 export const Mapping: z.ZodType<JsonObject> = z.record(z.string(), z.json());
 const Named = z.array(z.object({ name: z.string() }).catchall(z.json())).min(1);

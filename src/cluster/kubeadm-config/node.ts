@@ -8,7 +8,7 @@ import type { Flag } from '../settings/types.ts';
 import { compare, type Comparison, type FieldsByTarget, type NodeTarget } from './comparison.ts';
 import { apiServerNames } from './documents.ts';
 import {
-  documentIn,
+  kubeletConfigIn,
   type Entry,
   fieldsOf,
   flagEntries,
@@ -153,7 +153,7 @@ export function nodeFields(
     all.set(component, fieldsOf([...podEntries(pod), ...names, ...hashes]));
   }
   // /var/run is a link to /run, and kubeadm by hand names the socket of containerd through it.
-  const config = documentIn(documents.kubeletConfig.replace('unix:///var/run/', 'unix:///run/'), Mapping);
+  const config = kubeletConfigIn(documents.kubeletConfig.replace('unix:///var/run/', 'unix:///run/'), Mapping);
   if (config === undefined) return err("kubelet's configuration");
   const flags = documents.kubeletFlags.filter(({ name }) => name === 'node-ip' || !flagsOfKubeadm.includes(name));
   all.set('kubelet', fieldsOf([...leaves(config), ...flagEntries(flags)]));

@@ -28,10 +28,14 @@ export const expiredKubelet: Rule = ({ node, state: { health } }) =>
     ? repairing('kubelet_certificate', `the certificate of its kubelet has expired on ${health.kubelet_expired}`)
     : undefined;
 
-export const kubeletDown: Rule = ({ node, state }) =>
-  node.is_node && !state.kubelet_healthy
-    ? repairing('kubelet', 'its kubelet does not run. "journalctl -u kubelet" shows why it stopped')
-    : undefined;
+export const kubeletDown: Rule = ({ node, state }) => {
+  if (!node.is_node || state.kubelet_healthy) return undefined;
+  const damaged =
+    'its kubelet does not run, and /var/lib/kubelet/config.yaml is missing or damaged. Correct that, or let hlb write it again from the inventory';
+  return state.health?.kubelet_config_damaged === true
+    ? repairing('kubelet_config', damaged)
+    : repairing('kubelet', 'its kubelet does not run. "journalctl -u kubelet" shows why it stopped');
+};
 
 export const deadBalancer: Rule = (view) => {
   const { node, state, isEndpointUsed } = view;

@@ -76,6 +76,8 @@ const NodeHealth = z.object({
   holds_vip: z.boolean().default(false),
   /** The components whose manifest is no pod. */
   damaged_manifests: z.array(z.string()),
+  /** Set if kubelet is down, and its file is missing or is not a KubeletConfiguration. */
+  kubelet_config_damaged: z.literal(true).exactOptional(),
   /** The files that define the same static pod as another file. */
   rival_manifests: z.array(z.string()).exactOptional(),
   /** The certificates, keys and kubeconfigs that a control plane needs and does not have. */

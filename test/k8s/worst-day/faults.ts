@@ -179,8 +179,19 @@ export const faults: readonly Fault[] = [
   },
   {
     name: 'a stopped kubelet',
-    breaks: on('systemctl stop kubelet'),
-    causes: [/^cp1: its kubelet does not run/],
+    // A repeated key is no damage, so the file must stay.
+    breaks: on('systemctl stop kubelet; echo "healthzPort: 10248" >> /var/lib/kubelet/config.yaml'),
+    causes: [/^cp1: its kubelet does not run\./],
+    afterwards: on(`cd /var/lib/kubelet; [ "$(grep -c ^healthzPort config.yaml)" = 2 ]; sed -i '$d' config.yaml`),
+  },
+  {
+    name: 'a lost kubelet configuration',
+    breaks: async (cluster) => {
+      await cluster.ok('cp1', 'rm /var/lib/kubelet/config.yaml; systemctl restart kubelet');
+      await cluster.ok('w1', 'echo "maxPods: [" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet');
+    },
+    causes: [/^cp1: .*config.yaml is missing or damaged/, /^w1: .*config.yaml is missing or damaged/],
+    afterwards: (cluster) => cluster.ok('w1', 'grep -F "maxPods: [" /etc/kubernetes/hlb/broken-kubelet.yaml'),
   },
   {
     name: 'a stopped containerd',

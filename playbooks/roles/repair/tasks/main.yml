@@ -16,12 +16,19 @@
   loop: "{{ repair_parts | select('match', 'kube-') | list }}"
   diff: false
 
+- name: Write the configuration of kubelet again
+  kubeadm_config:
+    state: rewritten
+    part: kubelet
+  diff: false
+  when: "'kubelet_config' in repair_parts"
+
 # After the return of its API server, a kubelet left its Node unready for over a minute. Containers keep running in a restart.
 - name: Restart kubelet
   systemd:
     name: kubelet
     state: restarted
-  when: repair_parts | intersect(['containerd', 'kubelet', 'node', 'kubelet_certificate', 'kube-apiserver']) | length > 0
+  when: repair_parts | intersect(['containerd', 'kubelet', 'node', 'kubelet_certificate', 'kubelet_config', 'kube-apiserver']) | length > 0
 
 - name: Start the balancer
   include_role:

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type Comparison, changesOf, editsOf, type NodeTarget } from '../comparison.ts';
 import { kubeadmInput, nodeRegistration } from '../documents.ts';
-import { Mapping, pathOf, recordText } from '../fields.ts';
+import { isKubeletConfig, Mapping, pathOf, recordText } from '../fields.ts';
 import { type Component, components, hlbDirectory, patchesDirectory } from '../files.ts';
 import type { Restricted } from '../hardening.ts';
 import { invalidCheckpoints, kubeletFlagsText, namedCertificates, nodeFields, recordPath } from '../node.ts';
@@ -51,7 +51,7 @@ const params = z
   .strictObject({
     state: required(
       choice(['compared', 'staged', 'applied', 'recorded', 'recovered', 'rewritten', 'restricted']),
-      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest of a `part` with that of the inventory. `restricted` gives the configuration and the unit of kubelet the mode 0600, and /var/lib/etcd 0700',
+      '`compared` only reports. `staged` writes the files and patches that a node needs before kubeadm runs on it. `applied` changes one `part` of a running node. `recorded` notes what kubeadm has just written, so that it is no hand edit. `recovered` restores a `part` whose change was interrupted. `rewritten` replaces the broken manifest or kubelet configuration with that of the inventory, and does not restart kubelet. `restricted` gives the configuration and the unit of kubelet the mode 0600, and /var/lib/etcd 0700',
     ),
     part: optional(
       choice([...components, 'kubelet', 'files']),
@@ -224,24 +224,43 @@ function recordOfUnchanged(own: Comparison<NodeTarget>, seen: Seen): readonly Ch
   return isWhole && editsOf(own).length === 0 ? record(own.target, own.wanted, seen) : [];
 }
 
-/** Compares nothing, since the manifest may be unreadable. The old one is kept, as it may have hand edits. */
+/** The old file is kept, as it may have hand edits. */
+function replaced(part: NodeTarget, path: string, content: string): readonly Change[] {
+  const kept = `${hlbDirectory}/broken-${part}.yaml`;
+  const keep = `mkdir -p ${hlbDirectory} && { [ ! -e ${path} ] || cp -pL ${path} ${kept}; }`;
+  return [
+    runShell(keep, { summary: `keep the broken file as ${kept}` }),
+    writeFile(path, contentOf(content), { mode: 0o600 }),
+  ];
+}
+
+/** Restores only what hlb last applied. A pending change may need a drain and a rollback, which a repair does not have. */
+function rewritingKubelet(p: Params, sources: Sources, seen: Seen): Plan {
+  const live = observed.liveDocuments(p, sources, seen);
+  if (isKubeletConfig(live.kubeletConfig)) return plan([], { why: 'the file is not damaged' });
+  const rejection = observed.rejectionOf(p, sources, seen);
+  if (rejection !== undefined) return refuse(rejection);
+  const wanted = seen(kubeadmVersion).code === 0 ? observed.wantedKubeletConfig(p, sources, seen) : '';
+  const fields = nodeFields({ ...p, files: [] }, { ...live, manifests: new Map(), kubeletConfig: wanted });
+  const restored = fields.ok ? fields.value.get('kubelet') : undefined;
+  if (restored === undefined || recordText(restored) !== observed.recordedText(seen, 'kubelet'))
+    return refuse(
+      `Expected the inventory to give kubelet the settings that hlb last applied, but ${recordPath('kubelet')} differs or is missing. Revert any pending change of kubelet's settings, or restore ${kubeletConfig} from a similar node or from the ConfigMap kubelet-config in kube-system`,
+    );
+  return plan(replaced('kubelet', kubeletConfig, wanted));
+}
+
+/** Compares no manifest, since it may be unreadable. */
 function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
   const { part } = p;
+  if (part === 'kubelet' && seen(observed.joined).exists) return rewritingKubelet(p, sources, seen);
   if (!isComponent(part) || part === 'etcd' || !p.node.is_control_plane || !seen(observed.joined).exists)
-    return refuse('Expected the API server, the controller manager or the scheduler of a control plane as "part"');
+    return refuse('Expected the kubelet, API server, controller manager or scheduler of a joined node as "part"');
   const manifest = observed.wantedManifest(p, sources, seen, part);
   if (!manifest.ok) return refuse(manifest.error);
   const { path } = manifestQueryOf(part);
   if (manifestText(part, seen) === manifest.value) return plan([], { why: 'the manifest is that of the inventory' });
-  const kept = `${hlbDirectory}/broken-${part}.yaml`;
-  const seconds = p.cluster.return_seconds;
-  return plan([
-    runShell(`mkdir -p ${hlbDirectory} && { [ ! -e ${path} ] || cp -a ${path} ${kept}; }`, {
-      summary: `keep the broken manifest as ${kept}`,
-    }),
-    writeFile(path, contentOf(manifest.value), { mode: 0o600 }),
-    healthy(part, manifest.value, seconds),
-  ]);
+  return plan([...replaced(part, path, manifest.value), healthy(part, manifest.value, p.cluster.return_seconds)]);
 }
 
 function recovering({ part, cluster }: Params, seen: Seen): Plan {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { answersAt } from '../../../host/condition.ts';
-import { documentIn } from '../../kubeadm-config/fields.ts';
+import { kubeletConfigIn } from '../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../kubeadm-config/files.ts';
 import { type Answer, answered, type Certificates, type ComponentState, unanswered, type Versions } from '../state.ts';
 import { emulationFlag } from '../../upgrade/reversible.ts';
@@ -29,7 +29,7 @@ export const clockOffsetOf = (seen: Seen, now: number): number => Number(seen(cl
 const Health = z.object({ healthzBindAddress: z.string().default('127.0.0.1'), healthzPort: z.int().default(10248) });
 
 export function kubeletHealthUrl(config: string): string {
-  const { healthzBindAddress: address, healthzPort: port } = documentIn(config, Health) ?? Health.parse({});
+  const { healthzBindAddress: address, healthzPort: port } = kubeletConfigIn(config, Health) ?? Health.parse({});
   return `http://${endpointText(['0.0.0.0', '::', ''].includes(address) ? '127.0.0.1' : address, port)}/healthz`;
 }
 

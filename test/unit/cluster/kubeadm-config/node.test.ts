@@ -15,6 +15,30 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
     onNode({ version, ...situation }, params);
   const flagByHand = ['kube-apiserver.yaml', '    - --allow-', '    - --watch-cache=false\n    - --allow-'] as const;
 
+  describe('whose kubelet is repaired', () => {
+    const [path, rewritten] = ['/var/lib/kubelet/config.yaml', { state: 'rewritten', part: 'kubelet' }];
+    const usual = recorded(version, 'plain', 'config.yaml');
+
+    it.each([
+      ['missing', noFile(path)],
+      ['empty', fileFact(path, '')],
+      ['without an apiVersion', fileFact(path, 'kind: KubeletConfiguration')],
+    ])('gets a file that is %s back', async (_, fact) => {
+      expect((await on({ host: [fact] }, rewritten)).changes.at(-1)).toMatchObject({ path, content: usual });
+    });
+
+    it.each(['maxPods: 7', 'healthzPort: 7', '---'])('keeps a file that ends with "%s"', async (line) => {
+      const found = await on({ host: [fileFact(path, `${usual}${line}\n`)] }, rewritten);
+      expect(found).toMatchObject({ changes: [], refusal: undefined });
+    });
+
+    it('gets neither pending settings, nor any that hlb has not recorded', async () => {
+      const unrecorded = [noFile(path), noFile('/etc/kubernetes/hlb/applied/kubelet.json')];
+      for (const situation of [{ wanted: 'tuned', host: [noFile(path)] }, { host: unrecorded }] as const)
+        expect((await on(situation, rewritten)).refusal).toMatch(/last applied.*ConfigMap kubelet-config/);
+    });
+  });
+
   it.each(['plain', 'flagAndName', 'volume', 'tuned'] as const)(
     'that was made with "%s" has nothing due',
     async (made) => {

@@ -9,6 +9,16 @@ import { certificates, etcd, fresh, inventory, withStranger } from './states.ts'
 
 const ports = (port: number, ...names: readonly string[]) => names.map((name) => ({ name, port }));
 
+describe("kubelet's configuration", () => {
+  it('may repeat a key, and the last value counts', () => {
+    expect(kubeletHealthUrl('healthzPort: 1\nhealthzPort: 2')).toBe('http://127.0.0.1:2/healthz');
+  });
+
+  it('counts as unreadable if an alias has no anchor', () => {
+    expect(kubeletHealthUrl('healthzPort: *port')).toBe(kubeletHealthUrl(''));
+  });
+});
+
 describe('the survey names', () => {
   it.each<readonly [string, Case, string]>([
     [
@@ -46,6 +56,11 @@ describe('the survey names', () => {
       'a control plane without kubelet.conf, and advises no join',
       { states: { cp1: { joined: false } } },
       'broken cp1 remove-control-plane.yml: it lacks /etc/kubernetes/kubelet.conf',
+    ],
+    [
+      'the damaged configuration of a kubelet, which a restart would not repair',
+      { states: { w1: { ...having({ kubelet_config_damaged: true }), kubelet_healthy: false } } },
+      'broken w1 repair-nodes.yml: .*/var/lib/kubelet/config.yaml is missing or damaged',
     ],
     [
       'a kubeadm that is stuck',

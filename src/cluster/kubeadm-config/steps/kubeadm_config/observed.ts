@@ -240,6 +240,12 @@ export function wantedManifest(p: Rendering, sources: Sources, seen: Seen, part:
   return podIn(manifest) === undefined ? err(`kubeadm did not render the manifest of ${part}`) : ok(manifest);
 }
 
+export const wantedKubeletConfig = (p: Rendering, sources: Sources, seen: Seen): string =>
+  renderedFile(seen(renderQueryOf(p, sources, seen)).stdout, 'config').replaceAll(
+    noCertificates,
+    '/etc/kubernetes/pki',
+  );
+
 export interface ComparedNode extends Compared {
   readonly comparisons: readonly Comparison<NodeTarget>[];
   readonly wanted: Documents;
@@ -269,7 +275,7 @@ export function comparedNode(
   );
   const wanted: Documents = {
     manifests: new Map(componentsOf(p).map((one) => [one, rendered(one)])),
-    kubeletConfig: rendered('config').replaceAll(noCertificates, '/etc/kubernetes/pki'),
+    kubeletConfig: wantedKubeletConfig(p, sources, seen),
     kubeletFlags: wantedKubeletFlags(p.node, live.kubeletFlags, elsewhere),
     certificateNames: wantedCertificateNames(p.cluster),
     hashes: new Map([...wantedFiles(sources)].map(([path, { sha256 }]) => [path, sha256])),

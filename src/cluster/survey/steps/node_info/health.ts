@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { answersAt } from '../../../../host/condition.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
-import { documentIn, podIn } from '../../../kubeadm-config/fields.ts';
+import { isKubeletConfig, kubeletConfigIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
 import type { ClusterModel } from '../../../settings/model.ts';
 import { credentialsIn, rivalManifests } from '../../../control-plane/rules.ts';
@@ -21,7 +21,7 @@ import type { Seen } from '../../../../module/define.ts';
 import { adminKubeconfig, manifestsDirectory } from '../../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { kubeletCertificateOf } from '../../../kubelet/host/node-name.ts';
-import { clockQuery, kubeletFile } from '../../host/node-state.ts';
+import { clockQuery, isKubeletHealthy, kubeletFile } from '../../host/node-state.ts';
 import { outputOf, probe, textOf, textQuery } from '../../../../modules/lib/probe.ts';
 import { dnsQuery } from './dns.ts';
 
@@ -67,6 +67,9 @@ function drainedOf(subject: HealthSubject, seen: Seen): Pick<NodeHealth, 'draine
   return servers.length === 0 ? {} : { drained };
 }
 
+const isKubeletConfigDamaged = (seen: Seen): boolean =>
+  !isKubeletHealthy(seen) && seen.maybe(kubeletFile)?.answered === true && !isKubeletConfig(textOf(seen, kubeletFile));
+
 const KubeletDns = z.object({ clusterDNS: z.array(z.string()).default([]), clusterDomain: z.string().default('') });
 
 const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJoined && hasAddOn(cluster, 'coredns');
@@ -74,7 +77,7 @@ const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJ
 /** Asks the server that kubelet gives the pods, which may be a cache on the node. */
 function dnsOf(subject: HealthSubject, seen: Seen) {
   const { clusterDNS: [server] = [], clusterDomain: domain = '' } =
-    documentIn(asksDns(subject) ? textOf(seen, kubeletFile) : '', KubeletDns) ?? {};
+    kubeletConfigIn(asksDns(subject) ? textOf(seen, kubeletFile) : '', KubeletDns) ?? {};
   return server === undefined || domain === ''
     ? undefined
     : { server, query: dnsQuery(server, domain, subject.seconds) };
@@ -189,6 +192,7 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
   const missing = missingFilesOf(subject, seen);
   return {
     ...(missing.length > 0 && { missing_files: [...missing] }),
+    ...(subject.mayHaveJoined && isKubeletConfigDamaged(seen) && { kubelet_config_damaged: true }),
     ...(ages && { kubeadm_seconds: Math.max(...ages) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
     ...drainedOf(subject, seen),
