@@ -50,6 +50,15 @@ const kernelFlags =
   'root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 norandmaps tsc=reliable no_timer_check mitigations=off ' +
   'init_on_alloc=0 audit=0 apparmor=0 cryptomgr.notests systemd.default_timeout_start_sec=600';
 
+/**
+ * Slows the clock to a third, by overstating its frequency. Otherwise the API server never starts on a slow processor: its
+ * informers connect at once, exceed the 10 s that client-go allows for a TLS handshake, and all try again.
+ */
+function slowClock(): string {
+  const megahertz = Number(/^bogomips\s*: (\d+)/m.exec(readFileSync('/proc/cpuinfo', 'utf8'))?.[1]) / 2;
+  return `tsc_early_khz=${3 * megahertz * 1000}`;
+}
+
 /** Vagrant merges the user's own Vagrantfile with that of hlb. */
 const ownVagrantfile = (box: string, authority: string): string => `Vagrant.configure('2') do |config|
   config.vm.boot_timeout = 900
@@ -57,9 +66,14 @@ const ownVagrantfile = (box: string, authority: string): string => `Vagrant.conf
   config.vm.provider 'libvirt' do |machine|
     ${isEmulated() ? "machine.driver, machine.cpu_mode, machine.cpu_model = 'qemu', 'custom', 'qemu64'" : ''}
     machine.graphics_type = machine.video_type = 'none'
+    # Only the serial console tells why a machine has not booted.
+    ['logfile=${logFile}', 'logappend=on'].each do |option|
+      machine.qemuargs value: '-set'
+      machine.qemuargs value: "chardev.charserial0.#{option}"
+    end
     machine.disk_driver cache: 'unsafe'
     machine.management_network_address = '198.18.55.0/24'
-    machine.kernel, machine.initrd, machine.cmd_line = '${box}/vmlinuz', '${box}/initrd.img', '${kernelFlags}'
+    machine.kernel, machine.initrd, machine.cmd_line = '${box}/vmlinuz', '${box}/initrd.img', '${kernelFlags} ${isEmulated() ? slowClock() : ''}'
   end
   config.vm.provision 'mirror', type: 'shell', inline: <<~SCRIPT
     echo 'nameserver ${mirror}' > /etc/resolv.conf

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest';
 import { stringify } from 'yaml';
 import { link, put } from '../../src/lab/files.ts';
 import { defaultVersion } from '../../src/lab/kubernetes/release.ts';
@@ -27,8 +27,9 @@ function writeSettings(): void {
   const alone = { extraArgs: { 'leader-elect': 'false' } };
   const slow = {
     timeout_factor: 5,
-    // The machines have no time server.
-    doctor_clock_seconds: 30,
+    // See `slowClock` in laptop.ts.
+    clock_seconds: 3600,
+    doctor_clock_seconds: 3600,
     kubeadm_config: {
       // These two controllers watch every resource.
       controllerManager: {
@@ -94,6 +95,9 @@ const cases: Readonly<Record<string, readonly [string, () => Promise<void>]>> = 
     async () => {
       await newLaptop(parts, await boxWith(parts));
       await hlb(up(0));
+      onTestFailed(async () => {
+        await sh('cp1', 'journalctl -n 100; tail -n 40 /var/log/pods/*/*/*.log || true');
+      });
       writeSettings();
       const machine = 'cat /proc/sys/kernel/random/boot_id /proc/swaps; stat -fc %T /sys/fs/cgroup';
       const bootOf = (text: string) => /^[\da-f-]{36}$/m.exec(text)?.[0];
