@@ -1,11 +1,12 @@
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseAllDocuments } from 'yaml';
 import { fullImageName, isImageName } from '../cluster/containerd/image-name.ts';
 import type { ClusterModel } from '../cluster/settings/model.ts';
 import { type Chart, chartReference, helmDownload, isUrl, pluginSource } from '../cluster/network/source.ts';
 import { chartArchive, pulledCharts } from '../cluster/offline/plugin.ts';
+import { documentsOf } from '../modules/lib/kube-objects.ts';
 import { collectDownload } from './downloads.ts';
+import { failure } from './problem.ts';
 import { isInstalled, must, newDirectory, type Tools } from './tools.ts';
 
 /** Returns this machine's helm, or else unpacks the one that nodes get. */
@@ -79,9 +80,9 @@ export async function pluginImages(tools: Tools, cluster: ClusterModel): Promise
   const { location } = source;
   const given = isUrl(location) ? await collectDownload(tools, { source: location }) : location;
   const text = source.kind === 'manifest' ? readFileSync(given, 'utf8') : await rendered(tools, cluster, source, given);
-  const objects = parseAllDocuments(text, { uniqueKeys: false }).filter(
-    (one) => one.get('kind') !== 'CustomResourceDefinition',
-  );
-  const names = [...objects.flatMap((one) => imagesIn(one.toJS())), ...(source.kind === 'chart' ? source.images : [])];
+  const read = documentsOf(text);
+  if (!read.ok) throw failure(`Cannot read the network plugin's manifest: ${read.error}`, 'Check "network_plugin"');
+  const objects = read.value.filter((one) => one['kind'] !== 'CustomResourceDefinition');
+  const names = [...objects.flatMap((one) => imagesIn(one)), ...(source.kind === 'chart' ? source.images : [])];
   return [...new Set(names.map(fullImageName))];
 }

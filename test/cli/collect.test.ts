@@ -157,6 +157,12 @@ describe('hlb collect', skipFor(reason), () => {
     expect(wrongVersion).toMatchObject({ code: 2, stderr: expect.stringMatching(/collect\/failed[^]*1\.34\.99/) });
   });
 
+  it('refuses a damaged manifest of the network plugin, whose images it would miss', async () => {
+    put(net.www, 'damaged.yaml', 'kind: "Pod\nspec: {containers: [{image: quay.io/own/agent:1}]}\n');
+    const { collect } = await project({ network_plugin: `${net.url}/damaged.yaml` });
+    expect(await collect('debian-12-amd64')).toMatchObject({ code: 2, stderr: expect.stringContaining('YAML') });
+  });
+
   it('refuses an image that lacks the architecture, and forgets it', async () => {
     const { collect, contents } = await project();
     await pushImage(net, 'quay.io/own/old:1', ['arm64']);

@@ -1,5 +1,6 @@
 import { type Document, isMap, isSeq, parseDocument, stringify } from 'yaml';
 import { z } from 'zod';
+import { valueIn } from '../../cluster/kubeadm-config/fields.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { certificateFingerprints } from '../../ha/certificate.ts';
 import type { Credentials, Server } from './server.ts';
@@ -47,7 +48,7 @@ export function parseConfig(text: string): Result<Config, string> {
   const [error] = document.errors;
   if (error !== undefined) return err(`line ${error.linePos?.[0].line ?? 1} is not valid YAML`);
   if (document.contents === null) return ok(emptyConfig());
-  const { data } = Content.safeParse(document.toJS());
+  const data = valueIn(document, Content);
   return data === undefined ? err('expected lists of clusters, users and contexts') : ok({ document, content: data });
 }
 

@@ -23,8 +23,8 @@ function sorted(value: Json): Json {
   return Object.fromEntries(entries.map(([key, inner]) => [key, sorted(inner)]));
 }
 
-/** `toJS` throws at an alias without an anchor. */
-const valueIn = <T>(document: Document, schema: z.ZodType<T>): T | undefined =>
+/** Returns undefined for invalid YAML or another shape. `toJS` would throw at an alias without an anchor, and quote it. */
+export const valueIn = <T>(document: Document, schema: z.ZodType<T>): T | undefined =>
   document.errors.length > 0 ? undefined : schema.safeParse(tried(() => document.toJS())).data;
 
 /** Parses one YAML document; undefined if it does not have that shape. */

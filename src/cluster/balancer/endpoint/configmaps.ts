@@ -1,4 +1,6 @@
 import { parseDocument } from 'yaml';
+import { z } from 'zod';
+import { valueIn } from '../../kubeadm-config/fields.ts';
 import { endpointOfServer } from './node.ts';
 
 /** A place in a ConfigMap that names the endpoint of the cluster. */
@@ -35,7 +37,7 @@ export interface WantedEndpoint {
 export function withEndpoint({ form }: EndpointKey, text: string, wanted: WantedEndpoint): string | undefined | null {
   const document = parseDocument(text, { logLevel: 'silent' });
   const path = form === 'kubeadm' ? ['controlPlaneEndpoint'] : ['clusters', 0, 'cluster', 'server'];
-  if (document.errors.length > 0 || !document.hasIn(form === 'kubeadm' ? ['kind'] : path)) return null;
+  if (!valueIn(document, z.unknown()) || !document.hasIn(form === 'kubeadm' ? ['kind'] : path)) return null;
   const value = document.getIn(path);
   const stored = typeof value === 'string' ? value : '';
   if (

@@ -1,7 +1,7 @@
-import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import { fileText } from '../../../host/content.ts';
 import { pathOnHost } from '../../backup/contents.ts';
+import { documentIn } from '../../kubeadm-config/fields.ts';
 import type { Component } from '../../kubeadm-config/files.ts';
 import { endpointText } from '../../../core/address.ts';
 import { ofThisCluster } from '../../../ha/certificate.ts';
@@ -67,8 +67,8 @@ const Mounts = z.object({
 
 /** Returns where the host has the path that a flag of a manifest names. A restore by hand usually changes only the hostPath. */
 export function flagOnHost(manifest: string, name: string): string | undefined {
-  const [path, document] = [flagIn(manifest, name), parseDocument(manifest)];
-  const spec = Mounts.safeParse(document.errors.length === 0 ? document.toJS() : undefined).data?.spec;
+  const path = flagIn(manifest, name);
+  const spec = documentIn(manifest, Mounts)?.spec;
   const mounts = (spec?.containers[0]?.volumeMounts ?? []).flatMap(({ name: volume, mountPath, subPath }) => {
     const hostPath = spec?.volumes.find((one) => one.name === volume)?.hostPath?.path;
     return hostPath === undefined ? [] : { mountPath, hostPath: `${hostPath}/${subPath}` };

@@ -1,4 +1,5 @@
-import { parseDocument } from 'yaml';
+import { z } from 'zod';
+import { documentIn } from '../../kubeadm-config/fields.ts';
 import { type Provider, plainText, providersIn } from '../keys.ts';
 import { ok, type Result } from '../../../core/result.ts';
 import { file } from '../../../host/ask.ts';
@@ -10,10 +11,8 @@ export const pathParam = required(path(), 'The encryption configuration on the h
 export const fileQuery = (at: string): FileQuery => file(at, { follow: true, contentLimit: 64 * 1024 });
 
 /** Returns the content of the file; undefined if there is none. Errors of the parser are dropped, since they quote keys. */
-export function parsedKeys(fact: FileFact): unknown {
-  const document = fact.exists ? parseDocument(new TextDecoder().decode(fact.content)) : undefined;
-  return document?.errors.length === 0 ? document.toJS() : undefined;
-}
+export const parsedKeys = (fact: FileFact): unknown =>
+  fact.exists ? documentIn(new TextDecoder().decode(fact.content), z.unknown()) : undefined;
 
 /** Returns the providers of the file; plain text if there is none. */
 export const providersOf = (fact: FileFact): Result<readonly Provider[], string> =>
