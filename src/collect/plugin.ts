@@ -1,5 +1,6 @@
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseAllDocuments } from 'yaml';
 import { fullImageName, isImageName } from '../cluster/containerd/image-name.ts';
 import type { ClusterModel } from '../cluster/settings/model.ts';
 import { type Chart, chartReference, helmDownload, isUrl, pluginSource } from '../cluster/network/source.ts';
@@ -80,9 +81,13 @@ export async function pluginImages(tools: Tools, cluster: ClusterModel): Promise
   const { location } = source;
   const given = isUrl(location) ? await collectDownload(tools, { source: location }) : location;
   const text = source.kind === 'manifest' ? readFileSync(given, 'utf8') : await rendered(tools, cluster, source, given);
-  const read = documentsOf(text);
-  if (!read.ok) throw failure(`Cannot read the network plugin's manifest: ${read.error}`, 'Check "network_plugin"');
-  const objects = read.value.filter((one) => one['kind'] !== 'CustomResourceDefinition');
-  const names = [...objects.flatMap((one) => imagesIn(one)), ...(source.kind === 'chart' ? source.images : [])];
+  // helm has checked its own output, and its parser accepts more than this one.
+  const read = source.kind === 'manifest' ? documentsOf(text) : undefined;
+  if (read?.ok === false)
+    throw failure(`Cannot read the network plugin's manifest: ${read.error}`, 'Check "network_plugin"');
+  const objects = parseAllDocuments(text, { uniqueKeys: false }).filter(
+    (one) => one.get('kind') !== 'CustomResourceDefinition',
+  );
+  const names = [...objects.flatMap((one) => imagesIn(one.toJS())), ...(source.kind === 'chart' ? source.images : [])];
   return [...new Set(names.map(fullImageName))];
 }

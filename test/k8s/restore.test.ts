@@ -93,6 +93,20 @@ sed -i 's|${keys}|/root/canary|' manifest.json; find . -type f ! -name SHA256SUM
     await refusesBeforeTheStop('needs the secretbox key "hlb-', ...trusting(saved));
   });
 
+  it("refuses while the manifest of the first host's etcd is not YAML, and stops no other host", async () => {
+    const [saved, manifest] = [await snapshot(), '/etc/kubernetes/manifests/etcd.yaml'];
+    const running = () => containersOf(cluster, 'cp2', ['etcd', 'kube-apiserver']);
+    const before = await running();
+    await cluster.ok('cp1', `echo 'damaged: [' >>${manifest}`);
+    try {
+      await refuses('The manifest of etcd is not valid YAML', playbook, ...trusting(saved));
+    } finally {
+      await cluster.ok('cp1', `sed '$d' ${manifest} >/root/etcd.yaml && cat /root/etcd.yaml >${manifest}`);
+    }
+    expect(await running()).toEqual(before);
+    await expectCluster(cluster, standard);
+  });
+
   it.each([
     [
       'the disk of the first host is full at the swap',

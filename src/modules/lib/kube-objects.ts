@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Diff } from '../../core/events.ts';
 import { jsonOf } from '../../core/json-of.ts';
 import { createCache } from '../../core/memo.ts';
-import { err, messageOf, ok, type Result } from '../../core/result.ts';
+import { err, ok, type Result, tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject, valueAt } from '../../core/value.ts';
 import { scalarKind, yamlBool, yamlFloat, yamlInteger } from '../../python/yaml/scalar.ts';
 
@@ -41,16 +41,16 @@ export const documentsOf = (text: string): Result<readonly JsonObject[], string>
       const [error] = document.errors;
       if (error !== undefined) return err(`line ${error.linePos?.[0].line ?? 1} is no valid YAML (${error.code})`);
       const value = typed(document);
-      if (!value.ok) return value;
-      const object = ParsedObject.safeParse(value.value);
+      if (value === undefined) return err(`document ${at + 1} has an alias or a merge key that cannot be resolved`);
+      const object = ParsedObject.safeParse(value);
       if (object.success) objects.push(object.data);
-      else if (value.value) return err(`document ${at + 1} is no mapping`);
+      else if (value) return err(`document ${at + 1} is no mapping`);
     }
     return ok(objects);
   });
 
 /** Gives scalars the types of YAML 1.1, as Ansible and kubectl do: `defaultMode: 0644` is octal. */
-function typed(document: Document): Result<unknown, string> {
+function typed(document: Document): unknown {
   visit(document, {
     Scalar(key, node) {
       const { value } = node;
@@ -63,11 +63,7 @@ function typed(document: Document): Result<unknown, string> {
       else if (kind === 'float') node.value = yamlFloat(value);
     },
   });
-  try {
-    return ok(document.toJS({ maxAliasCount: 10_000 }));
-  } catch (error) {
-    return err(messageOf(error));
-  }
+  return tried(() => document.toJS({ maxAliasCount: 10_000 }));
 }
 
 /** Such as `Deployment shop/web`. */

@@ -8,7 +8,13 @@ import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, dict, filledText, int, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import {
+  flagIn,
+  isDamaged,
+  manifestQueryOf,
+  manifestText,
+  stoppedQueryOf,
+} from '../../control-plane/host/control-plane.ts';
 import { fileQuery, parsedKeys } from '../../encryption/host/encryption-file.ts';
 import {
   keptPath,
@@ -92,6 +98,11 @@ function planFor(p: Params, seen: Seen, etcd: Member, context: Context): Plan {
     if (Object.keys(p.versions).length === 0) return refuse('Expected an object to compare in "versions", found none');
     return running(confirming(p, seen), 'read the restored data through the API');
   }
+  for (const component of ['etcd', 'kube-apiserver'] as const)
+    if (isDamaged(manifestText(component, seen)))
+      return refuse(`The manifest of ${component} is not valid YAML, so its paths on the host are unknown`, {
+        help: 'Correct the manifest, and run this again',
+      });
   const listed = p.initial_cluster[etcd.name] ?? 'not there';
   if (listed !== etcd.peer)
     return refuse(`The member of this host is ${etcd.name} at ${etcd.peer}, and in "initial_cluster" it is ${listed}`);

@@ -65,6 +65,9 @@ const Mounts = z.object({
   }),
 });
 
+/** A manifest that is not YAML has no readable mounts, so `flagOnHost` can only return the path in the container. */
+export const isDamaged = (manifest = ''): boolean => documentIn(manifest, z.unknown()) === undefined;
+
 /** Returns where the host has the path that a flag of a manifest names. A restore by hand usually changes only the hostPath. */
 export function flagOnHost(manifest: string, name: string): string | undefined {
   const path = flagIn(manifest, name);

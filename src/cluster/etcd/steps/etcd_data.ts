@@ -13,7 +13,7 @@ import { runShell } from '../../../module/change.ts';
 import type { Context, Seen } from '../../../module/define.ts';
 import { choice, withDefault } from '../../../module/params.ts';
 import { plan } from '../../../module/plan.ts';
-import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import { isDamaged, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import {
   databaseIn,
   defaultData,
@@ -108,6 +108,7 @@ const dataOf = (seen: Seen): string => memberOf(seen)?.data ?? defaultData;
 const memberQuery = (seen: Seen) => file(`${dataOf(seen)}/member`);
 
 function revisionOnDisk(seen: Seen): EtcdData['revision'] {
+  if (isDamaged(manifestText('etcd', seen))) return unanswered('the manifest of etcd is not valid YAML');
   if (!seen(memberQuery(seen)).exists) return answered(0);
   const member = memberOf(seen);
   if (member === undefined) return unanswered('the host has no manifest of etcd');
