@@ -93,13 +93,25 @@ sed -i 's|${keys}|/root/canary|' manifest.json; find . -type f ! -name SHA256SUM
     await refusesBeforeTheStop('needs the secretbox key "hlb-', ...trusting(saved));
   });
 
+  it("backs up the encryption keys while the manifest of the first host's API server is truncated", async () => {
+    const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+    await cluster.ok(
+      'cp1',
+      `cp ${manifest} /root/whole.yaml && sed '/- kube-apiserver$/q' /root/whole.yaml >${manifest}`,
+    );
+    const saved = await backUp(key).finally(() => cluster.ok('cp1', `cat /root/whole.yaml >${manifest}`));
+    await expectCluster(cluster, standard);
+    await altered(saved, key, `grep -qF ${keys} manifest.json`);
+    await succeeds('verify-backup.yml', ...reading(saved, key));
+  });
+
   it("refuses while the manifest of the first host's etcd is not YAML, and stops no other host", async () => {
     const [saved, manifest] = [await snapshot(), '/etc/kubernetes/manifests/etcd.yaml'];
     const running = () => containersOf(cluster, 'cp2', ['etcd', 'kube-apiserver']);
     const before = await running();
     await cluster.ok('cp1', `echo 'damaged: [' >>${manifest}`);
     try {
-      await refuses('The manifest of etcd is not valid YAML', playbook, ...trusting(saved));
+      await refuses('The manifest of etcd is damaged', playbook, ...trusting(saved));
     } finally {
       await cluster.ok('cp1', `sed '$d' ${manifest} >/root/etcd.yaml && cat /root/etcd.yaml >${manifest}`);
     }

@@ -17,6 +17,8 @@ import { manifestQueryOf, stoppedQueryOf } from '../../cluster/control-plane/hos
 import {
   databaseIn,
   dataInPod,
+  dataOnHost,
+  damagedManifest,
   etcdutlFunction,
   type Member,
   memberOf,
@@ -140,6 +142,7 @@ const savingWith = (p: Params, script: string): Plan =>
 const apiServer = manifestQueryOf('kube-apiserver');
 
 function planWithoutMember(p: Params, seen: Seen): Plan {
+  if (dataOnHost(seen) === undefined) return damagedManifest(seen);
   if (!seen(apiServer).exists)
     return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
   if (p.state === 'saved') return savingWith(p, savingExternal(p.path));

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseConfig } from '../../../src/cli/kubeconfig/config-text.ts';
 import { endpointConfigMaps, withEndpoint } from '../../../src/cluster/balancer/endpoint/configmaps.ts';
@@ -17,4 +18,12 @@ describe('an alias without an anchor', () => {
     const text = 'kind: *lost\nclusters: [{cluster: {server: "https://old:6443"}}]';
     expect(withEndpoint(key, text, { endpoint: 'new:6443', isConfigured: true })).toBeNull();
   });
+});
+
+it('finds the true data directory or none in a manifest of etcd that is truncated after any line', () => {
+  const lines = readFileSync('test/fixtures/kubeadm/v1.34.3/plain/etcd.yaml', 'utf8')
+    .replace(' path: /var/lib/etcd', ' path: /srv/restored')
+    .split('\n');
+  const found = lines.map((_, count) => flagOnHost(lines.slice(0, count).join('\n'), 'data-dir'));
+  expect(new Set(found)).toEqual(new Set([undefined, '/srv/restored']));
 });

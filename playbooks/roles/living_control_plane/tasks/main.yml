@@ -10,16 +10,23 @@
   failed_when: false
   when: hlb_node.is_control_plane
 
+- name: Look for damaged manifests
+  cluster_backup: {state: inspected}
+  register: living_control_plane_manifests
+  ignore_unreachable: true
+  when: living_control_plane_answer.etcd.answered | default(false)
+
 - name: Record whether etcd answers
   set_fact:
     living_control_plane_own:
       name: "{{ inventory_hostname }}"
       answers: "{{ living_control_plane_answer.etcd.answered | default(false) }}"
+      damaged: "{{ living_control_plane_manifests.damaged | default(true) }}"
       members: "{{ living_control_plane_answer.etcd.value.members | default([]) | map(attribute='id') | list }}"
 
 - name: Choose a control plane that answers
   set_fact:
-    living_control_plane: "{{ living_control_plane_all | selectattr('answers') | map(attribute='name') | first | default('') }}"
+    living_control_plane: "{{ living_control_plane_all | selectattr('answers') | sort(attribute='damaged') | map(attribute='name') | first | default('') }}"
   vars:
     living_control_plane_all: "{{ ansible_play_hosts | map('extract', hostvars, 'living_control_plane_own') | list }}"
   run_once: true

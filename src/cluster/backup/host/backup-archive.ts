@@ -7,7 +7,7 @@ import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import type { Seen } from '../../../module/define.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
-import { dataInPod, defaultData, keysOnHost, memberOf, needsChecksum } from '../../etcd/host/etcd-files.ts';
+import { dataInPod, dataOnHost, keysOnHost, needsChecksum } from '../../etcd/host/etcd-files.ts';
 import { fileText } from '../../../host/content.ts';
 
 export const layoutQueries = (['etcd', 'kube-apiserver'] as const).flatMap((one) => [
@@ -15,15 +15,14 @@ export const layoutQueries = (['etcd', 'kube-apiserver'] as const).flatMap((one)
   stoppedQueryOf(one),
 ]);
 
-/** Returns the data directory of etcd and the file with the encryption keys, each as its pod and as the host see it. */
-export const layoutOf = (seen: Seen) => ({
-  data: { inPod: dataInPod(seen), onHost: memberOf(seen)?.data ?? defaultData },
-  keys: {
-    inPod: flagIn(manifestText('kube-apiserver', seen) ?? '', 'encryption-provider-config') ?? '',
-    onHost: keysOnHost(seen),
-  },
-});
-export type Layout = ReturnType<typeof layoutOf>;
+/** Returns the data directory of etcd and the file with the encryption keys; undefined if a manifest is damaged. */
+export function layoutOf(seen: Seen) {
+  const [data, keys] = [dataOnHost(seen), keysOnHost(seen)];
+  if (data === undefined || keys === undefined) return undefined;
+  const keysInPod = flagIn(manifestText('kube-apiserver', seen) ?? '', 'encryption-provider-config') ?? '';
+  return { data: { inPod: dataInPod(seen), onHost: data }, keys: { inPod: keysInPod, onHost: keys } };
+}
+export type Layout = NonNullable<ReturnType<typeof layoutOf>>;
 
 /** A shell word for a value in the manifest of a component, which may be stopped. */
 const manifestWord = (component: Component, pattern: string): string =>

@@ -11,6 +11,7 @@ import { choice, required } from '../../../module/params.ts';
 import { plan } from '../../../module/plan.ts';
 import { layoutOf, layoutQueries } from '../host/backup-archive.ts';
 import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { damagedManifest } from '../../etcd/host/etcd-files.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { unitFileQuery } from '../../../modules/lib/unit-file.ts';
 import {
@@ -48,9 +49,12 @@ function removing(seen: Seen): readonly Change[] {
   ];
 }
 
-function installing(p: Params, seen: Seen): readonly Change[] {
+/** Returns undefined if a manifest is damaged. */
+function installing(p: Params, seen: Seen): readonly Change[] | undefined {
+  const layout = layoutOf(seen);
+  if (layout === undefined) return undefined;
   const writes = scheduleFiles.flatMap(({ path, mode, text }) => {
-    const [content, found] = [contentOf(text(p.cluster, layoutOf(seen))), seen(unitFileQuery(path))];
+    const [content, found] = [contentOf(text(p.cluster, layout)), seen(unitFileQuery(path))];
     return found.exists && found.hashes.sha256 === content.sha256 ? [] : [writeFile(path, content, { mode })];
   });
   const { activeState, unitFileState, needDaemonReload } = seen(unit(timer));
@@ -66,7 +70,7 @@ function installing(p: Params, seen: Seen): readonly Change[] {
   ];
 }
 
-const changesOf = (p: Params, seen: Seen): readonly Change[] =>
+const changesOf = (p: Params, seen: Seen): readonly Change[] | undefined =>
   hoursOf(p) === 0 ? removing(seen) : installing(p, seen);
 
 function lastOf(p: Params, seen: Seen, { now }: Context): LastBackup | undefined {
@@ -100,13 +104,14 @@ export default defineStep({
   plan: (p, seen, _inputs, context) => {
     if (p.state === 'compared') return plan([], { why: 'comparing changes nothing' });
     const changes = changesOf(p, seen);
+    if (changes === undefined) return damagedManifest(seen);
     const isDue = hoursOf(p) > 0 && (changes.length > 0 || isOverdue(hoursOf(p), lastOf(p, seen, context)));
     return plan([...changes, ...(isDue ? [backingUp] : [])]);
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
     if (p.state !== 'compared') return {};
     const last = lastOf(p, seen, context);
-    const work = scheduleWork(hoursOf(p), changesOf(p, seen).length > 0, last);
+    const work = scheduleWork(hoursOf(p), changesOf(p, seen)?.length !== 0, last);
     const findings = [...findingsOf([() => work], [{ node: { name: context.host } }])];
     return { findings, ...(last !== undefined && { last_good: last }) };
   },

@@ -23,6 +23,7 @@ import {
 import { plan, refuse } from '../../../module/plan.ts';
 import { layoutOf, layoutQueries, packing } from '../host/backup-archive.ts';
 import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { damagedManifest } from '../../etcd/host/etcd-files.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const readsFile = (state: string): boolean => /^opened$|_installed$/.test(state);
@@ -30,8 +31,8 @@ const readsFile = (state: string): boolean => /^opened$|_installed$/.test(state)
 const params = z
   .strictObject({
     state: required(
-      choice(['trusted', 'packed', 'fetched', 'opened', 'authorities_installed', 'files_installed']),
-      '`trusted` records the CA of this control plane in the project. `packed` packs the snapshot in `path` with the files of the control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`, or without them the plain snapshot. The others verify `file` on the controller first: `opened` copies its snapshot and its encryption keys into `path`, `authorities_installed` gives a new control plane its CAs and keys, and `files_installed` the missing files that `kubeadm_config` names',
+      choice(['inspected', 'trusted', 'packed', 'fetched', 'opened', 'authorities_installed', 'files_installed']),
+      '`inspected` only reports. `trusted` records the CA of this control plane in the project. `packed` packs the snapshot in `path` with the files of the control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`, or without them the plain snapshot. The others verify `file` on the controller first: `opened` copies its snapshot and its encryption keys into `path`, `authorities_installed` gives a new control plane its CAs and keys, and `files_installed` the missing files that `kubeadm_config` names',
     ),
     path: withDefault(
       path(),
@@ -86,8 +87,10 @@ function packed(p: Params, seen: Seen): Plan {
       help: 'Remove "backup_recipients" to get a plain snapshot',
     });
   }
+  const layout = layoutOf(seen);
+  if (layout === undefined) return damagedManifest(seen);
   const summary = 'pack the snapshot, the keys and the files of the control plane';
-  return plan([runShell(packing(p.path, p.cluster, layoutOf(seen)), { detach: true, timeoutMs: 600_000, summary })]);
+  return plan([runShell(packing(p.path, p.cluster, layout), { detach: true, timeoutMs: 600_000, summary })]);
 }
 
 function fetching(p: Params, seen: Seen): Plan {
@@ -164,6 +167,7 @@ function copying(p: Params, seen: Seen, inputs: Inputs): Plan {
 }
 
 function planFor(p: Params, seen: Seen, inputs: Inputs, { check }: Context): Plan {
+  if (p.state === 'inspected') return plan([], { why: 'the manifests were only read' });
   if (readsFile(p.state)) return copying(p, seen, inputs);
   if (p.state === 'packed') return packed(p, seen);
   if (check) return plan([], { why: 'check mode writes nothing on the controller', skip: true });
@@ -178,19 +182,21 @@ export default defineStep({
   params,
   returns: z.object({
     ...OpenedBackup.partial().shape,
+    damaged: z.boolean().optional().meta({ description: 'With `inspected`: whether a manifest prevents a backup' }),
     keys_file: z.string().optional().meta({ description: 'With `opened`: the copy of its encryption keys, or empty' }),
   }),
-  convergence: () => 'always',
+  convergence: (p) => (p.state === 'inspected' ? 'reads' : 'always'),
   needs: (p: Params) =>
     readsFile(p.state) ? [archiveNeed(p), trustedNeed(p)] : p.state === 'trusted' ? [trustedNeed(p)] : [],
   observe: (p, _seen, inputs) => {
-    if (p.state === 'packed') return layoutQueries;
+    if (p.state === 'inspected' || p.state === 'packed') return layoutQueries;
     if (p.state === 'fetched') return [savedQuery(p)];
     const named = p.state === 'files_installed' ? namedFiles(p, inputs) : [];
     return [clusterCaQuery, etcdCaQuery, ...named.map((at) => file(at))];
   },
   plan: planFor,
   result: (p, seen, _plan, _done, inputs) => {
+    if (p.state === 'inspected') return { damaged: layoutOf(seen) === undefined };
     const found = p.state === 'opened' ? judged(p, seen, inputs) : undefined;
     if (found?.ok !== true) return {};
     return { ...found.value, path: p.path, keys_file: found.value.manifest.encryption_file && `${p.path}/keys.yaml` };

@@ -8,16 +8,12 @@ import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, dict, filledText, int, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import {
-  flagIn,
-  isDamaged,
-  manifestQueryOf,
-  manifestText,
-  stoppedQueryOf,
-} from '../../control-plane/host/control-plane.ts';
+import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { fileQuery, parsedKeys } from '../../encryption/host/encryption-file.ts';
 import {
   keptPath,
+  damagedManifest,
+  dataOnHost,
   keysOnHost,
   type Member,
   memberOf,
@@ -61,7 +57,7 @@ const manifests = components.flatMap((one) => [manifestQueryOf(one), stoppedQuer
 
 /** Returns the file with the keys that the API server will have after the restore; empty if it will have none. */
 function nextKeys(p: Params, seen: Seen): string {
-  const present = keysOnHost(seen);
+  const present = keysOnHost(seen) ?? '';
   return present === '' && p.image === '' ? '' : p.keys || present;
 }
 
@@ -86,8 +82,7 @@ revision=$(${get} '--raw=/api/v1/namespaces?limit=1' | grep -o '"resourceVersion
 ${get} secrets --all-namespaces >/dev/null`;
 }
 
-function planFor(p: Params, seen: Seen, etcd: Member, context: Context): Plan {
-  const keys = keysOnHost(seen);
+function planFor(p: Params, seen: Seen, etcd: Member, keys: string, context: Context): Plan {
   if (p.state === 'cleaned') return plan([removePath(stagedIn(etcd.data))]);
   if (p.state === 'reverted') return running(reverting(etcd.data, keys), `put the old data back into ${etcd.data}`);
   if (p.state === 'swapped') {
@@ -98,11 +93,6 @@ function planFor(p: Params, seen: Seen, etcd: Member, context: Context): Plan {
     if (Object.keys(p.versions).length === 0) return refuse('Expected an object to compare in "versions", found none');
     return running(confirming(p, seen), 'read the restored data through the API');
   }
-  for (const component of ['etcd', 'kube-apiserver'] as const)
-    if (isDamaged(manifestText(component, seen)))
-      return refuse(`The manifest of ${component} is not valid YAML, so its paths on the host are unknown`, {
-        help: 'Correct the manifest, and run this again',
-      });
   const listed = p.initial_cluster[etcd.name] ?? 'not there';
   if (listed !== etcd.peer)
     return refuse(`The member of this host is ${etcd.name} at ${etcd.peer}, and in "initial_cluster" it is ${listed}`);
@@ -152,13 +142,13 @@ export default defineStep({
     return nextKeys(p, seen) === '' ? manifests : [...manifests, fileQuery(nextKeys(p, seen))];
   },
   plan: (p, seen, _inputs, context) => {
-    const etcd = memberOf(seen);
-    const image = p.image || etcd?.image;
-    if (p.state === 'tested' && image !== undefined)
-      return running(reading(p.path, image), `read ${p.path} with a scratch etcd`);
+    const testing = (image: string): Plan => running(reading(p.path, image), `read ${p.path} with a scratch etcd`);
+    if (p.state === 'tested' && p.image !== '') return testing(p.image);
+    const [etcd, keys] = [memberOf(seen), keysOnHost(seen)];
+    if (keys === undefined || dataOnHost(seen) === undefined) return damagedManifest(seen);
     if (etcd === undefined)
       return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
-    return planFor(p, seen, etcd, context);
+    return p.state === 'tested' ? testing(etcd.image) : planFor(p, seen, etcd, keys, context);
   },
   result: (p, seen, _plan, [done], _inputs, context) => {
     if (done?.status === 'failed') return { stderr: done.stderr.trim() };

@@ -65,18 +65,22 @@ const Mounts = z.object({
   }),
 });
 
-/** A manifest that is not YAML has no readable mounts, so `flagOnHost` can only return the path in the container. */
-export const isDamaged = (manifest = ''): boolean => documentIn(manifest, z.unknown()) === undefined;
-
-/** Returns where the host has the path that a flag of a manifest names. A restore by hand usually changes only the hostPath. */
-export function flagOnHost(manifest: string, name: string): string | undefined {
-  const path = flagIn(manifest, name);
+/**
+ * Returns where the host has the path that a flag of a manifest names. A restore by hand usually changes only the hostPath.
+ * The result is empty without the manifest or the flag, and undefined if the manifest is damaged, for example truncated.
+ */
+export function flagOnHost(manifest: string | undefined, name: string): string | undefined {
+  if (manifest === undefined) return '';
   const spec = documentIn(manifest, Mounts)?.spec;
-  const mounts = (spec?.containers[0]?.volumeMounts ?? []).flatMap(({ name: volume, mountPath, subPath }) => {
-    const hostPath = spec?.volumes.find((one) => one.name === volume)?.hostPath?.path;
+  const hostPaths = new Map(spec?.volumes.map((one) => [one.name, one.hostPath?.path]));
+  const volumeMounts = spec?.containers[0]?.volumeMounts;
+  if (!volumeMounts?.every((one) => hostPaths.has(one.name))) return undefined;
+  const mounts = volumeMounts.flatMap(({ name: volume, mountPath, subPath }) => {
+    const hostPath = hostPaths.get(volume);
     return hostPath === undefined ? [] : { mountPath, hostPath: `${hostPath}/${subPath}` };
   });
-  return path && pathOnHost(path, mounts);
+  const path = flagIn(manifest, name);
+  return path ? pathOnHost(path, mounts) : '';
 }
 
 /** The lines in which the programs of Kubernetes and etcd say why they end. Usage texts and other logs follow them. */

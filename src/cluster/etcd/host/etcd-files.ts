@@ -3,8 +3,16 @@ import { z } from 'zod';
 import { crictl } from '../../../host/crictl.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import type { Context, Seen } from '../../../module/define.ts';
-import { flagIn, flagOnHost, imageIn, manifestText } from '../../control-plane/host/control-plane.ts';
+import type { Context, Plan, Seen } from '../../../module/define.ts';
+import { refuse } from '../../../module/plan.ts';
+import {
+  flagIn,
+  flagOnHost,
+  imageIn,
+  manifestQueryOf,
+  manifestText,
+  stoppedQueryOf,
+} from '../../control-plane/host/control-plane.ts';
 
 /** Work on the data directory and the snapshots of a member of etcd, which need not run. */
 
@@ -18,22 +26,36 @@ export interface Member {
 
 export const defaultData = '/var/lib/etcd';
 
-/** Returns the settings of this host's member from kubeadm's manifest; undefined if there is none. */
+/** Returns the data directory on the host; undefined if the manifest is damaged. */
+export function dataOnHost(seen: Seen): string | undefined {
+  const data = flagOnHost(manifestText('etcd', seen), 'data-dir');
+  return data === '' ? defaultData : data;
+}
+
+/** Returns the settings of this host's member from kubeadm's manifest; undefined if that is missing or damaged. */
 export function memberOf(seen: Seen): Member | undefined {
-  const manifest = manifestText('etcd', seen);
-  const image = manifest === undefined ? undefined : imageIn(manifest);
-  if (manifest === undefined || image === undefined) return undefined;
+  const manifest = manifestText('etcd', seen) ?? '';
+  const [image, data] = [imageIn(manifest), dataOnHost(seen)];
+  if (image === undefined || data === undefined) return undefined;
   const flag = (name: string): string => flagIn(manifest, name) ?? '';
-  const data = flagOnHost(manifest, 'data-dir');
-  return { image, name: flag('name'), peer: flag('initial-advertise-peer-urls'), data: data || defaultData };
+  return { image, name: flag('name'), peer: flag('initial-advertise-peer-urls'), data };
 }
 
 /** Returns the data directory as etcd's container sees it. */
 export const dataInPod = (seen: Seen): string => flagIn(manifestText('etcd', seen) ?? '', 'data-dir') ?? defaultData;
 
-/** Returns the file with the encryption keys of this host's API server; empty if it has none. */
-export const keysOnHost = (seen: Seen): string =>
-  flagOnHost(manifestText('kube-apiserver', seen) ?? '', 'encryption-provider-config') ?? '';
+/** Returns the file with the encryption keys of this host's API server; empty if it has none, undefined if its manifest is damaged. */
+export const keysOnHost = (seen: Seen): string | undefined =>
+  flagOnHost(manifestText('kube-apiserver', seen), 'encryption-provider-config');
+
+/** The plan of a step for which `dataOnHost` or `keysOnHost` is undefined. */
+export function damagedManifest(seen: Seen): Plan {
+  const component = dataOnHost(seen) === undefined ? 'etcd' : 'kube-apiserver';
+  const { path } = (seen(manifestQueryOf(component)).exists ? manifestQueryOf : stoppedQueryOf)(component);
+  return refuse(`The manifest of ${component} is damaged, so its paths on the host are unknown`, {
+    help: `Correct ${path}, and run this again`,
+  });
+}
 
 /** Exits unless each folder has room for so many copies of a file or folder: a full disk would stop etcd. All are shell words. */
 export const needsRoom = (copies: number, of: string, folders: string): string =>

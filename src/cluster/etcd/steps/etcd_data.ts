@@ -13,10 +13,11 @@ import { runShell } from '../../../module/change.ts';
 import type { Context, Seen } from '../../../module/define.ts';
 import { choice, withDefault } from '../../../module/params.ts';
 import { plan } from '../../../module/plan.ts';
-import { isDamaged, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import {
   databaseIn,
-  defaultData,
+  dataInPod,
+  dataOnHost,
   etcdutlFunction,
   keptPath,
   type Member,
@@ -104,11 +105,12 @@ function runningOf(seen: Seen): Omit<EtcdData, 'ca'> | undefined {
 }
 
 const manifests = components.flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]);
-const dataOf = (seen: Seen): string => memberOf(seen)?.data ?? defaultData;
+/** A damaged manifest must not prevent fencing. That only moves data, so it can try the path in the container. */
+const dataOf = (seen: Seen): string => dataOnHost(seen) ?? dataInPod(seen);
 const memberQuery = (seen: Seen) => file(`${dataOf(seen)}/member`);
 
 function revisionOnDisk(seen: Seen): EtcdData['revision'] {
-  if (isDamaged(manifestText('etcd', seen))) return unanswered('the manifest of etcd is not valid YAML');
+  if (dataOnHost(seen) === undefined) return unanswered('the manifest of etcd is damaged');
   if (!seen(memberQuery(seen)).exists) return answered(0);
   const member = memberOf(seen);
   if (member === undefined) return unanswered('the host has no manifest of etcd');

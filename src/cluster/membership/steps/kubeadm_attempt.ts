@@ -23,7 +23,7 @@ import { choice, int, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { places } from '../../certificates/host/certificates.ts';
 import { clusterParam } from '../../../modules/lib/cluster-params.ts';
-import { flagOnHost, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
+import { flagIn, flagOnHost, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
 import { marking } from '../host/kubeadm-run.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
@@ -56,9 +56,11 @@ const podsQuery = (component: string) => attempt(containers(component));
 
 /** The inventory may name another directory than the earlier attempt has used. */
 function dataQueries({ cluster }: Params, seen: Seen): readonly FileQuery[] {
-  const used = flagOnHost(fileText(seen.maybe(manifestQueryOf('etcd'))) ?? '', 'data-dir');
+  const manifest = fileText(seen.maybe(manifestQueryOf('etcd'))) ?? '';
+  // Data only ever prevents a removal, so with a damaged manifest it is safer to look at the path in the container.
+  const used = flagOnHost(manifest, 'data-dir') ?? flagIn(manifest, 'data-dir');
   const directories = new Set([used, cluster.kubeadm_config.etcd?.local?.dataDir ?? '/var/lib/etcd']);
-  return [...directories].flatMap((path) => (path === undefined ? [] : [file(`${path}/member`)]));
+  return [...directories].flatMap((path) => (path ? [file(`${path}/member`)] : []));
 }
 
 function queries(p: Params, seen: Seen): readonly Observation[] {

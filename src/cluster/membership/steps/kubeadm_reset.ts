@@ -15,7 +15,7 @@ import {
   manifestsDirectory,
 } from '../../../module/kubernetes.ts';
 import { renderCache } from '../../kubeadm-config/host/kubeadm-render.ts';
-import { flagOnHost, isDamaged, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
+import { flagOnHost, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
 import { fileText } from '../../../host/content.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
@@ -54,8 +54,7 @@ export default defineStep({
     const cleaning = seen(networks).entries.map(({ path }) => removePath(`${networks.path}/${path}`));
     if (left.length === 0)
       return plan(cleaning, cleaning.length === 0 ? { why: 'the host has no files of kubeadm' } : {});
-    const manifest = fileText(seen(manifestQueryOf('etcd'))) ?? '';
-    const data = isDamaged(manifest) ? undefined : flagOnHost(manifest, 'data-dir');
+    const data = flagOnHost(fileText(seen(manifestQueryOf('etcd'))), 'data-dir');
     // kubeadm exits with 0 even if it failed, so a second command checks the result.
     return plan([
       reset,

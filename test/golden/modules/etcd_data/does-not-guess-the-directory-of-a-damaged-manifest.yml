@@ -15,4 +15,4 @@ host:
           volumes: [{name: etcd-data, hostPath: {path: /srv/restored}
   - { ask: {kind: file}, fact: {exists: false} }
   - { ask: {kind: command}, fact: {code: 1, stderr: no etcd container runs here} }
-result: { revision: {answered: false, reason: the manifest of etcd is not valid YAML} }
+result: { revision: {answered: false, reason: the manifest of etcd is damaged} }

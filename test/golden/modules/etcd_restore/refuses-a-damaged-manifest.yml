@@ -12,4 +12,4 @@ host:
             volumeMounts: [{name: etcd-data, mountPath: /var/lib/etcd}]
           volumes: [{name: etcd-data, hostPath: {path: /srv/restored}
   - { ask: {kind: file}, fact: {exists: false} }
-refuse: The manifest of etcd is not valid YAML, so its paths on the host are unknown
+refuse: The manifest of etcd is damaged, so its paths on the host are unknown
