@@ -99,7 +99,12 @@ sed -i 's|${keys}|/root/canary|' manifest.json; find . -type f ! -name SHA256SUM
       'cp1',
       `cp ${manifest} /root/whole.yaml && sed '/- kube-apiserver$/q' /root/whole.yaml >${manifest}`,
     );
-    const saved = await backUp(key).finally(() => cluster.ok('cp1', `cat /root/whole.yaml >${manifest}`));
+    let saved: string;
+    try {
+      saved = await backUp(key);
+    } finally {
+      await cluster.ok('cp1', `cat /root/whole.yaml >${manifest}`);
+    }
     await expectCluster(cluster, standard);
     await altered(saved, key, `grep -qF ${keys} manifest.json`);
     await succeeds('verify-backup.yml', ...reading(saved, key));
