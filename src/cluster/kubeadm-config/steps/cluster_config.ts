@@ -60,7 +60,7 @@ import {
 import { kubeProxyQueries, readyProxyNodes } from '../../network/host/kube-proxy.ts';
 import { kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
-import { coreDnsReconfigured, kubeProxyReconfigured, overridden } from './cluster_config/add-ons.ts';
+import { coreDnsReconfigured, kubeProxyReconfigured, overridden, storedProxy } from './cluster_config/add-ons.ts';
 
 const params = z.strictObject({
   state: required(
@@ -149,7 +149,7 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
 
 export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
   if (p.state === 'completed') return [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer, objectsQuery];
-  const pods = p.state === 'applied' && hasAddOn(p.cluster, 'kube-proxy') ? kubeProxyQueries : [];
+  const pods = ['applied', 'upgraded'].includes(p.state) && hasAddOn(p.cluster, 'kube-proxy') ? kubeProxyQueries : [];
   const first = [
     kubeadmVersion,
     file(p.cluster.encryption_file),
@@ -266,31 +266,44 @@ function changing(
       : p.cluster.addon_overrides[target];
   const install = [phase(`addon ${target}`), ...overridden(target, keeps ?? {})];
   if (target === 'coredns' && coreDns && keeps !== undefined) return coreDnsReconfigured(install, coreDns, seconds);
-  if (target === 'coredns' || former === undefined || next === undefined || p.state === 'upgraded')
+  if (target === 'coredns' || former === undefined || next === undefined)
     return { kind: 'transaction', summary: `install ${titleOf(target)}`, do: install, verify: [], undo: [] };
   const nodes = readyProxyNodes(seen);
-  return nodes.ok ? kubeProxyReconfigured({ former, next, nodes: nodes.value, seconds }) : nodes.error;
+  const store = p.state === 'upgraded' ? install : storedProxy(next);
+  return nodes.ok ? kubeProxyReconfigured({ store, former, nodes: nodes.value, seconds }) : nodes.error;
+}
+
+function changingAll(
+  p: Params,
+  sources: Sources,
+  seen: Seen,
+  cluster: ComparedCluster,
+): Result<readonly Change[], string> {
+  const changes = targetsOf(p, cluster).map((target) => changing(p, sources, seen, cluster, target));
+  const problem = changes.find((one) => typeof one === 'string');
+  return problem === undefined ? ok(changes.filter((one) => typeof one !== 'string')) : err(problem);
 }
 
 /** The plan has one change for each of these, in this order. */
-const dueOf = (p: Params, { comparisons }: ComparedCluster) =>
-  comparisons.filter((one) => changesOf(one, erasesEdits(p)).length > 0);
+const targetsOf = (p: Params, { comparisons }: ComparedCluster): readonly ClusterTarget[] =>
+  p.state === 'upgraded'
+    ? addOnsOf(p)
+    : comparisons.flatMap((one) => (changesOf(one, erasesEdits(p)).length > 0 ? one.target : []));
 
 function applying(p: Params, sources: Sources, seen: Seen): Plan {
   const cluster = compared(p, sources, seen);
   if (typeof cluster === 'string') return refuse(cluster);
   const obstacles = settingsObstacles('configure', cluster, erasesEdits(p));
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
-  const due = dueOf(p, cluster);
-  const changes = due.map(({ target }) => changing(p, sources, seen, cluster, target));
-  const problem = changes.find((one) => typeof one === 'string');
-  if (problem !== undefined) return refuse(problem);
-  const settled = cluster.comparisons.filter((one) => due.includes(one) || editsOf(one).length === 0);
+  const changes = changingAll(p, sources, seen, cluster);
+  if (!changes.ok) return refuse(changes.error);
+  const due = targetsOf(p, cluster);
+  const settled = cluster.comparisons.filter((one) => due.includes(one.target) || editsOf(one).length === 0);
   const texts = settled.flatMap((one) => [
-    [one.target, recordText(due.includes(one) ? one.wanted : one.live)] as const,
+    [one.target, recordText(due.includes(one.target) ? one.wanted : one.live)] as const,
     ...(one.target === 'coredns' ? [['coredns-patches', patchesHash(sources)] as const] : []),
   ]);
-  const all = [...changes.filter((one) => typeof one !== 'string'), ...recorded(cluster.live, texts)];
+  const all = [...changes.value, ...recorded(cluster.live, texts)];
   return plan(all, all.length === 0 ? { why: 'no setting of the cluster is pending' } : {});
 }
 
@@ -307,11 +320,10 @@ function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
   if (typeof cluster === 'string') return refuse(cluster);
   const images = ({ kubeProxy, coreDns }: Stored): string => [kubeProxy?.image, coreDns?.image].join();
   if (images(cluster.live.stored) === images(cluster.wanted)) return plan([], { why: 'the add-ons are upgraded' });
-  const changes = addOnsOf(p)
-    .map((one) => changing(p, sources, seen, cluster, one))
-    .filter((one) => typeof one !== 'string');
+  const changes = changingAll(p, sources, seen, cluster);
+  if (!changes.ok) return refuse(changes.error);
   const observe = (now: Seen) => queries({ ...p, state: 'recorded' }, sources, now);
-  return plan(changes, { then: { observe, plan: (now) => recording(p, sources, now) } });
+  return plan(changes.value, { then: { observe, plan: (now) => recording(p, sources, now) } });
 }
 
 function completing(p: Params, sources: Sources, seen: Seen): Plan {
@@ -394,8 +406,9 @@ export default defineStep({
     if (change?.kind !== 'transaction' || change.undo.length === 0 || outcome?.status !== 'failed')
       return { findings: [] };
     const cluster = compared(p, sourcesOf(p, inputs), seen);
-    const addOn = typeof cluster === 'string' ? undefined : dueOf(p, cluster)[at];
+    const addOn = typeof cluster === 'string' ? undefined : targetsOf(p, cluster)[at];
     if (addOn === undefined) return { findings: [] };
-    return { findings: [], failed: true, msg: rollbackMessage(titleOf(addOn.target), outcome.stderr) };
+    const changed = p.state === 'upgraded' ? 'version and settings' : 'settings';
+    return { findings: [], failed: true, msg: rollbackMessage(titleOf(addOn), outcome.stderr, changed) };
   },
 });

@@ -74,7 +74,8 @@ export function readyProxyNodes(seen: Seen): Result<readonly string[], string> {
 
 /**
  * Restarts kube-proxy on one node first, then on a tenth at a time. Services keep working on a node whose kube-proxy is
- * away, since its rules stay in the kernel.
+ * away, since its rules stay in the kernel. Those rules still lead to a pod that ends meanwhile, so nothing may replace or
+ * evict pods before the restart has finished.
  */
 export function kubeProxyRestarted(nodes: readonly string[], seconds: number): readonly Change[] {
   const size = Math.ceil(nodes.length / 10);

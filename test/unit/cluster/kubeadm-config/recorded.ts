@@ -73,7 +73,7 @@ async function ran(module: Module, settings: Accepted, situation: Situation, par
     ),
   );
   const all = JSON.parse(JSON.stringify({ cluster, node: node('cp1'), ...params }));
-  const came = runCase(module, Case.parse({ params: all, host, done: situation.done }));
+  const came = runCase(module, Case.parse({ params: all, host, done: situation.done, later: [{}] }));
   if (came.invalid !== undefined) throw new Error(came.invalid);
   const { changes, disrupts, result } = Ran.parse(came);
   const refusal = came.plan?.kind === 'refuse' ? came.plan.reason : undefined;
@@ -130,7 +130,7 @@ export async function onNode(situation: Situation, params: object, module = kube
   return ran(module, wanted, situation, params, [...host, ...records, ...nodeFacts(situation)]);
 }
 
-const kubectl = [
+export const kubectl = [
   'kubectl',
   '--kubeconfig=/etc/kubernetes/admin.conf',
   '--request-timeout=20s',

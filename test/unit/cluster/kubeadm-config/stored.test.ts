@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { renderedByKubeadm } from '../../../../src/cluster/kubeadm-config/stored.ts';
 import { versions } from './inventories.ts';
-import { got, onCluster, proxyPods, type Situation, storedFor } from './recorded.ts';
+import { got, kubectl, onCluster, printed, proxyPods, type Situation, storedFor } from './recorded.ts';
 
 const [compared, applied] = [{ state: 'compared' }, { state: 'applied' }];
 const summaries = (changes: unknown) =>
@@ -129,4 +129,35 @@ it('takes a stored variable for no hand edit once the inventory has it', async (
   const edit = ['kubeadm-config', 'scheduler:\n', 'scheduler:\n  extraEnvs: [{name: GOGC, value: "50"}]\n'] as const;
   const { reasons } = await onCluster({ version: 'v1.34.3', made: 'tuned', edit }, { state: 'compared' });
   expect(reasons).toEqual([expect.stringMatching(/^due: /)]);
+});
+
+describe('The upgrade of the add-ons', () => {
+  const [version, upgraded] = ['v1.34.3', { state: 'upgraded' }] as const;
+  const nodes = printed([...kubectl.slice(0, -1), 'get', 'nodes', '-o', 'json'], '{"items":[]}');
+  const upgrade = ({ host = [], ...more }: Pick<Situation, 'host' | 'done'> = {}) =>
+    onCluster({ version, edit: ['daemonset', version, 'v1.33.4'], host: [...host, nodes], ...more }, upgraded);
+
+  it('replaces the pods of CoreDNS only when the new kube-proxy runs on every node', async () => {
+    const { changes } = await upgrade();
+    expect(changes.flatMap((one) => summaries(one['do']))).toEqual([
+      'kubeadm init phase addon kube-proxy',
+      'restart kube-proxy on cp1',
+      'restart kube-proxy on w1',
+      'kubeadm init phase addon coredns',
+    ]);
+  });
+
+  it('goes back to the old kube-proxy if the new one fails, and says so', async () => {
+    const done = [{ status: 'failed', reason: 'exit-code', code: 1, stderr: 'It reported: no\nUndone\n' }];
+    const { changes, result } = await upgrade({ done });
+    expect(JSON.stringify(changes[0]?.['undo'])).toContain('kube-proxy:v1.33.4');
+    expect(result['msg']).toBe(
+      'kube-proxy did not work with the new version and settings, and runs with its old ones again. It reported: no',
+    );
+  });
+
+  it('is refused if the pods of kube-proxy cannot be listed', async () => {
+    const host = proxyPods({}).map((one) => ({ ...one, fact: { code: 1, stderr: 'connection refused\n' } }));
+    expect((await upgrade({ host })).refusal).toBe('kubectl did not list the pods of kube-proxy: connection refused');
+  });
 });

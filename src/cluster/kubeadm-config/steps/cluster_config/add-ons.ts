@@ -31,7 +31,7 @@ export function overridden(
   ];
 }
 
-function stored({ configuration, image, overridable }: ProxySettings): readonly Change[] {
+export function storedProxy({ configuration, image, overridable }: ProxySettings): readonly Change[] {
   const patch = JSON.stringify({ data: { 'config.conf': configuration } });
   return [
     kubectlRun(adminKubeconfig, [...inSystem, 'patch', 'configmap', 'kube-proxy', '--type=merge', `--patch=${patch}`], {
@@ -42,18 +42,19 @@ function stored({ configuration, image, overridable }: ProxySettings): readonly 
   ];
 }
 
+/** `store` writes the new ConfigMap and DaemonSet. */
 export function kubeProxyReconfigured(of: {
+  readonly store: readonly Change[];
   readonly former: ProxySettings;
-  readonly next: ProxySettings;
   readonly nodes: readonly string[];
   readonly seconds: number;
 }): Transaction {
   return {
     kind: 'transaction',
     summary: 'restart kube-proxy with the new settings',
-    do: [...stored(of.next), ...kubeProxyRestarted(of.nodes, of.seconds)],
+    do: [...of.store, ...kubeProxyRestarted(of.nodes, of.seconds)],
     verify: [],
-    undo: [...stored(of.former), ...kubeProxyRestarted(of.nodes, of.seconds)],
+    undo: [...storedProxy(of.former), ...kubeProxyRestarted(of.nodes, of.seconds)],
   };
 }
 
