@@ -37,7 +37,7 @@ const listOf = (nodes: readonly (readonly [string, KubeNode])[]): string =>
   someOf(nodes.map(([name, { version }]) => `${name} (${version})`));
 
 /** Judges the nodes that the run does not change, because of --limit or `host/unreachable`. */
-function leftBehind({ cluster, nodes, api }: RouteView, steps: readonly string[]): readonly string[] {
+function leftBehind({ direction, cluster, nodes, api }: RouteView, steps: readonly string[]): readonly string[] {
   if (!api.version.answered || !api.nodes.answered) return [];
   const wanted = cluster.kubernetes_version;
   const changed = new Set(nodes.map((node) => node.node_name));
@@ -47,6 +47,17 @@ function leftBehind({ cluster, nodes, api }: RouteView, steps: readonly string[]
   if (older.length > 0 && nodes.some((node) => !node.is_control_plane))
     return [
       `The control planes must get ${wanted} before any worker, and the run leaves out ${listOf(older)}\n  Run the upgrade without --limit`,
+    ];
+  // The DaemonSet gets its new image after the last control plane, on every node that is ready.
+  const upgradesProxy =
+    hasAddOn(cluster, 'kube-proxy') &&
+    ['upgrade', 'finish'].includes(direction) &&
+    older.length === 0 &&
+    nodes.some((node) => node.is_control_plane);
+  const withoutImage = others.filter(([, { ready, version }]) => ready && !sameVersion(version, wanted));
+  if (cluster.offline_folder !== '' && upgradesProxy && withoutImage.length > 0)
+    return [
+      `kube-proxy is upgraded on all nodes, but its image in the offline folder would not reach the nodes that the run leaves out: ${listOf(withoutImage)}\n  Run the upgrade on all nodes`,
     ];
   // https://kubernetes.io/releases/version-skew-policy/
   const behind = others.filter(

@@ -30,7 +30,7 @@ function replaced(nodes: readonly string[], seconds: number): Change {
     '{.spec.nodeName} {.metadata.name} {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}';
   const script = `rows() { ${kubectl} get pods -l k8s-app=kube-proxy ${quote(`--output=jsonpath={range .items[*]}${row}{"\\n"}{end}`)} | grep -E ${quote(`^(${nodes.join('|')}) `)}; }
 old=$(rows | cut -d ' ' -f 2)
-[ -z "$old" ] || ${kubectl} delete pod --ignore-not-found $old >/dev/null || exit
+[ -z "$old" ] || ${kubectl} delete pod --ignore-not-found --timeout=${seconds}s $old >/dev/null || exit
 end=$(($(date +%s) + ${seconds})) good=0
 while [ $good -lt 5 ]; do
 now=$(rows)

@@ -156,6 +156,10 @@ describe('The upgrade of the add-ons', () => {
     );
   });
 
+  it('does not wait without end for the pod of a node that dies meanwhile', async () => {
+    expect(JSON.stringify((await upgrade()).changes[0]?.['do'])).toMatch(/delete pod [^|]*--timeout=300s/);
+  });
+
   it('is refused if the pods of kube-proxy cannot be listed', async () => {
     const host = proxyPods({}).map((one) => ({ ...one, fact: { code: 1, stderr: 'connection refused\n' } }));
     expect((await upgrade({ host })).refusal).toBe('kubectl did not list the pods of kube-proxy: connection refused');

@@ -186,4 +186,14 @@ describe('the steps of an upgrade', () => {
     expect(route('v1.34.3', { limit: ['cp1', 'w1'] }).obstacles).toEqual(saying('before any worker'));
     expect(route('v1.34.3', { limit: ['w1'] }).obstacles).toEqual(saying('before any worker'));
   });
+
+  it('are refused in an air-gapped cluster if kube-proxy is upgraded on a node that does not get its image', () => {
+    const obstacles = (limit: string[], direction?: RouteView['direction']) =>
+      route('v1.34.3', { folder: '/srv', limit }, direction).obstacles;
+    expect(obstacles(['cp1', 'cp2'])).toEqual(saying('w1 (v1.33.4)'));
+    expect(obstacles(['cp1', 'cp2'], 'finish')).toEqual(saying('w1 (v1.33.4)'));
+    expect(obstacles(['cp1', 'cp2'], 'reversible')).toEqual([]);
+    expect(obstacles(['cp1', 'cp2', 'w1'])).toEqual([]);
+    expect(obstacles(['cp1'])).toEqual([]);
+  });
 });
