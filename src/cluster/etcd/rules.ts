@@ -208,13 +208,15 @@ function nothingLeft(views: readonly NodeView[], all: readonly string[]): readon
     : onAll({ reason: `${reason}, see "hlb doc restore-cluster.yml"` });
 }
 
-/** Reports whether a control plane has another etcd than the one that was asked. A member that was removed ends instead. */
+/** Reports whether a control plane has another etcd than the one that was asked. */
 function hasOtherEtcd({ node, state, api: { etcd, version } }: NodeView): boolean {
   if (!node.is_control_plane || !state.joined || !etcd.answered) return false;
   const { members } = etcd.value;
   if (members.some((one) => one.name === node.node_name || isMemberAt(one, [node.node_address]))) return false;
   const mayBeEmpty = members.length === 1 && !version.answered;
-  return mayBeEmpty || state.api_ready || state.health?.etcd_problem.includes('NO LEADER') === true;
+  // A removed member also answers "NO LEADER" whenever kubelet restarts it. By then, hlb has removed its API server.
+  const awaitsQuorum = state.control_plane && state.health?.etcd_problem.includes('NO LEADER') === true;
+  return mayBeEmpty || state.api_ready || awaitsQuorum;
 }
 
 /**

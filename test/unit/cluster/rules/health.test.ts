@@ -190,6 +190,13 @@ describe('etcd', () => {
     expect(await found(one)).toEqual([starting('broken cp1 recover-quorum.yml: .* more than one cluster of etcd')]);
   });
 
+  it('has not split if kubelet restarts the member of a control plane whose removal was interrupted', async () => {
+    const states = { cp3: { ...leaderless, control_plane: false } };
+    expect(await found({ states, api: { etcd: etcd([1, 2]) } })).toEqual([
+      starting('broken cp3 remove-control-plane.yml: its member has left etcd'),
+    ]);
+  });
+
   it.each([
     [150, 60, []],
     [400, 201, []],
