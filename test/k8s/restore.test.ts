@@ -20,6 +20,7 @@ import {
   succeeds,
 } from './operator.ts';
 import { standard, versions } from './story.ts';
+import { manifests, withoutEtcd } from './worst-day/damage.ts';
 
 // Restores that must not happen, that fail half way, or that meet an unusual layout. The story of etcd-restore.yml has the main case.
 
@@ -164,11 +165,10 @@ sed -i 's|${keys}|/root/canary|' manifest.json; find . -type f ! -name SHA256SUM
   });
 
   it('uses the folder that etcd mounts, as do the snapshot and the timer, and finishes after a kill', async () => {
-    await cluster.ok(
-      'cp1',
-      `set -e; mv /etc/kubernetes/manifests/etcd.yaml /root; while pgrep -x etcd; do sleep 1; done
-mkdir -m 700 /var/lib/etcd-restored; cp -a /var/lib/etcd/member /var/lib/etcd-restored
-sed -i 's|^\\( *path: \\)/var/lib/etcd$|\\1/var/lib/etcd-restored|' /root/etcd.yaml; mv /root/etcd.yaml /etc/kubernetes/manifests`,
+    await withoutEtcd(
+      cluster,
+      `mkdir -m 700 /var/lib/etcd-restored; cp -a /var/lib/etcd/member /var/lib/etcd-restored
+sed -i 's|^\\( *path: \\)/var/lib/etcd$|\\1/var/lib/etcd-restored|' ${manifests}/etcd.yaml`,
     );
     const isReady = async () => expect(await cluster.status('cp1', 'https://127.0.0.1:6443/readyz')).toBe(200);
     await vi.waitFor(async () => expect(await cluster.etcdctl('cp1', 'endpoint health')).toMatchObject({ code: 0 }), {

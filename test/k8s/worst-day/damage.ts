@@ -20,16 +20,18 @@ export const nodeNotReady = (cluster: Cluster): Promise<unknown> =>
     (await nodesOf(cluster, 'cp2')).some(({ name, ready }) => name === 'cp1' && !ready),
   );
 
-/** Runs a script while etcd is stopped. */
-export async function withoutEtcd(cluster: Cluster, script: string): Promise<void> {
-  await cluster.ok('cp1', `mv ${manifests}/etcd.yaml /root/`);
-  await containerIs(cluster, 'etcd', 'running', false);
-  await cluster.ok(
+/**
+ * Runs a script while etcd is stopped. The API server stops too: without etcd it would block each of kubelet's requests
+ * for a mirror pod for 34 s, which can delay the start of etcd by minutes.
+ */
+export const withoutEtcd = (cluster: Cluster, script: string): Promise<unknown> =>
+  cluster.ok(
     'cp1',
-    `set -e\n${script}\nids=$(crictl ps -a -q --name '^etcd$'); [ -z "$ids" ] || crictl rm $ids || true`,
+    `set -e; systemctl stop kubelet
+ids=$(crictl ps -a -q --name '^(etcd|kube-apiserver)$'); crictl stop -t 0 $ids; crictl rm $ids
+${script}
+systemctl start kubelet`,
   );
-  await cluster.ok('cp1', `mv /root/etcd.yaml ${manifests}/`);
-}
 
 /** Defines `expire FILE CA`, which signs the certificate in a file again, valid for no time. A key in the file stays. */
 const defineExpire = `cd /etc/kubernetes/pki
