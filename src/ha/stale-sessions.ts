@@ -7,6 +7,9 @@ export interface SupportFile {
 /** The status that haproxy gives a check if /readyz says that the API server is shutting down. */
 export const shuttingDown = 'L7RSP';
 
+/** The message that haproxy gives a check if /readyz says that the API server has started, but etcd does not answer it. */
+export const waitingForEtcd = 'waiting-for-etcd';
+
 /**
  * Returns a Lua program for haproxy that closes the sessions of a server that has been down for 5 s while another one
  * was up.
@@ -22,17 +25,28 @@ export const shuttingDown = 'L7RSP';
  * other than by answering late, or an empty string. Overload makes all checks late at once, and haproxy would then refuse
  * every connection although the API servers still answer. Envoy's panic mode has the same purpose:
  * https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/load_balancing/panic_threshold
+ *
+ * /readyz gives etcd only 2 s, and a request much longer, so a server that is waiting for etcd also counts as slow. After
+ * 30 s it no longer does: etcd has probably lost its quorum, and clients should fail at once instead of hanging.
  */
 export function staleSessionsScript(backend: string): string {
   return `-- Written by hlb: ends the sessions of a server that stays down while another one is up.
-local down = {}
+local down, message = {}, {}
+
+-- haproxy clears the message of a check while the next one runs, and marks the status with "*".
+local function stats_of(name, server)
+  local stats = server:get_stats()
+  if not string.find(stats.check_status or "", "^%*") then message[name] = stats.last_chk end
+  return stats
+end
+
 core.register_task(function()
   while true do
     core.msleep(500)
     local servers = core.backends["${backend}"].servers
     local stats, is_any_up = {}, false
     for name, server in pairs(servers) do
-      stats[name] = server:get_stats()
+      stats[name] = stats_of(name, server)
       if string.find(stats[name].status, "^UP") then is_any_up = true end
     end
     for name, server in pairs(servers) do
@@ -50,10 +64,11 @@ end)
 core.register_fetches("slow_server", function()
   local slow = {}
   for name, server in pairs(core.backends["${backend}"].servers) do
-    local stats = server:get_stats()
+    local stats = stats_of(name, server)
     local check = stats.check_status or ""
     local answers = string.find(check, "L[67]TOUT") or string.find(check, "L7OK")
-    if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+    local is_waiting = string.find(check, "L7STS") and message[name] == "${waitingForEtcd}" and stats.lastchg < 30
+    if (answers or is_waiting) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
   end
   return #slow > 0 and slow[math.random(#slow)] or ""
 end)

@@ -10,10 +10,10 @@ export interface AnsweringServer {
   readonly close: () => void;
 }
 
-/** Starts an API server on a loopback address that answers /readyz with a given status. */
-export function startApiServer(address = '127.0.0.1', status = 200): Promise<AnsweringServer> {
+/** Starts an API server on a loopback address that answers /readyz with a given status and body. */
+export function startApiServer(address = '127.0.0.1', status = 200, body = 'ok'): Promise<AnsweringServer> {
   const answer = { status };
-  const listener: RequestListener = (_, response) => void response.writeHead(answer.status).end('ok');
+  const listener: RequestListener = (_, response) => void response.writeHead(answer.status).end(body);
   return listening(createHttpsServer(selfSigned(), listener), (said) => void (answer.status = Number(said)), address);
 }
 

@@ -4,8 +4,8 @@ import { type AnsweringServer, startApiServer, startBalancer } from './answering
 export { servedHash } from './answering-servers.ts';
 
 /** The servers of answering-servers.ts, closed when the test is over. */
-export async function apiServer(address?: string, status?: number): Promise<AnsweringServer> {
-  return closedAfterTest(await startApiServer(address, status));
+export async function apiServer(address?: string, status?: number, body?: string): Promise<AnsweringServer> {
+  return closedAfterTest(await startApiServer(address, status, body));
 }
 
 export async function balancer(servers: string): Promise<AnsweringServer> {

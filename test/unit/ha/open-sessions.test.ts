@@ -57,30 +57,65 @@ async function runBalancer(one: { readonly port: number }, other: { readonly por
   return { port, shows };
 }
 
-describe('a running haproxy without a server that is up', needs('haproxy', binary !== undefined), () => {
-  it('uses an API server that is too slow for its checks, and never one that reports an error', async () => {
-    const [ready, halfJoined] = [await apiServer(), await apiServer('127.0.0.1', 403)];
-    const overloaded = createServer((client) => {
-      client.on('error', () => undefined);
-      setTimeout(() => {
-        const server = createConnection(ready.port, '127.0.0.1');
-        pipeline(client, server, client).catch(() => server.destroy());
-      }, 3000);
-    });
-    const slow = { port: await freePort() };
-    overloaded.listen(slow.port, '127.0.0.1');
-    onTestFinished(() => void overloaded.close());
-    const { port, shows } = await runBalancer(slow, halfJoined);
-    await shows('0 cp1=0 cp2=0');
-    const request = () =>
-      new Promise((resolve) => {
-        const options = { host: '127.0.0.1', port, path: '/readyz', rejectUnauthorized: false, agent: false };
-        get(options, (response) => resolve(response.resume().statusCode)).on('error', ({ message }) =>
-          resolve(message),
-        );
-      });
-    expect(new Set(await Promise.all(Array.from({ length: 10 }, request)))).toEqual(new Set([200]));
+/** Returns the port of a proxy that delays each connection to a server. */
+async function delayed(target: { readonly port: number }, ms: number): Promise<{ readonly port: number }> {
+  const proxy = createServer((client) => {
+    client.on('error', () => undefined);
+    setTimeout(() => {
+      const server = createConnection(target.port, '127.0.0.1');
+      pipeline(client, server, client).catch(() => server.destroy());
+    }, ms);
   });
+  const port = await freePort();
+  proxy.listen(port, '127.0.0.1');
+  onTestFinished(() => void proxy.close());
+  return { port };
+}
+
+/** Sends requests for 4 s, which spans a health check, and returns the distinct status codes and error codes. */
+async function answersAt(port: number): Promise<readonly unknown[]> {
+  const options = { host: '127.0.0.1', port, path: '/readyz', rejectUnauthorized: false, agent: false };
+  const request = () =>
+    new Promise((resolve) => {
+      get(options, (response) => resolve(response.resume().statusCode)).on('error', ({ code }: NodeJS.ErrnoException) =>
+        resolve(code),
+      );
+    });
+  return [...new Set(await Promise.all(Array.from({ length: 20 }, (_, at) => sleep(at * 200).then(request))))];
+}
+
+/** Starts an API server whose /readyz lists these checks as failed. */
+function failing(...checks: readonly string[]) {
+  const lines = checks.map((check) => `[-]${check} failed: reason withheld`);
+  return apiServer('127.0.0.1', 500, ['[+]ping ok', ...lines, 'readyz check failed'].join('\n'));
+}
+
+describe('a running haproxy without a server that is up', needs('haproxy', binary !== undefined), () => {
+  /** By default, the other server refuses connections. */
+  async function balancerFor(server: { readonly port: number }, other = { port: 1 }): Promise<number> {
+    const { port, shows } = await runBalancer(server, other);
+    await shows('0 cp1=0 cp2=0');
+    return port;
+  }
+
+  it('uses an API server that is too slow for its checks, and never one that has only half joined', async () => {
+    const [slow, halfJoined] = [await delayed(await apiServer(), 3000), await apiServer('127.0.0.1', 403)];
+    expect(await answersAt(await balancerFor(slow, halfJoined))).toEqual([200]);
+  });
+
+  it('uses an API server that is waiting for etcd, but not for longer than 30 s', { timeout: 90_000 }, async () => {
+    const port = await balancerFor(await delayed(await failing('etcd', 'etcd-readiness'), 500));
+    expect(await answersAt(port)).toEqual([500]);
+    await sleep(28_000);
+    expect(await answersAt(port)).toEqual(['ECONNRESET']);
+  });
+
+  it.each(['poststarthook/rbac/bootstrap-roles', 'informer-sync'])(
+    'does not use an API server that is waiting for etcd and has not passed %s',
+    async (check) => {
+      expect(await answersAt(await balancerFor(await failing('etcd', check)))).toEqual(['ECONNRESET']);
+    },
+  );
 });
 
 describe('open sessions of a running haproxy', needs('haproxy', binary !== undefined), () => {

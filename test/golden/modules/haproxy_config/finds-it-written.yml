@@ -17,7 +17,7 @@ host:
           hard-stop-after 10m
           stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
           server-state-file /etc/haproxy-apiserver-lb/servers.state
-          lua-load /etc/haproxy-apiserver-lb/sessions-0b2585e612bb.lua
+          lua-load /etc/haproxy-apiserver-lb/sessions-f4a2b33dac2e.lua
         defaults
           log global
           mode tcp
@@ -36,7 +36,7 @@ host:
           timeout http-request 2s
           monitor-uri /healthz
           monitor fail if { nbsrv(apiservers) lt 1 }
-          http-request return status 200 content-type text/plain string "7a90d47b43c64fa9564d8c3c4b18315fd5d6fd2c474b7fd238b46dce84faa402" if { path /hlb-config }
+          http-request return status 200 content-type text/plain string "5ae7846720699949bf07c657ee18891812a957c1a41ebc4120e67c0422d240ae" if { path /hlb-config }
           http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
         frontend api
           bind 127.0.0.1:16443
@@ -50,6 +50,8 @@ host:
           option httpchk
           http-check send meth GET uri /readyz
           http-check expect error-status L7RSP ! string [-]shutdown
+          http-check expect error-status L7STS on-error starting ! rstring -](poststarthook|informer-sync)
+          http-check expect error-status L7STS on-error waiting-for-etcd ! string [-]etcd
           http-check expect status 200
           default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check check-ssl verify none
           server cp1 192.0.2.11:6443

@@ -16,17 +16,25 @@ changes:
     mode: "0644"
     quiet: true
   - kind: write-file
-    path: /etc/haproxy-apiserver-lb/sessions-0b2585e612bb.lua
+    path: /etc/haproxy-apiserver-lb/sessions-f4a2b33dac2e.lua
     content: |
       -- Written by hlb: ends the sessions of a server that stays down while another one is up.
-      local down = {}
+      local down, message = {}, {}
+
+      -- haproxy clears the message of a check while the next one runs, and marks the status with "*".
+      local function stats_of(name, server)
+        local stats = server:get_stats()
+        if not string.find(stats.check_status or "", "^%*") then message[name] = stats.last_chk end
+        return stats
+      end
+
       core.register_task(function()
         while true do
           core.msleep(500)
           local servers = core.backends["apiservers"].servers
           local stats, is_any_up = {}, false
           for name, server in pairs(servers) do
-            stats[name] = server:get_stats()
+            stats[name] = stats_of(name, server)
             if string.find(stats[name].status, "^UP") then is_any_up = true end
           end
           for name, server in pairs(servers) do
@@ -44,10 +52,11 @@ changes:
       core.register_fetches("slow_server", function()
         local slow = {}
         for name, server in pairs(core.backends["apiservers"].servers) do
-          local stats = server:get_stats()
+          local stats = stats_of(name, server)
           local check = stats.check_status or ""
           local answers = string.find(check, "L[67]TOUT") or string.find(check, "L7OK")
-          if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+          local is_waiting = string.find(check, "L7STS") and message[name] == "waiting-for-etcd" and stats.lastchg < 30
+          if (answers or is_waiting) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
         end
         return #slow > 0 and slow[math.random(#slow)] or ""
       end)
@@ -64,7 +73,7 @@ changes:
         hard-stop-after 10m
         stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
         server-state-file /etc/haproxy-apiserver-lb/servers.state
-        lua-load /etc/haproxy-apiserver-lb/sessions-0b2585e612bb.lua
+        lua-load /etc/haproxy-apiserver-lb/sessions-f4a2b33dac2e.lua
       defaults
         log global
         mode tcp
@@ -83,7 +92,7 @@ changes:
         timeout http-request 2s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "008dc158f65675604aa513dcf42a3438eea26302f4f62d842b35ce2111e50575" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "38f2aa9504cdf2d2047d3c2f1ea29c3f285b239818a5fa764dd8b1b3f0ef460c" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
@@ -98,6 +107,8 @@ changes:
         option httpchk
         http-check send meth GET uri /readyz
         http-check expect error-status L7RSP ! string [-]shutdown
+        http-check expect error-status L7STS on-error starting ! rstring -](poststarthook|informer-sync)
+        http-check expect error-status L7STS on-error waiting-for-etcd ! string [-]etcd
         http-check expect status 200
         default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check check-ssl verify none
         server cp1 192.0.2.11:6443
