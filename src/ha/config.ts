@@ -1,6 +1,6 @@
 import { endpointText } from '../core/address.ts';
 import { hashOf } from '../host/content.ts';
-import { shuttingDown, staleSessionsScript, type SupportFile, waitingForEtcd } from './stale-sessions.ts';
+import { shuttingDown, staleSessionsScript, starting, type SupportFile, waitingForEtcd } from './stale-sessions.ts';
 
 /** An API server behind the balancer. */
 export interface Server {
@@ -161,8 +161,8 @@ function linesOf(config: BalancerConfig): readonly string[] {
     '  option httpchk',
     '  http-check send meth GET uri /readyz',
     `  http-check expect error-status ${shuttingDown} ! string [-]shutdown`,
-    // The first rule that fails decides. A server that is still starting may answer with a wrong 403 or 404.
-    '  http-check expect error-status L7STS on-error starting ! rstring -](poststarthook|informer-sync)',
+    // /readyz lists a failed check as `[-]name`. The first rule that fails decides.
+    `  http-check expect error-status L7STS on-error ${starting} ! rstring -](poststarthook|informer-sync)`,
     `  http-check expect error-status L7STS on-error ${waitingForEtcd} ! string [-]etcd`,
     `  http-check expect ${expect}`,
     `  default-server inter 2s fastinter 500ms downinter 2s fall 2 rise 2 check ${tls}`,

@@ -10,6 +10,9 @@ export const shuttingDown = 'L7RSP';
 /** The message that haproxy gives a check if /readyz says that the API server has started, but etcd does not answer it. */
 export const waitingForEtcd = 'waiting-for-etcd';
 
+/** The message of a check if /readyz says that the API server has not finished starting. */
+export const starting = 'starting';
+
 /**
  * Returns a Lua program for haproxy that closes the sessions of a server that has been down for 5 s while another one
  * was up.
@@ -21,22 +24,23 @@ export const waitingForEtcd = 'waiting-for-etcd';
  *
  * An API server that is shutting down keeps its sessions: it still serves them, and then moves them with a GOAWAY.
  *
- * The program also defines the fetch `slow_server`: one of the servers that accept connections and have not failed a check
- * other than by answering late, or an empty string. Overload makes all checks late at once, and haproxy would then refuse
+ * The program also defines the fetch `slow_server`: one of the servers that accept connections and whose last check was
+ * only late, or an empty string. Overload makes all checks late at once, and haproxy would then refuse
  * every connection although the API servers still answer. Envoy's panic mode has the same purpose:
  * https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/load_balancing/panic_threshold
  *
- * /readyz gives etcd only 2 s, and a request much longer, so a server that is waiting for etcd also counts as slow. After
- * 30 s it no longer does: etcd has probably lost its quorum, and clients should fail at once instead of hanging.
+ * /readyz gives etcd only 2 s, and a request much longer, so a server that is waiting for etcd also counts as slow. A server
+ * that is starting does not, even if its checks then time out: it may answer with a wrong 403 or 404.
  */
 export function staleSessionsScript(backend: string): string {
   return `-- Written by hlb: ends the sessions of a server that stays down while another one is up.
 local down, message = {}, {}
 
--- haproxy clears the message of a check while the next one runs, and marks the status with "*".
+-- Keeps the message of the last answer. haproxy clears it when the next check begins, and puts "*" before the status.
 local function stats_of(name, server)
   local stats = server:get_stats()
-  if not string.find(stats.check_status or "", "^%*") then message[name] = stats.last_chk end
+  if stats.check_status == "L7OK" or stats.check_status == "L7STS" then message[name] = stats.last_chk end
+  if stats.check_status == "L4CON" then message[name] = "${starting}" end
   return stats
 end
 
@@ -66,9 +70,10 @@ core.register_fetches("slow_server", function()
   for name, server in pairs(core.backends["${backend}"].servers) do
     local stats = stats_of(name, server)
     local check = stats.check_status or ""
-    local answers = string.find(check, "L[67]TOUT") or string.find(check, "L7OK")
-    local is_waiting = string.find(check, "L7STS") and message[name] == "${waitingForEtcd}" and stats.lastchg < 30
-    if (answers or is_waiting) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+    local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "${starting}"
+    local is_waiting = string.find(check, "L7STS") and message[name] == "${waitingForEtcd}"
+    local answers = is_late or is_waiting or string.find(check, "L7OK")
+    if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
   end
   return #slow > 0 and slow[math.random(#slow)] or ""
 end)

@@ -57,19 +57,19 @@ async function runBalancer(one: { readonly port: number }, other: { readonly por
   return { port, shows };
 }
 
-/** Returns the port of a proxy that delays each connection to a server. */
-async function delayed(target: { readonly port: number }, ms: number): Promise<{ readonly port: number }> {
+/** Starts a proxy that delays each connection to a server. Its `ms` can be changed. */
+async function delayed(target: { readonly port: number }, ms: number, port?: number) {
+  const settings = { port: port ?? (await freePort()), ms };
   const proxy = createServer((client) => {
     client.on('error', () => undefined);
     setTimeout(() => {
       const server = createConnection(target.port, '127.0.0.1');
       pipeline(client, server, client).catch(() => server.destroy());
-    }, ms);
+    }, settings.ms);
   });
-  const port = await freePort();
-  proxy.listen(port, '127.0.0.1');
+  proxy.listen(settings.port, '127.0.0.1');
   onTestFinished(() => void proxy.close());
-  return { port };
+  return settings;
 }
 
 /** Sends requests for 4 s, which spans a health check, and returns the distinct status codes and error codes. */
@@ -103,17 +103,27 @@ describe('a running haproxy without a server that is up', needs('haproxy', binar
     expect(await answersAt(await balancerFor(slow, halfJoined))).toEqual([200]);
   });
 
-  it('uses an API server that is waiting for etcd, but not for longer than 30 s', { timeout: 90_000 }, async () => {
+  it('uses an API server that is waiting for etcd', async () => {
     const port = await balancerFor(await delayed(await failing('etcd', 'etcd-readiness'), 500));
     expect(await answersAt(port)).toEqual([500]);
-    await sleep(28_000);
+  });
+
+  it('does not use an API server that has not answered a check in time since it started', async () => {
+    const stopped = { port: await freePort() };
+    const port = await balancerFor(stopped);
+    await delayed(await apiServer(), 3000, stopped.port);
+    await sleep(3000);
     expect(await answersAt(port)).toEqual(['ECONNRESET']);
   });
 
   it.each(['poststarthook/rbac/bootstrap-roles', 'informer-sync'])(
-    'does not use an API server that is waiting for etcd and has not passed %s',
+    'does not use an API server that is waiting for etcd and has not passed %s, even if later checks time out',
     async (check) => {
-      expect(await answersAt(await balancerFor(await failing('etcd', check)))).toEqual(['ECONNRESET']);
+      const starting = await delayed(await failing('etcd', check), 0);
+      const port = await balancerFor(starting);
+      starting.ms = 3000;
+      await sleep(3000);
+      expect(await answersAt(port)).toEqual(['ECONNRESET']);
     },
   );
 });

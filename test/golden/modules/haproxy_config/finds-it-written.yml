@@ -17,7 +17,7 @@ host:
           hard-stop-after 10m
           stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
           server-state-file /etc/haproxy-apiserver-lb/servers.state
-          lua-load /etc/haproxy-apiserver-lb/sessions-f4a2b33dac2e.lua
+          lua-load /etc/haproxy-apiserver-lb/sessions-a69a8c7ea349.lua
         defaults
           log global
           mode tcp
@@ -36,7 +36,7 @@ host:
           timeout http-request 2s
           monitor-uri /healthz
           monitor fail if { nbsrv(apiservers) lt 1 }
-          http-request return status 200 content-type text/plain string "5ae7846720699949bf07c657ee18891812a957c1a41ebc4120e67c0422d240ae" if { path /hlb-config }
+          http-request return status 200 content-type text/plain string "99e56df32c8257dd2d9aadc895aac8a9f8742027c660a4e11560dda3f2166139" if { path /hlb-config }
           http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
         frontend api
           bind 127.0.0.1:16443

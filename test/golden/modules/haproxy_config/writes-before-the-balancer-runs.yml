@@ -16,15 +16,16 @@ changes:
     mode: "0644"
     quiet: true
   - kind: write-file
-    path: /etc/haproxy-apiserver-lb/sessions-f4a2b33dac2e.lua
+    path: /etc/haproxy-apiserver-lb/sessions-a69a8c7ea349.lua
     content: |
       -- Written by hlb: ends the sessions of a server that stays down while another one is up.
       local down, message = {}, {}
 
-      -- haproxy clears the message of a check while the next one runs, and marks the status with "*".
+      -- Keeps the message of the last answer. haproxy clears it when the next check begins, and puts "*" before the status.
       local function stats_of(name, server)
         local stats = server:get_stats()
-        if not string.find(stats.check_status or "", "^%*") then message[name] = stats.last_chk end
+        if stats.check_status == "L7OK" or stats.check_status == "L7STS" then message[name] = stats.last_chk end
+        if stats.check_status == "L4CON" then message[name] = "starting" end
         return stats
       end
 
@@ -54,9 +55,10 @@ changes:
         for name, server in pairs(core.backends["apiservers"].servers) do
           local stats = stats_of(name, server)
           local check = stats.check_status or ""
-          local answers = string.find(check, "L[67]TOUT") or string.find(check, "L7OK")
-          local is_waiting = string.find(check, "L7STS") and message[name] == "waiting-for-etcd" and stats.lastchg < 30
-          if (answers or is_waiting) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+          local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "starting"
+          local is_waiting = string.find(check, "L7STS") and message[name] == "waiting-for-etcd"
+          local answers = is_late or is_waiting or string.find(check, "L7OK")
+          if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
         end
         return #slow > 0 and slow[math.random(#slow)] or ""
       end)
@@ -73,7 +75,7 @@ changes:
         hard-stop-after 10m
         stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
         server-state-file /etc/haproxy-apiserver-lb/servers.state
-        lua-load /etc/haproxy-apiserver-lb/sessions-f4a2b33dac2e.lua
+        lua-load /etc/haproxy-apiserver-lb/sessions-a69a8c7ea349.lua
       defaults
         log global
         mode tcp
@@ -92,7 +94,7 @@ changes:
         timeout http-request 2s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "38f2aa9504cdf2d2047d3c2f1ea29c3f285b239818a5fa764dd8b1b3f0ef460c" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "7e205dd18dcd511abe44c9f5e1182699aa1b80e6f1c92454496ea75889eb868b" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
