@@ -111,6 +111,8 @@ export const adoption: LoneStory = {
 
     // This network is the operator's, and has no part that would notice a new node.
     await connectPods(cluster, namesOf(standard));
+    // kubelet reports the new network only with its next status update.
+    await kubectl(cluster, 'cp1', 'wait --for=condition=Ready --timeout=55s nodes --all');
     await expectEtcd(cluster, standard);
     await expectOwnSettings(cluster, standard);
     expect(await succeeds(made, 'status')).toContain('keeps 3 of 3 backends');
