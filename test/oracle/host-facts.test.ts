@@ -166,11 +166,13 @@ describe('facts beside those of ansible setup', () => {
       const keys = Object.keys(isObject(known) ? known : {}).filter((key) => key !== 'tz_dst');
       expect([name, Object.keys(facts[name] ?? {}).sort()]).toEqual([name, keys.sort()]);
     }
-    const mounts = theirs['ansible_mounts'];
-    const [first] = Array.isArray(mounts) ? mounts : [];
+    // Ansible lists the mounts in the order in which its threads have measured them, so they are found by their paths.
     const own = facts['mounts'];
-    if (!isObject(first)) throw new Error('Ansible told no mounts');
+    const [first] = Array.isArray(own) ? own : [];
+    if (!isObject(first)) throw new Error('hlb found no mounts');
     const { device, mount, size_total, inode_total } = first;
-    expect(Array.isArray(own) && own[0]).toMatchObject({ device, mount, size_total, inode_total });
+    const known = theirs['ansible_mounts'];
+    const same = Array.isArray(known) && known.find((one) => isObject(one) && one['mount'] === mount);
+    expect(same).toMatchObject({ device, mount, size_total, inode_total });
   });
 });
