@@ -1,6 +1,6 @@
-import { request as plainRequest } from 'node:http';
+import { Agent as PlainAgent, request as plainRequest } from 'node:http';
 import { type ClientHttp2Session, connect, constants } from 'node:http2';
-import { request as tlsRequest } from 'node:https';
+import { Agent as TlsAgent, request as tlsRequest } from 'node:https';
 import type { SecureContext } from 'node:tls';
 import type { AwakeClock } from './clock.ts';
 
@@ -50,14 +50,21 @@ function lossOf(error: NodeJS.ErrnoException, connected: boolean): End {
 
 const silence = (ms: number): End => ({ lost: 'failed', why: `no complete answer within ${ms} ms` });
 
-/** Sends one request over a new HTTP/1.1 connection. */
+/**
+ * Sends one request over a new HTTP/1.1 connection. After the answer, it closes the connection without a reset, which could
+ * leave a conntrack entry for minutes. That entry would send a later connection from the same port to the same server,
+ * even after the server has left its Service.
+ * https://github.com/kubernetes/kubernetes/issues/101607
+ */
 export function overNewConnection(target: Target, { path, json, stream }: Request): Promise<Outcome> {
   const { origin, api, clock, limitMs } = target;
   return new Promise((resolve) => {
     const began = clock.now();
     let waited: number | undefined;
     let connected = false;
-    const common = { agent: false, method: json === undefined ? 'GET' : 'POST' };
+    // Without keepAlive, Node closes the socket before the server's close_notify arrives, which causes the reset.
+    const agent = new (api ? TlsAgent : PlainAgent)({ keepAlive: true, timeout: limitMs });
+    const common = { agent, method: json === undefined ? 'GET' : 'POST' };
     const secure = api && {
       ...common,
       servername,
@@ -87,7 +94,11 @@ export function overNewConnection(target: Target, { path, json, stream }: Reques
         response.on('data', stream.onText);
       } else response.on('data', (text: string) => (body += text));
       response.on('error', (error) => end(lossOf(error, true)));
-      response.on('end', () => end({ status, body }));
+      response.on('end', () => {
+        end({ status, body });
+        // The agent would destroy a socket that has ended before it gets it back.
+        setImmediate(() => request.socket?.end());
+      });
     });
     request.end(json === undefined ? undefined : JSON.stringify(json));
   });

@@ -4,10 +4,13 @@ import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse }
 import { createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createSecureContext, createServer as createTlsServer } from 'node:tls';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
+import { awakeClock } from '../../../src/lab/clients/clock.ts';
 import { type GroupSpec, startGroup } from '../../../src/lab/clients/group.ts';
 import { type ClientKind, type ClientTotal, totalsByKind } from '../../../src/lab/clients/report.ts';
+import { overNewConnection } from '../../../src/lab/clients/requests.ts';
 import { startedAt } from '../../../src/lab/processes.ts';
 import { reportTable } from '../../k8s/losses.ts';
 import { selfSigned } from '../../rig/certificate.ts';
@@ -136,6 +139,21 @@ describe('the clients of the API', () => {
   it('count a balancer without servers, which accepts and closes, as refused', async () => {
     const address = await listen(createTcpServer((socket) => socket.destroy()));
     expect(lost(await briefly({ apiOrigin: `https://${address}` }))).toEqual(both('refused'));
+  });
+
+  it('close a new connection without a reset, by reading until the server has closed it too', async () => {
+    const ends: string[] = [];
+    const server = createTlsServer({ ...certificate, allowHalfOpen: true }, (socket) => {
+      socket.once('data', () => socket.write('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n'));
+      // Only a write after the one that caused a reset fails.
+      socket.once('end', () => socket.write('late', () => setTimeout(() => socket.end('later'), 100)));
+      socket.on('error', (error: Error) => ends.push(error.message)).on('close', () => ends.push('closed'));
+    });
+    const api = { secureContext: createSecureContext({ ca: certificate.cert }), token: 'secret' };
+    const target = { origin: `https://${await listen(server)}`, api, clock: awakeClock(), limitMs: 30_000 };
+    expect(await overNewConnection(target, { path: '/' })).toMatchObject({ status: 200 });
+    await until(() => ends.includes('closed'));
+    expect(ends).toEqual(['closed']);
   });
 
   it('count a certificate of another authority as failed', async () => {
