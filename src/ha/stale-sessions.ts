@@ -23,6 +23,8 @@ export const starting = 'starting';
  * only broken connections (kubernetes/kubernetes#108107).
  *
  * An API server that is shutting down keeps its sessions: it still serves them, and then moves them with a GOAWAY.
+ * One that is drained and only slow keeps them for 20 s, because maintenance loads its node. With 10 s between a kubelet's
+ * heartbeats and 7 s for the checks, that stays below the 40 s after which Kubernetes before 1.32 marks a node NotReady.
  *
  * The program also defines the fetch `slow_server`: one of the servers that accept connections and whose last check was
  * only late, or an empty string. Overload makes all checks late at once, and haproxy would then refuse
@@ -34,7 +36,7 @@ export const starting = 'starting';
  */
 export function staleSessionsScript(backend: string): string {
   return `-- Written by hlb: ends the sessions of a server that stays down while another one is up.
-local down, message = {}, {}
+local down, was_drained, message = {}, {}, {}
 
 -- Keeps the message of the last answer. haproxy clears it when the next check begins, and puts "*" before the status.
 local function stats_of(name, server)
@@ -42,6 +44,13 @@ local function stats_of(name, server)
   if stats.check_status == "L7OK" or stats.check_status == "L7STS" then message[name] = stats.last_chk end
   if stats.check_status == "L4CON" then message[name] = "${starting}" end
   return stats
+end
+
+local function is_slow(name, stats)
+  local check = stats.check_status or ""
+  local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "${starting}"
+  local is_waiting = string.find(check, "L7STS") and message[name] == "${waitingForEtcd}"
+  return is_late or is_waiting or string.find(check, "L7OK")
 end
 
 core.register_task(function()
@@ -56,10 +65,14 @@ core.register_task(function()
     for name, server in pairs(servers) do
       local is_shutting_down = string.find(stats[name].check_status or "", "${shuttingDown}")
       if is_any_up and string.find(stats[name].status, "^DOWN") and not is_shutting_down then
-        down[name] = (down[name] or 0) + 1
-        if down[name] == 10 then server:shut_sess() end
+        down[name] = (down[name] or 0) + 0.5
+        -- Before 2.8, haproxy returns 0 or 1, and Lua takes 0 for true.
+        local drained = server:is_draining()
+        if drained == true or drained == 1 then was_drained[name] = true end
+        local seconds = was_drained[name] and is_slow(name, stats[name]) and 20 or 5
+        if down[name] >= seconds then server:shut_sess() end
       else
-        down[name] = 0
+        down[name], was_drained[name] = 0, false
       end
     end
   end
@@ -69,11 +82,7 @@ core.register_fetches("slow_server", function()
   local slow = {}
   for name, server in pairs(core.backends["${backend}"].servers) do
     local stats = stats_of(name, server)
-    local check = stats.check_status or ""
-    local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "${starting}"
-    local is_waiting = string.find(check, "L7STS") and message[name] == "${waitingForEtcd}"
-    local answers = is_late or is_waiting or string.find(check, "L7OK")
-    if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+    if is_slow(name, stats) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
   end
   return #slow > 0 and slow[math.random(#slow)] or ""
 end)

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { createConnection, createServer } from 'node:net';
@@ -54,16 +55,18 @@ async function runBalancer(one: { readonly port: number }, other: { readonly por
     const url = `http://127.0.0.1:${healthPort}/hlb-servers`;
     while ((await (await fetch(url).catch(() => undefined))?.text()) !== servers) await sleep(100);
   };
-  return { port, shows };
+  const setFirst = (state: string) =>
+    once(createConnection(config.socket).end(`set server apiservers/cp1 state ${state}\n`).resume(), 'close');
+  return { port, shows, setFirst };
 }
 
-/** Starts a proxy that delays each connection to a server. Its `ms` can be changed. */
+/** Starts a proxy that delays each connection to a server. Its `ms` and `target` can be changed. */
 async function delayed(target: { readonly port: number }, ms: number, port?: number) {
-  const settings = { port: port ?? (await freePort()), ms };
+  const settings = { port: port ?? (await freePort()), ms, target };
   const proxy = createServer((client) => {
     client.on('error', () => undefined);
     setTimeout(() => {
-      const server = createConnection(target.port, '127.0.0.1');
+      const server = createConnection(settings.target.port, '127.0.0.1');
       pipeline(client, server, client).catch(() => server.destroy());
     }, settings.ms);
   });
@@ -129,13 +132,18 @@ describe('a running haproxy without a server that is up', needs('haproxy', binar
 });
 
 describe('open sessions of a running haproxy', needs('haproxy', binary !== undefined), () => {
+  async function sessionAt(port: number) {
+    const session = connect({ port, host: '127.0.0.1', rejectUnauthorized: false });
+    const closed = new Promise((resolve) => session.on('error', () => undefined).once('close', resolve));
+    await once(session, 'secureConnect');
+    return { session, closed };
+  }
+
   it('live on while every API server fails its check, and end when theirs stays down and another one is up', async () => {
     const [one, other] = [await apiServer(), await apiServer('127.0.0.1', 500)];
     const { port, shows } = await runBalancer(one, other);
     await shows('1 cp1=1 cp2=0');
-    const session = connect({ port, host: '127.0.0.1', rejectUnauthorized: false });
-    session.on('error', () => undefined);
-    await new Promise((resolve) => session.once('secureConnect', resolve));
+    const { session, closed } = await sessionAt(port);
     one.say(500);
     await shows('0 cp1=0 cp2=0');
     await sleep(7000);
@@ -143,6 +151,28 @@ describe('open sessions of a running haproxy', needs('haproxy', binary !== undef
     other.say(200);
     await shows('1 cp1=0 cp2=1');
     expect(session.closed).toBe(false);
-    await new Promise((resolve) => (session.closed ? resolve(undefined) : session.once('close', resolve)));
+    await closed;
+  });
+
+  it.each([
+    { seconds: 5, state: 'is slow', isDrained: false, check: 'etcd' },
+    { seconds: 5, state: 'is drained and fails for another reason', isDrained: true, check: 'log' },
+    { seconds: 20, state: 'is slow and was drained when it failed', isDrained: true, check: 'etcd' },
+  ])('end after $seconds s if their server $state', async ({ seconds, isDrained, check }) => {
+    const [one, other] = [await delayed(await apiServer(), 0), await apiServer('127.0.0.1', 500)];
+    const { port, shows, setFirst } = await runBalancer(one, other);
+    await shows('1 cp1=1 cp2=0');
+    const { closed } = await sessionAt(port);
+    other.say(200);
+    await shows('2 cp1=1 cp2=1');
+    if (isDrained) await setFirst('drain');
+    one.target = await failing(check);
+    const began = performance.now();
+    await Promise.race([closed, sleep(10_000)]);
+    await setFirst('ready');
+    await closed;
+    const passed = (performance.now() - began) / 1000;
+    expect(passed).toBeGreaterThan(seconds - 1);
+    expect(passed).toBeLessThan(seconds + 14);
   });
 });

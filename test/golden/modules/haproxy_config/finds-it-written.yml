@@ -17,7 +17,7 @@ host:
           hard-stop-after 10m
           stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
           server-state-file /etc/haproxy-apiserver-lb/servers.state
-          lua-load /etc/haproxy-apiserver-lb/sessions-a69a8c7ea349.lua
+          lua-load /etc/haproxy-apiserver-lb/sessions-1f9271460a2f.lua
         defaults
           log global
           mode tcp
@@ -36,7 +36,7 @@ host:
           timeout http-request 2s
           monitor-uri /healthz
           monitor fail if { nbsrv(apiservers) lt 1 }
-          http-request return status 200 content-type text/plain string "99e56df32c8257dd2d9aadc895aac8a9f8742027c660a4e11560dda3f2166139" if { path /hlb-config }
+          http-request return status 200 content-type text/plain string "811abf061de630cedf120cc91e6f0a6127638d842dfb37e8bd90a6972dd5b500" if { path /hlb-config }
           http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
         frontend api
           bind 127.0.0.1:16443

@@ -16,10 +16,10 @@ changes:
     mode: "0644"
     quiet: true
   - kind: write-file
-    path: /etc/haproxy-apiserver-lb/sessions-a69a8c7ea349.lua
+    path: /etc/haproxy-apiserver-lb/sessions-1f9271460a2f.lua
     content: |
       -- Written by hlb: ends the sessions of a server that stays down while another one is up.
-      local down, message = {}, {}
+      local down, was_drained, message = {}, {}, {}
 
       -- Keeps the message of the last answer. haproxy clears it when the next check begins, and puts "*" before the status.
       local function stats_of(name, server)
@@ -27,6 +27,13 @@ changes:
         if stats.check_status == "L7OK" or stats.check_status == "L7STS" then message[name] = stats.last_chk end
         if stats.check_status == "L4CON" then message[name] = "starting" end
         return stats
+      end
+
+      local function is_slow(name, stats)
+        local check = stats.check_status or ""
+        local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "starting"
+        local is_waiting = string.find(check, "L7STS") and message[name] == "waiting-for-etcd"
+        return is_late or is_waiting or string.find(check, "L7OK")
       end
 
       core.register_task(function()
@@ -41,10 +48,14 @@ changes:
           for name, server in pairs(servers) do
             local is_shutting_down = string.find(stats[name].check_status or "", "L7RSP")
             if is_any_up and string.find(stats[name].status, "^DOWN") and not is_shutting_down then
-              down[name] = (down[name] or 0) + 1
-              if down[name] == 10 then server:shut_sess() end
+              down[name] = (down[name] or 0) + 0.5
+              -- Before 2.8, haproxy returns 0 or 1, and Lua takes 0 for true.
+              local drained = server:is_draining()
+              if drained == true or drained == 1 then was_drained[name] = true end
+              local seconds = was_drained[name] and is_slow(name, stats[name]) and 20 or 5
+              if down[name] >= seconds then server:shut_sess() end
             else
-              down[name] = 0
+              down[name], was_drained[name] = 0, false
             end
           end
         end
@@ -54,11 +65,7 @@ changes:
         local slow = {}
         for name, server in pairs(core.backends["apiservers"].servers) do
           local stats = stats_of(name, server)
-          local check = stats.check_status or ""
-          local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "starting"
-          local is_waiting = string.find(check, "L7STS") and message[name] == "waiting-for-etcd"
-          local answers = is_late or is_waiting or string.find(check, "L7OK")
-          if answers and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+          if is_slow(name, stats) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
         end
         return #slow > 0 and slow[math.random(#slow)] or ""
       end)
@@ -75,7 +82,7 @@ changes:
         hard-stop-after 10m
         stats socket /run/haproxy-apiserver-lb/admin.sock mode 600 level admin expose-fd listeners
         server-state-file /etc/haproxy-apiserver-lb/servers.state
-        lua-load /etc/haproxy-apiserver-lb/sessions-a69a8c7ea349.lua
+        lua-load /etc/haproxy-apiserver-lb/sessions-1f9271460a2f.lua
       defaults
         log global
         mode tcp
@@ -94,7 +101,7 @@ changes:
         timeout http-request 2s
         monitor-uri /healthz
         monitor fail if { nbsrv(apiservers) lt 1 }
-        http-request return status 200 content-type text/plain string "7e205dd18dcd511abe44c9f5e1182699aa1b80e6f1c92454496ea75889eb868b" if { path /hlb-config }
+        http-request return status 200 content-type text/plain string "f5753ca46141e76a195066acb9d59ef31a5da58fb168f0309a83d166c34a1161" if { path /hlb-config }
         http-request return status 200 content-type text/plain lf-string "%[nbsrv(apiservers)] cp1=%[srv_is_up(apiservers/cp1)]" if { path /hlb-servers }
       frontend api
         bind 127.0.0.1:16443
