@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { label } from '../../src/cluster/network/steps/network_proof/pods.ts';
 import type { TestLab } from './lab.ts';
 
 /** Prints one line for each thing that a playbook could change. A host may lack any of these programs. */
@@ -15,7 +16,17 @@ ignored='user@|systemd-|dbus|polkit'
 [ -e /var/lib/kubelet/config.yaml ] || ignored="$ignored|kubelet"
 systemctl list-units --no-legend --plain --type=service --state=running | cut -d' ' -f1 | grep -vE "^($ignored)" |
   while read -r unit; do echo "unit $unit $(systemctl show --property=InvocationID --value "$unit")"; done
-[ ! -S /run/containerd/containerd.sock ] || ctr --namespace k8s.io tasks list | grep RUNNING
+if [ -S /run/containerd/containerd.sock ]; then
+  running() { ctr --namespace k8s.io tasks list | grep RUNNING; }
+  # The pods of the smoke test are deleted without a grace period, so kubelet stops them after the playbook has ended.
+  # https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination-forced
+  smoke_test=$(ctr --namespace k8s.io containers list --quiet 'labels."io.kubernetes.pod.name"~="^${label}-"')
+  for _ in $(seq 15); do
+    [ -n "$smoke_test" ] && running | grep -qF "$smoke_test" || break
+    sleep 1
+  done
+  running
+fi
 grep -H . /proc/sys/net/ipv4/ip_forward
 true`;
 
