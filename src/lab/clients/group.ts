@@ -54,7 +54,7 @@ export function startGroup(spec: GroupSpec): Group {
   const path = `${collection}/kube-root-ca.crt`;
   const tallies: Tally[] = [];
   const tallyOf = (kind: ClientKind): Tally => {
-    const one = tally(kind, { slowMs, warmUp, hasNetwork: () => isAlive(spec.owner) });
+    const one = tally(kind, { slowMs, warmUp, now: clock.now, hasNetwork: () => isAlive(spec.owner) });
     tallies.push(one);
     return one;
   };

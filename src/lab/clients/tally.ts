@@ -4,8 +4,10 @@ import type { Outcome } from './requests.ts';
 export interface TallyRules {
   /** A right answer that takes longer counts as slow. */
   readonly slowMs: number;
-  /** Whether losses before the first answer are left out, because the cluster may still be setting up the route. */
+  /** Whether a request that was sent before the first answer may be lost, since the route may not be set up yet. */
   readonly warmUp: boolean;
+  /** The time in milliseconds, by the clock that measures the requests. */
+  readonly now: () => number;
   /** Whether the network of the client still exists. Losses after its end say nothing about the cluster. */
   readonly hasNetwork: () => boolean;
 }
@@ -36,9 +38,11 @@ export function tally(kind: ClientKind, rules: TallyRules): Tally {
   const counts = { requests: 0, refused: 0, cut: 0, failed: 0, throttled: 0, slow: 0, slowestMs: 0, missed: 0 };
   const examples = new Map<string, string>();
   let warming = rules.warmUp;
+  let warmedAt = Number.NEGATIVE_INFINITY;
   let resolveAnswered: (() => void) | undefined;
   const answered = new Promise<void>((resolve) => (resolveAnswered = resolve));
   const markAnswered = (): void => {
+    if (warming) warmedAt = rules.now();
     if (warming) examples.clear();
     warming = false;
     resolveAnswered?.();
@@ -59,7 +63,8 @@ export function tally(kind: ClientKind, rules: TallyRules): Tally {
         add(outcome.ms, slow ? 'slow' : undefined);
         return outcome.body;
       }
-      if (!rules.hasNetwork()) return undefined;
+      const sentInWarmUp = rules.now() - outcome.ms < warmedAt;
+      if (sentInWarmUp || !rules.hasNetwork()) return undefined;
       const counter = 'lost' in outcome ? outcome.lost : outcome.status === 429 ? 'throttled' : 'failed';
       note(`${counter}: ${'lost' in outcome ? outcome.why : statusText(outcome)}`);
       if (!warming) add(outcome.ms, counter);

@@ -204,6 +204,13 @@ describe('the clients of the API', () => {
     expect(lost(await group.stop())).toEqual(both('throttled'));
   });
 
+  it('count no loss of a request that was sent before their first answer', async () => {
+    let requests = 0;
+    const handle: Handler = (_, response) => void (++requests > 1 && response.end());
+    const { totals } = await against(handle, { warmUp: true, limitMs: 2000 });
+    expect(lost(totals)).toEqual(both(''));
+  });
+
   it('do not wait for open requests after their pod has ended', async () => {
     const { totals } = await against(() => undefined, { owner: { pid: process.pid, started: -1 }, limitMs: 600_000 });
     expect(totals.map((one) => one.requests)).toEqual([0, 0]);
