@@ -11,6 +11,7 @@ import { connect } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type BalancerConfig, renderConfig, sessionsScript } from '../../../src/ha/config.ts';
 import { apiServer } from '../../rig/answering.ts';
+import { askHaproxy } from '../../rig/haproxy-socket.ts';
 import { needs } from '../../rig/selection.ts';
 
 const binary = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
@@ -55,8 +56,7 @@ async function runBalancer(one: { readonly port: number }, other: { readonly por
     const url = `http://127.0.0.1:${healthPort}/hlb-servers`;
     while ((await (await fetch(url).catch(() => undefined))?.text()) !== servers) await sleep(100);
   };
-  const setFirst = (state: string) =>
-    once(createConnection(config.socket).end(`set server apiservers/cp1 state ${state}\n`).resume(), 'close');
+  const setFirst = (state: string) => askHaproxy(config.socket, `set server apiservers/cp1 state ${state}`);
   return { port, shows, setFirst };
 }
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
-import { createConnection, createServer } from 'node:net';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,6 +9,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { type BalancerConfig, renderConfig, type Server } from '../../../src/ha/config.ts';
 import { statesFor } from '../../../src/ha/servers-state.ts';
 import { apiServer } from '../../rig/answering.ts';
+import { askHaproxy } from '../../rig/haproxy-socket.ts';
 import { needs } from '../../rig/selection.ts';
 
 const text = readFileSync(join(import.meta.dirname, '../../fixtures/ha/show-servers-state.txt'), 'utf8');
@@ -63,15 +64,7 @@ async function freePort(): Promise<number> {
   return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
-function statesOf(socket: string): Promise<string> {
-  return new Promise((resolve, reject) => {
-    let answer = '';
-    const connection = createConnection(socket, () => connection.end('show servers state\n'));
-    connection.on('data', (bytes) => (answer += bytes.toString()));
-    connection.on('end', () => resolve(answer));
-    connection.on('error', reject);
-  });
-}
+const statesOf = (socket: string): Promise<string> => askHaproxy(socket, 'show servers state');
 
 /** The status of one request through the balancer; 0 where it was lost. */
 function ask(port: number): Promise<number> {
