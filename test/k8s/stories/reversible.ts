@@ -27,6 +27,10 @@ export const restartOf = (host: string) => ({ ...restart, once: new RegExp(`^BAT
 export const killed = (playbook: string, version: string, ...inputs: readonly string[]) =>
   killedAt(restart, playbook, '-e', [`kubernetes_version=${version}`, ...inputs].join(' '));
 
+/** `crictl rm` can fail while kubelet removes containers too, and the ended ones of the old version then remain. */
+const keepEndedContainers = `printf '%s\\n' '#!/bin/sh' 'case " $* " in *" rm "*) exit 1;; esac' 'exec /usr/bin/crictl "$@"' >/usr/local/bin/crictl
+chmod +x /usr/local/bin/crictl`;
+
 export const reversible: Story = {
   playbook: 'reversible-upgrade',
   does: 'upgrades the control planes and undoes that, keeping every write; both runs are killed once',
@@ -35,8 +39,10 @@ export const reversible: Story = {
   stops: standard.control,
   run: ({ cluster, measured }) =>
     measured(async () => {
+      for (const host of standard.control) await cluster.ok(host, keepEndedContainers);
       await killed('reversible-upgrade.yml', newer);
       await exits(0, `upgrade ${newer} --reversible`);
+      for (const host of standard.control) await cluster.ok(host, 'rm /usr/local/bin/crictl');
       await expectServers(cluster, newer, older);
       for (const words of ['plan', 'status'])
         expect.soft(await exits(0, words)).toMatch(/hlb upgrade --finish.*hlb upgrade --undo/s);

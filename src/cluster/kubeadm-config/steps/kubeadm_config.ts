@@ -6,7 +6,7 @@ import { type Component, components, hlbDirectory, patchesDirectory } from '../f
 import type { Restricted } from '../hardening.ts';
 import { invalidCheckpoints, kubeletFlagsText, namedCertificates, nodeFields, recordPath } from '../node.ts';
 import { overriddenFields, settingsObstacles } from '../rules.ts';
-import { containers, file, wait } from '../../../host/ask.ts';
+import { file, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
 import { crictl } from '../../../host/crictl.ts';
@@ -100,10 +100,9 @@ function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[
   const isNew = p.state === 'staged' || p.before === 'join';
   if (isJoined === undefined) return isNew ? files : [...files, ...observed.liveQueries(p)];
   const live = [...files, ...(isJoined ? observed.liveQueries(p) : [initQuery])];
-  const own = [...live, ...(isJoined && isComponent(p.part) ? [containers(p.part)] : [])];
   const renders = p.state !== 'recorded' && !(p.state === 'staged' && isJoined);
-  if (!renders || live.some((one) => seen.maybe(one) === undefined) || seen(kubeadmVersion).code !== 0) return own;
-  return [...own, observed.renderQueryOf(p, sources, seen)];
+  if (!renders || live.some((one) => seen.maybe(one) === undefined) || seen(kubeadmVersion).code !== 0) return live;
+  return [...live, observed.renderQueryOf(p, sources, seen)];
 }
 
 /** Returns a string if the settings are rejected or the node is damaged, and undefined if it has not joined. */
@@ -198,7 +197,6 @@ function changing(
         bases: certificates.map(({ base }) => base),
         create: runShell(script, { env, summary: 'create certificates with the new names' }),
       },
-      containers: seen(containers(p.part)).containers.map(({ id }) => id),
       seconds,
     }),
   ];

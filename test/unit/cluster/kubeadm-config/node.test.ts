@@ -103,7 +103,7 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
 
   it('saves the manifest and the certificate before it replaces them, and writes the record last', async () => {
     const { changes, disrupts } = await on({ wanted: 'flagAndName' }, { state: 'applied', part: 'kube-apiserver' });
-    expect(stepsOf(changes[0]?.['do']).slice(0, 10)).toEqual([
+    expect(stepsOf(changes[0]?.['do']).slice(0, 11)).toEqual([
       'save the configuration of kube-apiserver',
       'take an API server without a graceful shutdown out of its Service',
       'stop kube-apiserver',
@@ -113,6 +113,7 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       'remove /etc/kubernetes/pki/apiserver.key',
       'create certificates with the new names',
       'wait until kubelet has removed the old pod of kube-apiserver',
+      'list the old containers',
       'write-file /etc/kubernetes/manifests/kube-apiserver.yaml',
     ]);
     expect(changes[0]?.['do']).toContainEqual(

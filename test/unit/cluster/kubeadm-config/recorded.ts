@@ -116,7 +116,6 @@ function nodeFacts({ version, made = 'plain', wanted = made, edit }: Situation):
     },
     { ask: { kind: 'file' }, fact: { exists: false } },
     { ask: { kind: 'directory' }, fact: { entries: made === 'tuned' ? [schedulerPatch, kubeletPatch] : [] } },
-    { ask: { kind: 'containers' } },
   ];
 }
 

@@ -104,12 +104,20 @@ export function componentRestored(component: Component, { former, dependents, se
   ];
 }
 
+const oldContainersPath = (program: Program): string => `${savedPath(program)}/containers`;
+
+/** An old container can outlast its removal, for example when kubelet competes for it. Its exit is not a crash of the new one. */
+const listingOldContainers = (program: Program): Change =>
+  runShell(`${crictl} ps -a -q >${oldContainersPath(program)}`, { summary: 'list the old containers', quiet: true });
+
+/** Call it after `listingOldContainers` for the same program. */
 function componentWorks(
+  program: Program,
   component: Component,
-  next: { readonly manifest: string; readonly containers: readonly string[]; readonly seconds: number },
+  next: { readonly manifest: string; readonly seconds: number },
 ): readonly Change[] {
   const newest = (filter: string): string =>
-    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | head -n 1); case ' ${next.containers.join(' ')} ' in *" $id "*) id=;; esac`;
+    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | grep -vxFf ${oldContainersPath(program)} | head -n 1)`;
   // kubelet restarts a crashed container at once, so the newest one may be running again. It keeps the one before.
   const exited = `${newest('--state exited')}; [ -n "$id" ]`;
   const scripts = {
@@ -134,8 +142,6 @@ export function componentReconfigured(
     readonly files: ReadonlyMap<string, Content>;
     /** Certificates to replace, without the extension, and the change that creates the missing ones. */
     readonly certificates: { readonly bases: readonly string[]; readonly create: Change };
-    /** The IDs of the containers that the component has had so far. */
-    readonly containers: readonly string[];
   },
 ): Transaction {
   const [path, away] = [manifestQueryOf(component).path, stoppedQueryOf(component).path];
@@ -147,9 +153,10 @@ export function componentReconfigured(
       ...[...next.files].flatMap(([one, content]) => written(one, content)),
       ...(keys.length === 0 ? [] : [...keys.map(removePath), next.certificates.create]),
       cleanedUp(component),
+      listingOldContainers(component),
       writeFile(path, contentOf(next.manifest), { mode: 0o600 }),
       removePath(away),
-      ...componentWorks(component, next),
+      ...componentWorks(component, component, next),
       ...starting(next.dependents, next.seconds),
     ],
     undo: componentRestored(component, next),
@@ -246,7 +253,7 @@ export function controlPlaneReplaced(next: {
   const all = [...manifests.keys()];
   const start = (some: readonly Component[]): readonly Change[] => [
     puttingBack(some),
-    ...some.flatMap((one) => componentWorks(one, { manifest: manifests.get(one) ?? '', containers: [], seconds })),
+    ...some.flatMap((one) => componentWorks('control-plane', one, { manifest: manifests.get(one) ?? '', seconds })),
   ];
   const transaction = withSaved('control-plane', {
     do: [
@@ -255,6 +262,7 @@ export function controlPlaneReplaced(next: {
       ...stopping(all, seconds),
       ...[...manifests].map(([one, text]) => writeFile(stoppedQueryOf(one).path, contentOf(text), { mode: 0o600 })),
       ...all.map(cleanedUp),
+      listingOldContainers('control-plane'),
       // A kubelet of another minor version replaces every static pod of its node, so it starts while they are stopped.
       ...(configureKubelet === undefined ? [] : [runShell('systemctl daemon-reload'), restartKubelet]),
       ...(manifests.has('etcd') ? [...(next.restoresEtcd ? [] : [keepEtcd]), ...start(['etcd'])] : []),
