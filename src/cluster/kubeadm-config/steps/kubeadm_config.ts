@@ -6,7 +6,7 @@ import { type Component, components, hlbDirectory, patchesDirectory } from '../f
 import type { Restricted } from '../hardening.ts';
 import { invalidCheckpoints, kubeletFlagsText, namedCertificates, nodeFields, recordPath } from '../node.ts';
 import { overriddenFields, settingsObstacles } from '../rules.ts';
-import { file, wait } from '../../../host/ask.ts';
+import { containers, file, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
 import { crictl } from '../../../host/crictl.ts';
@@ -100,9 +100,11 @@ function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[
   const isNew = p.state === 'staged' || p.before === 'join';
   if (isJoined === undefined) return isNew ? files : [...files, ...observed.liveQueries(p)];
   const live = [...files, ...(isJoined ? observed.liveQueries(p) : [initQuery])];
+  // A restart and its rollback need crictl, so the step fails before any change if crictl does not answer.
+  const own = [...live, ...(isJoined && isComponent(p.part) ? [containers(p.part)] : [])];
   const renders = p.state !== 'recorded' && !(p.state === 'staged' && isJoined);
-  if (!renders || live.some((one) => seen.maybe(one) === undefined) || seen(kubeadmVersion).code !== 0) return live;
-  return [...live, observed.renderQueryOf(p, sources, seen)];
+  if (!renders || live.some((one) => seen.maybe(one) === undefined) || seen(kubeadmVersion).code !== 0) return own;
+  return [...own, observed.renderQueryOf(p, sources, seen)];
 }
 
 /** Returns a string if the settings are rejected or the node is damaged, and undefined if it has not joined. */

@@ -116,6 +116,7 @@ function nodeFacts({ version, made = 'plain', wanted = made, edit }: Situation):
     },
     { ask: { kind: 'file' }, fact: { exists: false } },
     { ask: { kind: 'directory' }, fact: { entries: made === 'tuned' ? [schedulerPatch, kubeletPatch] : [] } },
+    { ask: { kind: 'containers' } },
   ];
 }
 

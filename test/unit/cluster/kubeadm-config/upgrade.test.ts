@@ -28,6 +28,12 @@ it('a reversible upgrade restarts neither etcd nor kubelet', async () => {
   expect(await scriptOf('emulating')).not.toMatch(/stop etcd|kubelet.service/);
 });
 
+it('only a container that starts after the old ones have stopped can count as a crash', async () => {
+  expect(await scriptOf('emulating')).toMatch(
+    /has stopped.*ps -a -q >(\S+\/containers).*start kube-apiserver.*--state exited[^;]*grep -vxFf \1/,
+  );
+});
+
 it('the last member keeps the new etcd from its start, since it may join and fail afterwards', async () => {
   expect(await scriptOf('upgraded')).toMatch(/keep the new etcd.*start etcd/);
 });

@@ -112,12 +112,11 @@ const listingOldContainers = (program: Program): Change =>
 
 /** Call it after `listingOldContainers` for the same program. */
 function componentWorks(
-  program: Program,
   component: Component,
-  next: { readonly manifest: string; readonly seconds: number },
+  next: { readonly program: Program; readonly manifest: string; readonly seconds: number },
 ): readonly Change[] {
   const newest = (filter: string): string =>
-    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | grep -vxFf ${oldContainersPath(program)} | head -n 1)`;
+    `id=$(${crictl} ps ${filter} -q --name '^${component}$' | grep -vxFf ${oldContainersPath(next.program)} | head -n 1)`;
   // kubelet restarts a crashed container at once, so the newest one may be running again. It keeps the one before.
   const exited = `${newest('--state exited')}; [ -n "$id" ]`;
   const scripts = {
@@ -156,7 +155,7 @@ export function componentReconfigured(
       listingOldContainers(component),
       writeFile(path, contentOf(next.manifest), { mode: 0o600 }),
       removePath(away),
-      ...componentWorks(component, component, next),
+      ...componentWorks(component, { ...next, program: component }),
       ...starting(next.dependents, next.seconds),
     ],
     undo: componentRestored(component, next),
@@ -253,7 +252,9 @@ export function controlPlaneReplaced(next: {
   const all = [...manifests.keys()];
   const start = (some: readonly Component[]): readonly Change[] => [
     puttingBack(some),
-    ...some.flatMap((one) => componentWorks('control-plane', one, { manifest: manifests.get(one) ?? '', seconds })),
+    ...some.flatMap((one) =>
+      componentWorks(one, { program: 'control-plane', manifest: manifests.get(one) ?? '', seconds }),
+    ),
   ];
   const transaction = withSaved('control-plane', {
     do: [
