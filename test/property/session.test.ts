@@ -85,7 +85,10 @@ describe.each(installedShells)('a session over %s', (shell) => {
     await fc.assert(
       fc.asyncProperty(fc.array(text, { minLength: 1, maxLength: 5 }), async (texts) => {
         // The text stands in a here-document that expands nothing: only the session's own quoting is in its way.
-        const steps = texts.map((one) => ({
+        // dash 0.5.12 drops a byte of a line that begins like the delimiter and goes on with a non-ASCII character,
+        // so each line begins with ">".
+        const quoted = texts.map((one) => `>${one.replaceAll('\n', '\n>')}`);
+        const steps = quoted.map((one) => ({
           script: `cat <<'hlb-end-of-text'\n${one}\nhlb-end-of-text\n`,
           fatal: true,
         }));
@@ -93,9 +96,9 @@ describe.each(installedShells)('a session over %s', (shell) => {
         const outputs = result.ok
           ? result.value.map((it) => (it.status === 'done' ? Buffer.from(it.stdout).toString() : it.status))
           : result;
-        expect(outputs).toEqual(texts.map((one) => `${Buffer.from(one).toString()}\n`));
+        expect(outputs).toEqual(quoted.map((one) => `${Buffer.from(one).toString()}\n`));
       }),
-      { numRuns: 60 },
+      { numRuns: 60, examples: [[['h\u0080']]] },
     );
   });
 });
