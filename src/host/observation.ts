@@ -82,6 +82,8 @@ const FileFact = z.discriminatedUnion('exists', [
      * be determined.
      */
     parent: fields({ mode: z.int(), gid: z.int(), group: text }).exactOptional(),
+    /** Set if the path leads through a symlink, which may be dangling. */
+    viaLink: z.literal(true).exactOptional(),
   }),
   fields({
     exists: z.literal(true),
@@ -105,6 +107,8 @@ const FileFact = z.discriminatedUnion('exists', [
     target: text.exactOptional(),
     /** The path that a followed symlink resolves to. */
     place: text.exactOptional(),
+    /** Set if the path leads through a symlink. */
+    viaLink: z.literal(true).exactOptional(),
     hashes: z.partialRecord(z.enum(['md5', 'sha1', 'sha256', 'sha512']), text).readonly(),
     /** Present if the content of a regular file was requested. */
     content: bytes.exactOptional(),

@@ -23,7 +23,8 @@ import { writtenPaths } from './written-paths.ts';
  * improbable counts as excluded: that a validation changes the host, or that an unknown path is a link to a place
  * elsewhere. Assumes that the change succeeds, because the changes after a failed one are not applied. Pure.
  */
-export function predict(facts: Facts, change: Change, likely = false): Facts {
+export function predict(before: Facts, change: Change, likely = false): Facts {
+  const facts = likely ? before : withoutAliases(before);
   switch (change.kind) {
     case 'write-file':
       if (!likely && hasSideEffects(change)) return nothingKnown(facts);
@@ -111,15 +112,30 @@ function throughLink(facts: Facts, path: string, follow: boolean, likely: boolea
   const about = [...facts.values()].filter(
     ({ observation }) => observation.kind === 'file' && normalPath(observation.path) === wanted,
   );
-  if (!likely && about.length > 0 && about.every((known) => known.fact === undefined)) {
-    return nothingKnown(
-      facts,
-      ({ observation }) => !['file', 'directory', 'glob', 'command'].includes(observation.kind),
-    );
-  }
+  if (!likely && about.length > 0 && about.every((known) => known.fact === undefined)) return noFileKnown(facts);
   const place = placeBehind(facts, path);
   return place === undefined ? facts : afterPath(facts, unknownEffect(place));
 }
+
+/**
+ * Makes the facts unknown that a change may alter by another path, because predictions only compare paths. Listings and
+ * globs do not report whether they lead through a symlink.
+ */
+function withoutAliases(facts: Facts): Facts {
+  if ([...facts.values()].some(hasSecondPath)) return noFileKnown(facts);
+  return nothingKnown(facts, ({ observation }) => observation.kind !== 'directory' && observation.kind !== 'glob');
+}
+
+/** Reports whether a file was observed through a symlink, a hard link, a relative path or `..`. */
+function hasSecondPath(known: Known): boolean {
+  if (!isAnswered(known, 'file')) return false;
+  const { observation, fact } = known;
+  const isHardLinked = fact.exists && fact.type === 'file' && fact.links > 1;
+  return fact.viaLink === true || isHardLinked || /^[^/~]|\/\.\.(?:\/|$)/.test(observation.path);
+}
+
+const noFileKnown = (facts: Facts): Facts =>
+  nothingKnown(facts, ({ observation }) => !['file', 'directory', 'glob', 'command'].includes(observation.kind));
 
 /** Makes the answers unknown, except those that `but` accepts. */
 export function nothingKnown(facts: Facts, but: (known: Known) => boolean = () => false): Facts {

@@ -1,4 +1,4 @@
-import { lstatSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { lstatSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import { folder, localHosts, type PlayOptions, type PlayRun, runPlay } from '../
 
 type Entry = Readonly<Record<string, Json>>;
 
-const path = fc.constantFrom('a', 'b', 'd', 'd/x', 'd/e', 'd/e/f', 'l').map((name) => `{{ root }}/${name}`);
+const path = fc.constantFrom('a', 'b', 'd', 'd/x', 'd/e', 'd/e/f', 'l', 'l/x').map((name) => `{{ root }}/${name}`);
 const mode = fc.constantFrom('0600', '0644', '0755');
 const word = fc.constantFrom('one', 'two', '{{ fact | default("no fact") }}', '{{ inventory_hostname }}');
 const reading = fc.constantFrom(
@@ -117,6 +117,8 @@ const plays = fc.record({
   }),
   handlers: fc.tuple(task, task),
   hosts: fc.integer({ min: 1, max: 3 }),
+  /** The target of a symlink `l` that h1 has before the play. */
+  link: fc.constantFrom(undefined, 'a', 'd'),
   check: fc.boolean().chain((one) => (one ? fc.boolean() : fc.constant(false))),
   diff: fc.boolean(),
 });
@@ -210,6 +212,7 @@ async function outcomeOf(play: Play, options: PlayOptions): Promise<unknown> {
   });
   try {
     writeFileSync(join(made.dir, 'inventory'), localHosts(play.hosts, made.dir));
+    if (play.link !== undefined) symlinkSync(play.link, join(made.dir, 'hosts/h1/l'));
     const passes = [];
     // The second pass finds what the first left: a warm run.
     for (const pass of ['cold', 'warm']) {

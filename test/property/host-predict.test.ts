@@ -216,6 +216,14 @@ const linkInTheMiddleOfAChain: [Start, Draft[]] = [
   [(at) => ({ kind: 'make-link', path: at('a'), target: '..', hard: false, force: true })],
 ];
 
+const linkThatIsForgotten: [Start, Draft[]] = [
+  [{ path: 'b', kind: 'link', mode: 0o644, target: 'a' }],
+  [
+    (at) => ({ kind: 'set-attributes', path: at('b'), recursive: false, follow: false, group: '12' }),
+    (at) => ({ kind: 'touch', path: at('a'), mtime: 'now', atime: 'now' }),
+  ],
+];
+
 describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions, against $name', (shell) => {
   it('match what is observed after the changes', async () => {
     let known = 0;
@@ -234,12 +242,14 @@ describe.each(rig.shells.filter((shell) => shell.name !== 'bash'))('predictions,
           if (outcome?.status !== 'done') break;
           compare(predicted, (await observe(shell, asked)).facts);
           facts = predicted;
+          // Nothing is predicted beside a symlink.
+          if (entries.some(({ kind }) => kind === 'link')) continue;
           known += [...facts.values()].filter((one) => one.fact !== undefined).length;
           total += facts.size;
         }
         rmSync(folder, { recursive: true, force: true });
       }),
-      { numRuns: 80, examples: [linkToItsDirectory, linkInTheMiddleOfAChain] },
+      { numRuns: 80, examples: [linkToItsDirectory, linkInTheMiddleOfAChain, linkThatIsForgotten] },
     );
     // A prediction that knows nothing is right too, and worth nothing. The share is 0.7, with a standard deviation of 0.05.
     expect(known / total).toBeGreaterThan(0.45);

@@ -26,6 +26,7 @@ export interface FileReport {
 export function readFileReport(input: Reader, of: FileScript, names: readonly string[]): FileReport | undefined {
   const umask = Number.parseInt(input.until('\n'), 8);
   const states = input.until('\n');
+  const viaLinks = input.until('\n');
   if (states.length !== names.length) return undefined;
   const stats = readStats(input, states);
   const identity = stats.self;
@@ -40,12 +41,13 @@ export function readFileReport(input: Reader, of: FileScript, names: readonly st
     const number = index + 1;
     if (state === 'd') return 'denied';
     const stat = stats.files.get(number);
+    const via = viaLinks[index] === '1' ? { viaLink: true as const } : {};
     if (stat === undefined) {
       if (state === 'e' || state === 'f') return 'gone';
       const parent = stats.parents.get(number);
-      if (parent === undefined) return { exists: false, parentMissing: state === 'p' };
+      if (parent === undefined) return { exists: false, parentMissing: state === 'p', ...via };
       const { mode, gid, group } = parent;
-      return { exists: false, parentMissing: state === 'p', parent: { mode, gid, group } };
+      return { exists: false, parentMissing: state === 'p', parent: { mode, gid, group }, ...via };
     }
     const target = targets.get(number);
     const place = places.get(number);
@@ -53,6 +55,7 @@ export function readFileReport(input: Reader, of: FileScript, names: readonly st
     if ((stat.type === 'link' && target === undefined) || place === '') return 'changing';
     return {
       ...stat,
+      ...via,
       hashes: hashes.get(number) ?? {},
       ...(target === undefined ? {} : { target }),
       ...(place === undefined ? {} : { place }),

@@ -10,6 +10,7 @@ import { quickSumOf } from '../sum.ts';
  * - the umask;
  * - a line with one letter per path: `e` exists, `f` is a followed symlink, `b` is a broken symlink, `a` is absent, `p`
  *   has a parent that is absent or not a directory, `d` is below a directory that the user may not search;
+ * - a line with one digit per path: `1` if it leads through a symlink, otherwise `0`;
  * - a line of `stat` for each `e`, for the nearest directory above each `a` and `p`, and for /proc/self (the identity
  *   of the shell), in that order, then one for each `f`; `-` if the file has disappeared;
  * - terminated by NUL: the targets of the symlinks, then an empty one; then the resolved paths of the followed
@@ -34,8 +35,10 @@ export const hashNames = ['md5', 'sha1', 'sha256', 'sha512'] as const satisfies 
 const statFormat = '%f %s %u %g %Y %X %Z %i %d %h %U:%G';
 
 const survey = (followFrom: number): string => `umask
-n=0 s= a= b= x= y=
-for p do n=$((n+1))
+n=0 s= a= b= x= y= u=
+for p do n=$((n+1)) q=$p
+[ ${followFrom} -le $n ] || q=\${p%/*}
+until [ -L "$q" ] && c=1; do case $q in */*) q=\${q%/*};; *) c=0; break;; esac; done; u=$u$c
 if [ ${followFrom} -le $n ] && [ -L "$p" ] && [ -e "$p" ]; then s=\${s}f b="$b \\"\\\${$n}\\"" y="$y $n"
 elif [ ${followFrom} -le $n ] && [ -L "$p" ]; then s=\${s}b
 elif [ -e "$p" ] || { [ $n -lt ${followFrom} ] && [ -L "$p" ]; }; then s=\${s}e a="$a \\"\\\${$n}\\"" x="$x $n"
@@ -47,7 +50,7 @@ s=$s$c
 if [ $c != d ]; then eval "q$n=\\$q" && a="$a \\"\\$q$n/.\\"" x="$x 0"; fi
 fi
 done
-echo "$s"
+echo "$s"; echo "$u"
 c() { c=$#; }
 l='
 '

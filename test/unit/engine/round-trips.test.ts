@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createPlays, tasks } from '../../rig/plays.ts';
 import { runPlay } from '../../rig/run-play.ts';
@@ -62,5 +64,37 @@ describe('round trips', () => {
       "- shell: sleep 2\n- shell: test $(( $(date +%s) - {{ '%s' | strftime }} )) -lt 2\n  changed_when: false",
     );
     expect((await play(yaml)).outcome.hosts['h1']).toMatchObject({ ok: 2, roundTrips: 2 });
+  });
+});
+
+describe('neighboring tasks that reach one file by two paths', () => {
+  const write = (path: string): string => `- copy: {dest: "{{ root }}/${path}", content: new}`;
+  const keep = (path: string): string =>
+    `- copy: {dest: "{{ root }}/${path}", content: lost, force: false, follow: true}`;
+  const run = async (setup: string, ...steps: readonly string[]) => {
+    const prepare = `- shell: 'cd {{ root }} && mkdir real && ${setup}'\n- meta: flush_handlers`;
+    return play(tasks([prepare, ...steps].join('\n')));
+  };
+
+  it.each([
+    ['a symlink to its directory', 'ln -s real other', write('real/f'), keep('other/f')],
+    ['a symlink to its directory, which is used first', 'ln -s real other', write('other/f'), keep('real/f')],
+    ['a dangling symlink', 'ln -s real/f other', write('real/f'), keep('other')],
+    ['".."', 'mkdir other', write('real/f'), keep('other/../real/f')],
+  ])('do not overwrite what the first has written: %s', async (_, setup, first, second) => {
+    const { dir } = await run(setup, first, second);
+    expect(readFileSync(join(dir, 'hosts/h1/real/f'), 'utf8')).toBe('new');
+  });
+
+  it('see the file that the first has written in a pattern that leads through a symlink', async () => {
+    const remove = '- shell: {cmd: "rm {{ root }}/other/f", removes: "{{ root }}/other/f"}';
+    const { dir } = await run('ln -s real other', write('real/f'), remove);
+    expect(readdirSync(join(dir, 'hosts/h1/real'))).toEqual([]);
+  });
+
+  it('see the mode that the first has given to a hard link', async () => {
+    const mode = (path: string, bits: string): string => `- file: {path: "{{ root }}/${path}", mode: "${bits}"}`;
+    const { dir } = await run('touch a && chmod 600 a && ln a b', mode('a', '0666'), mode('b', '0600'));
+    expect(statSync(join(dir, 'hosts/h1/b')).mode & 0o777).toBe(0o600);
   });
 });
