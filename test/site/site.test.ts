@@ -10,7 +10,7 @@ import { type BrowserPage, inBrowser, noBrowserReason } from '../rig/browser.ts'
 import { skipFor } from '../rig/selection.ts';
 import { pagesBelow, project } from '../unit/docs/pages.ts';
 
-/** What an operator types into the search, and the page of the first hit. */
+/** What an operator types into the search, and the page of the first hit, with its section where that matters. */
 const searches = {
   upgrade: 'guide/upgrading',
   backup: 'guide/backups',
@@ -21,6 +21,8 @@ const searches = {
   upgrading: 'guide/upgrading',
   airgap: 'guide/offline',
   'how do I back up etcd': 'guide/backups',
+  'two control planes down': 'guide/disaster-recovery#two-of-three-control-planes-are-down-or-dead',
+  'two of three control planes dead': 'guide/disaster-recovery#two-of-three-control-planes-are-down-or-dead',
   lb_health_port: 'reference/settings',
   lineinfile: 'reference/modules/lineinfile',
 };
@@ -75,11 +77,12 @@ describe('The site in Chromium', skipFor(noBrowserReason), () => {
       await open(page, '/index.html');
       await page.evaluate(`document.querySelector('#local-search button').click()`);
       await until(page, `document.activeElement.id === 'localsearch-input'`);
-      const first = `document.querySelector('a.result')?.pathname`;
+      const first = `document.querySelector('a.result')?.getAttribute('href')`;
       for (const [text, expected] of Object.entries(searches)) {
         await page.send('Input.insertText', { text });
         await until(page, first);
-        expect.soft(await page.evaluate(first), text).toBe(`/${expected}.html`);
+        const found = String(await page.evaluate(first)).replace('.html', '');
+        expect.soft(expected.includes('#') ? found : found.split('#')[0], text).toBe(`/${expected}`);
         await page.evaluate(`document.querySelector('.clear-button').click()`);
         await until(page, `!${first}`);
       }
