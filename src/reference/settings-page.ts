@@ -12,7 +12,7 @@ export function settingsPage(): Page {
       {
         kind: 'text',
         text: [
-          'Set them in the inventory, in `group_vars` or `host_vars`, or with `-e`.',
+          'Set them in the inventory, `group_vars` or `host_vars`. The next run reverts a value given only with `-e`.',
           'A setting has one value in the whole cluster, unless it is marked "per host".',
           'Mappings merge over all their definitions, and `null` removes a key.',
         ].join('\n'),

@@ -69,7 +69,7 @@ export const cluster = {
         .default([]),
       {
         description:
-          'Public keys of age. With one, etcd-snapshot.yml saves a complete backup with the keys of the cluster, and encrypts it.',
+          'The public keys that backups are encrypted to, as age-keygen prints them (age1...). If you set one, backups also contain the CAs and keys of the cluster.',
         change: 'New backups are encrypted to them.',
         // A private key may be given by mistake.
         secret: true,
