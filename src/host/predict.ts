@@ -37,7 +37,8 @@ export function predict(before: Facts, change: Change, likely = false): Facts {
     case 'set-attributes':
       return afterPath(throughLink(facts, change.path, change.follow, likely), setAttributesEffect(facts, change));
     case 'make-link':
-      return afterPath(facts, makeLinkEffect(facts, change));
+      // A hard link also changes its source.
+      return change.hard && !likely ? noFileKnown(facts) : afterPath(facts, makeLinkEffect(facts, change));
     case 'remove':
       return afterPath(facts, removeEffect(facts, change.path));
     case 'rename':

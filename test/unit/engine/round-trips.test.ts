@@ -92,6 +92,13 @@ describe('neighboring tasks that reach one file by two paths', () => {
     expect(readdirSync(join(dir, 'hosts/h1/real'))).toEqual([]);
   });
 
+  it('see the hard link that the first has created', async () => {
+    const link = '- file: {path: "{{ root }}/b", src: "{{ root }}/a", state: hard}';
+    const stat = '- {stat: {path: "{{ root }}/a"}, register: a}';
+    const { dir } = await run('touch a', link, stat, '- copy: {dest: "{{ root }}/n", content: "n{{ a.stat.nlink }}"}');
+    expect(readFileSync(join(dir, 'hosts/h1/n'), 'utf8')).toBe('n2');
+  });
+
   it('see the mode that the first has given to a hard link', async () => {
     const mode = (path: string, bits: string): string => `- file: {path: "{{ root }}/${path}", mode: "${bits}"}`;
     const { dir } = await run('touch a && chmod 600 a && ln a b', mode('a', '0666'), mode('b', '0600'));
