@@ -14,6 +14,7 @@ import nodeInfo from '../../cluster/survey/steps/node_info.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { ask, isUnreachable, questionsOf } from '../read-only/ask.ts';
 import { type DescribedHost, describedHosts } from '../read-only/described-hosts.ts';
+import { projectStateOf } from './project-state.ts';
 
 /** Lists the hosts of the cluster regardless of `--limit`. They use the connections of the run, and log in as in the play. */
 export function surveyedHosts(run: RunContext, play: Play): Promise<Result<readonly DescribedHost[], string>> {
@@ -46,7 +47,7 @@ export async function survey(hosts: readonly DescribedHost[], forks: number, pat
     apiOf(hosts.find(({ node }) => node.name === contact && ready.includes(contact))),
     limit.map(asked, async (host) => ({ ...host, blocked: await blockedPorts(host, ready) })),
   ]);
-  return judgeCluster(first.cluster, probed, api);
+  return judgeCluster(first.cluster, probed, api, projectStateOf(first.cluster, first.shell.clock.now()));
 }
 
 /** A host that hangs, or never stops answering, must not hold up the survey of the others. */

@@ -22,6 +22,20 @@ export const trustedIn = (text: string, cluster: string): readonly string[] =>
     name === cluster ? fingerprint : [],
   );
 
+/** Precedes the creation of a cluster. The CAs above it still vouch for backups, but they belong to former clusters. */
+const newClusterLine = (cluster: string): string => `# A new cluster ${cluster} begins here.\n`;
+
+/** Returns the CAs by which the project recognizes its cluster. None is known until the newest cluster has its own line. */
+export function ownCasIn(text: string, cluster: string): readonly string[] {
+  const newest = text.split(newClusterLine(cluster).trimEnd()).at(-1) ?? '';
+  // A restore can bring a former cluster back.
+  return trustedIn(newest, cluster).length === 0 ? [] : trustedIn(text, cluster);
+}
+
+/** Returns what must be appended to the text of that file before a cluster is created. */
+export const newClusterText = (text: string, cluster: string): string =>
+  ownCasIn(text, cluster).length === 0 ? '' : (text.endsWith('\n') ? '' : '\n') + newClusterLine(cluster);
+
 /** Returns what must be appended to the text of that file so that it lists these CAs. */
 export function trustingText(text: string, cluster: string, pem: string): string {
   const missing = certificateFingerprints(pem).filter((one) => !trustedIn(text, cluster).includes(one));

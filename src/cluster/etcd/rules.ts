@@ -1,5 +1,6 @@
 import { isMemberAt } from '../../ha/etcd-status.ts';
 import { majorityOf } from '../../ha/quorum.ts';
+import { restoring } from '../backup/advice.ts';
 import { advised } from '../judge/advised.ts';
 import type { ApiServer } from '../settings/model.ts';
 import type { Etcd, EtcdStorage, NodeState } from '../survey/state.ts';
@@ -50,7 +51,7 @@ export function replacementObstacle(
 
 /** How etcd and its database end at the start if the data directory is damaged or emptied. */
 const damage =
-  /crc mismatch|invalid database|checksum error|assertion failed|invalid page type|already freed|freepages|already been bootstrapped|failed to recover v3 backend|tocommit\(\d+\) is out of range/;
+  /crc mismatch|invalid database|checksum error|assertion failed|invalid page type|already freed|freepages|already been bootstrapped|failed to recover v3 backend|tocommit\(\d+\) is out of range|failed to (open|read) WAL|failed to find database snapshot|unexpected fault address/;
 
 export const hasDamagedEtcd = ({ health }: NodeState): boolean => damage.test(health?.crashes['etcd'] ?? '');
 
@@ -202,6 +203,9 @@ function nothingLeft(views: readonly NodeView[], all: readonly string[]): readon
   const playbook = 'restore-cluster.yml';
   if (areNew && !isSilent)
     return onAll({ playbook, reason: 'all control planes are lost: the workers belong to a cluster that none has' });
+  const [first] = answering;
+  if (first !== undefined && !isSilent && answering.every(({ state }) => state.joined))
+    return onAll(restoring(first.project, 'no member of etcd has data that it can read'));
   const reason = 'no control plane with the data of etcd answers. Bring them back. If they are lost for good';
   return areNew
     ? onAll({ playbook, reason: `${reason}, replace them in the inventory, and restore a backup` })

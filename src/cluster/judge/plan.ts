@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Fault } from './finding-codes.ts';
-import { ClusterState, type NodeState } from '../survey/state.ts';
+import { ClusterState, type NodeState, type ProjectState } from '../survey/state.ts';
 import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
 import * as controlPlane from '../control-plane/rules.ts';
 import * as nodes from '../kubelet/rules.ts';
@@ -134,7 +134,12 @@ export function contactOf(hosts: readonly AskedHost[]): string {
 }
 
 /** Finds what is broken and what is due, for `hlb plan`. `hosts` have the order of the inventory. */
-export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], api: ClusterState): Judged {
+export function judgeCluster(
+  cluster: RuleCluster,
+  hosts: readonly AskedHost[],
+  api: ClusterState,
+  project: ProjectState,
+): Judged {
   const lost = hosts.flatMap(({ node, state }) => ('unreachable' in state ? [{ node, state }] : []));
   const reached = reachedIn(hosts);
   const controlPlanes = reached.filter(({ node }) => node.is_control_plane);
@@ -142,6 +147,7 @@ export function judgeCluster(cluster: RuleCluster, hosts: readonly AskedHost[], 
   const common = {
     cluster,
     api,
+    project,
     ready,
     contact: ready.includes(contact) ? contact : undefined,
     clusterExists: controlPlanes.some(({ state }) => state.joined),

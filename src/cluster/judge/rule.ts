@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { ClusterModel, NodeModel } from '../settings/model.ts';
-import type { ClusterState, KubeNode, NodeState, Unreachable } from '../survey/state.ts';
+import type { ClusterState, KubeNode, NodeState, ProjectState, Unreachable } from '../survey/state.ts';
 import type { Work } from './finding.ts';
 
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
@@ -48,6 +48,7 @@ export interface NodeView {
   readonly node: RuleNode;
   readonly state: NodeState;
   readonly api: ClusterState;
+  readonly project: ProjectState;
   /** Undefined if the API has no Node of this host, or has not answered. */
   readonly kubeNode: KubeNode | undefined;
   /** Whether a control plane has joined a cluster. */

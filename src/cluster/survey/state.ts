@@ -244,3 +244,13 @@ export const Unreachable = z.object({
   logged_in: z.boolean().exactOptional(),
 });
 export type Unreachable = z.output<typeof Unreachable>;
+
+/** What the files of the project say about its cluster. */
+export interface ProjectState {
+  /** The file name of the backup that a restore would take. */
+  readonly backup: string | undefined;
+  /** Whether the settings name the private key of complete backups. */
+  readonly hasIdentity: boolean;
+  /** The fingerprints of the CAs that its cluster has had; empty if it has recorded none. */
+  readonly cas: readonly string[];
+}

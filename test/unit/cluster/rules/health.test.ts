@@ -107,6 +107,26 @@ describe('without a ready API server', () => {
     ]);
   });
 
+  it.each<readonly [NonNullable<Case['project']>, object]>([
+    [{ backup: 'a.db' }, { playbook: 'etcd-restore.yml', vars: { snapshot: 'a.db' }, allow: 'backup/unverified' }],
+    [
+      { backup: 'a.age', hasIdentity: true },
+      { playbook: 'etcd-restore.yml', vars: { snapshot: 'a.age' } },
+    ],
+    [{ backup: 'a.age' }, { advice: expect.stringContaining('hlb restore a.age --identity FILE') }],
+    [{}, { advice: expect.stringContaining('hlb restore FILE') }],
+  ])('advises the restore that %j permits if all data is damaged', async (project, remedy) => {
+    const damaged = { ...waiting, ...having({ crashes: { etcd: 'panic: assertion failed' } }) };
+    const { findings } = await judged({ ...without({ cp1: damaged, cp2: damaged, cp3: damaged }), project });
+    const rest = {
+      host: 'cp3',
+      kind: 'broken',
+      code: 'etcd/no-quorum',
+      reason: starting('no member of etcd has data'),
+    };
+    expect(findings.at(-1)).toEqual({ ...rest, ...remedy });
+  });
+
   it('names only the repair that brings the quorum back', async () => {
     expect(await found(without({ cp1: 'unreachable', cp2: { ...waiting, kubelet_healthy: false } }))).toEqual([
       starting('broken cp1 -: it cannot be reached'),

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { type Judged, judgeCluster } from '../../../../src/cluster/judge/plan.ts';
 import type { NodeView } from '../../../../src/cluster/judge/rule.ts';
-import type { ClusterState, NodeHealth, NodeState } from '../../../../src/cluster/survey/state.ts';
+import type { ClusterState, NodeHealth, NodeState, ProjectState } from '../../../../src/cluster/survey/state.ts';
 import { api, healthy, hosts, inventory } from './states.ts';
 
 /** How a case differs from the healthy cluster. */
@@ -11,6 +11,7 @@ export interface Case {
   readonly states?: Readonly<Record<string, Partial<NodeState> | 'unreachable'>>;
   readonly blocked?: Readonly<Record<string, NodeView['blocked']>>;
   readonly api?: Partial<ClusterState>;
+  readonly project?: Partial<ProjectState>;
 }
 
 export async function judged(one: Case): Promise<Judged> {
@@ -21,7 +22,12 @@ export async function judged(one: Case): Promise<Judged> {
       ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
       : { node: node(name), state: { ...healthy(name), ...state }, blocked: one.blocked?.[name] ?? [] };
   });
-  return judgeCluster(cluster, asked, { ...api, ...one.api });
+  return judgeCluster(
+    cluster,
+    asked,
+    { ...api, ...one.api },
+    { backup: undefined, hasIdentity: false, cas: [], ...one.project },
+  );
 }
 
 /** Returns each finding as "kind host playbook: reason". */
