@@ -46,6 +46,7 @@ export const suites: readonly Suite[] = [
   suite('system', 'stories', 'k8s/stories'),
 
   suite('all', 'worst-day', 'k8s/worst-day'),
+  suite('all', 'search', 'k8s/search'),
   suite('all', 'workloads', 'k8s/workloads'),
   suite('all', 'upgrades', 'k8s/upgrades'),
   suite('all', 'restore', 'k8s/restore'),
