@@ -44,8 +44,10 @@ const isWaived = ({ nodes }: BatchView, workload: Workload): boolean =>
   nodes.some((node) => acceptsDowntime(node, workload));
 
 function whyUnready({ pods, title }: Workload): string {
-  const pod = pods.find((one) => !isReady(one) && one.endsAt === undefined);
-  return pod === undefined ? `${title} has no new pod yet` : `${titleOf(pod)} is not ready: ${pod.problem}`;
+  const unready = pods.filter((one) => !isReady(one) && one.endsAt === undefined);
+  const pod = unready.find((one) => one.isUnschedulable) ?? unready[0];
+  if (pod === undefined) return `${title} has no new pod yet`;
+  return `${titleOf(pod)} is ${pod.isUnschedulable ? 'Pending' : 'not ready'}: ${pod.problem}`;
 }
 
 /** Returns the number of pods that must stay ready: half of them, or fewer only as the plan has announced. */
@@ -93,7 +95,22 @@ function noted(view: BatchView, workloads: ReadonlyMap<string, Workload>, leavin
       delete downSince[id];
     }
   }
-  return { ...progress, moved: [...new Set([...progress.moved, ...Object.keys(owed)])] };
+  return progress;
+}
+
+/** Ends the wait for a batch, and notes which workloads have their ready pods again, and which do not. */
+function concluded(progress: Progress, workloads: ReadonlyMap<string, Workload>): Progress {
+  const moved = new Set(progress.moved);
+  const unready: Progress['unready'] = {};
+  for (const workload of workloads.values()) {
+    const { id, ready, replicas } = workload;
+    const owed = Math.min(replicas, Math.max(progress.owed[id] ?? 0, progress.unready[id]?.owed ?? 0));
+    if (ready.length < owed) {
+      unready[id] = { owed, reason: whyUnready(workload) };
+      moved.delete(id);
+    } else if (owed > 0) moved.add(id);
+  }
+  return { ...progress, owed: {}, moved: [...moved], unready };
 }
 
 /**
@@ -172,7 +189,12 @@ export function settleStep(view: BatchView): Step {
       (returns || !one.pods.some((pod) => pod.isUnschedulable)),
   );
   const waiting = [...late.map(whyUnready), ...(returns ? view.unmet : [])];
-  return { actions: [], waiting, warnings: [], progress: waiting.length === 0 ? { ...progress, owed: {} } : progress };
+  return {
+    actions: [],
+    waiting,
+    warnings: [],
+    progress: waiting.length === 0 ? concluded(progress, workloads) : progress,
+  };
 }
 
 /** Before a cordon, waits for the conditions, and for the workloads that an earlier run has moved off other nodes. */
@@ -184,17 +206,19 @@ export function admitStep(view: BatchView): Step {
 }
 
 /** Returns a line such as `Workloads: 14 moved, 1 interrupted as announced (shop/cart, 12 s)`. */
-export function recapOf({ moved, downSince, downSeconds }: Progress, { keeps }: Announced): string {
+export function recapOf({ moved, unready, downSince, downSeconds }: Progress, { keeps }: Announced): string {
   const down = Object.keys({ ...downSeconds, ...downSince });
   const part = (how: string, isAnnounced: boolean): readonly string[] => {
     const ids = down.filter((id) => (keeps[id] === 0) === isAnnounced);
     const each = ids.map((id) => `${titleOfId(id)}, ${id in downSince ? 'not ready yet' : `${downSeconds[id]} s`}`);
     return ids.length === 0 ? [] : [`${ids.length} interrupted ${how} (${someOf(each)})`];
   };
+  const reasons = Object.values(unready).map(({ reason }) => reason);
   return [
     `Workloads: ${moved.filter((id) => !down.includes(id)).length} moved`,
     ...(down.length === 0 ? ['none interrupted'] : []),
     ...part('as announced', true),
     ...part('outside the plan', false),
+    ...(reasons.length === 0 ? [] : [`${reasons.length} not ready (${someOf(reasons)})`]),
   ].join(', ');
 }

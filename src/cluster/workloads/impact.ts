@@ -3,14 +3,13 @@ import { someOf } from '../../core/some-of.ts';
 import { allows } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { KubeNode } from '../survey/state.ts';
+import { createPlacement, mayRunOn, meets, type Placement, tolerates } from './placement.ts';
 import {
   amountOf,
   halfOf,
   idOf,
   isEvictable,
-  type NodeTerms,
   type Pod,
-  selects,
   surgeAnnotation,
   titleOf,
   type Volume,
@@ -19,8 +18,8 @@ import {
   type WorkloadState,
 } from './state.ts';
 
-// Predicts which workloads the drains of a run interrupt. It ignores affinities between pods, and so errs on the side of
-// "it fits". A drain then stops instead of interrupting a workload of several replicas.
+// Predicts which workloads the drains of a run interrupt. The scheduler may choose other nodes than this prediction. A drain
+// then stops instead of interrupting a workload of several replicas.
 
 export type DrainedNode = Pick<NodeModel, 'name' | 'node_name' | 'allow' | 'drain_timeout'>;
 
@@ -44,30 +43,7 @@ export type Afterwards = (typeof afterDrain)[number];
 export const acceptsDowntime = (node: Pick<NodeModel, 'allow'>, { title }: Workload): boolean =>
   allows(node, 'drain/downtime') || allows(node, `drain/downtime:${title}`);
 
-const tolerates = ({ tolerations }: Pod, { key, value, effect }: KubeNode['taints'][number]): boolean =>
-  effect === 'PreferNoSchedule' ||
-  tolerations.some(
-    (one) =>
-      [key, ''].includes(one.key) &&
-      [effect, ''].includes(one.effect) &&
-      (one.operator === 'Exists' || one.value === value),
-  );
-
 const cordon = { key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' };
-
-const meets = (terms: NodeTerms, name: string, { labels }: KubeNode): boolean =>
-  terms.length === 0 ||
-  terms.some(
-    (term) => selects(term, labels) && selects({ matchExpressions: term.matchFields }, { 'metadata.name': name }),
-  );
-
-/** hlb uncordons the nodes that it has cordoned. */
-const mayRunOn = (pod: Pod, name: string, node: KubeNode): boolean =>
-  selects({ matchLabels: pod.nodeSelector }, node.labels) &&
-  meets(pod.nodeTerms, name, node) &&
-  node.taints.every(
-    (one) => tolerates(pod, one) || (node.cordoned_by_hlb && one.key.startsWith('node.kubernetes.io/')),
-  );
 
 /** The requests on each node, by "node resource". */
 type Usage = Map<string, number>;
@@ -85,7 +61,12 @@ type VolumesOf = (pod: Pod) => readonly Volume[];
 const turnOf = ({ afterwards }: DrainView, { node }: Pod): string => (afterwards === 'returns' ? node : '');
 
 /** Returns the pods that no other node can take, each with the reason. */
-function strandedPods(view: DrainView, evicted: readonly Pod[], volumesOf: VolumesOf): ReadonlyMap<Pod, string> {
+function strandedPods(
+  view: DrainView,
+  evicted: readonly Pod[],
+  volumesOf: VolumesOf,
+  placement: Placement,
+): ReadonlyMap<Pod, string> {
   const gone = new Set(view.afterwards === 'returns' ? [] : view.drained.map((one) => one.node_name));
   const nodes = Object.entries(view.nodes).filter(([name]) => !gone.has(name));
   const [used, turns, stranded] = [new Map<string, number>(), new Map<string, Pod[]>(), new Map<Pod, string>()];
@@ -93,7 +74,11 @@ function strandedPods(view: DrainView, evicted: readonly Pod[], volumesOf: Volum
   for (const pod of evicted) addTo(turns, turnOf(view, pod), pod);
   for (const pods of turns.values()) {
     const added: Usage = new Map();
-    for (const pod of pods) {
+    const replacements = new Map<Pod, string | undefined>(pods.map((pod) => [pod, undefined]));
+    const cordoned = new Set([...gone, ...pods.map(({ node }) => node)]);
+    // A pod with an affinity follows its partners, so those are placed first.
+    for (const pod of pods.toSorted((one, other) => one.affinity.length - other.affinity.length)) {
+      const rules = placement.rulesOf(pod, { replacements, cordoned });
       type Test = (entry: readonly [string, KubeNode]) => boolean;
       const matches: Test = ([name, node]) => name !== pod.node && mayRunOn(pod, name, node);
       const mounts: Test = (one) => matches(one) && volumesOf(pod).every(({ nodeTerms }) => meets(nodeTerms, ...one));
@@ -102,9 +87,14 @@ function strandedPods(view: DrainView, evicted: readonly Pod[], volumesOf: Volum
           const key = `${name} ${resource}`;
           return amount + (used.get(key) ?? 0) + (added.get(key) ?? 0) <= amountOf(allocatable[resource] ?? '0');
         });
-      const [target] = nodes.find((one) => mounts(one) && hasRoom(one)) ?? [];
+      const fits: Test = (one) => mounts(one) && hasRoom(one);
+      const [target] = nodes.find((one) => rules.every(({ admits }) => admits(one[0])) && fits(one)) ?? [];
+      replacements.set(pod, target);
+      const [rejected] = (target === undefined ? nodes.find(fits) : undefined) ?? [];
+      const broken = rejected === undefined ? undefined : rules.find(({ admits }) => !admits(rejected));
       if (tolerates(pod, cordon)) stranded.set(pod, 'its replacement may start on the cordoned node');
       else if (target !== undefined) addUsage(added, target, pod);
+      else if (broken !== undefined) stranded.set(pod, broken.reason);
       else if (nodes.some(mounts)) stranded.set(pod, noRoom);
       else if (nodes.some(matches)) stranded.set(pod, 'its volume is local');
       else stranded.set(pod, 'no other node matches its selectors and tolerations');
@@ -124,8 +114,8 @@ export const surgeCommand = ({ title }: Workload): string =>
 
 export interface Fate {
   readonly workload: Workload;
-  readonly kind: 'moves' | 'surges' | 'reduced' | 'interrupted' | 'unavailable';
-  /** Why it is reduced or interrupted, and how many ready pods it keeps. */
+  readonly kind: 'moves' | 'unpredictable' | 'surges' | 'reduced' | 'interrupted' | 'unavailable';
+  /** Why it is unpredictable, reduced or interrupted, and how many ready pods it keeps. */
   readonly reason?: string;
   readonly keeps?: number;
   readonly maySurge: boolean;
@@ -145,7 +135,8 @@ export function impactOf(view: DrainView): Impact {
   const volumesOf: VolumesOf = ({ namespace, claims }) =>
     claims.flatMap((name) => volumes.get(titleOf({ namespace, name })) ?? []);
   const evicted = view.pods.filter((pod) => drained.has(pod.node) && isEvictable(pod) && pod.endsAt === undefined);
-  const stranded = strandedPods(view, evicted, volumesOf);
+  const placement = createPlacement(view.pods, view.nodes);
+  const stranded = strandedPods(view, evicted, volumesOf, placement);
   const fateOf = (workload: Workload): Fate => {
     const { id, ready, replicas, controller } = workload;
     const isAccepted = view.drained.some((node) => acceptsDowntime(node, workload));
@@ -164,7 +155,10 @@ export function impactOf(view: DrainView): Impact {
     const [lost = []] = [...byTurn.values()].sort((one, other) => other.length - one.length);
     const [keeps, reason] = [serving.length - lost.length, lost[0]];
     if (reason !== undefined) return keeps === 0 ? interrupted(reason) : { ...common, kind: 'reduced', reason, keeps };
-    if (expected > 1 || serving.some((pod) => !drained.has(pod.node))) return { ...common, kind: 'moves' };
+    if (expected > 1 || serving.some((pod) => !drained.has(pod.node))) {
+      const [why] = workload.pods.flatMap((pod) => (drained.has(pod.node) && placement.whyUnpredictable(pod)) || []);
+      return why === undefined ? { ...common, kind: 'moves' } : { ...common, kind: 'unpredictable', reason: why };
+    }
     if (replicas > 1) return interrupted('only one of its replicas is ready');
     return maySurge ? { ...common, kind: 'surges' } : interrupted((wantsSurge && noSurge) || 'it has one replica');
   };
@@ -172,14 +166,17 @@ export function impactOf(view: DrainView): Impact {
   return { stranded, fates: [...workloadsIn(view).values()].filter(({ id }) => affected.has(id)).map(fateOf) };
 }
 
+function effectOf({ kind, keeps, workload }: Fate): string {
+  if (kind === 'unpredictable')
+    return 'Other replicas will serve, but hlb cannot predict whether a replacement finds a node';
+  return keeps === 0 ? 'Will be interrupted' : `Will have ${keeps} of ${workload.replicas} replicas without its nodes`;
+}
+
 /** Names every interrupted workload, however many there are, since the operator confirms them. */
 export function impactLines({ fates }: Impact): readonly string[] {
   const byReason = new Map<string, string[]>();
-  for (const { reason, keeps, workload } of fates) {
-    const effect =
-      keeps === 0 ? 'Will be interrupted' : `Will have ${keeps} of ${workload.replicas} replicas without its nodes`;
-    if (reason !== undefined) addTo(byReason, `${effect}, because ${reason}`, workload.title);
-  }
+  for (const fate of fates)
+    if (fate.reason !== undefined) addTo(byReason, `${effectOf(fate)}, because ${fate.reason}`, fate.workload.title);
   const line = (heading: string, wanted: Fate['kind']): readonly string[] => {
     const titles = fates
       .filter(({ kind }) => kind === wanted)

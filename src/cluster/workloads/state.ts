@@ -23,6 +23,27 @@ export type Selector = z.output<typeof Selector>;
 export const NodeTerms = z.array(z.object({ matchExpressions: Expressions, matchFields: Expressions })).default([]);
 export type NodeTerms = z.output<typeof NodeTerms>;
 
+/** A required term of a pod affinity or anti-affinity. The API server has merged its `matchLabelKeys` into the selector. */
+export const AffinityTerm = z.object({
+  topologyKey: z.string(),
+  labelSelector: Selector.optional(),
+  namespaces: names,
+  namespaceSelector: Selector.optional(),
+});
+export type AffinityTerm = z.output<typeof AffinityTerm>;
+
+export const Spread = z.object({
+  topologyKey: z.string(),
+  whenUnsatisfiable: z.string(),
+  maxSkew: z.int(),
+  minDomains: z.int().default(1),
+  labelSelector: Selector.optional(),
+  matchLabelKeys: names,
+  nodeAffinityPolicy: z.string().default('Honor'),
+  nodeTaintsPolicy: z.string().default('Ignore'),
+});
+export type Spread = z.output<typeof Spread>;
+
 /** A pod that has not ended, or whose deletion has not. */
 export interface Pod {
   readonly namespace: string;
@@ -52,6 +73,14 @@ export interface Pod {
   readonly nodeSelector: Labels;
   readonly nodeTerms: NodeTerms;
   readonly tolerations: readonly Readonly<Record<'key' | 'operator' | 'value' | 'effect', string>>[];
+  /** Only the topology spread constraints with DoNotSchedule. */
+  readonly spread: readonly Spread[];
+  readonly affinity: readonly AffinityTerm[];
+  readonly antiAffinity: readonly AffinityTerm[];
+  /** Such as "80/TCP". */
+  readonly hostPorts: readonly string[];
+  readonly scheduler: string;
+  readonly hasDeviceClaims: boolean;
 }
 
 const number = z.int().default(0);
@@ -138,7 +167,10 @@ export const Progress = z.object({
   pending: names,
   /** By workload, the number of pods that must be ready again. */
   owed: z.record(z.string(), z.int()).default({}),
+  /** The workloads whose replacements were seen ready. */
   moved: names,
+  /** The workloads that the run has not waited for, with the number of ready pods that they had, and why one is missing. */
+  unready: z.record(z.string(), z.object({ owed: z.int(), reason: z.string() })).default({}),
   downSince: z.record(z.string(), z.number()).default({}),
   downSeconds: z.record(z.string(), z.number()).default({}),
 });

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { ClusterModel } from '../../settings/model.ts';
 import { type Answer, answered, unanswered } from '../../survey/state.ts';
 import {
+  AffinityTerm,
   amountOf,
   Budget,
   Controller,
@@ -13,6 +14,7 @@ import {
   type Pod,
   Progress,
   Reference,
+  Spread,
   surgeLabel,
   text,
   titleOf,
@@ -89,6 +91,8 @@ const Condition = z.object({
   lastTransitionTime: z.string().nullish(),
 });
 
+const AffinityTerms = json(z.array(AffinityTerm).default([]));
+
 const Row = z.object({
   namespace: column('.metadata.namespace', text),
   name: column('.metadata.name', text),
@@ -116,6 +120,23 @@ const Row = z.object({
   tolerations: column(
     '.spec.tolerations[*]',
     several(z.object({ key: text, operator: text, value: text, effect: text })),
+  ),
+  spread: column(
+    '.spec.topologySpreadConstraints',
+    json(z.array(Spread).default([])).transform((all) =>
+      all.filter((one) => one.whenUnsatisfiable === 'DoNotSchedule'),
+    ),
+  ),
+  affinity: column('.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution', AffinityTerms),
+  antiAffinity: column('.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution', AffinityTerms),
+  hostPorts: column(
+    '.spec.containers[*].ports[?(@.hostPort)]',
+    several(z.object({ hostPort: z.int(), protocol: text }).transform((one) => `${one.hostPort}/${one.protocol}`)),
+  ),
+  scheduler: column('.spec.schedulerName', text),
+  hasDeviceClaims: column(
+    '.spec.resourceClaims[*].name',
+    text.transform((claims) => claims !== ''),
   ),
   priority: column('.spec.priority', text.transform(Number)),
   isBatch: column(
@@ -310,7 +331,8 @@ function selectorsOf(controllers: readonly Controller[]): readonly string[] {
 export function readBatch(ask: Ask, nodes: readonly string[], conditions: Conditions, now: number): WorkloadState {
   const [own, progress] = [nodes.flatMap((node) => podsAt(ask, { node })).filter(isEvictable), progressOf(ask, now)];
   const byNamespace = new Map<string, string[]>();
-  for (const id of new Set([...own.flatMap((pod) => idOf(pod) ?? []), ...Object.keys(progress.owed)].sort())) {
+  const awaited = Object.keys({ ...progress.owed, ...progress.unready });
+  for (const id of new Set([...own.flatMap((pod) => idOf(pod) ?? []), ...awaited].sort())) {
     const [kind, namespace = '', name] = id.split('/');
     addTo(byNamespace, namespace, `${kind}/${name}`);
   }

@@ -111,6 +111,34 @@ describe('after a drain', () => {
     expect(settleStep(viewOf(view)).waiting).toEqual([]);
   });
 
+  const recapAfter = (view: Partial<BatchView>): string =>
+    recapOf(settleStep(viewOf({ progress, ...view })).progress, Announced.parse({}));
+  const serving = pod({ node: 'n3' });
+  const pending = { ...unschedulable, problem: 'Unschedulable, 0/3 nodes are available' };
+
+  it.each<[string, Partial<BatchView>, string]>([
+    ['is ready', { pods: [serving, { ...starting, readySince: 1 }] }, '1 moved, none interrupted'],
+    [
+      'has no node',
+      { pods: [serving, pending], afterwards: 'cordoned' },
+      '0 moved, none interrupted, 1 not ready (shop/new is Pending: Unschedulable, 0/3 nodes are available)',
+    ],
+    [
+      'was not waited for',
+      { pods: [serving, starting], nodes: [drained(1, 'drain/downtime')] },
+      '0 moved, none interrupted, 1 not ready (shop/new is not ready: CrashLoopBackOff)',
+    ],
+    ['is no longer wanted', { controllers: [deployment(0)] }, '0 moved, none interrupted'],
+  ])('the recap says what was seen of a replacement that %s', (_, view, text) => {
+    expect(recapAfter(view)).toBe(`Workloads: ${text}`);
+  });
+
+  it('the recap counts a replacement that became ready during a later batch', () => {
+    const first = settleStep(viewOf({ progress, pods: [serving, pending], afterwards: 'cordoned' })).progress;
+    expect(recapAfter({ progress: first, pods: [serving, pending] })).toContain('0 moved, none interrupted, 1 not');
+    expect(recapAfter({ progress: first, pods: [serving, serving] })).toBe('Workloads: 1 moved, none interrupted');
+  });
+
   it('the recap has the length of each interruption', () => {
     const down = settleStep(viewOf({ progress, pods: [starting] })).progress;
     const back = settleStep(viewOf({ progress: down, now: 1060, pods: [pod({ readySince: 1012 })] })).progress;

@@ -53,6 +53,12 @@ export const pod = (changes: Partial<Pod> = {}): Pod => ({
   nodeSelector: {},
   nodeTerms: [],
   tolerations: [],
+  spread: [],
+  affinity: [],
+  antiAffinity: [],
+  hostPorts: [],
+  scheduler: 'default-scheduler',
+  hasDeviceClaims: false,
   ...changes,
 });
 

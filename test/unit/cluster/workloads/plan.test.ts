@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubeNode } from '../../../../src/cluster/survey/state.ts';
 import { type DrainedNode, type DrainView } from '../../../../src/cluster/workloads/impact.ts';
 import { judgeDrains } from '../../../../src/cluster/workloads/obstacles.ts';
-import { type Budget, type Pod, Progress } from '../../../../src/cluster/workloads/state.ts';
+import { AffinityTerm, type Budget, type Pod, Progress, Spread } from '../../../../src/cluster/workloads/state.ts';
 import { budget, deployment, drained, idle, pod, web } from './fixtures.ts';
 
 const sick = budget({ allowed: 0, healthy: 1 });
@@ -200,5 +200,64 @@ describe('the plan', () => {
 
   it('does not apply the override of one budget to another', () => {
     expect(judged({ budgets: [sick] }, { allow: ['drain/disruption-budget:shop/db'] }).obstacles).toHaveLength(1);
+  });
+});
+
+describe('a replica whose place depends on other pods', () => {
+  const labelSelector = { matchLabels: { app: 'web' } };
+  const term = (more: object = {}) => [AffinityTerm.parse({ topologyKey: 'host', labelSelector, ...more })];
+  const spread = (more: object = {}) => ({
+    spread: [
+      Spread.parse({ topologyKey: 'host', whenUnsatisfiable: 'DoNotSchedule', maxSkew: 1, labelSelector, ...more }),
+    ],
+  });
+  const node = (host: string, zone: string) => kubeNode({ labels: { host, zone } });
+  const two = { n1: node('n1', 'a'), n2: node('n2', 'b') };
+  const three = { ...two, n3: node('n3', 'b') };
+  const other = (changes: Partial<Pod>) =>
+    pod({ name: 'db', labels: { app: 'db' }, owner: { kind: 'DaemonSet', name: 'db' }, ...changes });
+  const nearDb = { affinity: term({ labelSelector: { matchLabels: { app: 'db' } } }) };
+  const lineOf = (own: Partial<Pod>, nodes: DrainView['nodes'], ...others: readonly Pod[]) =>
+    judged({
+      nodes,
+      afterwards: 'cordoned',
+      controllers: [deployment(2)],
+      pods: [pod(own), pod({ ...own, name: 'web-2', node: 'n2' }), ...others],
+    }).notices.find((line) => line.includes('shop/web'));
+  type Case = readonly [string, ...Parameters<typeof lineOf>];
+
+  it.each<Case>([
+    ['its topology spread constraint', spread(), two],
+    ['its topology spread constraint', spread({ topologyKey: 'zone' }), three],
+    ['its topology spread constraint', spread({ nodeTaintsPolicy: 'Honor', minDomains: 2 }), two],
+    ['its topology spread constraint', spread(), { ...two, n3: kubeNode() }],
+    ['its pod anti-affinity', { antiAffinity: term() }, two],
+    ['its pod anti-affinity', { antiAffinity: term({ topologyKey: 'zone' }) }, three],
+    ['the anti-affinity of other pods', {}, two, other({ node: 'n2', antiAffinity: term() })],
+    ['its pod affinity', nearDb, three, other({ node: 'n1' })],
+    ['its host port', { hostPorts: ['80/TCP'] }, two],
+  ])('is not promised a move if %s leaves it no node (%#)', (reason, ...view) => {
+    expect(lineOf(...view)).toContain(`Will have 1 of 2 replicas without its nodes, because ${reason}`);
+  });
+
+  it.each<Case>([
+    ['a free node is left for the spread', spread(), three],
+    ['the skew may be 2', spread({ maxSkew: 2 }), two],
+    ['the spread does not count cordoned nodes', spread({ nodeTaintsPolicy: 'Honor' }), two],
+    ['a free node is left for the anti-affinity', { antiAffinity: term() }, three],
+    ['the anti-affinity is about another namespace', { antiAffinity: term({ namespaces: ['db'] }) }, two],
+    ['its partner is on another node', nearDb, three, other({ node: 'n3' })],
+    ['its partner moves too', nearDb, three, other({ owner: { kind: 'StatefulSet', name: 'db' } })],
+    ['its host port is free elsewhere', { hostPorts: ['80/TCP'] }, three],
+  ])('moves if %s', (_, ...view) => {
+    expect(lineOf(...view)).toBe('Will move while other replicas serve: shop/web');
+  });
+
+  it.each<[string, Partial<Pod>]>([
+    ['it has its own scheduler', { scheduler: 'volcano' }],
+    ['it claims devices', { hasDeviceClaims: true }],
+    ['a pod affinity selects namespaces', { antiAffinity: term({ namespaceSelector: { matchLabels: { a: 'b' } } }) }],
+  ])('gets no prediction if %s', (reason, own) => {
+    expect(lineOf(own, three)).toContain(`hlb cannot predict whether a replacement finds a node, because ${reason}`);
   });
 });
