@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { ClusterModel, NodeModel } from '../settings/model.ts';
+import { flagOrderPatches } from './flag-order.ts';
 import { gracePeriodSeconds } from './graceful-shutdown.ts';
 
 /** The static pods that kubeadm creates on a control plane, in the order in which it upgrades them. */
@@ -152,6 +153,11 @@ export function patchesOf(
       const { extraEnvs: env = [] } = sectionOf(cluster, name);
       return env.length === 0 ? [] : [own(`${name}~hlb-env+strategic.json`, { spec: { containers: [{ name, env }] } })];
     }),
+    ...componentsIn(cluster).flatMap((name) =>
+      flagOrderPatches(name, sectionOf(cluster, name).extraArgs ?? []).map(([suffix, patch]) =>
+        own(`${name}~hlb-${suffix}`, patch),
+      ),
+    ),
     ...(grace === undefined ? [] : [own('kube-apiserver~hlb+merge.json', ofShutdown)]),
     ...(volumes.length === 0 ? [] : [own('etcd~hlb+strategic.json', { spec })]),
     ...ofKubelet,

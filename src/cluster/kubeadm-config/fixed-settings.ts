@@ -38,10 +38,8 @@ const hostPathOf = (volume: Json | undefined): Json | undefined =>
 function reasonOf(target: Target, { field, live, wanted }: Difference): string | undefined {
   const name = [target, ...pathOf(field)].join(' ');
   // https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#serviceaccount-token-volume-projection
-  if (
-    name === 'kube-apiserver flag service-account-issuer' &&
-    !listOf(live).some((one) => listOf(wanted).includes(one))
-  )
+  // The first issuer signs, so the tokens of running pods name it.
+  if (name === 'kube-apiserver flag service-account-issuer' && !listOf(wanted).includes(listOf(live)[0] ?? null))
     return 'The tokens of all pods would be refused. Give the flag a list, with the new issuer before the old one';
   // After each of these, the component reports that it is healthy, so no rollback would follow.
   // A restore by hand usually ends with another hostPath: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/

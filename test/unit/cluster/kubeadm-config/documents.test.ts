@@ -6,6 +6,7 @@ import {
   rejection,
 } from '../../../../src/cluster/kubeadm-config/documents.ts';
 import { addedVolumes, filesReadBy, patchesOf } from '../../../../src/cluster/kubeadm-config/files.ts';
+import { kubeletOrderProblem } from '../../../../src/cluster/kubeadm-config/flag-order.ts';
 import { kubeletFlagsIn, kubeletFlagsText, wantedKubeletFlags } from '../../../../src/cluster/kubeadm-config/node.ts';
 import type { JsonObject } from '../../../../src/core/value.ts';
 import { modelOf } from '../described.ts';
@@ -75,6 +76,36 @@ describe('The configuration for kubeadm', () => {
     expect(JSON.stringify([input('w1'), patches('w1')])).not.toMatch(/s3cret|a-flag/);
     expect(input('cp1')).not.toContain('s3cret');
     expect(patches('cp1').filter(({ text }) => text.includes('s3cret'))).toHaveLength(4);
+  });
+
+  it('restores the order of a repeated flag, which kubeadm would sort', async () => {
+    const patchesFor = async (...issuers: string[]) => {
+      const extraArgs = { 'service-account-issuer': issuers, 'tls-sni-cert-key': ['a', 'b'], v: 2 };
+      const { cluster, node } = await described({ kubeadm_config: { apiServer: { extraArgs } } });
+      return patchesOf(cluster, node('cp1'), { patches: [], files: [] })
+        .filter(({ name }) => name.includes('order'))
+        .map(({ name, text }): unknown => [name, JSON.parse(text)]);
+    };
+    const words = ['--service-account-issuer=new', '--service-account-issuer=kubernetes'];
+    expect(await patchesFor('new', 'kubernetes')).toEqual([
+      [
+        'kube-apiserver~hlb-order1+strategic.json',
+        { spec: { containers: [{ name: 'kube-apiserver', '$deleteFromPrimitiveList/command': words }] } },
+      ],
+      [
+        'kube-apiserver~hlb-order2+json.json',
+        words.map((value) => ({ op: 'add', path: '/spec/containers/0/command/-', value })),
+      ],
+    ]);
+    expect(await patchesFor('kubernetes', 'new')).toEqual([]);
+  });
+
+  it('is refused for a new kubelet whose repeated flag kubeadm would sort', async () => {
+    const problemOf = async (servers: string | string[]) =>
+      kubeletOrderProblem((await described({ kubelet_flags: { 'cluster-dns': servers } })).node('w1').kubelet_flags);
+    expect(await problemOf(['10.0.0.2', '10.0.0.1'])).toContain('"cluster-dns" in kubelet_flags');
+    expect(await problemOf(['10.0.0.1', '10.0.0.2'])).toBeUndefined();
+    expect(await problemOf('10.0.0.2,10.0.0.1')).toBeUndefined();
   });
 
   it('stores only the fields of kubelet that all nodes share, and patches the others', async () => {

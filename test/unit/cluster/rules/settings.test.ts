@@ -38,6 +38,7 @@ describe('A change that a running cluster cannot take', () => {
     ['kube-apiserver', 'flag encryption-provider-config', '/a', undefined, 'no longer read the encrypted Secrets'],
     ['kube-apiserver', 'flag encryption-provider-config', '/a', '/b', 'from /a, and would get /b'],
     ['kube-apiserver', 'flag service-account-issuer', 'a', 'b', 'The tokens of all pods'],
+    ['kube-apiserver', 'flag service-account-issuer', ['a', 'b'], 'b', 'The tokens of all pods'],
     ['etcd', 'flag data-dir', '/a', '/b', 'without its data'],
     ['etcd', 'flag wal-dir', undefined, '/b', 'without its data'],
     ['etcd', 'volume etcd-data', { hostPath: '/restored' }, { hostPath: '/var/lib/etcd' }, 'without its data'],

@@ -4,6 +4,7 @@ import type { Comparison, NodeTarget } from '../../comparison.ts';
 import { kubeadmInput, rejection, type Situation } from '../../documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../fields.ts';
 import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../files.ts';
+import { kubeletOrderProblem } from '../../flag-order.ts';
 import { filesOfRoot, isProfiling } from '../../hardening.ts';
 import { keysPathOfManifest } from '../../keys-path.ts';
 import {
@@ -217,6 +218,8 @@ for name in config ${componentsOf(p).join(' ')}; do printf '%s ' $name; base64 <
 /** Returns why kubeadm rejects the settings; undefined if it accepts them or is not installed. */
 export function rejectionOf(p: Rendering, sources: Sources, seen: Seen): string | undefined {
   if (sources.tooLarge !== undefined) return `Expected patches of at most 64 KiB, found the larger ${sources.tooLarge}`;
+  const unsorted = seen(joined).exists ? undefined : kubeletOrderProblem(p.node.kubelet_flags);
+  if (unsorted !== undefined) return unsorted;
   if (seen(kubeadmVersion).code !== 0) return undefined;
   const { code, stderr } = seen(renderQueryOf(p, sources, seen));
   return code === rejected ? rejection(stderr, { ...p.cluster.places, ...p.node.places }) : undefined;
