@@ -20,11 +20,33 @@
     despite: [pods, node/not-ready, api/unavailable]
     needs_stacked_etcd: true
 
+- name: Find out whether the key must be replaced
+  hosts: control_plane
+  any_errors_fatal: true
+  check_mode: true
+  tasks:
+    - name: Read the current keys
+      import_role:
+        name: encryption
+        tasks_from: decide
+
+    - name: Read the survey
+      import_role:
+        name: survey
+
+    # configure.yml sees that the API servers must restart only after the file of the keys was written.
+    - name: Check that the API servers can restart
+      import_role:
+        name: rollout_check
+      vars:
+        rollout_check_stops_api: true
+      when: encryption_plan.needs_flags
+
 - name: Add the new key to every API server
   hosts: control_plane
   any_errors_fatal: true
   tasks:
-    - name: Read the current keys and choose the new one
+    - name: Choose the new key
       import_role:
         name: encryption
 

@@ -21,6 +21,7 @@ describe('The files in playbooks/', () => {
   it("begin a role's own names with the name of the role", () => expect(shipped.withoutPrefix).toEqual([]));
   it('define no variable with the name of a setting', () => expect(shipped.hiddenSettings).toEqual([]));
   it('declare what each command disrupts', () => expect(shipped.undeclaredCommands).toEqual([]));
+  it('check only with what "hlb plan" finds too', () => expect(shipped.missingInPreview).toEqual([]));
 
   it('have at most 5 tasks that run a shell', () => {
     expect(shipped.shellTasks.length, shipped.shellTasks.join('\n')).toBeLessThanOrEqual(5);
@@ -31,6 +32,9 @@ describe('The search for broken conventions', () => {
   it('finds each of them, also in a file that no playbook imports', () => {
     const found = findings({
       'site.yml': '- hosts: all\n  vars: {web_page: 1}\n  vars_schema: {force: {type: bool}}\n  roles: [web]\n',
+      'late.yml':
+        '- {hosts: all, tasks: [{ping: {}, register: pong}]}\n- {import_playbook: check.yml, when: pong.ping}\n',
+      'check.yml': '- {hosts: all, check_mode: true, tasks: [{ping: {}}]}\n',
       'roles/db/tasks/main.yml': '- ping: {}\n',
       'roles/web/defaults/main.yml': 'web_size: "{{ web_body | length }}"\nforce: false\nlb_port: 1\n',
       'roles/web/vars/main.yml': 'web_body: "{{ web_page.stdout }}"\nhelper: 1\n',
@@ -62,6 +66,7 @@ describe('The search for broken conventions', () => {
       ],
       hiddenSettings: ['roles/web/defaults/main.yml:3:10 lb_port'],
       undeclaredCommands: ['roles/web/tasks/main.yml:1:3', `${other}:1:3`, `${other}:3:3`],
+      missingInPreview: ['check.yml:1:3 pong'],
       shellTasks: ['roles/web/tasks/main.yml:1:3', `${other}:1:3`, `${other}:3:3`],
     });
   });

@@ -9,7 +9,9 @@ import { formulasOf } from '../../../src/playbook/evaluated.ts';
 import { createLoading } from '../../../src/playbook/loading.ts';
 import { readPlaybook } from '../../../src/playbook/read/playbook.ts';
 import { readVariablesFile } from '../../../src/playbook/read/variables.ts';
-import type { Include, Role, Task } from '../../../src/playbook/tree.ts';
+import { tasksIn } from '../../../src/playbook/tasks-in.ts';
+import type { Include, Play, Role, Task } from '../../../src/playbook/tree.ts';
+import { constantOf } from '../../../src/vars/constant.ts';
 import type { Term, Variables } from '../../../src/vars/term.ts';
 import { termOf } from '../../../src/vars/term-of.ts';
 import { optionsOf } from '../playbook/harness.ts';
@@ -28,6 +30,7 @@ interface Definition {
 interface Tree {
   /** Errors of the loader. With one of them, a part of the tree may be missing. */
   readonly errors: readonly string[];
+  readonly playbooks: readonly (readonly Play[])[];
   readonly tasks: readonly Task[];
   readonly definitions: readonly Definition[];
   /** The names that a play or role declares in `vars_schema` or in its argument specification. */
@@ -50,8 +53,10 @@ function everyRoleFile(paths: readonly string[]): string {
 function readTree(texts: Texts): Tree {
   const paths = Object.keys(texts).filter((path) => path.endsWith('.yml') && !/\/(files|templates)\//.test(path));
   const loading = createLoading(optionsOf({ files: { ...texts, 'every-role.yml': everyRoleFile(paths) } }));
-  const playbooks = [...paths.filter((path) => !path.includes('/')), 'every-role.yml'];
-  const plays = playbooks.flatMap((path) => readPlaybook(loading, path).plays);
+  const playbooks = [...paths.filter((path) => !path.includes('/')), 'every-role.yml'].map(
+    (path) => readPlaybook(loading, path).plays,
+  );
+  const plays = playbooks.flat();
   const entries: (Task | Include)[] = [];
   const visitor: Parameters<typeof walk>[1] = {
     task: (task) => entries.push(task),
@@ -84,6 +89,7 @@ function readTree(texts: Texts): Tree {
       .all()
       .filter((one) => one.severity === 'error' || one.conditional === true)
       .map(({ at, message }) => `${at === undefined ? '' : placeText(at)}: ${message}`),
+    playbooks,
     tasks: entries.filter((entry) => entry.kind === 'task'),
     definitions,
     declared: new Set(schemas.flatMap((schema) => [...(schema?.options.keys() ?? [])])),
@@ -189,6 +195,37 @@ function runsShell(task: Task): boolean {
 const hidesDisruption = ({ module, disrupts }: Task): boolean =>
   ['command', 'shell', 'raw', 'script'].includes(module.name) && disrupts === undefined;
 
+const tasksOf = ({ sections }: Play): readonly Task[] => sections.flatMap(({ entries }) => tasksIn(entries));
+const onlyChecks = ({ keywords: { checkMode } }: Play): boolean =>
+  checkMode !== undefined && constantOf(checkMode) === true;
+
+/**
+ * "hlb plan" runs only the plays with `check_mode: true`. Returns the names that such a play reads, although only other
+ * plays set them: the plan would report the undefined name as a refusal.
+ */
+function missingInPreview(plays: readonly Play[]): readonly string[] {
+  const namesSetIn = (some: readonly Play[]) =>
+    some
+      .flatMap(tasksOf)
+      .flatMap(setBy)
+      .map(({ name }) => name);
+  const known = new Set(namesSetIn(plays.filter(onlyChecks)));
+  return plays.flatMap((play, index) => {
+    if (!onlyChecks(play)) return [];
+    const terms = tasksOf(play).flatMap((task) => [
+      ...argumentsOf(task).values(),
+      ...task.keywords.vars.flatMap((layer) => [...layer.values()].map(({ term }) => term)),
+    ]);
+    const read = new Set([
+      ...[play, ...tasksOf(play)].flatMap(({ keywords }) => keywords.when.flatMap(({ text }) => text.split(/\W+/))),
+      ...terms.flatMap(formulasOf).flatMap(({ names }) => names.variables.flatMap(({ name, path }) => [name, ...path])),
+    ]);
+    return namesSetIn(plays.slice(0, index))
+      .filter((name) => read.has(name) && !known.has(name))
+      .map((name) => `${placeText(play.at)} ${name}`);
+  });
+}
+
 /** Returns the places that break each convention. A file that several playbooks use is listed once. */
 export function findings(texts: Texts) {
   const tree = readTree(texts);
@@ -202,6 +239,7 @@ export function findings(texts: Texts) {
     withoutPrefix: once(withoutPrefix(tree, texts)),
     hiddenSettings: once(tree.definitions.filter(({ name }) => settings.has(name)).map(describe)),
     undeclaredCommands: once(tree.tasks.filter(hidesDisruption).map(({ at }) => placeText(at))),
+    missingInPreview: once(tree.playbooks.flatMap(missingInPreview)),
     shellTasks: once(tree.tasks.filter(runsShell).map(({ at }) => placeText(at))),
   };
 }
