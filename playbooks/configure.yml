@@ -57,6 +57,7 @@
   roles:
     - role: rollout_check
       rollout_check_drains: "{{ settings_node.evicts or (containerd_node.joined and containerd_node.restarts and containerd_node.evicts) }}"
+      rollout_check_restarts_kubelet: "{{ 'kubelet' in settings_node.due }}"
       rollout_check_stops_api: "{{ 'kube-apiserver' in settings_node.due }}"
       rollout_check_stops_etcd: "{{ 'etcd' in settings_node.due or (containerd_node.joined and containerd_node.restarts) }}"
 

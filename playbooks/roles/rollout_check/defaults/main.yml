@@ -2,6 +2,8 @@
 rollout_check_drains: false
 rollout_check_stops_api: false
 rollout_check_stops_etcd: false
+# Whether it restarts kubelet. Every rollout that drains a node does.
+rollout_check_restarts_kubelet: false
 # "upgrade" or "maintenance" also applies the rules for machines.
 rollout_check_machines: ""
 # What your own checks of this node have registered. They need "failed_when: false".

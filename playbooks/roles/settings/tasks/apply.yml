@@ -37,6 +37,14 @@
         part: kube-scheduler
       diff: false
 
+# A kubelet that runs without the API may not start again, and then no rollback brings it back.
+- name: Check that the node works before its kubelet restarts
+  node_prerequisites:
+    state: verified
+    timeout: 60
+  disrupts: nothing
+  when: "'kubelet' in settings_node.due and not ansible_check_mode"
+
 - name: Configure kubelet
   kubeadm_config:
     state: applied

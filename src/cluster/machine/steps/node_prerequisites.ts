@@ -12,7 +12,7 @@ import {
   unmetPrerequisites,
   wrongSysctls,
 } from '../prerequisites.ts';
-import { wait } from '../../../host/ask.ts';
+import { attempt, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
 import { parentOf } from '../../../host/path.ts';
@@ -22,15 +22,15 @@ import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, int, withDefault } from '../../../module/params.ts';
 import { plan, planOr, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubectlWords } from '../../../modules/lib/kubectl.ts';
+import { complaintOf, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
 import { bootFileQueries, inEffect, inEffectQueries, serviceLink, staleFiles } from '../host/prerequisites.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
   state: withDefault(
-    choice(['present', 'verified']),
+    choice(['present', 'verified', 'authenticated']),
     'present',
-    '`present`: set them, now and at boot. `verified`: fail unless they are in effect and the node reaches the API with the kubeconfig of its kubelet',
+    '`present`: set them, now and at boot. `verified`: fail unless they are in effect and the node reaches the API with the kubeconfig of its kubelet. `authenticated`: fail if the API rejects that kubeconfig',
   ),
   timeout: withDefault(int({ min: 0 }), 300, 'For `verified`: seconds to wait for the API'),
   cluster: clusterParam(PrerequisiteCluster),
@@ -100,6 +100,18 @@ function verified(p: Params, seen: Seen, context: Context): Plan {
   });
 }
 
+const loginQuery = attempt(kubectlQuery(kubeletKubeconfig, ['get', '--raw=/readyz']));
+
+/** An API that does not answer passes, since the operation may be its repair. No restart repairs rejected credentials. */
+function authenticated(seen: Seen): Plan {
+  const login = seen(loginQuery);
+  if (!login.answered || !/You must be logged in|\(Unauthorized\)/.test(login.fact.stderr))
+    return plan([], { why: 'the API does not reject the credentials of kubelet' });
+  return refuse(
+    `Expected the API to accept the credentials in ${kubeletKubeconfig}, found status 401, so kubelet would not work after its restart: ${complaintOf(login.fact)}\n  Repair the node first. "hlb plan" shows what is broken`,
+  );
+}
+
 export default defineStep({
   name: 'node_prerequisites',
   summary: 'Gives a node its kernel modules and kernel parameters, and keeps swap off at boot; or reads them back',
@@ -108,10 +120,13 @@ export default defineStep({
     keeps_swap: z.boolean().meta({ description: 'Whether `kubelet_config` allows swap, so that it must stay' }),
   }),
   convergence: (p) => (p.state === 'present' ? 'converges' : 'reads'),
-  observe: (p, _seen, _inputs, context) => [
-    ...(p.state === 'present' ? bootFileQueries(p) : [apiQuery(p, context)]),
-    ...inEffectQueries(p.node),
-  ],
-  plan: (p, seen, _inputs, context) => (p.state === 'present' ? present(p, seen) : verified(p, seen, context)),
+  observe: (p, _seen, _inputs, context) =>
+    p.state === 'authenticated'
+      ? [loginQuery]
+      : [...(p.state === 'present' ? bootFileQueries(p) : [apiQuery(p, context)]), ...inEffectQueries(p.node)],
+  plan: (p, seen, _inputs, context) => {
+    if (p.state === 'authenticated') return authenticated(seen);
+    return p.state === 'present' ? present(p, seen) : verified(p, seen, context);
+  },
   result: (p) => ({ keeps_swap: keepsSwap(p.node) }),
 });
