@@ -16,6 +16,7 @@ import type { System } from '../../system/system.ts';
 import { type Conclusion, createGate } from '../gate/gate.ts';
 import { unexpected } from '../unexpected.ts';
 import { commonRunOptions } from './common-run-options.ts';
+import { nextCommand, optionsForOperation } from './next-command.ts';
 import type { PlayOptions } from './options.ts';
 import { type Passwords, readPasswords } from './passwords.ts';
 import { reportFiles, writeReports } from './report-files.ts';
@@ -81,7 +82,7 @@ export async function execute(
       conclusion = found;
     },
     ask: options.yes === true ? undefined : ask,
-    given,
+    given: optionsForOperation(given),
     paint: painter(false, { ...system.err, redact: redactor.text }),
     explain: (lines) => remedies.push(...lines),
   });
@@ -125,7 +126,7 @@ export async function execute(
     await view.end();
     if (hasSucceeded) {
       const next = (await afterwards?.()) ?? conclusion?.next;
-      const lines = [conclusion?.state ?? [], next === undefined ? [] : `Next: ${next} ${given}`.trimEnd()].flat();
+      const lines = [conclusion?.state ?? [], next === undefined ? [] : `Next: ${nextCommand(next, given)}`].flat();
       if (phases) for (const line of lines) system.out.write(`${redactor.text(line)}\n`);
     }
     for (const line of remedies) system.err.write(`${redactor.text(line)}\n`);
