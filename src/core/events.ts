@@ -147,6 +147,8 @@ const HostResult = fields({
   ignored: z.boolean(),
   /** True if the task failed inside a block that has a rescue. */
   rescued: z.boolean(),
+  /** True if the task failed after it had begun to change the host, and `changed` does not count it. */
+  partial: z.literal(true).exactOptional(),
   delegatedTo: text.exactOptional(),
   durationMs: number,
   /** Names of the handlers that the task notified. */
@@ -263,6 +265,8 @@ const RunEnd = fields({
   exitCode: number,
   /** True if the run ended before hosts that did not fail had done all their tasks. */
   unfinished: z.literal(true).exactOptional(),
+  /** The number of results with `partial`. The counts of `hosts` are Ansible's, which leave them out. */
+  partialChanges: number.exactOptional(),
   /** What the drains of the run have done, in one line. */
   workloads: text.exactOptional(),
 });

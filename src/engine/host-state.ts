@@ -39,6 +39,8 @@ export interface HostState {
   /** Check mode: ids of the handlers that an unknown result may notify, each with the reason why it is unknown. */
   readonly maybeNotified: Map<string, string>;
   readonly counts: { -readonly [K in keyof HostCounts]: HostCounts[K] };
+  /** The tasks that failed after they had begun to change the host, which `counts.changed` leaves out. */
+  partialChanges: number;
   /** Check mode: the changes that the tasks so far would have made. */
   readonly assumed: AssumedChange[];
   /** Check mode: why it is unknown whether the next tasks would run, or with which variables. */
@@ -108,6 +110,7 @@ export function newHostState(
       unknown: 0,
       roundTrips: 0,
     },
+    partialChanges: 0,
     assumed: [],
     uncertain: undefined,
     kept: undefined,

@@ -108,7 +108,8 @@ const shownFailures = 5;
 function endingOf(recap: Recap, failures: readonly FailureGroup[], options: Omit<LogOptions, 'verbosity'>) {
   const { paint } = options;
   // The gate has given its reason.
-  if (recap.exitCode === exitCodes.refused && failures.length + recap.refusals.length + recap.changed === 0) return [];
+  const isSilent = failures.length + recap.refusals.length + recap.changed + recap.partialChanges === 0;
+  if (recap.exitCode === exitCodes.refused && isSilent) return [];
   const more = failures.length - shownFailures;
   return [
     '',
@@ -121,7 +122,9 @@ function endingOf(recap: Recap, failures: readonly FailureGroup[], options: Omit
   ];
 }
 
-function verdictOf({ exitCode, changed, check, durationMs }: Recap, { paint, command }: Omit<LogOptions, 'verbosity'>) {
+function verdictOf(recap: Recap, { paint, command }: Omit<LogOptions, 'verbosity'>) {
+  const { exitCode, partialChanges, check, durationMs } = recap;
+  const changed = recap.changed + partialChanges;
   const changes = counted(changed, 'change');
   const again = command === undefined ? 'the same command' : `"${command({})}"`;
   if (exitCode === exitCodes.pending && !check)
@@ -139,8 +142,12 @@ function verdictOf({ exitCode, changed, check, durationMs }: Recap, { paint, com
   if (exitCode === exitCodes.interrupted) return [paint('yellow', `Interrupted. To continue, run ${again}.`)];
   if (check || (changed === 0 && exitCode === exitCodes.refused))
     return [paint('red', 'Refused. Nothing was changed.')];
+  const partial =
+    partialChanges === 0
+      ? ''
+      : `, ${changed === partialChanges ? 'which' : `of which ${partialChanges}`} failed midway`;
   return [
-    paint('red', `Stopped after ${changes}.`),
+    paint('red', `Stopped after ${changes}${partial}.`),
     `Next: "hlb plan" shows what is broken or pending. After you have fixed the cause, ${again} continues.`,
   ];
 }

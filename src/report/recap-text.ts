@@ -203,12 +203,18 @@ export function probeText({ requests, workloads }: Recap, paint: Paint): readonl
   return [...requestDetails(requests), requests.failed === 0 ? figure : paint('red', figure), ...drains];
 }
 
-function totals({ check, hosts, tasks, changed, durationMs, roundTrips }: Recap, withRoundTrips: boolean): string {
+/** Returns a text such as `2 changed, 1 failed midway`. */
+export function changeCounts({ check, changed, partialChanges }: Recap): string {
+  const partial = partialChanges === 0 ? '' : `, ${partialChanges} failed midway`;
+  return `${changed} ${check ? 'would change' : 'changed'}${partial}`;
+}
+
+function totals(recap: Recap, withRoundTrips: boolean): string {
+  const { hosts, tasks, durationMs, roundTrips } = recap;
   const most = Math.max(0, ...Object.values(hosts).map((counts) => counts.roundTrips));
   const trips =
     !withRoundTrips || roundTrips === 0 ? '' : `, ${counted(roundTrips, 'round trip')} (at most ${most} a host)`;
-  const changes = `${changed} ${check ? 'would change' : 'changed'}`;
-  return `${counted(Object.keys(hosts).length, 'host')}, ${counted(tasks, 'task')}, ${changes}, ${durationText(durationMs)}${trips}`;
+  return `${counted(Object.keys(hosts).length, 'host')}, ${counted(tasks, 'task')}, ${changeCounts(recap)}, ${durationText(durationMs)}${trips}`;
 }
 
 /**
@@ -218,7 +224,7 @@ function totals({ check, hosts, tasks, changed, durationMs, roundTrips }: Recap,
 const limitedHosts = 8;
 
 function nextText(
-  { check, hosts, changed, exitCode, unfinished, refusals }: Recap,
+  { check, hosts, changed, partialChanges, exitCode, unfinished, refusals }: Recap,
   { command, paint }: RecapTextOptions,
 ): readonly string[] {
   const bad = Object.entries(hosts).flatMap(([name, { failed, unreachable }]) =>
@@ -234,7 +240,7 @@ function nextText(
     return [paint('red', command === undefined ? text : `${text} When the cause is gone:`), ...next({})];
   }
   // The same command would be refused again.
-  if (exitCode === exitCodes.refused && changed === 0 && bad.length > 0)
+  if (exitCode === exitCodes.refused && changed + partialChanges === 0 && bad.length > 0)
     return [paint('red', 'Refused. Nothing was changed.')];
   if (bad.length > 0) {
     const head = `${bad.length} of ${counted(count, 'host')} failed: `;

@@ -14,6 +14,8 @@ export interface Recap {
   /** The number of tasks that ran on at least one host. */
   readonly tasks: number;
   readonly changed: number;
+  /** The tasks that failed after they had begun to change a host. `changed` leaves them out, as in Ansible. */
+  readonly partialChanges: number;
   /** Names of the tasks that changed something, in the order in which they did. */
   readonly changedTasks: readonly string[];
   /** The slowest tasks, by their duration on the slowest host, longest first. */
@@ -68,7 +70,7 @@ export function createRecap(): RecapGatherer {
         slowest.set(event.taskId, { task, host: event.host, durationMs: event.durationMs });
       }
     },
-    recap: ({ durationMs, hosts, exitCode, unfinished = false, workloads }) => {
+    recap: ({ durationMs, hosts, exitCode, unfinished = false, partialChanges = 0, workloads }) => {
       const sum = (field: keyof HostCounts): number =>
         Object.values(hosts).reduce((total, counts) => total + counts[field], 0);
       return {
@@ -83,6 +85,7 @@ export function createRecap(): RecapGatherer {
         ),
         tasks: tasks.size,
         changed: sum('changed'),
+        partialChanges,
         changedTasks: [...changedTasks],
         slowest: [...slowest.values()].sort((a, b) => b.durationMs - a.durationMs).slice(0, slowShown),
         roundTrips: sum('roundTrips'),

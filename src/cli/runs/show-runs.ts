@@ -87,7 +87,7 @@ function stateOf({ run, end }: RunSummary): 'running' | 'interrupted' | 'failed'
 
 function textOf(progress: Progress): string {
   const { run, end, results, pending, batch, lastAt } = progress;
-  const changed = results.filter(({ outcome }) => outcome === 'changed');
+  const changed = results.filter(({ outcome, partial }) => outcome === 'changed' || partial === true);
   const hosts = new Set(changed.map(({ host }) => host));
   const lines = [
     `run          ${run.runId}`,
@@ -110,7 +110,7 @@ function named(label: string, hosts: readonly string[]): readonly string[] {
 }
 
 function withoutSealed(progress: Progress): object {
-  const shown = progress.results.map(({ at, host, task, outcome }) => ({ at, host, task, outcome }));
+  const shown = progress.results.map(({ at, host, task, outcome, partial }) => ({ at, host, task, outcome, partial }));
   return { ...progress, results: shown };
 }
 

@@ -11,6 +11,7 @@ import { writtenName } from '../play/handler-names.ts';
 import { mayNotify } from '../play/notifications.ts';
 import type { Call, CallResult, Item } from '../task/call.ts';
 import type { GroupListener } from '../task/group-listener.ts';
+import { declaresNoChange } from '../task/plan.ts';
 import { repeatsWork } from '../task/resume.ts';
 import type { TaskResult } from '../task/task-result.ts';
 
@@ -65,6 +66,8 @@ export function createResultReporter(
   const idOf = (index: number): string => ids[index] ?? '';
   const earlierHosts = [host, ...sharing].map(({ name }) => name);
   const intended = new Set<Call>();
+  /** The calls that may have changed the host. After a lost connection, only their intent is known. */
+  const begun = new Set<Call>();
   const finished = new Map<Call, CallResult['outcome']>();
   /** The ids of tasks whose notified handlers are already in the journal. */
   const settled = new Set<string>();
@@ -120,6 +123,7 @@ export function createResultReporter(
     intend: async (changes, keywords) => {
       const calls = [...new Set(changes.map((one) => one.call))];
       for (const call of calls) intended.add(call);
+      for (const { call, quiet } of changes) if (!quiet && !declaresNoChange(call.task)) begun.add(call);
       const notified = await notifies(calls);
       const texts = changes.map((one) => (one.call.hidden ? hiddenText : one.summary));
       await journal.commit([
@@ -135,8 +139,8 @@ export function createResultReporter(
           const interim = interimOf(call);
           if (interim?.end === undefined) return [];
           const { isOver: _, end, ...state } = interim;
-          const begun = { module: call.task.module.name, ...state, end, keywords };
-          return [{ kind: 'interim', at: clock.now(), host: call.delegate ?? host.name, ...begun } as const];
+          const started = { module: call.task.module.name, ...state, end, keywords };
+          return [{ kind: 'interim', at: clock.now(), host: call.delegate ?? host.name, ...started } as const];
         }),
       ]);
       for (const index of new Set(changes.map((one) => one.call.index))) {
@@ -148,6 +152,7 @@ export function createResultReporter(
     },
     done: (call, result) => {
       finished.set(call, result.outcome);
+      if (result.isUntouched === true || result.outcome === 'ok' || result.outcome === 'skipped') begun.delete(call);
       earlier?.use(earlierHosts, keyOf(call));
       const interim = result.outcome === 'ok' || result.outcome === 'changed' ? interimOf(call) : undefined;
       if (interim?.isOver === true && journal.hasInterims()) {
@@ -158,12 +163,17 @@ export function createResultReporter(
       const { outcome } = result;
       const kept = resultToSave(call, result, isOnce(call));
       const sealed = kept === undefined || inside.handler ? {} : { sealed: journal.key.seal(kept) };
-      journal.write([{ kind: 'result', at: clock.now(), host: host.name, task: keyOf(call), outcome, ...sealed }]);
+      const partial = outcome === 'failed' && begun.has(call) && { partial: true };
+      journal.write([
+        { kind: 'result', at: clock.now(), host: host.name, task: keyOf(call), outcome, ...sealed, ...partial },
+      ]);
     },
     earlier: (call) => (inside.handler ? undefined : earlier?.of(earlierHosts, keyOf(call))),
     task: (index, result, notified) => {
       count(host, result, inside);
       const own = [...intended].filter((call) => call.index === index);
+      const isPartial = isUncountedFailure(result) && own.some((call) => begun.has(call));
+      if (isPartial) host.partialChanges += 1;
       const [task] = own.map((call) => call.task);
       // After a lost connection or an interrupt, it is unknown what the host has done, so its handlers stay pending.
       if (result.lost !== undefined || result.failure?.reason === 'aborted') isCertain = false;
@@ -188,6 +198,7 @@ export function createResultReporter(
         diffs: result.hidden ? [] : result.diffs,
         ignored: result.ignored,
         rescued: result.outcome === 'failed' && !result.ignored && inside.rescuable,
+        ...(isPartial && { partial: true }),
         durationMs: result.durationMs,
         notified: [...new Set(notified.map((one) => one.name))],
         ...shownFailure(result.failure, result.hidden),
@@ -227,6 +238,10 @@ function resultToSave(
   if (task.register !== undefined) return jsonFields(result);
   return isOnce ? { changed: outcome === 'changed' } : undefined;
 }
+
+/** As in Ansible, `changed` counts a failure only if it is ignored and its result says so. */
+const isUncountedFailure = ({ outcome, ignored, result }: TaskResult): boolean =>
+  outcome === 'unreachable' || (outcome === 'failed' && !(ignored && result['changed'] === true));
 
 function count(host: HostState, result: TaskResult, inside: Inside): void {
   const { counts } = host;

@@ -78,6 +78,7 @@ export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome>
   const isIdle = !cannotBegin && options.allowNoHosts !== true && matchedNoHost(options, context);
   if (isIdle) emit({ type: 'warning', severity: 'error', at: clock.now(), message: noHostMessage });
   const hosts = Object.fromEntries([...context.states].map(([name, state]) => [name, { ...state.counts }]));
+  const partialChanges = [...context.states.values()].reduce((sum, state) => sum + state.partialChanges, 0);
   const exitCode = decided.of(context, isIdle ? 'no-hosts' : cannotBegin ? 'cannot-begin' : undefined);
   emit({
     type: 'run-end',
@@ -85,6 +86,7 @@ export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome>
     durationMs: clock.monotonic() - began,
     hosts,
     exitCode,
+    ...(partialChanges > 0 && { partialChanges }),
     ...(context.workloads !== undefined && { workloads: context.workloads }),
     ...(endedEarly || [...context.states.values()].some(wasAborted) ? { unfinished: true } : {}),
   });

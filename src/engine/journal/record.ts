@@ -83,6 +83,8 @@ const resultRecord = z.object({
   host: z.string(),
   task: taskKey,
   outcome: z.enum(['ok', 'changed', 'failed', 'skipped', 'unreachable', 'unknown']),
+  /** Set if the call failed after it had begun to change the host. */
+  partial: z.boolean().optional(),
   /** The encrypted result of the module. Stored only if the task would return something else when it ran again. */
   sealed: z.string().optional(),
 });

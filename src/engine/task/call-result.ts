@@ -34,7 +34,8 @@ export interface Applied {
 
 /** Returns the result of a call after its plan was applied, or in check mode only computed. */
 export function finishedCall(planned: Planned, applied: Applied, diffs: readonly Diff[]): CallResult {
-  const finished = resultOf(planned, applied, diffs);
+  const result = resultOf(planned, applied, diffs);
+  const finished = result.outcome === 'failed' ? { ...result, isUntouched: !hasBegun(applied) } : result;
   const hasReported = planned.call.task.module.bridged !== undefined && applied.outcomes.length > 0;
   return hasReported ? withReported(finished, planned.call) : finished;
 }
@@ -113,6 +114,16 @@ function hasChanged(applied: Applied, check: boolean): boolean {
   });
 }
 
+/** Reports whether a change was made, or failed in a way that may have left a part of it. */
+function hasBegun(applied: Applied): boolean {
+  const failedMidway = applied.changes.some(({ kind, quiet }, index) => {
+    const outcome = applied.outcomes[index];
+    if (outcome?.status !== 'failed' || quiet === true || kind === 'wait-until') return false;
+    return kind === 'transaction' || !['validate', 'not-started', 'no-directory'].includes(outcome.reason);
+  });
+  return failedMidway || hasChanged(applied, false);
+}
+
 function durationOf(outcomes: readonly ChangeOutcome[]): number {
   return outcomes.reduce((sum, outcome) => sum + ('durationMs' in outcome ? outcome.durationMs : 0), 0);
 }
@@ -124,6 +135,7 @@ export function refusedCall(call: Call, plan: Extract<Plan, { kind: 'refuse' }>,
     item: call.item,
     outcome: 'failed',
     failure,
+    isUntouched: true,
     result: { changed: false, msg: plan.reason, ...plan.result, failed: true },
     ...(call.context.check ? { disruption: disruptionOfRefused(call, plan, facts) } : {}),
   };

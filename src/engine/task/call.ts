@@ -79,6 +79,8 @@ export interface CallResult {
   readonly effects: readonly Effect[];
   readonly note?: string;
   readonly changes: readonly Change[];
+  /** Set if the call failed, and its outcomes show that no change has reached the host. */
+  readonly isUntouched?: boolean;
   /** Set if a plan was made in check mode. */
   readonly disruption?: PlanDisruption;
   readonly durationMs: number;

@@ -10,6 +10,7 @@ import { durationText } from '../duration.ts';
 import { createFailures } from '../failures.ts';
 import { batchHeading, failureGroupText } from '../folded-log.ts';
 import { outcomeLooks, outcomesByWeight, shownOutcome } from '../outcomes.ts';
+import { changeCounts } from '../recap-text.ts';
 import { createRecap, type Recap } from '../recap.ts';
 import { outcomesText, rowDetails, taskName } from '../row-text.ts';
 import { createTaskRows, type TaskRow } from '../task-rows.ts';
@@ -154,8 +155,9 @@ function headerMarkup(
   if (start === undefined || end === undefined)
     return html`<header>${heading}</header>
 `;
-  const { hosts, tasks, changed, changedTasks, check } = recap.recap(end);
-  const changes = `${changed} ${check ? 'would change (check mode)' : 'changed'}`;
+  const summary = recap.recap(end);
+  const { hosts, tasks, changedTasks, check } = summary;
+  const changes = `${changeCounts(summary)}${check ? ' (check mode)' : ''}`;
   return html`<header>${heading}
 <p>${counted(Object.keys(hosts).length, 'host')}, ${counted(tasks, 'task')}, ${changes}, ${durationText(end.durationMs)}, <time>${new Date(start.at).toISOString()}</time></p>
 ${

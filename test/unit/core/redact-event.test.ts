@@ -88,6 +88,7 @@ const samples: Samples = {
     type: 'host-result',
     ignored: false,
     rescued: false,
+    partial: true,
     delegatedTo: said,
     durationMs: 1,
     notified: [said],
@@ -121,6 +122,7 @@ const samples: Samples = {
     type: 'run-end',
     at: 0,
     unfinished: true,
+    partialChanges: 1,
     workloads: 'before hunter2-Swordfish after',
     durationMs: 1,
     hosts: {
