@@ -98,7 +98,7 @@ const isCheck = (play: Play | undefined): boolean =>
   (play?.keywords.checkMode && constantOf(play.keywords.checkMode)) === true;
 
 const changesOf = ({ states }: RunContext): number =>
-  [...states.values()].reduce((sum, { counts }) => sum + counts.changed, 0);
+  [...states.values()].reduce((sum, { counts, partialChanges }) => sum + counts.changed + partialChanges, 0);
 
 async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | undefined> {
   const { operation } = play;
