@@ -224,7 +224,7 @@ describe('a replica whose place depends on other pods', () => {
       controllers: [deployment(2)],
       pods: [pod(own), pod({ ...own, name: 'web-2', node: 'n2' }), ...others],
     }).notices.find((line) => line.includes('shop/web'));
-  type Case = readonly [string, ...Parameters<typeof lineOf>];
+  type Case = [string, ...Parameters<typeof lineOf>];
 
   it.each<Case>([
     ['its topology spread constraint', spread(), two],
