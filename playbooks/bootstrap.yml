@@ -15,7 +15,7 @@
     joins: all
     needs_one_ca: true
     # It also restores the prerequisites of broken nodes.
-    despite: [all, "!host"]
+    despite: [all, "!host", "!api/no-join", "!api/other-cluster", "!etcd/lost-data"]
 
 - name: Check the pod network and the settings
   hosts: "{{ hlb_cluster.patterns.nodes }}"
@@ -94,10 +94,22 @@
   hosts: control_plane
   # If the cluster cannot be created, the other hosts cannot join it.
   any_errors_fatal: true
+  pre_tasks:
+    - name: Note in the project that a new cluster begins
+      cluster_backup:
+        state: announced
+      when: hlb_survey.joined | length == 0 and inventory_hostname == hlb_survey.contact
   roles:
     - role: create_cluster
       when: not hlb_survey.has_api and inventory_hostname == hlb_survey.contact
   tasks:
+    # The survey compares the cluster with it from then on. A project that is read-only must not keep the nodes from joining.
+    - name: Record the CA in the project
+      cluster_backup:
+        state: trusted
+      ignore_errors: true
+      when: inventory_hostname == hlb_survey.contact and (not hlb_survey.has_api or hlb_survey.api.nodes.value | default({}) | length < 2)
+
     # The next play would otherwise take the creator for a new host.
     - name: Read again which control planes have joined
       import_role:

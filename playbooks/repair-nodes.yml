@@ -3,8 +3,9 @@
 #
 #   hlb play repair-nodes.yml -i inventory
 #
-# It starts containerd, kubelet or a balancer, replaces an expired certificate of kubelet, and rewrites the broken file of a
-# kubelet, an API server, a controller manager or a scheduler. It has no guards, since it touches only what does not work.
+# It starts containerd, kubelet or a balancer, makes lost certificates and kubeconfigs again, lets a worker's Node follow its new
+# address, and rewrites the broken file of a component and the lost objects of kubeadm. It has no guards, since it touches only
+# what does not work.
 #
 # One fault of a host may hide the next, so run "hlb plan" again afterwards.
 

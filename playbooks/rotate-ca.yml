@@ -121,7 +121,6 @@
       cluster_backup:
         state: trusted
       run_once: true
-      when: hlb_cluster.backup_recipients | length > 0
 
     - name: Remove the folder with the old key
       file:

@@ -191,7 +191,8 @@ function writeAccess(state: LabState, files: LabFiles, hosts: readonly LabHost[]
       ...kubernetes,
       cgroup_driver: machineCgroups().version === 1 ? 'cgroupfs' : 'systemd',
       // The hosts have the cgroups of the machine, and every image of etcd that the lab builds contains the same one.
-      allow: ['unsupported/cgroup', 'unsupported/etcd'],
+      // The doubles have no roles, Services or APIServices.
+      allow: ['unsupported/cgroup', 'unsupported/etcd', ...(hasDoubles(state) ? ['api/unproven'] : [])],
       kubelet_config: { localStorageCapacityIsolation: false, ...(rejectsCgroups ? { failCgroupV1: false } : {}) },
       ...(rejectsCgroups ? { ignore_preflight_errors: ['SystemVerification'] } : {}),
       // The mirror has Debian's package, and no release archive.

@@ -1,5 +1,6 @@
 import { command, file } from '../host/ask.ts';
 import { fileText } from '../host/content.ts';
+import { kubeletCertificate } from '../host/kubelet-files.ts';
 import type { FileQuery, Observation } from '../host/observation.ts';
 import type { Seen } from './define.ts';
 import { adminKubeconfig, bootstrapKubeconfig, kubeletConfig, kubeletKubeconfig } from './kubernetes.ts';
@@ -11,8 +12,6 @@ import { adminKubeconfig, bootstrapKubeconfig, kubeletConfig, kubeletKubeconfig 
  * directory that `kubeadm reset` empties, so it cannot outlive the attempt.
  */
 export const unfinishedMark = '/var/lib/kubelet/hlb-kubeadm-unfinished';
-/** kubelet gets it from the cluster. A kubelet without it has never run a pod of the cluster. */
-export const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 
 const markQuery = file(unfinishedMark, { contentLimit: 64 });
 export const certificateQuery = file(kubeletCertificate);

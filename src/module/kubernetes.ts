@@ -1,8 +1,7 @@
 /** Files of a node that kubeadm, kubelet and hlb use. The paths are kubeadm's defaults. */
 export const manifestsDirectory = '/etc/kubernetes/manifests';
 export const kubeletConfig = '/var/lib/kubelet/config.yaml';
-export const kubeletFlagsFile = '/var/lib/kubelet/kubeadm-flags.env';
-export const kubeletKubeconfig = '/etc/kubernetes/kubelet.conf';
+export { kubeletFlagsFile, kubeletKubeconfig } from '../host/kubelet-files.ts';
 export const bootstrapKubeconfig = '/etc/kubernetes/bootstrap-kubelet.conf';
 export const adminKubeconfig = '/etc/kubernetes/admin.conf';
 export const standaloneDropIn = '/etc/systemd/system/kubelet.service.d/20-standalone.conf';

@@ -50,6 +50,7 @@ export { default as kubeadm_token } from './kubernetes/kubeadm_token.ts';
 export { default as kubeadm_upgrade } from '../cluster/upgrade/steps/kubeadm_upgrade.ts';
 export { default as kubelet_certificates } from '../cluster/certificates/steps/kubelet_certificates.ts';
 export { default as kubelet_client_certificate } from '../cluster/certificates/steps/kubelet_client_certificate.ts';
+export { default as kubelet_flags } from '../cluster/kubelet/steps/kubelet_flags.ts';
 export { default as kubelet_info } from '../cluster/kubelet/steps/kubelet_info.ts';
 export { default as kubelet_standalone } from '../cluster/kubelet/steps/kubelet_standalone.ts';
 export { default as labels_and_taints } from '../cluster/kubelet/steps/labels_and_taints.ts';
@@ -57,6 +58,7 @@ export { default as machine_findings } from '../cluster/machine/steps/machine_fi
 export { default as machine_info } from '../cluster/machine/steps/machine_info.ts';
 export { default as network_proof } from '../cluster/network/steps/network_proof.ts';
 export { default as node_endpoint } from '../cluster/balancer/steps/node_endpoint.ts';
+export { default as node_credentials } from '../cluster/certificates/steps/node_credentials.ts';
 export { default as node_identity } from '../cluster/kubelet/steps/node_identity.ts';
 export { default as node_info } from '../cluster/survey/steps/node_info.ts';
 export { default as node_network } from '../cluster/network/steps/node_network.ts';

@@ -112,6 +112,10 @@
   story: bootstrap
 - cluster_config: {}
   story: bootstrap
+- kubelet_flags: {}
+  story: repair-nodes
+- node_credentials: {}
+  story: repair-nodes
 - kubelet_info: {node_name: law}
   law: reads
 - kubeadm_token: {}

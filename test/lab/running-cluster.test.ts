@@ -31,7 +31,7 @@ const fixed = {
   kubeadm_config: '{networking: {dnsDomain: example.org}}',
 };
 const unread = {
-  allow: '[host/unreachable=w9]',
+  allow: '[host/unreachable=w9, api/unproven]',
   clock_seconds: '90',
   node_ips: '10.97.0.1',
   kube_proxy: 'false',

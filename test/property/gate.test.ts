@@ -9,7 +9,7 @@ import { createLoading } from '../../src/playbook/loading.ts';
 import { readPlaybook } from '../../src/playbook/read/playbook.ts';
 import { localFiles } from '../../src/system/files.ts';
 import { type Case, down, having, judged } from '../unit/cluster/rules/judged.ts';
-import { certificates, etcd, fresh, nodes, withStranger } from '../unit/cluster/rules/states.ts';
+import { certificates, etcd, fresh, lacking, nodes, withStranger } from '../unit/cluster/rules/states.ts';
 
 const loading = createLoading({ ...localFiles, registry: createModules([]), extraVarNames: [], rolesPaths: [] });
 const shipped = new Map(
@@ -35,6 +35,8 @@ const ofAny: readonly State[] = [
   having({ balancer_stopped: true }),
   having({ kubelet_expired: '2026-01-01' }),
   having({ full_disk: { path: '/', free_mb: 0 } }),
+  having({ damaged_files: { '/etc/kubernetes/kubelet.conf': 'is not a kubeconfig' } }),
+  having({ unproven: ['openssl is not installed'] }),
 ];
 const controlPlane = fc.constantFrom<State>(
   ...ofAny,
@@ -45,6 +47,7 @@ const controlPlane = fc.constantFrom<State>(
   having({ damaged_manifests: ['kube-apiserver'] }),
   having({ missing_files: ['/etc/kubernetes/admin.conf'] }),
   { joined: false },
+  { ...down, ...having({ crashes: { 'kube-apiserver': 'Error: no such file' } }) },
 );
 const full = answered({ quota: 1, revision: 1, no_space: true, clusters: 1, members: [] });
 const cases = fc.record({
@@ -57,6 +60,9 @@ const cases = fc.record({
     { nodes: nodes({ w1: null }) },
     { nodes: unanswered('refused') },
     { storage: full },
+    { objects: lacking('configmap/kubelet-config') },
+    { objects: answered({ problems: [], is_empty: true }) },
+    { services: unanswered('refused') },
   ),
 });
 
@@ -96,7 +102,7 @@ describe('the gate', () => {
     ],
     ['manifest/duplicate', 'configure.yml', undefined, withCopy],
     ['manifest/duplicate', 'upgrade.yml', undefined, withCopy],
-    ['api/missing-objects', 'configure.yml', undefined, { api: { missing: answered(['configmap/kubeadm-config']) } }],
+    ['api/missing-objects', 'configure.yml', undefined, { api: { objects: lacking('configmap/kubeadm-config') } }],
     ['node/unknown', 'update-backends.yml', undefined, { api: { nodes: withStranger } }],
     ['etcd/split', 'remove-control-plane.yml', 'cp1', { api: { etcd: etcd([1]) } }],
     [

@@ -104,7 +104,7 @@ async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise
   }
   const names = unreached.map(({ name }) => name);
   const project = { ...imported, clusterName, logins: nodes.logins, unreached: names, extra };
-  const files = await writeProject(folder, { ...project, page }, around);
+  const files = await writeProject(folder, { ...project, page, ca: health.ca }, around);
   if (!files.ok) return refuse([files.error], around);
   const { paths, newPassword } = files.value;
   print([`Wrote ${paths.join(', ')}${folder === '.' ? '' : ` in ${folder}`}. No host was changed.`]);

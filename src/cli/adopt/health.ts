@@ -20,6 +20,8 @@ import { etcdSize } from './installation.ts';
 /** What the modules and rules of the playbooks say about a cluster that has no project yet. */
 export interface Health {
   readonly etcd: ClusterState['etcd'];
+  /** The fingerprints of the cluster's CA. */
+  readonly ca: readonly string[];
   readonly etcdBytes: number | undefined;
   /** By control plane. */
   readonly certificates: ReadonlyMap<string, Answer<Certificates>>;
@@ -60,7 +62,7 @@ export async function healthOf(
 
   const controlPlanes = hosts.filter(({ node }) => node.is_control_plane);
   const described = controlPlanes.map((host) => ({ ...host, cluster, reachedAt: host.node.node_address }));
-  const { api, hosts: surveyed } = await survey(described, described.length, 1);
+  const { api, hosts: surveyed, contact: asker } = await survey(described, described.length, 1);
   const states = Object.entries(surveyed);
   const unchecked: string[] = [];
   const machines = await limit.map(hosts, async ({ node, shell }) => {
@@ -103,6 +105,7 @@ export async function healthOf(
   const refusals = judgeMachines(cluster, machines.flat(), 'upgrade', now()).filter(({ refuses }) => refuses);
   return {
     etcd: api.etcd,
+    ca: surveyed[asker]?.state?.ca ?? [],
     etcdBytes: size.ok ? size.value : undefined,
     certificates: new Map(states.map(([name, { state, msg = '' }]) => [name, state?.certificates ?? unanswered(msg)])),
     down: new Map(states.flatMap(([name, { state }]) => (state?.api_ready === false ? [[name, state.problem]] : []))),

@@ -7,6 +7,7 @@ import { bytesOf } from '../../core/bytes.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { pathIn } from '../../core/path-in.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
+import { trustedFile, trustingLines } from '../../cluster/backup/trust.ts';
 import { localFiles } from '../../system/files.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { defaultId, sealVault } from '../../vault/cipher.ts';
@@ -103,7 +104,11 @@ export interface Written {
 /** Writes all files of the project, or none if one of them exists. */
 export async function writeProject(
   folder: string,
-  project: NewInventory & { readonly adopted: ClusterModel['adopted']; readonly page: string },
+  project: NewInventory & {
+    readonly adopted: ClusterModel['adopted'];
+    readonly page: string;
+    readonly ca: readonly string[];
+  },
   around: Around,
 ): Promise<Result<Written, Diagnostic>> {
   const { files } = project.draft;
@@ -133,6 +138,9 @@ export async function writeProject(
     ...files.map(({ path, bytes, isSecret }) => ({ path, content: isSecret ? seal(bytes) : bytes })),
     { path: '.gitignore', content: vault?.isNew === true ? `${ignored}${passwordFile}\n` : ignored },
     ...(vault?.isNew === true ? [{ path: passwordFile, content: `${vault.password}\n`, mode: 0o600 }] : []),
+    ...(project.ca.length === 0
+      ? []
+      : [{ path: trustedFile, content: trustingLines('', project.clusterName, project.ca) }]),
     { path: pageFile, content: project.page },
   ];
   const failed = writeFiles(folder, all);

@@ -7,7 +7,8 @@ import { getOrAdd } from '../../core/memo.ts';
 import type { JsonObject } from '../../core/value.ts';
 
 /** Work that the module `due` reported, with the hosts and reasons. */
-export interface DueWork extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars' | 'code'> {
+export interface DueWork
+  extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars' | 'code' | 'log' | 'has_failed'> {
   readonly vars: JsonObject;
   readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change' | 'code'>[];
 }
@@ -37,10 +38,18 @@ export function createDueCollector(only?: ReadonlySet<string>): {
   };
 }
 
+function withoutFailedRemedy({ has_failed: hasFailed, ...finding }: Finding): Finding {
+  if (hasFailed !== true) return finding;
+  const { playbook, limit: _limit, allow: _allow, vars: _vars, ...rest } = finding;
+  return { ...rest, advice: `${playbook} has not repaired this. Correct the cause first, and only then run it again` };
+}
+
 /** Groups the findings that have the same remedy. */
 export function workOf(findings: readonly Finding[]): readonly DueWork[] {
   const groups = new Map<string, DueWork & { readonly hosts: DueWork['hosts'][number][] }>();
-  for (const { host, reason, change, code, repair: _, vars = {}, command, ...rest } of findings) {
+  for (const { host, reason, change, code, repair: _, vars = {}, command, ...rest } of findings.map(
+    withoutFailedRemedy,
+  )) {
     const key = JSON.stringify([
       rest.kind,
       rest.playbook,

@@ -12,5 +12,10 @@ export function projectStateOf(cluster: ClusterModel, now: number): ProjectState
   // The folder does not exist before the first backup.
   const backup = backupToRestore(tried(() => readdirSync(cluster.snapshots)) ?? [], now);
   const trusted = localFiles.readFile(join(cluster.inventory_dir, trustedFile)) ?? '';
-  return { backup, hasIdentity: cluster.backup_identity !== '', cas: ownCasIn(trusted, cluster.cluster_name) };
+  return {
+    clusterName: cluster.cluster_name,
+    backup,
+    hasIdentity: cluster.backup_identity !== '',
+    cas: ownCasIn(trusted, cluster.cluster_name),
+  };
 }

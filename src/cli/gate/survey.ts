@@ -1,6 +1,10 @@
 import pLimit from 'p-limit';
 import { portsToTry } from '../../cluster/etcd/rules.ts';
 import { contactOf, judgeCluster, type Judged, readyIn } from '../../cluster/judge/plan.ts';
+import type { Finding } from '../../cluster/judge/finding.ts';
+import { errorText, lastErrorQuery } from '../../cluster/survey/host/logs.ts';
+import type { Shell } from '../../engine/connection/shell.ts';
+import { outputOf } from '../../modules/lib/probe.ts';
 import type { AskedHost } from '../../cluster/judge/rule.ts';
 import { ClusterState, NodeState, unanswered, unaskedCluster } from '../../cluster/survey/state.ts';
 import { clusterGroups } from '../../cluster/settings/topology.ts';
@@ -47,7 +51,18 @@ export async function survey(hosts: readonly DescribedHost[], forks: number, pat
     apiOf(hosts.find(({ node }) => node.name === contact && ready.includes(contact))),
     limit.map(asked, async (host) => ({ ...host, blocked: await blockedPorts(host, ready) })),
   ]);
-  return judgeCluster(first.cluster, probed, api, projectStateOf(first.cluster, first.shell.clock.now()));
+  const judged = judgeCluster(first.cluster, probed, api, projectStateOf(first.cluster, first.shell.clock.now()));
+  const shells = new Map(hosts.map(({ node, shell }) => [node.name, shell]));
+  return { ...judged, findings: await limit.map(judged.findings, (one) => withLog(one, shells.get(one.host))) };
+}
+
+/** Logs are read only for a fault, so that a healthy cluster does not pay for them. */
+async function withLog({ log, ...finding }: Finding, shell: Shell | undefined): Promise<Finding> {
+  if (log === undefined || shell === undefined) return finding;
+  const query = lastErrorQuery(log);
+  const answer = await ask(shell, { observe: () => [query], read: (seen) => errorText(outputOf(seen, query)) });
+  const said = answer.ok ? answer.value : '';
+  return said === '' ? finding : { ...finding, reason: `${finding.reason}. The last error of ${log} is: ${said}` };
 }
 
 /** A host that hangs, or never stops answering, must not hold up the survey of the others. */
@@ -57,7 +72,16 @@ async function stateOf({ cluster, node, shell }: DescribedHost, timeout: number)
   if (node.skipped && !node.is_control_plane) return { unreachable: true, msg: 'it is skipped' };
   // First, so that the time of the login does not count as an offset of the clock.
   const login = await shell.session();
-  if (!login.ok) return { unreachable: true, msg: login.error.message, logged_in: !isUnreachable(login.error) };
+  if (!login.ok) {
+    const { reason, message, help = 'Correct its login in the inventory' } = login.error;
+    const isRejected = reason === 'host-key-mismatch' || reason === 'auth-failed';
+    return {
+      unreachable: true,
+      msg: message,
+      logged_in: !isUnreachable(login.error),
+      ...(isRejected && { rejected: help }),
+    };
+  }
   const given = { cluster, node, timeout, gather: ['certificates', 'versions', 'health'] };
   const late = new AbortController();
   const seconds = deadlineSeconds * shell.timeoutFactor;
@@ -91,7 +115,8 @@ async function apiOf(contact: DescribedHost | undefined): Promise<ClusterState> 
     'etcd',
     'leaders',
     'webhooks',
-    'missing',
+    'objects',
+    'services',
     ...(cluster.external_etcd === null ? ['storage'] : []),
   ];
   const answer = await ask(shell, questionsOf(clusterInfo, { gather }, node.name, shell.clock.now() / 1000));

@@ -37,11 +37,13 @@ export const newClusterText = (text: string, cluster: string): string =>
   ownCasIn(text, cluster).length === 0 ? '' : (text.endsWith('\n') ? '' : '\n') + newClusterLine(cluster);
 
 /** Returns what must be appended to the text of that file so that it lists these CAs. */
-export function trustingText(text: string, cluster: string, pem: string): string {
-  const missing = certificateFingerprints(pem).filter((one) => !trustedIn(text, cluster).includes(one));
+export const trustingText = (text: string, cluster: string, pem: string): string =>
+  trustingLines(text, cluster, certificateFingerprints(pem));
+
+export function trustingLines(text: string, cluster: string, fingerprints: readonly string[]): string {
+  const missing = fingerprints.filter((one) => !ownCasIn(text, cluster).includes(one));
   if (missing.length === 0) return '';
-  const head =
-    '# hlb restores only backups that contain the key of one of these CAs. Commit this file; it has no secret.\n';
+  const head = '# hlb recognizes the cluster and its backups by these CAs. Commit this file; it has no secret.\n';
   return (text === '' ? head : text.endsWith('\n') ? '' : '\n') + missing.map((one) => `${one} ${cluster}\n`).join('');
 }
 

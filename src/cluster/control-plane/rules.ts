@@ -5,7 +5,7 @@ import { documentIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
 import type { ComponentState, Leaders } from '../survey/state.ts';
 import { replacingMember } from '../etcd/rules.ts';
 import { type Finding, Repair, repairing } from '../judge/finding.ts';
-import type { NodeView, Rule } from '../judge/rule.ts';
+import type { NodeView, Rule, RuleCluster } from '../judge/rule.ts';
 
 /** Returns why the components cannot be restarted; undefined if each has a manifest. */
 export function manifestObstacle(components: readonly ComponentState[]): string | undefined {
@@ -49,14 +49,6 @@ export const credentialsIn = (manifests: readonly string[]): readonly string[] =
     .flatMap(flagsOfPod)
     .flatMap(({ value }) => (ofKubeadm.test(value) ? value : []));
 
-/** The components keep these files in memory, so they would fail only after hlb has stopped them. */
-export const missingFiles: Rule = (view) => {
-  const { node, state } = view;
-  if (!node.is_control_plane || !state.control_plane) return undefined;
-  const missing = state.joined ? state.health?.missing_files : ['/etc/kubernetes/kubelet.conf'];
-  return missing && replacingMember(view, `it lacks ${missing.join(', ')}. Put the files back if you have them`);
-};
-
 const Named = z.object({ metadata: z.object({ name: z.string(), namespace: z.string().default('default') }) });
 
 /**
@@ -78,7 +70,10 @@ export const rivalsText = (files: readonly string[]): string =>
 export const duplicateManifests: Rule = ({ state: { health } }) =>
   health?.rival_manifests && { kind: 'broken', reason: rivalsText(health.rival_manifests) };
 
-export const expiredCertificates: Rule = ({ node, state: { api_ready: isReady, certificates } }) => {
+/** With fewer than three control planes, a restart is refused without this allowance. */
+const downtimeOf = ({ control_planes: all }: RuleCluster) => all.length < 3 && { allow: 'api/downtime' };
+
+export const expiredCertificates: Rule = ({ cluster, node, state: { api_ready: isReady, certificates } }) => {
   if (!node.is_control_plane || !certificates.answered) return undefined;
   // Nothing that runs uses super-admin.conf.
   const names = certificates.value.leaves.flatMap(({ name, days }) =>
@@ -88,15 +83,33 @@ export const expiredCertificates: Rule = ({ node, state: { api_ready: isReady, c
   const reason = isReady
     ? `its certificates have expired: ${names.join(', ')}`
     : 'its API server is not ready, and its certificates have expired';
-  return { kind: 'broken', playbook: 'renew-certificates.yml', reason };
+  return { kind: 'broken', playbook: 'renew-certificates.yml', ...downtimeOf(cluster), reason };
 };
 
-export const apiServerDown: Rule = ({ node, state }) => {
+/** How an API server ends while its etcd is away. */
+const lacksEtcd = /context deadline exceeded|connection refused|error creating leases/i;
+
+/** kubelet starts a component again whenever it exits, so a restart helps only one that hangs, waits or was stopped. */
+export const apiServerDown: Rule = ({ cluster, node, state }) => {
   if (!node.is_control_plane || state.api_ready) return undefined;
-  const crashed = ['etcd', 'kube-apiserver'].find((name) => state.health?.crashes[name] !== undefined);
-  const problem = state.health?.etcd_problem ? `its etcd does not serve: ${state.health.etcd_problem}` : state.problem;
-  const cause = crashed === undefined ? problem : `${crashed} has ended with: ${state.health?.crashes[crashed]}`;
-  return { kind: 'broken', playbook: 'restart-control-plane.yml', reason: `its API server is not ready: ${cause}` };
+  const { crashes = {}, etcd_problem: etcdProblem = '' } = state.health ?? {};
+  const down = 'its API server is not ready';
+  const crashed = ['etcd', 'kube-apiserver'].find((name) => crashes[name] !== undefined);
+  const crash = crashes[crashed ?? ''] ?? '';
+  if (crashed === 'etcd' || (crashed !== undefined && !lacksEtcd.test(crash)))
+    return {
+      kind: 'broken',
+      reason: `${down}: ${crashed} has ended with: ${crash}. A restart would end in the same way, and hlb has no repair for this cause`,
+    };
+  const problem = crashed === undefined ? state.problem : `${crashed} has ended with: ${crash}`;
+  const hasNoContainer = state.components.answered && state.components.value.some((one) => one.started_at === null);
+  return {
+    kind: 'broken',
+    playbook: 'restart-control-plane.yml',
+    ...downtimeOf(cluster),
+    ...(hasNoContainer && crashed === undefined && { log: 'kubelet' }),
+    reason: `${down}: ${etcdProblem === '' ? problem : `its etcd does not serve: ${etcdProblem}`}`,
+  };
 };
 
 /** The services of the whole cluster. Every other fault may stop them, so they are judged only if there is none. */
@@ -130,7 +143,14 @@ export function noLeader(views: readonly NodeView[]): readonly Finding[] {
     if (seconds === undefined) return [];
     const crash = controlPlanes.flatMap(({ state }) => state.health?.crashes[lease.name] ?? [])[0];
     const reason = `${lease.name} has had no leader for ${seconds} s${crash === undefined ? '' : `, and has ended with: ${crash}`}`;
-    return [{ host, kind: 'broken', playbook: 'restart-control-plane.yml', vars: { restart_all: true }, reason }];
+    // A component that has only lost its lease may lead again after a restart. Any other error would recur.
+    if (crash !== undefined && !/leader/i.test(crash)) return [{ host, kind: 'broken', reason }];
+    const restart = {
+      playbook: 'restart-control-plane.yml',
+      vars: { restart_all: true },
+      ...downtimeOf(first.cluster),
+    };
+    return [{ host, kind: 'broken', ...restart, reason }];
   });
 }
 
@@ -138,6 +158,13 @@ export function noLeader(views: readonly NodeView[]): readonly Finding[] {
 const uncordoning = ({ nodes }: NodeView['api']) =>
   nodes.answered &&
   Object.values(nodes.value).some((one) => one.cordoned_by_hlb) && { playbook: 'return-to-service.yml' };
+
+function dnsPodsText(services: NodeView['api']['services']): string {
+  const pods = services?.answered === true ? services.value.pods.filter(({ app }) => app === 'kube-dns') : undefined;
+  if (pods === undefined || pods.some(({ ready }) => ready)) return 'Check the pods of CoreDNS and kube-proxy';
+  const states = [...new Set(pods.map(({ problem }) => problem))].join(', ');
+  return pods.length === 0 ? 'CoreDNS has no pod' : `No pod of CoreDNS is ready: ${states}`;
+}
 
 /** A network policy may keep single hosts from the DNS server while their pods reach it, so those are only warnings. */
 export function noDns(views: readonly NodeView[]): readonly Finding[] {
@@ -153,7 +180,7 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
       kind: works ? 'warning' : 'broken',
       reason: works
         ? `the DNS server ${server} answers other nodes, but not this one. Check kube-proxy and the pod network there`
-        : `the DNS server ${server} does not resolve the Service "kubernetes". Check the pods of CoreDNS and kube-proxy`,
+        : `the DNS server ${server} does not resolve the Service "kubernetes". ${dnsPodsText(views[0]?.api.services)}`,
       ...remedy,
       command: 'kubectl --namespace=kube-system get pods --output=wide',
     }));

@@ -1,12 +1,19 @@
-/** What the survey can find broken. Each blocks every operation that neither repairs it nor runs in spite of it. */
+/** What the survey can find broken. Each blocks the operations that neither repair it nor run in spite of it. */
 export const faults = {
   'host/unreachable': 'A host is down. If this is allowed, operations skip the host.',
   'host/unreadable': 'A host, the API or etcd gives no usable answer.',
   'host/clock': 'The clock of a host differs from that of the controller by more than `clock_seconds`.',
   'host/disk-full': 'A file system of Kubernetes is full.',
-  'host/missing-files': 'A control plane lacks a certificate, a key or a kubeconfig.',
+  'host/missing-files':
+    'A certificate, a key, a kubeconfig or a file of etcd on a control plane is missing or damaged.',
   'host/kubespray': 'Kubespray manages the host.',
   'host/other-cluster': 'A control plane has the CA of a different cluster.',
+  'host/other-keys': 'A node has another CA than the control planes, or these do not share their keys.',
+  'host/unproven': 'A host gives no answer to a question that would show its health.',
+  'host/boot': 'A node would not return from a reboot.',
+  'node/wrong-address': 'A host no longer has the address of its Node.',
+  'node/not-joined': 'A worker has not joined, although its Node exists.',
+  'node/pressure': 'A Node reports that it lacks disk space, memory, process IDs or its network.',
   'node/wrong-name': 'A host claims a different Node than the inventory states.',
   'node/unknown': 'A Node has no host in the inventory.',
   'node/deleted': 'A host has joined, and its Node is missing.',
@@ -14,6 +21,9 @@ export const faults = {
   'containerd/down': 'containerd does not run.',
   'kubelet/down': 'kubelet does not run.',
   'kubelet/expired': 'The client certificate of kubelet has expired.',
+  'kubelet/cannot-restart': 'The credentials, the flags or the name of kubelet would not work at its next start.',
+  'kubelet/other-program': 'A node runs another copy of kubelet than the one that an upgrade replaces.',
+  'kubelet/unreachable': 'The API server cannot reach a kubelet, so "kubectl logs" and "kubectl exec" fail.',
   'manifest/invalid': 'The manifest of a control plane component is missing or invalid.',
   'manifest/duplicate': 'Two files define the same static pod.',
   'certificates/expired': 'Certificates of a control plane have expired.',
@@ -22,20 +32,41 @@ export const faults = {
   'balancer/no-margin': 'A node reaches at most one of several ready API servers.',
   'api/unavailable': 'An API server is not ready.',
   'api/endpoint': 'The shared endpoint does not work.',
-  'api/missing-objects': 'A ConfigMap or a role binding of kubeadm was deleted.',
+  'api/missing-objects': 'A ConfigMap or a permission of kubeadm is missing or damaged.',
+  'api/no-join': 'A ConfigMap or a permission that a joining node needs is missing or damaged.',
+  'api/other-cluster': 'The cluster has another CA than the project has recorded.',
+  'api/unproven': 'The API gives no answer to a question that would show the health of the cluster.',
   'api/no-leader': 'The scheduler or the controller manager has no leader.',
   'etcd/partition': 'A member of etcd cannot connect to its peers.',
   'etcd/removed-member': 'The member of a control plane has left etcd.',
   'etcd/unknown-member': 'A member of etcd has no host in the inventory.',
   'etcd/corrupt': 'The data of a member is damaged.',
+  'etcd/lost-data': 'etcd has started empty.',
   'etcd/read-only': 'etcd refuses writes.',
   'etcd/no-quorum': 'etcd has lost its quorum, or a restore has not finished.',
   'etcd/split': 'The control planes run more than one cluster of etcd.',
   'pods/no-network': 'A node has no pod network.',
-  'pods/no-dns': 'The DNS of the cluster does not answer.',
+  'pods/no-dns': 'The DNS of the cluster does not answer, is out of date, or could not restart.',
+  'pods/no-service': 'kube-proxy does not keep the Services of a node current, or could not restart.',
+  'pods/api-service': 'An APIService is unavailable.',
   'pods/webhook': 'An admission webhook without a backend rejects new pods.',
 } as const;
 export type Fault = keyof typeof faults;
+
+type Dependent = 'joins' | 'restarts' | 'upgrades' | 'nothing';
+
+/** With these faults the cluster works for now, so each blocks only the operations that depend on what is broken. */
+export const blocksOnly: Readonly<Record<string, Dependent>> = {
+  'api/no-join': 'joins',
+  'host/unproven': 'restarts',
+  'kubelet/cannot-restart': 'restarts',
+  'kubelet/other-program': 'upgrades',
+  'node/pressure': 'upgrades',
+  'pods/api-service': 'upgrades',
+  'node/not-joined': 'nothing',
+} satisfies Partial<Record<Fault, Dependent>>;
+
+export const leavesClusterWorking = (code = ''): boolean => code in blocksOnly;
 
 /** What the steps of an operation refuse unless the operator allows it. */
 export const risks = {
@@ -75,6 +106,7 @@ const neverAllowed: readonly string[] = [
   'host/other-cluster',
   'node/wrong-name',
   'certificates/ca-expired',
+  'etcd/lost-data',
   'etcd/split',
 ] satisfies Code[];
 
@@ -83,11 +115,16 @@ export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code)
 /** The survey reports these on its contact, whichever control plane that is. */
 export const clusterFaults: readonly string[] = [
   'api/missing-objects',
+  'api/no-join',
   'api/no-leader',
+  'api/other-cluster',
+  'api/unproven',
+  'etcd/lost-data',
   'etcd/no-quorum',
   'etcd/read-only',
   'etcd/split',
   'etcd/unknown-member',
+  'pods/api-service',
   'pods/no-dns',
   'pods/webhook',
 ] satisfies Fault[];

@@ -8,6 +8,8 @@ export const Repair = z.enum([
   'node',
   'kubelet_certificate',
   'kubelet_config',
+  'kubelet_flags',
+  'credentials',
   'balancer',
   'kubeadm_objects',
   'kube-apiserver',
@@ -38,6 +40,10 @@ export const Finding = z.object({
   /** For a hand edit: the lines of inventory that would keep it. */
   keep: z.array(z.string()).exactOptional(),
   repair: Repair.exactOptional(),
+  /** The unit of systemd whose log may have the cause. The survey adds its last error to the reason. */
+  log: z.enum(['kubelet', 'containerd']).exactOptional(),
+  /** Set if the playbook has run for this fault, and has not repaired it. It is then not advised again. */
+  has_failed: z.literal(true).exactOptional(),
 });
 export type Finding = z.output<typeof Finding>;
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
-import type { Fault } from './finding-codes.ts';
+import { type Fault, leavesClusterWorking } from './finding-codes.ts';
 import { ClusterState, type NodeState, type ProjectState } from '../survey/state.ts';
 import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
 import * as controlPlane from '../control-plane/rules.ts';
@@ -10,7 +10,10 @@ import { Finding, findingsOf, Repair, type Work } from './finding.ts';
 import * as balancer from '../balancer/rules.ts';
 import * as etcd from '../etcd/rules.ts';
 import * as machine from '../machine/host-down.ts';
-import { missingObjects } from '../control-plane/kubeadm-objects.ts';
+import * as objects from '../control-plane/kubeadm-objects.ts';
+import * as credentials from '../certificates/credential-rules.ts';
+import * as identity from '../kubelet/identity.ts';
+import * as services from '../network/service-rules.ts';
 import { ofKubespray } from '../adoption/kubespray.ts';
 import { outOfService, SurveyedHost, surveyedHostsOf } from '../operations/out-of-service.ts';
 import { pendingUpgrade } from '../upgrade/rules.ts';
@@ -29,13 +32,18 @@ const fault =
     withCode(code, [rule(view) ?? []].flat());
 
 /** A finding of one step would make the later ones report its effects, so they skip the host. */
-const hostSteps: readonly Rule[] = [
+const hostSteps = (views: readonly NodeView[]): readonly Rule[] => [
+  fault('host/clock', wrongClock(views)),
   fault('host/kubespray', ofKubespray),
-  nodes.reinstalledWorker,
+  fault('host/other-keys', credentials.otherKeys(views)),
+  fault('kubelet/cannot-restart', credentials.kubeletFiles),
+  fault('node/not-joined', nodes.reinstalledWorker),
   unfinishedKubeadm,
-  fault('host/missing-files', controlPlane.missingFiles),
+  fault('host/missing-files', credentials.controlPlaneFiles),
   nodes.notJoined,
   fault('node/wrong-name', nodes.otherNodeName),
+  fault('node/wrong-address', identity.changedAddress),
+  fault('kubelet/cannot-restart', (view) => identity.lostFlags(view) ?? identity.changedHostName(view)),
   fault('host/disk-full', machine.fullDisk),
   fault('certificates/ca-expired', certificates.expiredAuthorities),
   fault('containerd/down', machine.containerdDown),
@@ -64,7 +72,11 @@ const apiSteps: readonly Rule[] = [
 const dueRules: readonly Rule[] = [
   fault('balancer/no-margin', etcd.unreachableServers),
   fault('node/not-ready', nodes.nodeNotReady),
+  fault('node/pressure', nodes.nodePressure),
+  fault('kubelet/other-program', identity.otherProgram),
+  fault('host/unproven', machine.unprovenHost),
   fault('host/unreadable', etcd.etcdUpkeep),
+  objects.bridgeWithoutNodes,
   nodes.changedLabels,
   nodes.otherNodeAddress,
   balancer.foreignBalancer,
@@ -120,7 +132,7 @@ const merits: readonly ((host: AskedHost & { readonly state: NodeState }) => boo
   ({ node }) => !node.retiring && !node.skipped,
   ({ state }) => state.joined,
   ({ state }) => state.unfinished === 'init',
-  ({ state }) => state.health?.missing_files === undefined,
+  ({ state }) => state.health?.missing_files === undefined && state.health?.damaged_files === undefined,
   // kubectl needs the balancer of its host, and etcdctl needs containerd.
   ({ state }) => state.endpoint_answers && state.components.answered,
 ];
@@ -165,7 +177,12 @@ export function judgeCluster(
   const isAllowed: IsAllowed = ({ host, code = '' }) =>
     (allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host)) === true;
   const { findings: ofHosts, passed } = judgeHosts(views, workersFirst, isAllowed);
-  const all = [...ofHosts, ...findingsOf([runningKubeadm], views)];
+  // Every other fault would block the join of a reinstalled worker, so that comes last.
+  const isJoin = ({ code }: Finding): number => Number(code === 'node/not-joined');
+  const all = [
+    ...ofHosts.toSorted((one, other) => isJoin(one) - isJoin(other)),
+    ...findingsOf([runningKubeadm], views),
+  ];
   const reversible = reversibleUpgrade(
     api.version,
     controlPlanes.map(({ state }) => state),
@@ -207,6 +224,8 @@ function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[
     findingsOf([fault('host/kubespray', ofKubespray)], controlPlanes),
     withCode('etcd/no-quorum', [unfinishedRestore(controlPlanes) ?? []].flat()),
     findingsOf([foreign], views).length === 0 ? findingsOf([fault('etcd/split', etcd.splitEtcd(views))], views) : [],
+    findingsOf([fault('etcd/lost-data', objects.lostData)], views),
+    findingsOf([fault('api/other-cluster', objects.otherClusterThanProject)], views).filter((one) => !isAllowed(one)),
   ].find((found) => found.length > 0);
   if (alone !== undefined) return { findings: alone, passed: [] };
   const own = passing([foreign], { findings: [], passed: views });
@@ -214,7 +233,7 @@ function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[
     ...own,
     findings: [...own.findings, ...findingsOf([fault('host/unreachable', machine.unreachableHost)], lost)],
   };
-  const ofHosts = passing([fault('host/clock', wrongClock(views)), ...hostSteps], start);
+  const ofHosts = passing(hostSteps(views), start);
   if (views[0]?.contact === undefined) return withoutApi(ofHosts, views);
   const { findings, passed } = withApi(ofHosts, views, isAllowed);
   const ofCluster = [
@@ -254,7 +273,7 @@ function withApi(ofHosts: Passing, views: readonly NodeView[], isAllowed: IsAllo
     findingsOf([(view) => etcd.etcdRefusesWrites(view, { isDegraded })], views),
   );
   if (isBroken(ofEtcd)) return { findings: [...ofEtcd, ...ofHosts.findings], passed: [] };
-  const lacking = findingsOf([fault('api/missing-objects', missingObjects)], views);
+  const lacking = findingsOf([fault('api/missing-objects', objects.missingObjects)], views);
   if (lacking.length > 0) return { findings: [...served.findings, ...lacking], passed: [] };
   // A question to the cluster may have gone to a broken host, or through it.
   const lacksAnswer = views.some(({ api }) =>
@@ -265,13 +284,30 @@ function withApi(ofHosts: Passing, views: readonly NodeView[], isAllowed: IsAllo
     [fault('api/endpoint', machine.contestedAddress(views)), ...apiSteps, certificates.rotatingCa(views)],
     served,
   );
-  const all = [...findings, ...findingsOf(dueRules, passed)];
-  if (isBroken(all.filter((one) => !isAllowed(one)))) return { findings: all, passed };
-  const leaderless = withCode('api/no-leader', controlPlane.noLeader(passed));
+  const ofObjects = [
+    fault('pods/no-service', objects.missingProxy),
+    fault('pods/no-dns', objects.missingDns),
+    fault('api/no-join', objects.impossibleJoin),
+  ];
+  const all = [...findings, ...findingsOf(ofObjects, views), ...findingsOf(dueRules, passed)];
+  const mayStopServices = (one: Finding): boolean => !isAllowed(one) && !leavesClusterWorking(one.code);
   return {
-    findings: [...all, ...(leaderless.length > 0 ? leaderless : withCode('pods/no-dns', controlPlane.noDns(passed)))],
+    findings: isBroken(all.filter(mayStopServices)) ? all : [...all, ...judgeServices(passed, isAllowed)],
     passed,
   };
+}
+
+/** Every fault of a host may stop the services of the whole cluster, and each of these may stop the later ones. */
+function judgeServices(views: readonly NodeView[], isAllowed: IsAllowed): readonly Finding[] {
+  const steps = [
+    findingsOf([fault('api/unproven', machine.unprovenCluster)], views),
+    withCode('api/no-leader', controlPlane.noLeader(views)),
+    findingsOf([fault('pods/no-service', services.staleProxy(views))], views),
+    withCode('pods/no-dns', controlPlane.noDns(views)),
+    findingsOf([fault('pods/no-dns', services.staleDns), fault('pods/api-service', services.unavailableGroups)], views),
+  ];
+  const cause = steps.findIndex((found) => isBroken(found.filter((one) => !isAllowed(one))));
+  return steps.slice(0, cause === -1 ? undefined : cause + 1).flat();
 }
 
 interface Passing {
@@ -280,14 +316,22 @@ interface Passing {
 }
 
 /** A host works with these until its next restart, so one that is allowed must not hide the findings of later steps. */
-const latentFaults: readonly string[] = ['manifest/duplicate', 'host/missing-files'] satisfies Fault[];
+const latentFaults: readonly string[] = [
+  'manifest/duplicate',
+  'host/missing-files',
+  'host/other-keys',
+] satisfies Fault[];
 
 function passing(steps: readonly Rule[], start: Passing): Passing {
   return steps.reduce<Passing>(({ findings, passed }, rule) => {
     const found = findingsOf([rule], passed);
-    const stopped = new Map(found.map(({ host, code = '' }) => [host, code]));
-    const passes = ({ node }: NodeView, code = stopped.get(node.name)): boolean =>
-      code === undefined || (latentFaults.includes(code) && node.allow.includes(code));
+    // A finding that asks for no action must not hide a fault.
+    const stopping = found.filter(({ kind }) => kind !== 'optional' && kind !== 'warning');
+    const stopped = new Map(stopping.map(({ host, code = '' }) => [host, code]));
+    const passes = ({ node, state }: NodeView, code = stopped.get(node.name)): boolean =>
+      code === undefined ||
+      (code === 'kubelet/cannot-restart' && state.kubelet_healthy) ||
+      (latentFaults.includes(code) && node.allow.includes(code));
     return { findings: [...findings, ...found], passed: passed.filter((view) => passes(view)) };
   }, start);
 }

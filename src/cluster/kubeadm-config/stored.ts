@@ -57,14 +57,20 @@ export function addOnOf({ spec: { template } }: z.output<typeof Workload>, overr
 
 /**
  * Reads the objects that kubeadm prints with `--dry-run` and `--print-manifest`. Its own lines begin with a bracket, and
- * separate objects like "---".
+ * separate objects like "---", which may lack its line break.
  */
+export const objectsPrintedIn = (output: string): readonly JsonObject[] =>
+  output
+    .split(/^(?:---|\[[\w/-]+\] .*$)/m)
+    .map((text) => documentIn(text, Mapping))
+    .filter((object) => object !== undefined);
+
 export function renderedByKubeadm(
   output: string,
   patches: string,
   overrides: ClusterModel['addon_overrides'] = {},
 ): Stored | undefined {
-  const objects = output.split(/^(?:---|\[[\w/-]+\] .*)$/m).flatMap((text) => documentIn(text, Mapping) ?? []);
+  const objects = objectsPrintedIn(output);
   const find = (kind: string, name: string): unknown =>
     objects.find(
       (one) =>

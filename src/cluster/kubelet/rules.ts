@@ -13,6 +13,8 @@ import {
   type LiveNode,
   type NodeSettings,
 } from './labels-and-taints.ts';
+import { commaSeparated } from '../settings/types.ts';
+import { isHostAddress } from './identity.ts';
 import type { NodeState } from '../survey/state.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
 import { type Finding, handEdits, repairing, type Work } from '../judge/finding.ts';
@@ -96,11 +98,37 @@ export const otherNodeAddress: Rule = ({ node, kubeNode }) => {
   };
 };
 
-export const nodeNotReady: Rule = ({ cluster, kubeNode }) => {
-  if (kubeNode === undefined || kubeNode.ready) return undefined;
+/** A Node stays ready for most of a minute after its kubelet has fallen silent, and for ever if another machine reports it. */
+function outdatedNode({ state: { health }, kubeNode }: NodeView): Work | undefined {
+  const [address = ''] = commaSeparated(health?.kubelet?.node_ips ?? '').filter(isHostAddress);
+  if (address !== '' && kubeNode !== undefined && !hasAddress(kubeNode.addresses, address))
+    return {
+      ...repairing(
+        'kubelet',
+        `its Node has the address ${kubeNode.addresses.join(', ')}, and its kubelet is given ${address}`,
+      ),
+      log: 'kubelet',
+    };
+  const [own, reported] = [health?.kubelet?.boot_id, kubeNode?.boot_id];
+  if (own === undefined || reported === undefined || own === reported) return undefined;
+  const reason = `its Node reports the boot ID ${reported}, and the host has ${own}. Its kubelet has not reported since the host started, or another machine uses its name`;
+  return { ...repairing('kubelet', reason), log: 'kubelet' };
+}
+
+export const nodePressure: Rule = ({ kubeNode }) =>
+  kubeNode?.ready === true && kubeNode.pressures !== undefined
+    ? {
+        kind: 'broken',
+        reason: `its Node reports ${kubeNode.pressures.join(', ')}, so it gets no new pods, and kubelet may evict some. Free what it lacks; kubelet clears the condition five minutes later`,
+      }
+    : undefined;
+
+export const nodeNotReady: Rule = (view) => {
+  const { cluster, kubeNode } = view;
+  if (kubeNode === undefined || kubeNode.ready) return outdatedNode(view);
   const { message = '', silent = false } = kubeNode.problem ?? {};
-  if (silent)
-    return repairing('kubelet', 'its Node is not ready, because its kubelet runs and does not report to the API');
+  const unreported = 'its Node is not ready, because its kubelet runs and does not report to the API';
+  if (silent) return { ...repairing('kubelet', unreported), log: 'kubelet' };
   if (!/NetworkReady=false/.test(message)) return { kind: 'broken', reason: `its Node is not ready: ${message}` };
   const code = 'pods/no-network';
   const reason = 'its Node is not ready, because it has no pod network';
@@ -134,7 +162,7 @@ export const reinstalledWorker: Rule = (view) =>
   view.state.joined || mayJoin(view)
     ? undefined
     : {
-        kind: 'optional',
+        kind: 'broken',
         playbook: 'add-worker.yml',
         allow: `node/reinstalled=${view.node.name}`,
         reason:

@@ -1,6 +1,7 @@
 import { clustersByCa } from '../../ha/certificate.ts';
 import { isMemberAt } from '../../ha/etcd-status.ts';
 import { advised } from '../judge/advised.ts';
+import { allows } from '../judge/finding-codes.ts';
 import type { Answer, Unreachable } from '../survey/state.ts';
 import { balancerMoves, endpointMoves, hasForeignBalancer } from '../balancer/rules.ts';
 import { repairing, type Work } from '../judge/finding.ts';
@@ -17,10 +18,16 @@ export const fullDisk: Rule = ({ state: { health } }) => {
   };
 };
 
-export const containerdDown: Rule = ({ node, state: { health } }) =>
-  node.is_node && health?.containerd_stopped === true
-    ? repairing('containerd', 'its containerd does not run. "journalctl -u containerd" shows why it stopped')
-    : undefined;
+/** systemd already starts a unit again whenever it exits, so only one that is stopped gets a repair. */
+const stoppedUnit = ({ state: { health } }: NodeView, unit: 'kubelet' | 'containerd'): Work => ({
+  ...(health?.keeps_exiting?.includes(unit) === true
+    ? { kind: 'broken', reason: `its ${unit} exits whenever it starts, and hlb has no repair for this cause` }
+    : repairing(unit, `its ${unit} does not run`)),
+  log: unit,
+});
+
+export const containerdDown: Rule = (view) =>
+  view.node.is_node && view.state.health?.containerd_stopped === true ? stoppedUnit(view, 'containerd') : undefined;
 
 /** kubelet renews its certificate with the old one, so it cannot after the end of that. */
 export const expiredKubelet: Rule = ({ node, state: { health } }) =>
@@ -28,13 +35,14 @@ export const expiredKubelet: Rule = ({ node, state: { health } }) =>
     ? repairing('kubelet_certificate', `the certificate of its kubelet has expired on ${health.kubelet_expired}`)
     : undefined;
 
-export const kubeletDown: Rule = ({ node, state }) => {
+export const kubeletDown: Rule = (view) => {
+  const { node, state } = view;
   if (!node.is_node || state.kubelet_healthy) return undefined;
   const damaged =
     'its kubelet does not run, and /var/lib/kubelet/config.yaml is missing or damaged. Correct that, or let hlb write it again from the inventory';
   return state.health?.kubelet_config_damaged === true
     ? repairing('kubelet_config', damaged)
-    : repairing('kubelet', 'its kubelet does not run. "journalctl -u kubelet" shows why it stopped');
+    : stoppedUnit(view, 'kubelet');
 };
 
 export const deadBalancer: Rule = (view) => {
@@ -98,6 +106,8 @@ export function unreachableHost(host: LostHost): Work {
   if (state.logged_in === true)
     return { kind: 'broken', code: 'host/unreadable', reason: `its state cannot be read: ${state.msg}` };
   const cause = `it cannot be reached: ${state.msg}`;
+  if (state.rejected !== undefined)
+    return { kind: 'broken', reason: `${cause}. The machine answers. ${state.rejected}` };
   // The playbooks that remove a host need the API.
   if (contact === undefined)
     return { kind: 'broken', reason: cause + (node.is_node && !node.is_control_plane ? skipping(node) : '') };
@@ -123,6 +133,16 @@ export const missingAnswer: Rule = ({ node, state, api }) => {
   const needed: readonly Answer<unknown>[] = [api.nodes, api.version, state.versions, ...ofControlPlane];
   const missing = needed.find((one) => !one.answered);
   return missing === undefined ? undefined : { kind: 'broken', reason: `its state cannot be read: ${missing.reason}` };
+};
+
+export const unprovenHost: Rule = ({ node, state: { health } }) =>
+  (node.is_node ? (health?.unproven ?? []) : []).map((reason) => ({ kind: 'broken', reason }));
+
+/** If this is allowed, the rule is silent, since the answer may never come. */
+export const unprovenCluster: Rule = ({ node, contact, api: { objects, services, webhooks } }) => {
+  const silent = [objects, services, webhooks].find((one) => one?.answered === false);
+  if (node.name !== contact || silent?.answered !== false || allows(node, 'api/unproven')) return undefined;
+  return { kind: 'broken', reason: `the health of the cluster cannot be shown: ${silent.reason}` };
 };
 
 export const pendingReboot: Rule = ({ node, state }) =>

@@ -1,4 +1,4 @@
-import { clusterFaults, type Fault } from '../judge/finding-codes.ts';
+import { blocksOnly, clusterFaults, type Fault } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from '../judge/finding.ts';
@@ -21,11 +21,11 @@ export function covers(list: readonly string[], code = ''): boolean {
 }
 
 /** The guards judge these for each batch, and a run that was interrupted leaves them behind for the next one. */
-const leftByStop: readonly Fault[] = ['api/unavailable', 'api/endpoint', 'node/not-ready'];
+const leftByStop: readonly Fault[] = ['api/unavailable', 'api/endpoint', 'node/not-ready', 'pods/no-service'];
 
 const isBroken = ({ kind }: Finding): boolean => kind === 'broken';
 
-const repairs = ({ operation, hosts }: Request, { host, playbook, code }: Finding): boolean =>
+export const repairs = ({ operation, hosts }: Request, { host, playbook, code }: Finding): boolean =>
   hosts?.has(host) !== false && (playbook === operation.name || covers(operation.repairs, code));
 
 /** The faults of a host leave with it, unless it belongs to a different cluster, whose data the reset would delete. */
@@ -33,6 +33,14 @@ const removes = ({ operation, hosts }: Request, { host, code = '' }: Finding): b
   operation.removes !== undefined &&
   hosts?.has(host) === true &&
   ![...clusterFaults, 'host/other-cluster'].includes(code);
+
+/** Reports whether an operation depends on what a fault has broken. */
+function dependsOn({ name, joins, removes: removed }: Operation, code = ''): boolean {
+  const scope = blocksOnly[code];
+  if (scope === 'joins') return joins !== undefined;
+  if (scope === 'restarts') return joins === undefined && removed === undefined;
+  return scope === undefined || (scope === 'upgrades' && name === 'upgrade.yml');
+}
 
 /**
  * Returns the faults that block an operation. The survey lists causes before their effects, so a repair waits only for the
@@ -45,6 +53,7 @@ export function blockingFaults(request: Request, findings: readonly Finding[]): 
   const own = broken.findIndex((one) => repairs(request, one));
   return broken
     .slice(0, own === -1 ? undefined : own)
+    .filter(({ code }) => dependsOn(request.operation, code))
     .filter((one) => one.code === 'host/kubespray' || !(covers(tolerated, one.code) || removes(request, one)));
 }
 
@@ -61,6 +70,8 @@ export function unfinished(
     // With a "renew_within" beyond their lifetime, even new certificates are due.
     if (!isBroken(one)) return one.kind === 'due' && one.code !== 'certificates/expiring' && repairs(request, one);
     if (known.has(keyOf(one))) return repairs(request, one);
+    // A drain may interrupt the only pod of an APIService, and a restore may bring back the Node of a host that has left.
+    if (['upgrades', 'nothing'].includes(blocksOnly[one.code ?? ''] ?? '')) return false;
     // A fault hides the other faults of its host, and those of DNS and leaders, so these may be old.
     if (known.size > 0 && (!(one.host in before.working) || covers(['pods', 'api/no-leader'], one.code))) return false;
     // With "network_plugin: none", the operator installs the network afterwards.

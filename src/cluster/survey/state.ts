@@ -59,6 +59,24 @@ const Versions = z.object({
 });
 export type Versions = z.output<typeof Versions>;
 
+/** The kubelet that runs, and the one that its unit would start. */
+const KubeletProcess = z.object({
+  /** The path of the program that an upgrade replaces; empty without one. */
+  installed: z.string(),
+  /** The paths of the program that runs, and of the one in the unit. */
+  programs: z.array(z.string()),
+  /** The flags that tie the running kubelet to its Node, and that its next start would lack. */
+  lost_flags: z.array(z.string()),
+  /** The value of --node-ip at the next start, and whether it comes from another file than kubeadm's. */
+  node_ips: z.string(),
+  has_own_node_ips: z.boolean(),
+  /** The name of its Node at the next start. */
+  name: z.string(),
+  /** It changes with each boot of the host. */
+  boot_id: z.string(),
+});
+export type KubeletProcess = z.output<typeof KubeletProcess>;
+
 /** The causes for which a host of a cluster stops working. */
 const NodeHealth = z.object({
   /** A file system of Kubernetes on which nothing more can be written. */
@@ -80,8 +98,25 @@ const NodeHealth = z.object({
   kubelet_config_damaged: z.literal(true).exactOptional(),
   /** The files that define the same static pod as another file. */
   rival_manifests: z.array(z.string()).exactOptional(),
-  /** The certificates, keys and kubeconfigs that a control plane needs and does not have. */
+  /** The certificates, keys, kubeconfigs and files of etcd that the node needs and does not have. */
   missing_files: z.array(z.string()).exactOptional(),
+  /** What is wrong with those that it has, by path. */
+  damaged_files: z.record(z.string(), z.string()).exactOptional(),
+  has_kubelet_certificate: z.literal(true).exactOptional(),
+  /** The fingerprints of the keys that all control planes must share, by the file that publishes each. */
+  shared_keys: z.record(z.string(), z.array(z.string())).exactOptional(),
+  kubelet: KubeletProcess.exactOptional(),
+  /** Those of kubelet and containerd that have exited, and that systemd is about to start again. */
+  keeps_exiting: z.array(z.string()).exactOptional(),
+  addresses: z.array(z.string()).exactOptional(),
+  /** Set if the node has hlb's pod network "bridge". */
+  has_bridge: z.literal(true).exactOptional(),
+  /** Whether the host can connect to the Service "kubernetes". Absent without kube-proxy. */
+  reaches_service: z.boolean().exactOptional(),
+  /** When kube-proxy has last started or seen a change, in milliseconds since the epoch by the clock of the host. */
+  proxy_changed_at: z.number().exactOptional(),
+  /** Why parts of its health cannot be shown. */
+  unproven: z.array(z.string()).exactOptional(),
   /** For how long the oldest process of kubeadm has been running. */
   kubeadm_seconds: z.int().exactOptional(),
   /** For components that do not run: the error with which each has ended. */
@@ -155,6 +190,10 @@ const KubeNode = z.object({
   ready: z.boolean(),
   /** Of a Node that is not ready: the reason, and whether the cause is that kubelet reports nothing. */
   problem: z.object({ message: z.string(), silent: z.boolean() }).exactOptional(),
+  /** The other conditions of Kubernetes that are true, such as DiskPressure, each with its message. */
+  pressures: z.array(z.string()).exactOptional(),
+  /** Of the machine that has reported last. */
+  boot_id: z.string().exactOptional(),
   /** Milliseconds since the epoch. */
   created_at: z.number().exactOptional(),
   /** Of the kubelet that runs. */
@@ -213,6 +252,43 @@ const DeadWebhook = z.object({
 });
 export type DeadWebhook = z.output<typeof DeadWebhook>;
 
+const ClusterObjects = z.object({
+  problems: z.array(
+    z.object({
+      /** What stops working. */
+      purpose: z.enum(['cluster', 'join', 'kube-proxy', 'coredns', 'bridge']),
+      text: z.string(),
+      /** What the repair writes, such as "configmap/cluster-info". */
+      objects: z.array(z.string()),
+    }),
+  ),
+  /** Whether the cluster has nothing that kubeadm or hlb has ever stored in it. */
+  is_empty: z.boolean(),
+});
+export type ClusterObjects = z.output<typeof ClusterObjects>;
+
+/** Times are milliseconds since the epoch. */
+const ClusterServices = z.object({
+  /** The APIServices that do not answer, with the namespace of their Service. */
+  unavailable: z.array(z.object({ name: z.string(), namespace: z.string(), message: z.string() })),
+  /** The pods of kube-proxy and CoreDNS. `since` is when `ready` has last changed. */
+  pods: z.array(
+    z.object({
+      app: z.string(),
+      name: z.string(),
+      node: z.string(),
+      ready: z.boolean(),
+      since: z.number(),
+      problem: z.string(),
+    }),
+  ),
+  /** The newest Service, as NAME.NAMESPACE. */
+  newest: z.object({ name: z.string(), created_at: z.number() }).nullable(),
+  /** The pods of CoreDNS that do not know it. */
+  stale_dns: z.array(z.string()),
+});
+export type ClusterServices = z.output<typeof ClusterServices>;
+
 export const ClusterState = z.object({
   version: answer(z.string(), "The version in kubeadm's configuration of the cluster, such as v1.34.9"),
   nodes: answer(
@@ -228,7 +304,11 @@ export const ClusterState = z.object({
     z.array(DeadWebhook),
     'If it was gathered: the admission webhooks that reject new pods for lack of a backend',
   ),
-  missing: optionalAnswer(z.array(z.string()), 'If it was gathered: the objects of kubeadm that the cluster lacks'),
+  objects: optionalAnswer(
+    ClusterObjects,
+    'If it was gathered: the `problems` of the objects and permissions of kubeadm',
+  ),
+  services: optionalAnswer(ClusterServices, 'If it was gathered: the state of APIServices, kube-proxy and CoreDNS'),
   leaders: optionalAnswer(Leaders, 'If it was gathered: the `leases` of scheduler and controller manager'),
 });
 export type ClusterState = z.output<typeof ClusterState>;
@@ -242,11 +322,14 @@ export const Unreachable = z.object({
   msg: z.string().default(''),
   /** Set by the survey if the login has worked, and a question has failed. */
   logged_in: z.boolean().exactOptional(),
+  /** Set by the survey if the machine answers, and its host key or the login is rejected: what the operator can do. */
+  rejected: z.string().exactOptional(),
 });
 export type Unreachable = z.output<typeof Unreachable>;
 
 /** What the files of the project say about its cluster. */
 export interface ProjectState {
+  readonly clusterName: string;
   /** The file name of the backup that a restore would take. */
   readonly backup: string | undefined;
   /** Whether the settings name the private key of complete backups. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { endpointText } from '../../core/address.ts';
 import { answerText } from '../../ha/balancer-status.ts';
+import { clusterCaQuery } from '../../ha/certificate.ts';
 import { bindsIn, configHash, parseVersion, renderConfig } from '../../ha/config.ts';
 import { listenersIn } from '../../ha/parse.ts';
 import { port } from '../../host/ask.ts';
@@ -16,6 +17,8 @@ import {
   currentText,
   examine,
   firstFiles,
+  lostSupportFiles,
+  supportQueries,
   prepareMigration,
   queries,
   reloadWarnings,
@@ -69,6 +72,11 @@ function loading(p: Params, seen: Seen): Plan {
 
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
+function completed(p: Params, seen: Seen, why: string): Plan {
+  const changes = lostSupportFiles(p, seen);
+  return plan(changes, changes.length === 0 ? { why } : {});
+}
+
 /** Plans for a balancer that hlb cannot reload, such as a pod that mounts its configuration as a single file. */
 function planForForeign(p: Params, seen: Seen, theirs: string, running: Running): Plan {
   if (!p.migrate) {
@@ -88,7 +96,7 @@ function planForStopped(p: Params, seen: Seen): Plan {
       help: 'Without it the balancer cannot be asked to load a configuration. One that runs in another way, such as under systemd, is moved by playbooks/migrate-balancers.yml; otherwise see which process holds the port',
     });
   }
-  if (isCurrent(p, seen)) return plan([], { why: 'the configuration is as it should be; the balancer does not run' });
+  if (isCurrent(p, seen)) return completed(p, seen, 'the configuration is as it should be; the balancer does not run');
   const foreign = foreignProblem(p, currentText(p, seen));
   return foreign === undefined ? plan(firstFiles(p)) : refuse(foreign, { help: foreignHelp });
 }
@@ -107,7 +115,7 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
     });
   }
   const serves = answerText(seen(servedQuery(p))) === configHash(configOf(p));
-  if (serves && isCurrent(p, seen)) return plan([], { why: 'the balancer serves this configuration' });
+  if (serves && isCurrent(p, seen)) return completed(p, seen, 'the balancer serves this configuration');
   return plan([...examine(p, container), ...trial(p, seen), update(p, seen, container)], {
     warnings: [...reloadWarnings(p, seen), ...(listensElsewhere(p, seen) ? [elsewhere(p)] : [])],
   });
@@ -161,7 +169,11 @@ export default defineModule({
     due: z.boolean().meta({ description: 'With `compared`: whether `loaded` would change anything' }),
   }),
   convergence: () => 'converges',
-  observe: (p, seen) => [...queries(p, seen), ...portQueries(p, seen)],
+  observe: (p, seen) => [
+    ...queries(p, seen),
+    ...portQueries(p, seen),
+    ...(seen.maybe(clusterCaQuery) === undefined ? [] : supportQueries(withCa(p, seen, undefined))),
+  ],
   plan: (p, seen) => {
     const made = loading(p, seen);
     return p.state === 'compared' && made.kind === 'plan' ? plan([], { why: 'comparing changes nothing' }) : made;

@@ -5,7 +5,14 @@ import { join } from 'node:path';
 import { Encrypter, generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { describe, expect, it } from 'vitest';
 import { authorityFiles } from '../../../src/cluster/backup/contents.ts';
-import { judgeBackup, type Owner, trustedIn, trustingText } from '../../../src/cluster/backup/trust.ts';
+import {
+  judgeBackup,
+  newClusterText,
+  type Owner,
+  ownCasIn,
+  trustedIn,
+  trustingText,
+} from '../../../src/cluster/backup/trust.ts';
 import { certificateFingerprints } from '../../../src/ha/certificate.ts';
 import { contentOf, hashOf } from '../../../src/host/content.ts';
 import { certify, newKeyPair } from '../../kubernetes-doubles/x509.ts';
@@ -180,4 +187,16 @@ describe('The module cluster_backup', () => {
       [...foreign, 'etcd-6.db', 'etcd-7.db', 'etcd-9.age', 'etcd-other.db', 'etcd-replaced.db'].toSorted(),
     );
   });
+});
+
+it('a project knows no CA of a new cluster until it has recorded one, and still vouches for the former', () => {
+  const former = `${'a'.repeat(64)} prod\r\n`;
+  const announced = former + newClusterText(former, 'prod');
+  expect([ownCasIn(former, 'prod').length, ownCasIn(announced, 'prod'), newClusterText(announced, 'prod')]).toEqual([
+    1,
+    [],
+    '',
+  ]);
+  expect(ownCasIn(`${announced}${'b'.repeat(64)} prod\n`, 'prod')).toEqual(['a'.repeat(64), 'b'.repeat(64)]);
+  expect(trustedIn(announced, 'prod')).toEqual(['a'.repeat(64)]);
 });

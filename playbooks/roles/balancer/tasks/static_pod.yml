@@ -14,11 +14,8 @@
   loop_control:
     label: "{{ item.path }}"
 
-- name: Create the directory of the socket at every boot
-  copy:
-    dest: /etc/tmpfiles.d/haproxy-apiserver-lb.conf
-    content: "d /run/haproxy-apiserver-lb 0755 99 99\n"
-    mode: "0644"
+- name: Keep the directory of the socket
+  import_tasks: socket_directory.yml
 
 - name: Write the balancer's configuration
   import_tasks: config.yml

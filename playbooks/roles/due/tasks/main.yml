@@ -64,7 +64,27 @@
   run_once: true
   when: hlb_survey.has_api
 
-# This check must be the last one: it simulates a change, after which the state of the host is uncertain.
+# A kubelet has no serving certificate while its request is pending, and "Debug endpoints are disabled" is an answer.
+- name: Report a kubelet that the API server cannot reach
+  due:
+    findings:
+      - host: "{{ inventory_hostname }}"
+        kind: broken
+        code: kubelet/unreachable
+        reason: >-
+          the API server cannot reach its kubelet, so "kubectl logs" and "kubectl exec" fail: {{ due_kubelet.problem }}.
+          Check the port 10250 between the hosts, and the permissions of the API server
+  when:
+    - due_kubelet.problem | default('') != '' and 'MethodNotAllowed' not in due_kubelet.problem
+    - hlb_node.allow | intersect(['kubelet/unreachable', 'api/unproven']) | length == 0
+    - hlb_survey.findings | selectattr('kind', 'eq', 'broken') | list | length == 0
+    - due_requests.findings | length == 0 and due_settings.findings | selectattr('kind', 'eq', 'due') | list | length == 0
+
+# These checks must be the last ones: they simulate a change, after which the state of the host is uncertain.
 - name: Compare kube-vip with the inventory
   when: hlb_survey.working[inventory_hostname].compare_kube_vip
   import_tasks: kube-vip.yml
+
+- name: Compare what the node needs at its next boot
+  when: hlb_node.is_node
+  import_tasks: boot.yml

@@ -8,33 +8,10 @@
   run_once: true
   when: hlb_survey.has_api or not ansible_check_mode
 
-- name: Install the script that maintains the routes to the pods of other nodes
-  copy:
-    src: hlb-pod-network
-    dest: /usr/local/sbin/hlb-pod-network
-    mode: "0755"
-
-- name: Write the service of the pod network
-  systemd_unit:
-    name: hlb-pod-network.service
-    sections:
-      Unit:
-        Description: Bridge and routes for the pods of Kubernetes
-        After: network.target
-      Service:
-        ExecStart: /usr/local/sbin/hlb-pod-network follow {{ network_choice.pod_subnet }}
-        Restart: always
-        RestartSec: 2
-        RuntimeDirectory: hlb-pod-network
-      Install:
-        WantedBy: multi-user.target
-
-# bootstrap.yml restarts nothing on a running node, so a newer script takes effect at the next boot.
-- name: Start and enable the service of the pod network
-  systemd:
-    name: hlb-pod-network
-    state: started
-    enabled: true
+- name: Install the service of the pod network
+  import_tasks: bridge-service.yml
+  vars:
+    network_bridge_subnet: "{{ network_choice.pod_subnet }}"
 
 - name: Wait until hlb-pod-network has configured the bridge
   wait_for:

@@ -5,6 +5,14 @@
     state: started
   when: "'containerd' in repair_parts"
 
+- name: Make missing and damaged certificates and kubeconfigs again
+  node_credentials: {}
+  when: "'credentials' in repair_parts"
+
+- name: Tie kubelet to the address and the name of its Node
+  kubelet_flags: {}
+  when: "'kubelet_flags' in repair_parts"
+
 - name: Replace the certificate of kubelet
   import_tasks: kubelet-certificate.yml
   when: "'kubelet_certificate' in repair_parts"
@@ -28,14 +36,16 @@
   systemd:
     name: kubelet
     state: restarted
-  when: repair_parts | intersect(['containerd', 'kubelet', 'node', 'kubelet_certificate', 'kubelet_config', 'kube-apiserver']) | length > 0
+  when: repair_parts | intersect(repair_restarts_kubelet) | length > 0
+  vars:
+    repair_restarts_kubelet: [containerd, kubelet, node, credentials, kubelet_certificate, kubelet_config, kubelet_flags, kube-apiserver]
 
 - name: Start the balancer
   include_role:
     name: balancer
   when: "'balancer' in repair_parts"
 
-- name: Create the objects of kubeadm that were deleted
+- name: Write the objects of kubeadm that are missing or damaged
   cluster_config:
     state: completed
   when: "'kubeadm_objects' in repair_parts"

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import { authorityFiles, BackupCluster, backupPaths, keysFileOf, OpenedBackup } from '../contents.ts';
-import { type Archive, judgeBackup, trustedFile, trustedIn, trustingText } from '../trust.ts';
+import { type Archive, judgeBackup, newClusterText, trustedFile, trustedIn, trustingText } from '../trust.ts';
 import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
@@ -28,11 +28,22 @@ import { defineStep } from '../../../modules/lib/step.ts';
 
 const readsFile = (state: string): boolean => /^opened$|_installed$/.test(state);
 
+const writesTrust = (state: string): boolean => state === 'announced' || state === 'trusted';
+
 const params = z
   .strictObject({
     state: required(
-      choice(['inspected', 'trusted', 'packed', 'fetched', 'opened', 'authorities_installed', 'files_installed']),
-      '`inspected` only reports. `trusted` records the CA of this control plane in the project. `packed` packs the snapshot in `path` with the files of the control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`, or without them the plain snapshot. The others verify `file` on the controller first: `opened` copies its snapshot and its encryption keys into `path`, `authorities_installed` gives a new control plane its CAs and keys, and `files_installed` the missing files that `kubeadm_config` names',
+      choice([
+        'inspected',
+        'announced',
+        'trusted',
+        'packed',
+        'fetched',
+        'opened',
+        'authorities_installed',
+        'files_installed',
+      ]),
+      '`inspected` only reports. `announced` notes in the project that a new cluster begins, and `trusted` records the CA of this control plane in the project. `packed` packs the snapshot in `path` with the files of the control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`, or without them the plain snapshot. The others verify `file` on the controller first: `opened` copies its snapshot and its encryption keys into `path`, `authorities_installed` gives a new control plane its CAs and keys, and `files_installed` the missing files that `kubeadm_config` names',
     ),
     path: withDefault(
       path(),
@@ -77,7 +88,9 @@ function trustedText(p: Params, inputs: Inputs): string {
 }
 
 function trusting(p: Params, seen: Seen, inputs: Inputs): Plan {
-  const added = trustingText(trustedText(p, inputs), p.cluster.cluster_name, caText(seen(clusterCaQuery)));
+  const [known, name] = [trustedText(p, inputs), p.cluster.cluster_name];
+  const added =
+    p.state === 'announced' ? newClusterText(known, name) : trustingText(known, name, caText(seen(clusterCaQuery)));
   return plan([], { effects: added === '' ? [] : [{ kind: 'append-text', path: trustedNeed(p).src, text: added }] });
 }
 
@@ -171,7 +184,7 @@ function planFor(p: Params, seen: Seen, inputs: Inputs, { check }: Context): Pla
   if (readsFile(p.state)) return copying(p, seen, inputs);
   if (p.state === 'packed') return packed(p, seen);
   if (check) return plan([], { why: 'check mode writes nothing on the controller', skip: true });
-  return p.state === 'trusted' ? trusting(p, seen, inputs) : fetching(p, seen);
+  return writesTrust(p.state) ? trusting(p, seen, inputs) : fetching(p, seen);
 }
 
 /** A backup is opened in the memory of the controller, and never unpacked on a disk. Give the task `diff: false`. */
@@ -187,7 +200,7 @@ export default defineStep({
   }),
   convergence: (p) => (p.state === 'inspected' ? 'reads' : 'always'),
   needs: (p: Params) =>
-    readsFile(p.state) ? [archiveNeed(p), trustedNeed(p)] : p.state === 'trusted' ? [trustedNeed(p)] : [],
+    readsFile(p.state) ? [archiveNeed(p), trustedNeed(p)] : writesTrust(p.state) ? [trustedNeed(p)] : [],
   observe: (p, _seen, inputs) => {
     if (p.state === 'inspected' || p.state === 'packed') return layoutQueries;
     if (p.state === 'fetched') return [savedQuery(p)];

@@ -18,8 +18,8 @@ import {
   Workload,
 } from '../stored.ts';
 import { findingsOf } from '../../judge/finding.ts';
-import { adminBinding, kubeadmObjects } from '../../control-plane/kubeadm-objects.ts';
 import { type Compared, settingsObstacles, unstoredKeys } from '../rules.ts';
+import { configuredEndpoint } from '../../settings/topology.ts';
 import { sameVersion, versionIn, versionText } from '../../upgrade/versions.ts';
 import { err, ok, type Result } from '../../../core/result.ts';
 import { file } from '../../../host/ask.ts';
@@ -31,13 +31,7 @@ import type { Plan, Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, required } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import {
-  kubeNodesOf,
-  kubeNodesQuery,
-  missingObjectsOf,
-  objectsQuery,
-  systemObject,
-} from '../../survey/host/cluster-state.ts';
+import { kubeNodesOf, kubeNodesQuery, systemObject } from '../../survey/host/cluster-state.ts';
 import { imageIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import {
   comparedPlan,
@@ -61,11 +55,12 @@ import { kubeProxyQueries, readyProxyNodes } from '../../network/host/kube-proxy
 import { kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { coreDnsReconfigured, kubeProxyReconfigured, overridden, storedProxy } from './cluster_config/add-ons.ts';
+import { completing, missingObjectQueries, type Rendering } from './cluster_config/missing-objects.ts';
 
 const params = z.strictObject({
   state: required(
     choice(['compared', 'applied', 'upgraded', 'recorded', 'completed']),
-    '`compared` only reports. `applied` changes what differs. `upgraded` gives the add-ons the version of the control planes, once all have it. `recorded` notes what kubeadm has just written, so that it is no hand edit. `completed` creates the objects of kubeadm that were deleted',
+    '`compared` only reports. `applied` changes what differs. `upgraded` gives the add-ons the version of the control planes, once all have it. `recorded` notes what kubeadm has just written, so that it is no hand edit. `completed` writes the objects and permissions of kubeadm that are missing or damaged',
   ),
   ...settingsParams,
 });
@@ -147,8 +142,25 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
   return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'), '', onlyReports(p));
 }
 
+/** The version comes from the API server, since the ConfigMap may be what is missing. */
+function renderingOf(p: Params, sources: Sources, seen: Seen): Rendering | undefined {
+  const version = versionIn(imageIn(manifestText('kube-apiserver', seen) ?? '') ?? '');
+  if (version === undefined) return undefined;
+  const running = {
+    kubernetesVersion: versionText(version),
+    controlPlaneEndpoint: configuredEndpoint(p.cluster) ?? '',
+  };
+  return { ...p, input: inputOf(p, sources, seen, { running }), patches: sources.patches };
+}
+
+function completionQueries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
+  const first = [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer];
+  const rendering = first.every((one) => seen.maybe(one) !== undefined) ? renderingOf(p, sources, seen) : undefined;
+  return rendering === undefined ? first : [...first, ...missingObjectQueries(rendering, seen)];
+}
+
 export function queries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
-  if (p.state === 'completed') return [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer, objectsQuery];
+  if (p.state === 'completed') return completionQueries(p, sources, seen);
   const pods = ['applied', 'upgraded'].includes(p.state) && hasAddOn(p.cluster, 'kube-proxy') ? kubeProxyQueries : [];
   const first = [
     kubeadmVersion,
@@ -326,30 +338,6 @@ function upgrading(p: Params, sources: Sources, seen: Seen): Plan {
   return plan(changes.value, { then: { observe, plan: (now) => recording(p, sources, now) } });
 }
 
-function completing(p: Params, sources: Sources, seen: Seen): Plan {
-  const missing = missingObjectsOf(seen(objectsQuery));
-  if (!missing.answered) return refuse(missing.reason);
-  if (missing.value.length === 0) return plan([], { why: 'the cluster has the objects of kubeadm' });
-  const version = versionIn(imageIn(manifestText('kube-apiserver', seen) ?? '') ?? '');
-  if (version === undefined) return refuse('Expected a version in the image of the API server');
-  const running = { kubernetesVersion: versionText(version), controlPlaneEndpoint: p.cluster.endpoint };
-  // Only the first control plane has super-admin.conf. This one ends with the temporary directory.
-  const login = missing.value.includes(adminBinding)
-    ? 'kubeadm kubeconfig user --config config.yaml --client-name hlb --org system:masters --validity-period 10m'
-    : `cat ${adminKubeconfig}`;
-  const kubectl = 'kubectl --kubeconfig=login --namespace=kube-system';
-  const creations = Object.entries(kubeadmObjects).map(([name, how]) => {
-    const create = name.startsWith('configmap')
-      ? `phase upload-config ${how}`
-      : `${kubectl} create ${name.replace('/', ' ')} ${how}`;
-    return `found=$(${kubectl} get ${name} --ignore-not-found --output=name); [ -n "$found" ] || ${create}`;
-  });
-  const body = ['set -e', `${login} >login`, ...creations].join('\n');
-  return plan([
-    kubeadmRun(inputOf(p, sources, seen, { running }), sources, body, `create ${missing.value.join(', ')}`),
-  ]);
-}
-
 /** Runs on one control plane. `kubeadm_config` does the same for the files of each node. */
 export default defineStep({
   name: 'cluster_config',
@@ -371,7 +359,10 @@ export default defineStep({
   observe: (p, seen, inputs) => queries(p, sourcesOf(p, inputs), seen),
   plan: (p, seen, inputs) => {
     const sources = sourcesOf(p, inputs);
-    if (p.state === 'completed') return completing(p, sources, seen);
+    if (p.state === 'completed') {
+      const rendering = renderingOf(p, sources, seen);
+      return rendering ? completing(rendering, seen) : refuse('Expected a version in the image of the API server');
+    }
     if (p.state === 'upgraded') return upgrading(p, sources, seen);
     const unmoved = p.before === 'configure' ? unmovedEndpoint(p, seen) : undefined;
     if (unmoved !== undefined)

@@ -3,7 +3,7 @@ import { tried } from '../../../core/result.ts';
 import { command, hostname } from '../../../host/ask.ts';
 import { nodeNameWord } from '../../../host/crictl.ts';
 import type { Seen } from '../../../module/define.ts';
-import { kubeletCertificate } from '../../../module/kubeadm-progress.ts';
+import { kubeletCertificate } from '../../../host/kubelet-files.ts';
 
 /** The file of the certificate also contains kubelet's key, which stays on the host. */
 const nameQuery = command(
@@ -18,7 +18,7 @@ const nameQuery = command(
 export const nodeNameQueries = [nameQuery, hostname()];
 
 /** Returns the client certificate of kubelet; undefined if it has none. */
-export function kubeletCertificateOf(seen: Seen): X509Certificate | undefined {
+function kubeletCertificateOf(seen: Seen): X509Certificate | undefined {
   return tried(() => new X509Certificate(seen(nameQuery).stdout));
 }
 

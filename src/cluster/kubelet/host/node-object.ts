@@ -26,7 +26,9 @@ export const NodeObject = z.looseObject({
     conditions: z
       .array(z.looseObject({ type: z.string(), status: z.string(), message: z.string().default('') }))
       .default([]),
-    nodeInfo: z.looseObject({ kubeletVersion: z.string().default('') }).default({ kubeletVersion: '' }),
+    nodeInfo: z
+      .looseObject({ kubeletVersion: z.string().default(''), bootID: z.string().optional() })
+      .default({ kubeletVersion: '' }),
   }),
 });
 export type NodeObject = z.output<typeof NodeObject>;

@@ -33,6 +33,7 @@ export const lostAtBoot: MachineRule = (view) => {
       command: advised`systemctl enable ${unit}`,
       refuses: view.before === 'maintenance',
       inPlan: true,
+      failsAtBoot: true,
     })),
   ];
 };
@@ -44,6 +45,7 @@ export const renamedAtBoot: MachineRule = ({ node, state, before }) => {
     command: advised`hostnamectl set-hostname ${node.node_name}`,
     refuses: before === 'maintenance',
     inPlan: true,
+    failsAtBoot: true,
   };
 };
 

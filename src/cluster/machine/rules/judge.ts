@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { addTo } from '../../../core/lists-by-key.ts';
 import type { MachineCluster, Occasion } from '../inputs.ts';
 import { Finding } from '../../judge/finding.ts';
+import { allows } from '../../judge/finding-codes.ts';
 import type { Machine, MachineView } from './rule.ts';
 import { machineRules } from './rules.ts';
 
@@ -18,14 +19,18 @@ export function judgeMachines(
   const views = machines.map((one): MachineView => ({ ...one, cluster, before, now, machines }));
   return machineRules.flatMap((rule) =>
     views.flatMap((view) =>
-      [rule(view) ?? []].flat().flatMap(({ refuses = false, inPlan = false, ...work }): readonly MachineFinding[] => {
-        const found = { host: view.node.name, refuses, ...work };
-        if (before !== 'plan') return [{ kind: 'due', ...found }];
-        const hasPlaybook = work.playbook !== undefined;
-        return view.state.joined && (inPlan || hasPlaybook)
-          ? [{ kind: hasPlaybook ? 'due' : 'optional', ...found }]
-          : [];
-      }),
+      [rule(view) ?? []]
+        .flat()
+        .flatMap(({ refuses = false, inPlan = false, failsAtBoot = false, ...work }): readonly MachineFinding[] => {
+          const found = { host: view.node.name, refuses, ...work };
+          if (before !== 'plan') return [{ kind: 'due', ...found }];
+          if (view.state.joined && failsAtBoot && !allows(view.node, 'host/boot'))
+            return [{ kind: 'broken', code: 'host/boot', ...found }];
+          const hasPlaybook = work.playbook !== undefined;
+          return view.state.joined && (inPlan || hasPlaybook)
+            ? [{ kind: hasPlaybook ? 'due' : 'optional', ...found }]
+            : [];
+        }),
     ),
   );
 }

@@ -1,4 +1,4 @@
-import { isIP } from 'node:net';
+import { isHostAddress } from '../../kubelet/identity.ts';
 import { advised } from '../../judge/advised.ts';
 import { prepares } from '../inputs.ts';
 import { type HostAddress, ownAddress } from '../state.ts';
@@ -19,7 +19,7 @@ export const foreignAddress: MachineRule = ({ node, state: { network, joined }, 
   const missing = [
     ...(isBinding && ownAddress(own, resolved) === undefined ? [['node_address', node.node_address]] : []),
     ...commaSeparated(node.node_ips)
-      .filter((one) => isIP(one) !== 0 && !/^(::|0\.0\.0\.0)$/.test(one) && ownAddress(own, [one]) === undefined)
+      .filter((one) => isHostAddress(one) && ownAddress(own, [one]) === undefined)
       .map((one) => ['node_ips', one]),
   ];
   return missing.map(([setting, address]) => ({

@@ -25,6 +25,8 @@ export interface MachineWork extends Work {
   readonly refuses?: boolean;
   /** Whether `hlb plan` lists it for a node that has joined. It does so anyway if the finding names a playbook. */
   readonly inPlan?: boolean;
+  /** Whether the node would not return from a reboot, which `hlb plan` lists as a fault. */
+  readonly failsAtBoot?: boolean;
 }
 
 export type MachineRule = (view: MachineView) => MachineWork | readonly MachineWork[] | undefined;

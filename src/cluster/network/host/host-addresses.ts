@@ -6,12 +6,12 @@ import { parseGoJson } from '../../../host/go-json.ts';
 import type { Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
 
-const links = command(['ip', '-json', 'address', 'show'], { answers: 'any' });
+export const linksQuery = command(['ip', '-json', 'address', 'show'], { answers: 'any' });
 const resolving = (name: string) => attempt(command(['getent', 'ahosts', name], { answers: 'any', timeoutMs: 15_000 }));
 
 /** Asks for the addresses of a host, and for those of `node_address` if that is a name. */
 export const addressQueries = (nodeAddress: string): readonly Observation[] => [
-  links,
+  linksQuery,
   ...(isIP(nodeAddress) === 0 ? [resolving(nodeAddress)] : []),
 ];
 
@@ -24,7 +24,7 @@ const Links = z.array(
 
 /** Returns undefined if `ip` is missing, or printed something else than its list. */
 export function hostAddresses(seen: Seen): HostAddress[] | undefined {
-  return Links.safeParse(parseGoJson(seen(links).stdout)).data?.flatMap(({ ifname, addr_info: all }) =>
+  return Links.safeParse(parseGoJson(seen(linksQuery).stdout)).data?.flatMap(({ ifname, addr_info: all }) =>
     all
       .filter(({ local, scope }) => scope !== 'host' && !/^(fe80:|169\.254\.)/.test(local) && isIP(local) !== 0)
       .map(({ local, prefixlen }) => ({ interface: ifname, address: local, prefix: prefixlen })),

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { adminBinding, kubeadmObjects } from '../../control-plane/kubeadm-objects.ts';
 import { type Answer, answered, type Etcd, type KubeNode, type Leaders, unanswered } from '../state.ts';
 import { versionIn, versionText } from '../../upgrade/versions.ts';
 import { etcdLookOf } from '../../../ha/etcd-status.ts';
@@ -47,10 +46,19 @@ export function kubeNodesOf(fact: CommandFact, name: string | undefined): Answer
   return answered(Object.fromEntries((nodes.value ?? []).map((node) => [node.metadata.name, stateOf(node)])));
 }
 
+/** https://kubernetes.io/docs/reference/node/node-status/#condition */
+const pressureTypes = ['DiskPressure', 'MemoryPressure', 'PIDPressure', 'NetworkUnavailable'];
+
 function stateOf(node: NodeObject): KubeNode {
   const { labels, annotations, creationTimestamp } = node.metadata;
   const { status = 'Unknown', message = '' } = node.status.conditions.find(({ type }) => type === 'Ready') ?? {};
+  const pressures = node.status.conditions
+    .filter((one) => one.status === 'True' && pressureTypes.includes(one.type))
+    .map((one) => `${one.type} (${one.message})`);
+  const { bootID } = node.status.nodeInfo;
   return {
+    ...(pressures.length > 0 && { pressures }),
+    ...(bootID ? { boot_id: bootID } : {}),
     ...(creationTimestamp ? { created_at: Date.parse(creationTimestamp) } : {}),
     ready: isReady(node),
     ...(!isReady(node) && { problem: { message, silent: status === 'Unknown' } }),
@@ -62,22 +70,6 @@ function stateOf(node: NodeObject): KubeNode {
     annotations,
     taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),
   };
-}
-
-export const objectsQuery = kubectlQuery(adminKubeconfig, [
-  '--namespace=kube-system',
-  'get',
-  ...Object.keys(kubeadmObjects),
-  '--ignore-not-found',
-  '--output=name',
-]);
-
-export function missingObjectsOf({ code, stdout, stderr }: CommandFact): Answer<string[]> {
-  if (stderr.includes('User "kubernetes-admin" cannot get')) return answered([adminBinding]);
-  if (code !== 0) return unanswered(`kubectl did not list the objects of kubeadm: ${stderr}`);
-  const found = stdout.replaceAll('.rbac.authorization.k8s.io', '').split('\n');
-  // An admin.conf that works needs no binding, as before Kubernetes 1.29.
-  return answered(Object.keys(kubeadmObjects).filter((name) => name !== adminBinding && !found.includes(name)));
 }
 
 export const leasesQuery = kubectlQuery(adminKubeconfig, ['--namespace=kube-system', 'get', 'leases', '-o', 'json']);

@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import { type Answer, ClusterState, notAsked, unanswered } from '../state.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
 import { etcdQuery } from '../../../ha/etcd-status.ts';
 import { attempt } from '../../../host/ask.ts';
 import type { CommandFact } from '../../../host/observation.ts';
+import type { Seen } from '../../../module/define.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, filledText, list, optional, withDefault } from '../../../module/params.ts';
 import {
@@ -13,15 +15,15 @@ import {
   kubeNodesQuery,
   leadersOf,
   leasesQuery,
-  missingObjectsOf,
-  objectsQuery,
 } from '../host/cluster-state.ts';
+import { readObjects } from '../host/cluster-objects.ts';
+import { readServices } from '../host/cluster-services.ts';
 import { storageOf, storageQuery } from '../../etcd/host/etcd-storage.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { queriesOf, readWith, requiredWebhooks, type Ask } from '../../workloads/host/workloads.ts';
 
-const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'missing'] as const;
-type Part = Exclude<(typeof parts)[number], 'webhooks'>;
+const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'objects', 'services'] as const;
+type Part = Exclude<(typeof parts)[number], 'webhooks' | 'objects' | 'services'>;
 
 const params = z.strictObject({
   gather: withDefault(
@@ -41,11 +43,17 @@ const queryOf = (p: Params, part: Part) =>
       etcd: etcdQuery,
       storage: storageQuery,
       leaders: leasesQuery,
-      missing: objectsQuery,
     }[part],
   );
 
 const deadWebhooks = (ask: Ask) => requiredWebhooks(ask).flatMap(({ pods, ...one }) => (pods.length === 0 ? one : []));
+
+/** The parts whose later questions depend on earlier answers. `now` is in seconds. */
+const readersOf = (seen: Seen, now: number) => ({
+  webhooks: deadWebhooks,
+  objects: (ask: Ask) => readObjects(ask, certificateFingerprints(caText(seen.maybe(clusterCaQuery)))),
+  services: (ask: Ask) => readServices(ask, now),
+});
 
 /** Does not fail if the API or etcd is silent: the rules that need the answer decide what that means. */
 export default defineStep({
@@ -53,21 +61,29 @@ export default defineStep({
   summary: 'Reports the version, the Nodes and the members of etcd of a cluster, as this control plane sees them',
   params,
   returns: ClusterState,
-  observe: (p, seen) =>
-    p.gather.flatMap((part) => (part === 'webhooks' ? queriesOf(seen, deadWebhooks) : queryOf(p, part))),
+  observe: (p, seen, _inputs, { now }) => [
+    ...(p.gather.includes('objects') ? [clusterCaQuery] : []),
+    ...p.gather.flatMap((part) =>
+      part === 'webhooks' || part === 'objects' || part === 'services'
+        ? queriesOf(seen, readersOf(seen, now)[part])
+        : queryOf(p, part),
+    ),
+  ],
   result: (p, seen, _plan, _done, _inputs, { now }): ClusterState => {
     const read = <T>(part: Part, decode: (fact: CommandFact) => Answer<T>): Answer<T> => {
       if (!p.gather.includes(part)) return notAsked;
       const found = seen(queryOf(p, part));
       return found.answered ? decode(found.fact) : unanswered(found.reason);
     };
+    const readers = readersOf(seen, now);
     return {
       version: read('version', clusterVersionOf),
       nodes: read('nodes', (fact) => kubeNodesOf(fact, p.node_name)),
       etcd: read('etcd', etcdOf),
       ...(p.gather.includes('storage') && { storage: read('storage', storageOf) }),
-      ...(p.gather.includes('webhooks') && { webhooks: readWith(seen, deadWebhooks) }),
-      ...(p.gather.includes('missing') && { missing: read('missing', missingObjectsOf) }),
+      ...(p.gather.includes('webhooks') && { webhooks: readWith(seen, readers.webhooks) }),
+      ...(p.gather.includes('objects') && { objects: readWith(seen, readers.objects) }),
+      ...(p.gather.includes('services') && { services: readWith(seen, readers.services) }),
       ...(p.gather.includes('leaders') && { leaders: read('leaders', (fact) => leadersOf(fact, now)) }),
     };
   },

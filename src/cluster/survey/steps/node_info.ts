@@ -41,7 +41,8 @@ import {
 } from '../host/node-state.ts';
 import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
-import { type HealthSubject, healthQueries, nodeHealth } from './node_info/health.ts';
+import { healthQueries, nodeHealth } from './node_info/health.ts';
+import type { HealthSubject } from './node_info/subject.ts';
 
 const params = z.strictObject({
   cluster: clusterParam(ClusterModel),

@@ -65,13 +65,26 @@ export function withCa(p: Params, seen: Seen, current: string | undefined): Para
   return used === undefined ? p : { ...p, ca_file: used };
 }
 
-/** Writes the files that the next configuration refers to, before haproxy validates it. */
-function supportFiles(p: Params): readonly Change[] {
+function supportOf(p: Params): readonly SupportFile[] {
   const ca = p.validate_certs && p.ca_file === undefined && p.ca !== undefined ? [caFile(p.ca)] : [];
-  return [sessionsScript, ...ca].map(({ name, text }) =>
-    writeFile(onHost(p, name), contentOf(text), { mode: 0o644, quiet: true }),
-  );
+  return [sessionsScript, ...ca];
 }
+
+/** Writes the files that the next configuration refers to, before haproxy validates it. */
+const supportFiles = (p: Params): readonly Change[] =>
+  supportOf(p).map(({ name, text }) => writeFile(onHost(p, name), contentOf(text), { mode: 0o644, quiet: true }));
+
+const supportQuery = (p: Params, name: string) => file(onHost(p, name), { hashes: ['sha256'] });
+export const supportQueries = (p: Params) => supportOf(p).map(({ name }) => supportQuery(p, name));
+
+/** Writes those of the files that are missing or damaged. haproxy has read them already, but would not start again. */
+export const lostSupportFiles = (p: Params, seen: Seen): readonly Change[] =>
+  supportOf(p).flatMap(({ name, text }) => {
+    const [found, content] = [seen(supportQuery(p, name)), contentOf(text)];
+    return found.exists && found.hashes.sha256 === content.sha256
+      ? []
+      : writeFile(onHost(p, name), content, { mode: 0o644 });
+  });
 
 const placeOf = ({ address, port }: Server): string => endpointText(address, port);
 

@@ -5,6 +5,61 @@ host:
   - {ask: {kind: glob}, fact: {matches: []}}
   - { ask: { kind: unit }, fact: { activeState: inactive } }
   - { ask: { kind: http }, fact: { status: 0 } }
+  - ask: { kind: file, path: /etc/haproxy-apiserver-lb/sessions-1f9271460a2f.lua }
+    fact:
+      exists: true
+      content: |
+        -- Written by hlb: ends the sessions of a server that stays down while another one is up.
+        local down, was_drained, message = {}, {}, {}
+
+        -- Keeps the message of the last answer. haproxy clears it when the next check begins, and puts "*" before the status.
+        local function stats_of(name, server)
+          local stats = server:get_stats()
+          if stats.check_status == "L7OK" or stats.check_status == "L7STS" then message[name] = stats.last_chk end
+          if stats.check_status == "L4CON" then message[name] = "starting" end
+          return stats
+        end
+
+        local function is_slow(name, stats)
+          local check = stats.check_status or ""
+          local is_late = string.find(check, "L[67]TOUT") and message[name] ~= "starting"
+          local is_waiting = string.find(check, "L7STS") and message[name] == "waiting-for-etcd"
+          return is_late or is_waiting or string.find(check, "L7OK")
+        end
+
+        core.register_task(function()
+          while true do
+            core.msleep(500)
+            local servers = core.backends["apiservers"].servers
+            local stats, is_any_up = {}, false
+            for name, server in pairs(servers) do
+              stats[name] = stats_of(name, server)
+              if string.find(stats[name].status, "^UP") then is_any_up = true end
+            end
+            for name, server in pairs(servers) do
+              local is_shutting_down = string.find(stats[name].check_status or "", "L7RSP")
+              if is_any_up and string.find(stats[name].status, "^DOWN") and not is_shutting_down then
+                down[name] = (down[name] or 0) + 0.5
+                -- Before 2.8, haproxy returns 0 or 1, and Lua takes 0 for true.
+                local drained = server:is_draining()
+                if drained == true or drained == 1 then was_drained[name] = true end
+                local seconds = was_drained[name] and is_slow(name, stats[name]) and 20 or 5
+                if down[name] >= seconds then server:shut_sess() end
+              else
+                down[name], was_drained[name] = 0, false
+              end
+            end
+          end
+        end)
+
+        core.register_fetches("slow_server", function()
+          local slow = {}
+          for name, server in pairs(core.backends["apiservers"].servers) do
+            local stats = stats_of(name, server)
+            if is_slow(name, stats) and string.find(stats.status, "^DOWN") then table.insert(slow, name) end
+          end
+          return #slow > 0 and slow[math.random(#slow)] or ""
+        end)
   - ask: { kind: file }
     fact:
       exists: true

@@ -8,7 +8,7 @@ params:
 host:
   - ask: { kind: haproxy }
     fact: { answers: ["1\n# be_name srv_name srv_addr srv_op_state srv_admin_state srv_uweight srv_port\napiservers cp1 192.0.2.11 2 0 1 6443\napiservers cp2 192.0.2.12 2 8 1 6443\n"] }
-  - { ask: { kind: glob, pattern: /etc/kubernetes/manifests/* }, fact: { matches: [] } }
+  - { ask: { kind: glob }, fact: { matches: [] } }
   - { ask: { kind: file, path: /etc/kubernetes/kubelet.env }, fact: { exists: false } }
   - { ask: { kind: command, argv: [date, "+%s"] }, fact: { stdout: "1700000000\n" } }
   - ask: { kind: command, argv: [df, -Pk, /var/lib/etcd, /var/lib/containerd, /var/lib/kubelet, /etc/kubernetes] }

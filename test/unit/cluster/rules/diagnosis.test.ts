@@ -5,7 +5,7 @@ import { credentialsIn, rivalManifests } from '../../../../src/cluster/control-p
 import { answered, unanswered } from '../../../../src/cluster/survey/state.ts';
 import { kubeletHealthUrl } from '../../../../src/cluster/survey/host/node-state.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
-import { certificates, etcd, fresh, inventory, withStranger } from './states.ts';
+import { certificates, etcd, fresh, inventory, lacking, withStranger } from './states.ts';
 
 const ports = (port: number, ...names: readonly string[]) => names.map((name) => ({ name, port }));
 
@@ -75,7 +75,7 @@ describe('the survey names', () => {
     [
       'a worker that claims to be new, and leaves its join to the operator',
       { states: { w1: fresh('w1') } },
-      'optional w1 add-worker.yml',
+      'broken w1 add-worker.yml',
     ],
     [
       'a rotation that only a worker claims, and does not begin one',
@@ -84,12 +84,12 @@ describe('the survey names', () => {
     ],
     [
       'a deleted object of kubeadm, with its repair',
-      { api: { missing: answered(['clusterrolebinding/kubeadm:cluster-admins']) } },
+      { api: { objects: lacking('clusterrolebinding/kubeadm:cluster-admins') } },
       'broken cp1 repair-nodes.yml: .*kubeadm:cluster-admins',
     ],
     [
       'a fault of the cluster on the control plane that it has asked',
-      { api: { missing: answered(['configmap/kubeadm-config']) }, states: { cp1: { endpoint_answers: false } } },
+      { api: { objects: lacking('configmap/kubeadm-config') }, states: { cp1: { endpoint_answers: false } } },
       'broken cp2 repair-nodes.yml',
     ],
     ['a node without a margin', { blocked: { w1: ports(6443, 'cp1', 'cp2') } }, 'broken w1 -: it reaches only 1 of 3'],

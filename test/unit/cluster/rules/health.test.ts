@@ -55,7 +55,9 @@ describe('a host with a fault and all that follows from it', () => {
     [{ crashes: { 'kube-apiserver': 'Error: unknown flag: --x' } }, 'repair-nodes.yml: kube-apiserver rejects a flag'],
     [{ damaged_manifests: ['etcd'] }, 'remove-control-plane.yml: .*etcd.yaml is not the YAML of a pod'],
     [{ crashes: { etcd: 'discovery failed: walpb: crc mismatch' } }, 'remove-control-plane.yml: the data of its etcd'],
-    [{ crashes: { etcd: 'bind: address already in use' } }, 'restart-control-plane.yml: .*etcd has ended with: bind'],
+    [{ crashes: { etcd: 'bind: address already in use' } }, '-: .*etcd has ended with: bind.*hlb has no repair'],
+    [{ crashes: { 'kube-apiserver': 'open audit.yaml: no such file' } }, '-: .*audit.yaml.*hlb has no repair'],
+    [{ crashes: { 'kube-apiserver': 'context deadline exceeded' } }, 'restart-control-plane.yml: .*deadline'],
     [{ etcd_problem: 'Connection refused' }, 'restart-control-plane.yml: .*its etcd does not serve: Connection'],
     [{ etcd_problem: '{"health":"false","reason":"ALARM CORRUPT"}' }, '-: etcd has the alarm CORRUPT'],
   ])('says why its API server is down: %o', async (health, text) => {

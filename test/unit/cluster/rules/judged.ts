@@ -2,12 +2,15 @@ import { expect } from 'vitest';
 import { type Judged, judgeCluster } from '../../../../src/cluster/judge/plan.ts';
 import type { NodeView } from '../../../../src/cluster/judge/rule.ts';
 import type { ClusterState, NodeHealth, NodeState, ProjectState } from '../../../../src/cluster/survey/state.ts';
+import { modelOf } from '../described.ts';
 import { api, healthy, hosts, inventory } from './states.ts';
 
 /** How a case differs from the healthy cluster. */
 export interface Case {
   readonly vars?: object;
   readonly groups?: string;
+  /** Replaces the whole inventory. Only the hosts of `states` are asked then. */
+  readonly inventory?: string;
   readonly states?: Readonly<Record<string, Partial<NodeState> | 'unreachable'>>;
   readonly blocked?: Readonly<Record<string, NodeView['blocked']>>;
   readonly api?: Partial<ClusterState>;
@@ -15,18 +18,22 @@ export interface Case {
 }
 
 export async function judged(one: Case): Promise<Judged> {
-  const { cluster, node } = await inventory(one.vars, one.groups);
-  const asked = [...new Set([...hosts, ...Object.keys(one.states ?? {})])].map((name) => {
-    const state = one.states?.[name];
-    return state === 'unreachable'
-      ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
-      : { node: node(name), state: { ...healthy(name), ...state }, blocked: one.blocked?.[name] ?? [] };
-  });
+  const { cluster, node } = await (one.inventory === undefined
+    ? inventory(one.vars, one.groups)
+    : modelOf(one.inventory));
+  const asked = [...new Set([...(one.inventory === undefined ? hosts : []), ...Object.keys(one.states ?? {})])].map(
+    (name) => {
+      const state = one.states?.[name];
+      return state === 'unreachable'
+        ? { node: node(name), state: { unreachable: true, msg: 'no route' } as const }
+        : { node: node(name), state: { ...healthy(name), ...state }, blocked: one.blocked?.[name] ?? [] };
+    },
+  );
   return judgeCluster(
     cluster,
     asked,
     { ...api, ...one.api },
-    { backup: undefined, hasIdentity: false, cas: [], ...one.project },
+    { clusterName: 'prod', backup: undefined, hasIdentity: false, cas: [], ...one.project },
   );
 }
 

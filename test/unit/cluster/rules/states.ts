@@ -133,6 +133,13 @@ export function nodes(changes: Readonly<Record<string, Partial<KubeNode> | null>
   return answered(Object.fromEntries(kept.map((name) => [name, of(name)])));
 }
 
+/** The answer about kubeadm's objects if these, which every cluster needs, are missing. */
+export const lacking = (...names: readonly string[]): NonNullable<ClusterState['objects']> =>
+  answered({
+    problems: names.map((name) => ({ purpose: 'cluster' as const, text: `${name} is missing`, objects: [name] })),
+    is_empty: false,
+  });
+
 export const api: ClusterState = { version: answered(version), nodes: nodes(), etcd: etcd([1, 2, 3]) };
 
 const known = nodes();

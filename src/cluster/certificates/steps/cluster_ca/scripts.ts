@@ -2,7 +2,7 @@ import { rotationDirectory as folder, type Round, trustedAfter } from '../../rot
 import { clusterCa } from '../../../../ha/certificate.ts';
 import { crictl } from '../../../../host/crictl.ts';
 import { quote } from '../../../../host/quote.ts';
-import { kubeletCertificate } from '../../../../module/kubeadm-progress.ts';
+import { kubeletCertificate } from '../../../../host/kubelet-files.ts';
 import { adminKubeconfig, kubeletKubeconfig, manifestsDirectory } from '../../../../module/kubernetes.ts';
 
 // Each script may run again from its beginning, wherever it was interrupted.

@@ -4,8 +4,7 @@ import { answersAt } from '../../../../host/condition.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { isKubeletConfig, kubeletConfigIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
-import type { ClusterModel } from '../../../settings/model.ts';
-import { credentialsIn, rivalManifests } from '../../../control-plane/rules.ts';
+import { rivalManifests } from '../../../control-plane/rules.ts';
 import type { NodeHealth } from '../../state.ts';
 import { isHaproxy } from '../../../settings/topology.ts';
 import { defaultPlace, socketOf } from '../../../../ha/balancer-place.ts';
@@ -18,26 +17,16 @@ import { crictl } from '../../../../host/crictl.ts';
 import type { Observation } from '../../../../host/observation.ts';
 import { quote } from '../../../../host/quote.ts';
 import type { Seen } from '../../../../module/define.ts';
-import { adminKubeconfig, manifestsDirectory } from '../../../../module/kubernetes.ts';
+import { manifestsDirectory } from '../../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
-import { kubeletCertificateOf } from '../../../kubelet/host/node-name.ts';
 import { clockQuery, isKubeletHealthy, kubeletFile } from '../../host/node-state.ts';
 import { outputOf, probe, textOf, textQuery } from '../../../../modules/lib/probe.ts';
-import { dnsQuery } from './dns.ts';
+import { dnsQuery } from '../../host/dns.ts';
+import { errorText } from '../../host/logs.ts';
+import { proofQueries, proofsOf } from './proofs.ts';
+import type { HealthSubject } from './subject.ts';
 
 /** The questions behind `health`. Those that explain a fault are asked only after an answer has shown the fault. */
-
-export interface HealthSubject {
-  readonly cluster: ClusterModel;
-  /** How long a part may take to answer. */
-  readonly seconds: number;
-  readonly mayHaveJoined: boolean;
-  /** Whether the manifests and the containers of a control plane are asked for. */
-  readonly readsComponents: boolean;
-  readonly isApiDown: boolean;
-  /** Whether the node uses the endpoint, and one request to it was not answered. */
-  readonly missedEndpoint: boolean;
-}
 
 /** df fails for a directory that does not exist, and lists the others. */
 const disks = probe('df', '-Pk', '/var/lib/etcd', '/var/lib/containerd', '/var/lib/kubelet', '/etc/kubernetes');
@@ -52,6 +41,7 @@ function fullDiskOf(seen: Seen): NodeHealth['full_disk'] {
 
 const kubeadmAges = probe('ps', '-C', 'kubeadm', '-o', 'etimes=');
 const containerd = attempt(unit('containerd'));
+const units = { containerd, kubelet: attempt(unit('kubelet')) };
 const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
 function serversQueries({ cluster: { lb_placement: placement } }: HealthSubject, seen: Seen) {
   const isInstalled = isHaproxy(placement) && balancerConfigs.some((config) => seen.maybe(config)?.exists === true);
@@ -108,15 +98,6 @@ function manifestFiles(seen: Seen) {
   );
 }
 
-const credentials = probe('find', '-L', '/etc/kubernetes', '-maxdepth', '3', '-type', 'f');
-
-/** An empty listing is a failed command, since the manifests themselves are in it. */
-function missingFilesOf(subject: HealthSubject, seen: Seen): readonly string[] {
-  const present = subject.readsComponents ? outputOf(seen, credentials) : '';
-  const needed = new Set([adminKubeconfig, ...credentialsIn([...manifestsOf(subject, seen).values()])]);
-  return present === '' ? [] : [...needed].filter((path) => !present.split('\n').includes(path));
-}
-
 function crashQuery(component: Component) {
   const logs = `${crictl} logs --tail 300 "$(${crictl} ps --state exited -q --name '^${component}$' | head -n 1)" 2>&1`;
   return attempt(command(['sh', '-c', `${logs} | grep -E ${quote(fatalLine)} | head -n 1`], { timeoutMs: 10_000 }));
@@ -135,12 +116,6 @@ function crashed(subject: HealthSubject, seen: Seen): readonly Component[] {
       )
     );
   });
-}
-
-/** Leaves out the time and the stack of a line that etcd has logged as JSON. */
-function crashText(line: string): string {
-  const fields = [...line.matchAll(/"(?:msg|error)":"((?:[^"\\]|\\.)*)"/g)].map(([, text]) => text);
-  return (fields.length > 0 ? fields.join(': ') : line.trim().replace(/^[EF]\d{4} .*?\] /, '')).slice(0, 300);
 }
 
 function etcdQuery(subject: HealthSubject, seen: Seen) {
@@ -166,9 +141,9 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     ...serversQueries(subject, seen),
     port(subject.cluster.lb_port),
     kubeadmAges,
-    ...(subject.mayHaveJoined ? [disks, containerd, allManifests] : []),
+    ...(subject.mayHaveJoined ? [disks, ...Object.values(units), allManifests] : []),
     ...manifestFiles(seen).map(([, query]) => query),
-    ...(subject.readsComponents ? [credentials] : []),
+    ...proofQueries(subject, seen),
     ...(asksDns(subject) ? [kubeletFile] : []),
     ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
     ...(subject.missedEndpoint ? [endpointQuery(subject)] : []),
@@ -180,18 +155,21 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
 /** `now` is in seconds. */
 export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): NodeHealth {
   const service = subject.mayHaveJoined ? seen(containerd) : undefined;
-  const expires = new Date(kubeletCertificateOf(seen)?.validTo ?? Number.NaN);
+  const keepsExiting = Object.entries(subject.mayHaveJoined ? units : {}).flatMap(([name, query]) => {
+    const found = seen(query);
+    return found.answered && found.fact.subState === 'auto-restart' ? name : [];
+  });
   const dns = dnsOf(subject, seen);
-  const crashes = crashed(subject, seen).map((name) => [name, crashText(outputOf(seen, crashQuery(name)))] as const);
+  const crashes = crashed(subject, seen).map((name) => [name, errorText(outputOf(seen, crashQuery(name)))] as const);
   const rivals = rivalManifests(
     Object.fromEntries(manifestFiles(seen).map(([name, query]) => [name, textOf(seen, query)])),
   );
   const ages = outputOf(seen, kubeadmAges)
     .match(/^ *\d{1,9}$/gm)
     ?.map(Number);
-  const missing = missingFilesOf(subject, seen);
   return {
-    ...(missing.length > 0 && { missing_files: [...missing] }),
+    ...proofsOf(subject, seen, [...manifestsOf(subject, seen).values()], now),
+    ...(keepsExiting.length > 0 && { keeps_exiting: keepsExiting }),
     ...(subject.mayHaveJoined && isKubeletConfigDamaged(seen) && { kubelet_config_damaged: true }),
     ...(ages && { kubeadm_seconds: Math.max(...ages) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
@@ -199,7 +177,6 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
     full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
     containerd_stopped:
       service?.answered === true && service.fact.loadState !== 'not-found' && service.fact.activeState !== 'active',
-    kubelet_expired: expires.getTime() <= now * 1000 ? expires.toISOString().slice(0, 10) : '',
     balancer_stopped:
       balancerConfigs.some((config) => seen(config).exists) &&
       seen(port(subject.cluster.lb_port)).listeners.length === 0,

@@ -1,0 +1,25 @@
+import { clusterCa } from '../../ha/certificate.ts';
+import { kubeletCertificate, kubeletKubeconfig } from '../../host/kubelet-files.ts';
+import { isOfKubelet, issuers, pki, stemOf } from './credentials.ts';
+
+/** Returns the phase of "kubeadm init" that makes a certificate with its key, or a kubeconfig. */
+export function phaseOf(path: string): string | undefined {
+  const kubeconfig = /^\/etc\/kubernetes\/(admin|scheduler|controller-manager)\.conf$/.exec(path)?.[1];
+  if (kubeconfig !== undefined) return `kubeconfig ${kubeconfig}`;
+  return path.startsWith(pki) && stemOf(path) in issuers ? `certs ${stemOf(path).replace('/', '-')}` : undefined;
+}
+
+/**
+ * Reports whether a host can make all these files again from the others that it has. `unusable` are all its missing and
+ * damaged files, and `canSign` says whether it has the keys of the CAs.
+ */
+export function canReissue(paths: readonly string[], unusable: readonly string[], canSign: boolean): boolean {
+  const has = (path: string): boolean => !unusable.includes(path);
+  return paths.every((path) => {
+    // kubelet.conf embeds the CA, and is itself written from it.
+    if (path === clusterCa) return has(kubeletKubeconfig);
+    if (path === `${pki}/sa.pub`) return has(`${pki}/sa.key`);
+    if (isOfKubelet(path)) return path !== kubeletCertificate;
+    return canSign && phaseOf(path) !== undefined;
+  });
+}

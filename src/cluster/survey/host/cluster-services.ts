@@ -1,0 +1,105 @@
+import { isIP } from 'node:net';
+import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { kubectlQuery } from '../../../modules/lib/kubectl.ts';
+import type { Ask } from '../../workloads/host/workloads.ts';
+import type { ClusterServices } from '../state.ts';
+import { dnsDomainOf } from './cluster-objects.ts';
+import { unknownNameQuery } from './dns.ts';
+
+/** Reads whether the API serves all its groups, and whether kube-proxy and CoreDNS follow the Services. */
+
+/** Lists objects with one line each, since the JSON of all Services would be large. A message may have line breaks. */
+function rows(ask: Ask, what: string, words: readonly string[], columns: readonly string[]): readonly string[][] {
+  const row = columns.map((path) => `{${path}}`).join('{"\\t"}');
+  const query = kubectlQuery(adminKubeconfig, [
+    'get',
+    ...words,
+    `--output=jsonpath={range .items[*]}${row}{"\\n"}{end}`,
+  ]);
+  return ask(what, query, ({ code, stdout }) =>
+    code === 0
+      ? stdout
+          .split('\n')
+          .map((line) => line.split('\t'))
+          .filter(({ length }) => length === columns.length)
+      : undefined,
+  );
+}
+
+const condition = (type: string, field: string): string => `.status.conditions[?(@.type=="${type}")].${field}`;
+
+const unavailableGroups = (ask: Ask): ClusterServices['unavailable'] =>
+  rows(
+    ask,
+    'the APIServices',
+    ['apiservices'],
+    ['.metadata.name', '.spec.service.namespace', condition('Available', 'status'), condition('Available', 'message')],
+  ).flatMap(([name = '', namespace = '', status, message = '']) =>
+    status === 'False' ? { name, namespace, message } : [],
+  );
+
+const addOnPods = (ask: Ask) =>
+  rows(
+    ask,
+    'the pods of kube-proxy and CoreDNS',
+    ['pods', '--namespace=kube-system', '--selector=k8s-app in (kube-proxy,kube-dns)'],
+    [
+      '.metadata.labels.k8s-app',
+      '.metadata.name',
+      '.spec.nodeName',
+      '.status.podIP',
+      condition('Ready', 'status'),
+      condition('Ready', 'lastTransitionTime'),
+      '.status.containerStatuses[*].state.waiting.reason',
+      '.status.phase',
+    ],
+  ).map(([app = '', name = '', node = '', address = '', ready, since = '', waiting = '', phase = '']) => ({
+    app,
+    name,
+    node,
+    address,
+    ready: ready === 'True',
+    since: Date.parse(since) || 0,
+    problem: waiting || phase,
+  }));
+
+/** CoreDNS remembers for 30 s that a name did not exist. */
+const cachedMs = 40_000;
+
+/** Returns the newest of the Services that kube-proxy and CoreDNS must both know by now. */
+function newestService(ask: Ask, now: number): ClusterServices['newest'] {
+  const otherProxy = String.raw`.metadata.labels.service\.kubernetes\.io/service-proxy-name`;
+  const columns = [
+    '.metadata.name',
+    '.metadata.namespace',
+    '.metadata.creationTimestamp',
+    '.spec.clusterIP',
+    otherProxy,
+  ];
+  const all = rows(ask, 'the Services', ['services', '--all-namespaces'], columns).flatMap(
+    ([name, namespace, created = '', address = '', proxy]) =>
+      isIP(address) !== 0 && proxy === '' && Date.parse(created) < now * 1000 - cachedMs
+        ? { name: `${name}.${namespace}`, created_at: Date.parse(created) }
+        : [],
+  );
+  return all.toSorted((one, other) => other.created_at - one.created_at)[0] ?? null;
+}
+
+/** `now` is in seconds. */
+export function readServices(ask: Ask, now: number): ClusterServices {
+  const [pods, newest, domain] = [addOnPods(ask), newestService(ask, now), dnsDomainOf(ask)];
+  const servers = pods.filter(({ app, ready, address }) => app === 'kube-dns' && ready && isIP(address) !== 0);
+  const addresses = servers.map(({ address }) => address);
+  const stale =
+    newest === null || domain === undefined || servers.length === 0
+      ? []
+      : ask('the answers of CoreDNS', unknownNameQuery(addresses, `${newest.name}.svc.${domain}`), ({ stdout }) =>
+          servers.filter(({ address }) => stdout.split('\n').includes(address)),
+        );
+  return {
+    unavailable: unavailableGroups(ask),
+    pods: pods.map(({ address: _, ...pod }) => pod),
+    newest,
+    stale_dns: stale.map(({ name }) => name),
+  };
+}

@@ -1,0 +1,14 @@
+import type { ClusterModel } from '../../../settings/model.ts';
+
+/** What the first answers of a host say, and what decides the further questions. */
+export interface HealthSubject {
+  readonly cluster: ClusterModel;
+  /** How long a part may take to answer. */
+  readonly seconds: number;
+  readonly mayHaveJoined: boolean;
+  /** Whether the manifests and the containers of a control plane are asked for. */
+  readonly readsComponents: boolean;
+  readonly isApiDown: boolean;
+  /** Whether the node uses the endpoint, and one request to it was not answered. */
+  readonly missedEndpoint: boolean;
+}

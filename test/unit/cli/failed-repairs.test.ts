@@ -1,0 +1,32 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { workOf } from '../../../src/cli/due/collect.ts';
+import { commandOf } from '../../../src/cli/due/text.ts';
+import { createFailedRepairs } from '../../../src/cli/gate/failed-repairs.ts';
+
+it('A remedy that has failed is not advised again, until its fault has been gone', () => {
+  const home = mkdtempSync(join(tmpdir(), 'hlb-repairs-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const repairs = () => createFailedRepairs({ env: {}, home, clock: { now: () => 1 } });
+  const cluster = { cluster_name: 'prod', inventory_dir: '/project' };
+  const fault = {
+    host: 'w1',
+    kind: 'broken',
+    code: 'kubelet/down',
+    playbook: 'repair-nodes.yml',
+    reason: 'down',
+  } as const;
+  const advice = (of: typeof cluster, ...findings: readonly object[]) =>
+    workOf(repairs().mark(of, findings)).map((one) => commandOf(one, '') ?? one.advice);
+
+  repairs().add(cluster, [fault]);
+  expect(advice({ ...cluster, cluster_name: 'test' }, fault)).toEqual(['hlb play repair-nodes.yml']);
+  expect(advice(cluster, { ...fault, reason: 'down, with another log' }, { ...fault, host: 'w2' })).toEqual([
+    expect.stringMatching(/^repair-nodes.yml has not repaired this/),
+    'hlb play repair-nodes.yml',
+  ]);
+  expect(advice(cluster)).toEqual([]);
+  expect(advice(cluster, fault)).toEqual(['hlb play repair-nodes.yml']);
+});
