@@ -1,15 +1,23 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { wordsOf } from '../../src/python/shell-words.ts';
 import type { Cluster } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { selected, skipFor } from '../rig/selection.ts';
 import { expectEtcd } from './final-state.ts';
 import { labWith } from './new-cluster.ts';
 import { kubectl } from './objects.ts';
-import { hasProject, hlb, labName, log, logFile } from './operator.ts';
+import { hasProject, labName, log, logFile } from './operator.ts';
 import { standard, versions } from './story.ts';
-import { commandsOf, expectCauses, linesOf, planned, status, type Work } from './worst-day/advice.ts';
+import {
+  commandsOf,
+  expectCauses,
+  expectRefusals,
+  linesOf,
+  planned,
+  runAdvised,
+  status,
+  type Work,
+} from './worst-day/advice.ts';
 import { type Fault, faults } from './worst-day/faults.ts';
 
 // Breaks one real cluster in many ways, and repairs it each time with the commands that `hlb plan` prints.
@@ -20,11 +28,6 @@ const reason = noKubernetesReason();
 process.stderr.write(`hlb's output: ${logFile}\n`);
 
 const mostRounds = 5;
-
-const answerFor = (command: string, { decides = [] }: Fault): readonly string[] => [
-  '--yes',
-  ...(command.includes('recover-quorum') ? decides : []),
-];
 
 /** Runs the printed playbooks until nothing is due. Returns what was done. */
 async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promise<readonly string[]> {
@@ -44,10 +47,7 @@ async function followAdvice(cluster: Cluster, fault: Fault, first: Work): Promis
       done.push('by hand');
     }
     for (const command of commands) {
-      const words = wordsOf(command);
-      if (!words.ok) throw new Error(`A shell cannot read ${command}: ${words.error}`);
-      const { code, stdout, stderr } = await hlb([...words.value.slice(1), ...answerFor(command, fault)]);
-      expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+      await runAdvised(command, command.includes('recover-quorum') ? fault.decides : []);
       done.push(command);
     }
   }
@@ -94,11 +94,7 @@ describe('hlb names the cause, and its advice works', skipFor(reason), () => {
       log(`=== ${fault.name}`);
       const expectData = await lastWrite(cluster);
       await fault.breaks(cluster);
-      for (const [args, why] of Object.entries(fault.refuses ?? {})) {
-        const { code, stdout, stderr } = await hlb(['play', '--yes', ...args.split(' ')]);
-        expect(stdout + stderr, args).toMatch(why);
-        expect(code, args).not.toBe(0);
-      }
+      await expectRefusals(fault.refuses);
 
       const began = Date.now();
       const done = await followAdvice(cluster, fault, await expectCauses(fault.causes));

@@ -14,7 +14,10 @@ type Cluster = Pick<ClusterModel, 'cluster_name' | 'inventory_dir'>;
 
 /** Remembers on the controller which remedies have run without effect, so that they are not advised again. */
 export interface FailedRepairs {
-  readonly add: (cluster: Cluster, findings: readonly Finding[]) => void;
+  /** Notes the findings that the next operation is to repair. */
+  readonly begin: (cluster: Cluster, findings: readonly Finding[]) => void;
+  /** Records that this operation has failed. One that was interrupted is to be run again, and stays advised. */
+  readonly fail: () => void;
   /** Marks the findings whose remedy has failed, and forgets the failures whose fault is gone. */
   readonly mark: (cluster: Cluster, findings: readonly Finding[]) => readonly Finding[];
 }
@@ -30,7 +33,8 @@ const Failures = z.record(z.string(), z.number());
 
 export function createFailedRepairs(system: Pick<System, 'env' | 'home' | 'clock'>): FailedRepairs {
   const directory = stateDirectory(system);
-  if (directory === undefined) return { add: () => undefined, mark: (_, findings) => findings };
+  if (directory === undefined)
+    return { begin: () => undefined, fail: () => undefined, mark: (_, findings) => findings };
   const pathOf = ({ cluster_name: name, inventory_dir: folder }: Cluster): string =>
     join(directory, 'failed-repairs', `${hashOf('sha256', `${folder}\n${name}`).slice(0, 16)}.json`);
   const read = (cluster: Cluster) =>
@@ -42,12 +46,16 @@ export function createFailedRepairs(system: Pick<System, 'env' | 'home' | 'clock
       mkdirSync(dirname(pathOf(cluster)), { recursive: true, mode: 0o700 });
       writeFileSync(pathOf(cluster), JSON.stringify(Object.fromEntries(entries)));
     });
+  let running: { readonly cluster: Cluster; readonly keys: readonly string[] } | undefined;
   return {
-    add: (cluster, findings) => {
-      const added = findings
-        .filter(({ kind }) => kind === 'broken')
-        .map((one) => [keyOf(one), system.clock.now()] as const);
-      if (added.length > 0) write(cluster, [...read(cluster), ...added]);
+    begin: (cluster, findings) => {
+      running = { cluster, keys: findings.filter(({ kind }) => kind === 'broken').map(keyOf) };
+    },
+    fail: () => {
+      const { cluster, keys = [] } = running ?? {};
+      running = undefined;
+      const added = keys.map((key) => [key, system.clock.now()] as const);
+      if (cluster !== undefined && added.length > 0) write(cluster, [...read(cluster), ...added]);
     },
     mark: (cluster, findings) => {
       const [known, present] = [read(cluster), new Set(findings.map(keyOf))];

@@ -1,5 +1,5 @@
 import { allowableCodes, clusterFaults } from '../../cluster/judge/finding-codes.ts';
-import { blockingFaults, type Request, unfinished, unmetNeed } from '../../cluster/operations/gate.ts';
+import { blockingFaults, repairs, type Request, unfinished, unmetNeed } from '../../cluster/operations/gate.ts';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import type { Finding } from '../../cluster/judge/finding.ts';
 import { addTo } from '../../core/lists-by-key.ts';
@@ -19,6 +19,7 @@ import { constantOf } from '../../vars/constant.ts';
 import { workOf } from '../due/collect.ts';
 import { itemLines } from '../due/text.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
+import type { FailedRepairs } from './failed-repairs.ts';
 import { survey, surveyedHosts, waitForKubeadm } from './survey.ts';
 
 export interface Conclusion {
@@ -32,6 +33,7 @@ export interface GateOptions {
   /** The operator's options, for the commands of remedies. */
   readonly given: string;
   readonly paint: Paint;
+  readonly failedRepairs: FailedRepairs;
   /** Receives each survey before an operation. */
   readonly onSurvey?: (judged: Judged) => void;
   /** Receives the state of the cluster and the next command, if the last survey of an operation has confirmed it. */
@@ -65,7 +67,8 @@ export function createGate(options: GateOptions): Gate {
   let current: Admitted | undefined;
   const pass = async (run: RunContext, play: Play | undefined): Promise<Stop | undefined> => {
     if (play?.operation !== current?.operation) {
-      const next = (current && (await verify(run, current, options))) ?? (play && (await admit(run, play)));
+      const next =
+        (current && (await verify(run, current, options))) ?? (play && (await admit(run, play, options.failedRepairs)));
       if (next !== undefined && 'halted' in next) return next;
       current = next;
       if (next !== undefined) options.onSurvey?.(next.before);
@@ -100,7 +103,7 @@ const isCheck = (play: Play | undefined): boolean =>
 const changesOf = ({ states }: RunContext): number =>
   [...states.values()].reduce((sum, { counts, partialChanges }) => sum + counts.changed + partialChanges, 0);
 
-async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | undefined> {
+async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs): Promise<Admitted | Stop | undefined> {
   const { operation } = play;
   if (operation === undefined) return undefined;
   const { name } = operation;
@@ -125,11 +128,16 @@ async function admit(run: RunContext, play: Play): Promise<Admitted | Stop | und
   if (busy.length > 0)
     return refusal(name, `kubeadm is still at work on ${someOf(busy)}. Find it with "pgrep -a kubeadm", and end it`);
   const judged = await survey(surveyed, forks);
-  const { findings } = judged;
+  const findings = failedRepairs.mark(cluster, judged.findings);
   const request = { operation, hosts: run.options.limit };
   const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);
   if (blocking.length > 0) return refusal(name, `It is blocked by ${summaryOf(blocking)}`, blocking);
-  run.survey = fromData(judged);
+  if (!check)
+    failedRepairs.begin(
+      cluster,
+      findings.filter((one) => repairs(request, one)),
+    );
+  run.survey = fromData({ ...judged, findings });
   run.subject = { cluster: cluster.cluster_name, version: cluster.kubernetes_version };
   if (operation.danger !== 'read-only')
     for (const message of findingTexts(findings.filter(({ kind }) => kind === 'warning')))
@@ -202,7 +210,10 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
       break;
     }
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
-    if (clock.monotonic() >= deadline) return { halted: 'failed', message, findings };
+    if (clock.monotonic() >= deadline) {
+      options.failedRepairs.fail();
+      return { halted: 'failed', message, findings: options.failedRepairs.mark(admitted.cluster, findings) };
+    }
     if (round === 2)
       emit({ type: 'warning', at: clock.now(), message: `${message}. Waiting for the cluster to settle` });
     await clock.sleep(3000, signal).catch(() => undefined);

@@ -13,6 +13,7 @@ import { beginRun } from '../runs/begin-run.ts';
 import { endingPlays } from '../runs/ending-plays.ts';
 import { ownName } from '../../runs/process.ts';
 import type { System } from '../../system/system.ts';
+import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { type Conclusion, createGate } from '../gate/gate.ts';
 import { unexpected } from '../unexpected.ts';
 import { commonRunOptions } from './common-run-options.ts';
@@ -77,6 +78,7 @@ export async function execute(
   const remedies: string[] = [];
   let conclusion: Conclusion | undefined;
   let hasSucceeded = false;
+  const failedRepairs = createFailedRepairs(system);
   const gate = createGate({
     conclude: (found) => {
       conclusion = found;
@@ -84,6 +86,7 @@ export async function execute(
     ask: options.yes === true ? undefined : ask,
     given: optionsForOperation(given),
     paint: painter(false, { ...system.err, redact: redactor.text }),
+    failedRepairs,
     explain: (lines) => remedies.push(...lines),
   });
   try {
@@ -115,6 +118,7 @@ export async function execute(
       },
       gate,
     );
+    if (exitCode === exitCodes.failed) failedRepairs.fail();
     hasSucceeded = exitCode === exitCodes.ok && options.check !== true;
     return exitCode;
   } catch (error) {

@@ -17,6 +17,7 @@ import { warningWord } from '../../report/warning-text.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
 import { printProblems, refuse as refuseWith } from '../diagnostics.ts';
+import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { createGate } from '../gate/gate.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { Input } from '../input/load.ts';
@@ -117,6 +118,7 @@ export async function readOnlyRun(
     },
     given: (options.inventory ?? []).map((path) => `-i ${shellQuote(path)}`).join(' '),
     paint: painter(false, { ...system.err, redact: redactor.text }),
+    failedRepairs: createFailedRepairs(system),
     explain: (lines) => system.err.write(redactor.text(lines.map((line) => `${line}\n`).join(''))),
   });
   const run = createRunContext(runOptions);

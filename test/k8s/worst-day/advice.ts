@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { z } from 'zod';
+import { wordsOf } from '../../../src/python/shell-words.ts';
 import { hlb } from '../operator.ts';
 
 const Work = z.array(
@@ -40,4 +41,21 @@ export async function expectCauses(causes: readonly RegExp[]): Promise<Work> {
   expect.soft(linesOf(seen.broken), 'hlb status').toEqual(lines);
   expect.soft([seen.works, commandsOf(seen.broken)], 'hlb status').toEqual([false, commandsOf(work)]);
   return work;
+}
+
+/** Types a command that hlb has printed, confirms it, and expects that it succeeds. */
+export async function runAdvised(command: string, more: readonly string[] = []): Promise<void> {
+  const words = wordsOf(command);
+  if (!words.ok) throw new Error(`A shell cannot read ${command}: ${words.error}`);
+  const { code, stdout, stderr } = await hlb([...words.value.slice(1), '--yes', ...more]);
+  expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+}
+
+/** `refusals` are arguments of `hlb play`, each with the reason for which hlb must refuse them. */
+export async function expectRefusals(refusals: Readonly<Record<string, RegExp>> = {}): Promise<void> {
+  for (const [args, why] of Object.entries(refusals)) {
+    const { code, stdout, stderr } = await hlb(['play', '--yes', ...args.split(' ')]);
+    expect.soft(stdout + stderr, args).toMatch(why);
+    expect.soft(code, args).not.toBe(0);
+  }
 }

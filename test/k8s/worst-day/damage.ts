@@ -34,7 +34,7 @@ systemctl start kubelet`,
   );
 
 /** Defines `expire FILE CA`, which signs the certificate in a file again, valid for no time. A key in the file stays. */
-const defineExpire = `cd /etc/kubernetes/pki
+export const defineExpire = `cd /etc/kubernetes/pki
 expire() {
 openssl x509 -in $1 -pubkey -noout >/root/public
 openssl x509 -x509toreq -in $1 -signkey $2.key -copy_extensions copyall |

@@ -124,7 +124,7 @@ export const faults: readonly Fault[] = [
   {
     name: 'a deleted kubeadm-config',
     breaks: on(`${admin} --namespace=kube-system delete configmap/kubeadm-config rolebinding/kubeadm:kubelet-config`),
-    causes: [/^cp1: the cluster lacks .*kubeadm:kubelet-config, configmap\/kubeadm-config/],
+    causes: [/^cp1: the cluster lacks .*configmap\/kubeadm-config is missing; nodes may not read kubelet-config/],
     refuses: { 'configure.yml': /blocked by api\/missing-objects/ },
   },
   {
@@ -181,7 +181,7 @@ export const faults: readonly Fault[] = [
     name: 'a stopped kubelet',
     // A repeated key is no damage, so the file must stay.
     breaks: on('systemctl stop kubelet; echo "healthzPort: 10248" >> /var/lib/kubelet/config.yaml'),
-    causes: [/^cp1: its kubelet does not run\./],
+    causes: [/^cp1: its kubelet does not run(\. The last|$)/],
     afterwards: on(`cd /var/lib/kubelet; [ "$(grep -c ^healthzPort config.yaml)" = 2 ]; sed -i '$d' config.yaml`),
   },
   {

@@ -21,7 +21,10 @@ it('A remedy that has failed is not advised again, until its fault has been gone
   const advice = (of: typeof cluster, ...findings: readonly object[]) =>
     workOf(repairs().mark(of, findings)).map((one) => commandOf(one, '') ?? one.advice);
 
-  repairs().add(cluster, [fault]);
+  const run = repairs();
+  run.begin(cluster, [fault]);
+  expect(advice(cluster, fault)).toEqual(['hlb play repair-nodes.yml']);
+  run.fail();
   expect(advice({ ...cluster, cluster_name: 'test' }, fault)).toEqual(['hlb play repair-nodes.yml']);
   expect(advice(cluster, { ...fault, reason: 'down, with another log' }, { ...fault, host: 'w2' })).toEqual([
     expect.stringMatching(/^repair-nodes.yml has not repaired this/),
