@@ -2,7 +2,7 @@ import pLimit from 'p-limit';
 import { portsToTry } from '../../cluster/etcd/rules.ts';
 import { contactOf, judgeCluster, type Judged, readyIn } from '../../cluster/judge/plan.ts';
 import type { Finding } from '../../cluster/judge/finding.ts';
-import { errorText, lastErrorQuery } from '../../cluster/survey/host/logs.ts';
+import { errorText, lastErrorQuery, unitOf } from '../../cluster/survey/host/logs.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import { outputOf } from '../../modules/lib/probe.ts';
 import type { AskedHost } from '../../cluster/judge/rule.ts';
@@ -62,7 +62,9 @@ async function withLog({ log, ...finding }: Finding, shell: Shell | undefined): 
   const query = lastErrorQuery(log);
   const answer = await ask(shell, { observe: () => [query], read: (seen) => errorText(outputOf(seen, query)) });
   const said = answer.ok ? answer.value : '';
-  return said === '' ? finding : { ...finding, reason: `${finding.reason}. The last error of ${log} is: ${said}` };
+  return said === ''
+    ? finding
+    : { ...finding, reason: `${finding.reason}. The last error of ${unitOf(log)} is: ${said}` };
 }
 
 /** A host that hangs, or never stops answering, must not hold up the survey of the others. */

@@ -107,7 +107,7 @@ export const apiServerDown: Rule = ({ cluster, node, state }) => {
     kind: 'broken',
     playbook: 'restart-control-plane.yml',
     ...downtimeOf(cluster),
-    ...(hasNoContainer && crashed === undefined && { log: 'kubelet' }),
+    ...(hasNoContainer && crashed === undefined && { log: 'static-pods' }),
     reason: `${down}: ${etcdProblem === '' ? problem : `its etcd does not serve: ${etcdProblem}`}`,
   };
 };

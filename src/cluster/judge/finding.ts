@@ -40,8 +40,8 @@ export const Finding = z.object({
   /** For a hand edit: the lines of inventory that would keep it. */
   keep: z.array(z.string()).exactOptional(),
   repair: Repair.exactOptional(),
-  /** The unit of systemd whose log may have the cause. The survey adds its last error to the reason. */
-  log: z.enum(['kubelet', 'containerd']).exactOptional(),
+  /** The log that may have the cause: of a unit that has exited, or of kubelet about a subject. The survey quotes it. */
+  log: z.enum(['kubelet', 'containerd', 'node-status', 'static-pods']).exactOptional(),
   /** Set if the playbook has run for this fault, and has not repaired it. It is then not advised again. */
   has_failed: z.literal(true).exactOptional(),
 });

@@ -107,12 +107,12 @@ function outdatedNode({ state: { health }, kubeNode }: NodeView): Work | undefin
         'kubelet',
         `its Node has the address ${kubeNode.addresses.join(', ')}, and its kubelet is given ${address}`,
       ),
-      log: 'kubelet',
+      log: 'node-status',
     };
   const [own, reported] = [health?.kubelet?.boot_id, kubeNode?.boot_id];
   if (own === undefined || reported === undefined || own === reported) return undefined;
   const reason = `its Node reports the boot ID ${reported}, and the host has ${own}. Its kubelet has not reported since the host started, or another machine uses its name`;
-  return { ...repairing('kubelet', reason), log: 'kubelet' };
+  return { ...repairing('kubelet', reason), log: 'node-status' };
 }
 
 export const nodePressure: Rule = ({ kubeNode }) =>
@@ -128,7 +128,7 @@ export const nodeNotReady: Rule = (view) => {
   if (kubeNode === undefined || kubeNode.ready) return outdatedNode(view);
   const { message = '', silent = false } = kubeNode.problem ?? {};
   const unreported = 'its Node is not ready, because its kubelet runs and does not report to the API';
-  if (silent) return { ...repairing('kubelet', unreported), log: 'kubelet' };
+  if (silent) return { ...repairing('kubelet', unreported), log: 'node-status' };
   if (!/NetworkReady=false/.test(message)) return { kind: 'broken', reason: `its Node is not ready: ${message}` };
   const code = 'pods/no-network';
   const reason = 'its Node is not ready, because it has no pod network';

@@ -1,12 +1,26 @@
 import { quote } from '../../../host/quote.ts';
 import { type Probe, probe } from '../../../modules/lib/probe.ts';
 import { fatalLine } from '../../control-plane/host/control-plane.ts';
+import type { Finding } from '../../judge/finding.ts';
 
-/** Prints the last error among the newest lines of a unit's log. A program that exits prints its reason last. */
-export function lastErrorQuery(unit: string): Probe {
-  const errors = `${fatalLine}|^E[0-9]{4} |level=(error|fatal)|^containerd: |Failed (to|at) `;
-  const script = `journalctl --unit=${unit} --lines=60 --since=-10min --no-pager --output=cat | grep -E ${quote(errors)} | tail -n 1`;
-  return probe('/bin/sh', '-c', script);
+type Log = NonNullable<Finding['log']>;
+
+const exits = `${fatalLine}|level=fatal|^containerd: |service: Failed (to|at) `;
+
+/** A running kubelet logs harmless errors all the time, so each fault has its own pattern. */
+const patterns: Readonly<Record<Log, string>> = {
+  containerd: exits,
+  kubelet: exits,
+  'node-status': '^E.*([Nn]ode status|ensure lease|update lease|register node)',
+  'static-pods': '^E.*(Error syncing pod|[Mm]anifest|[Mm]ount).*(kube-apiserver|etcd)',
+};
+
+export const unitOf = (log: Log): string => (log === 'containerd' ? log : 'kubelet');
+
+/** Prints the last matching error among the newest lines of a unit's log. */
+export function lastErrorQuery(log: Log): Probe {
+  const journal = `journalctl --unit=${unitOf(log)} --lines=300 --no-pager --output=cat`;
+  return probe('/bin/sh', '-c', `${journal} | grep -E ${quote(patterns[log])} | tail -n 1`);
 }
 
 /** Leaves out the time and the place of a line of a log, and the stack of one that etcd has written as JSON. */
