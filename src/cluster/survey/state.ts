@@ -277,6 +277,7 @@ const ClusterServices = z.object({
       app: z.string(),
       name: z.string(),
       node: z.string(),
+      address: z.string(),
       ready: z.boolean(),
       since: z.number(),
       problem: z.string(),

@@ -98,7 +98,7 @@ export function readServices(ask: Ask, now: number): ClusterServices {
         );
   return {
     unavailable: unavailableGroups(ask),
-    pods: pods.map(({ address: _, ...pod }) => pod),
+    pods: pods,
     newest,
     stale_dns: stale.map(({ name }) => name),
   };
