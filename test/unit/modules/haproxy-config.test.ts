@@ -16,6 +16,11 @@ function onService(params: object, facts: readonly object[]) {
         ...facts,
         { ask: { kind: 'file', path: '/etc/kubernetes/pki/ca.crt' }, fact: { exists: false } },
         { ask: { kind: 'file', path: '/etc/haproxy/haproxy.cfg' }, fact: { exists: false } },
+        {
+          ask: { kind: 'file', path: `/etc/haproxy-apiserver-lb/${sessionsScript.name}` },
+          fact: { exists: true, content: sessionsScript.text },
+        },
+        { ask: { kind: 'file', contentLimit: 0, hashes: ['sha256'] }, fact: { exists: false } },
         { ask: { kind: 'glob' }, fact: { matches: [] } },
         { ask: { kind: 'command' }, fact: { stdout: 'HAProxy version 2.6.12 2023/02/14\n' } },
         { ask: { kind: 'http' }, fact: { status: 0 } },

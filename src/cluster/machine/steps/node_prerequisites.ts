@@ -105,7 +105,8 @@ const loginQuery = attempt(kubectlQuery(kubeletKubeconfig, ['get', '--raw=/ready
 /** An API that does not answer passes, since the operation may be its repair. No restart repairs rejected credentials. */
 function authenticated(seen: Seen): Plan {
   const login = seen(loginQuery);
-  if (!login.answered || !/You must be logged in|\(Unauthorized\)/.test(login.fact.stderr))
+  if (!login.answered) return refuse(`kubectl did not try the credentials in ${kubeletKubeconfig}: ${login.reason}`);
+  if (!/You must be logged in|\(Unauthorized\)/.test(login.fact.stderr))
     return plan([], { why: 'the API does not reject the credentials of kubelet' });
   return refuse(
     `Expected the API to accept the credentials in ${kubeletKubeconfig}, found status 401, so kubelet would not work after its restart: ${complaintOf(login.fact)}\n  Repair the node first. "hlb plan" shows what is broken`,
