@@ -46,7 +46,7 @@ describe('on a terminal', needs('the program "script"', hasScript), () => {
     expect(kept.filter((line) => line === '    oops')).toHaveLength(2);
     expect(kept).toContain('h1, h2, h3 : ok=2  changed=2  failed=1');
     // Each frame wipes the one before it.
-    const seconds = Number(/ changed, ([\d.]+) s/.exec(stdout)?.[1]);
+    const seconds = Number(/ changed, 3 failed midway, ([\d.]+) s/.exec(stdout)?.[1]);
     const frames = stdout.split('\u001b[G').length;
     expect(frames).toBeGreaterThan(3);
     expect(frames).toBeLessThan(10 * (seconds + 1));

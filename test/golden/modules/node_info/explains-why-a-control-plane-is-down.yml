@@ -44,4 +44,4 @@ result:
     damaged_manifests: [kube-apiserver]
     crashes: { etcd: "discovery failed: walpb: crc mismatch" }
     etcd_problem: Connection refused
-    dns: { server: 10.96.0.10, answers: false }
+    dns: null

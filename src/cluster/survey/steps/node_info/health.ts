@@ -66,6 +66,8 @@ const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJ
 
 /** Asks the server that kubelet gives the pods, which may be a cache on the node. */
 function dnsOf(subject: HealthSubject, seen: Seen) {
+  // A node without an API has a finding that comes first, and the operator should not wait for this one too.
+  if (subject.missedEndpoint && seen.maybe(endpointQuery(subject))?.met !== true) return undefined;
   const { clusterDNS: [server] = [], clusterDomain: domain = '' } =
     kubeletConfigIn(asksDns(subject) ? textOf(seen, kubeletFile) : '', KubeletDns) ?? {};
   return server === undefined || domain === ''
