@@ -10,6 +10,7 @@ import { joinCluster } from './kubelet-node.ts';
 import { doubleVersion } from '../../src/lab/double-names.ts';
 import { shownVersion } from './version.ts';
 import { type Backoffs, collectGarbage, endPod, type Log, lookAt, successorDelayMs, syncPod } from './pod-worker.ts';
+import { removeOrphanedFolders } from './pod-files.ts';
 import { Exit, print, program, warn } from './program.ts';
 import { readManifests, type StaticPod } from './static-pods.ts';
 import { scaled } from './timing.ts';
@@ -51,6 +52,7 @@ async function syncAll(
         turnover.notBefore.set(sandbox.name, Date.now() + scaled(successorDelayMs));
       });
   }
+  removeOrphanedFolders(new Set([...wanted, ...turnover.ending.keys()]));
   const predecessors = new Set(turnover.ending.values());
   for (const pod of pods) {
     const isFree = !predecessors.has(pod.name) && (turnover.notBefore.get(pod.name) ?? 0) <= Date.now();

@@ -1,6 +1,16 @@
-import { existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { ContainerMount } from './cri.ts';
+import { tried } from '../../src/core/result.ts';
 import { runtimeDir, settingsDir } from '../../src/lab/double-names.ts';
 import type { PodContainer, StaticPod, Volume } from './static-pods.ts';
 
@@ -9,6 +19,12 @@ export class VolumeError extends Error {}
 
 export const logDirectory = (pod: StaticPod): string => `/var/log/pods/${pod.namespace}_${pod.name}_${pod.uid}`;
 export const podDirectory = (uid: string): string => `/var/lib/kubelet/pods/${uid}`;
+
+/** Removes the empty folders that belong to no pod, as the housekeeping of the real one does. */
+export function removeOrphanedFolders(uids: ReadonlySet<string>): void {
+  const names = existsSync(podDirectory('')) ? readdirSync(podDirectory('')) : [];
+  for (const name of names.filter((one) => !uids.has(one))) tried(() => rmdirSync(podDirectory(name)));
+}
 
 function checkHostPath(path: string, type: string): void {
   const found = existsSync(path) ? statSync(path) : undefined;

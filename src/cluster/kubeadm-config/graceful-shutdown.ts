@@ -34,7 +34,7 @@ const secondsIn = (duration: string): number =>
   );
 
 /** The seconds after which kubelet kills a pod that names no `terminationGracePeriodSeconds`, as kubeadm's do not. */
-const defaultGraceSeconds = 30;
+export const defaultGraceSeconds = 30;
 /** For the requests that are open when the delay ends. */
 const closingSeconds = 10;
 

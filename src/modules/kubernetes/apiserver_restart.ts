@@ -44,6 +44,7 @@ const named = (p: Params): readonly Component[] =>
 const disruptedBy = (p: Params): readonly Disrupts[] =>
   p.state === 'started' ? ['nothing'] : [...new Set(named(p).flatMap(componentDisrupts))];
 
+const hasKubelet = (seen: Seen): boolean => seen(kubelet).activeState === 'active';
 const isListed = (component: Component, seen: Seen): boolean => seen(manifestQueryOf(component)).exists;
 const isRunning = (component: Component, seen: Seen): boolean =>
   seen(containers(component)).containers.some(({ name, state }) => name === component && state === 'running');
@@ -52,17 +53,31 @@ const isRunning = (component: Component, seen: Seen): boolean =>
 function dueOf(p: Params, seen: Seen): readonly Component[] {
   return named(p).filter((one) => {
     if (p.state === 'stopped') return isListed(one, seen) || isRunning(one, seen);
-    if (p.state === 'started') return !isListed(one, seen);
+    if (p.state === 'started') return !isListed(one, seen) || !hasKubelet(seen);
     // An API server that was stopped before a restart of etcd stays stopped.
     return p.component.includes(one) || isListed(one, seen);
   });
 }
+
+/** Only kubelet can start a component, so a restart stops nothing until kubelet has stayed up for some seconds. */
+const startKubelet: readonly Change[] = [
+  { kind: 'systemctl', verb: 'start', unit: kubelet.name, scope: 'system' },
+  {
+    kind: 'wait-until',
+    until: { kind: 'successive', times: 6, of: { kind: 'unit', name: kubelet.name, activeState: 'active' } },
+    timeoutMs: 30_000,
+    intervalMs: 500,
+    summary: 'wait until kubelet runs',
+    onTimeout: ['journalctl', '--unit=kubelet', '--lines=5', '--no-pager', '--output=cat'],
+  },
+];
 
 /** A transaction is one script on the host, which continues if the connection is lost. */
 function changesOf({ state, timeout }: Params, due: readonly Component[], seen: Seen): readonly Change[] {
   const start = starting(new Map(due.map((one) => [one, manifestText(one, seen) ?? ''])), timeout);
   if (state === 'started') return start;
   return [
+    ...(state === 'restarted' && !hasKubelet(seen) ? startKubelet : []),
     {
       kind: 'transaction',
       summary: `${state === 'stopped' ? 'stop' : 'restart'} ${due.join(', ')}`,
@@ -73,7 +88,7 @@ function changesOf({ state, timeout }: Params, due: readonly Component[], seen: 
   ];
 }
 
-/** Restarts static pods by removing their manifests and putting them back, because kubelet follows the manifests. */
+/** Restarts static pods by removing their manifests and putting them back. kubelet need not run, nor reach an API server. */
 export default defineModule({
   name: 'apiserver_restart',
   summary: "Restarts, stops or starts this host's API server, etcd, controller manager or scheduler",
@@ -101,12 +116,6 @@ export default defineModule({
     }
     const due = dueOf(p, seen);
     if (due.length === 0) return plan([], { why: `there is nothing to be ${p.state}` });
-    // After a reboot, kubelet may not have started yet.
-    if (p.state !== 'started' && seen(kubelet).activeState !== 'active') {
-      return refuse(`kubelet is ${seen(kubelet).activeState}: nothing would stop or start ${due.join(', ')}`, {
-        help: 'Start kubelet.service first, see "journalctl -u kubelet"',
-      });
-    }
     return plan(changesOf(p, due, seen));
   },
   result: (p, seen) => ({ components: [...dueOf(p, seen)] }),

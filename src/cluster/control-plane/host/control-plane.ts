@@ -13,6 +13,7 @@ import type { FileQuery } from '../../../host/observation.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Disrupts, Seen } from '../../../module/define.ts';
 import { manifestsDirectory } from '../../../module/kubernetes.ts';
+import { endPods, type Places } from './end-pods.ts';
 import { leavingService } from './leave-service.ts';
 
 export function manifestQueryOf(component: Component): FileQuery {
@@ -160,7 +161,8 @@ function inOrderOfStart(all: readonly Component[]): readonly (readonly Component
   return [all.filter((one) => one === 'etcd'), all.filter((one) => one !== 'etcd')].filter((some) => some.length > 0);
 }
 
-const pathsOf = (component: Component) => ({
+const pathsOf = (component: Component): Places => ({
+  component,
   running: manifestQueryOf(component).path,
   away: stoppedQueryOf(component).path,
 });
@@ -184,27 +186,25 @@ export const cleanedUp = (component: Component): Change =>
     { summary: `wait until kubelet has removed the old pod of ${component}`, quiet: true },
   );
 
-/** Stops components by moving their manifests out of kubelet's directory. One that is stopped already stays so. */
+/**
+ * Stops components, whatever the state of kubelet. Their manifests leave kubelet's directory, so they stay stopped after a
+ * reboot. Nothing else in hlb stops a component of a working cluster.
+ */
 export function stopping(all: readonly Component[], seconds: number): readonly Change[] {
   return inOrderOfStart(all)
     .toReversed()
-    .flatMap((some) => {
-      const moves = some
-        .map(pathsOf)
-        .map(({ running, away }) => `[ ! -e ${running} ] || mv -f ${running} ${away} || exit`);
-      return [
-        ...(some.includes('kube-apiserver') ? [leavingService] : []),
-        runShell(moves.join('\n'), { summary: `stop ${some.join(', ')}` }),
-        ...some.map((one) => stopped(one, seconds)),
-        forgetting(some),
-      ];
-    });
+    .flatMap((some) => [
+      ...(some.includes('kube-apiserver') ? [leavingService] : []),
+      endPods(some.map(pathsOf), seconds),
+      ...some.map((one) => stopped(one, seconds)),
+      forgetting(some),
+    ]);
 }
 
-/** Puts the manifests of stopped components back, without waiting. */
+/** Puts the manifests of stopped components back, and starts kubelet if it does not run, without waiting. */
 export function puttingBack(some: readonly Component[]): Change {
   const moves = some.map(pathsOf).map(({ running, away }) => `[ -e ${running} ] || mv ${away} ${running} || exit`);
-  return runShell(moves.join('\n'), { summary: `start ${some.join(', ')}` });
+  return runShell([...moves, 'systemctl start kubelet'].join('\n'), { summary: `start ${some.join(', ')}` });
 }
 
 /** Starts stopped components, which `manifests` lists with their texts, and waits until each is healthy. */

@@ -18,14 +18,15 @@ import { kubeletConfig, kubeletFlagsFile } from '../../../module/kubernetes.ts';
 import { choice, optional, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import {
+  cleanedUp,
   componentDisrupts,
   healthOf,
-  healthy,
   imageIn,
   manifestQueryOf,
   manifestText,
   starting,
   stoppedQueryOf,
+  stopping,
 } from '../../control-plane/host/control-plane.ts';
 import {
   erasesEdits,
@@ -225,13 +226,10 @@ function recordOfUnchanged(own: Comparison<NodeTarget>, seen: Seen): readonly Ch
 }
 
 /** The old file is kept, as it may have hand edits. */
-function replaced(part: NodeTarget, path: string, content: string): readonly Change[] {
+function keepBroken(part: NodeTarget, path: string): Change {
   const kept = `${hlbDirectory}/broken-${part}.yaml`;
   const keep = `mkdir -p ${hlbDirectory} && { [ ! -e ${path} ] || cp -pL ${path} ${kept}; }`;
-  return [
-    runShell(keep, { summary: `keep the broken file as ${kept}` }),
-    writeFile(path, contentOf(content), { mode: 0o600 }),
-  ];
+  return runShell(keep, { summary: `keep the broken file as ${kept}` });
 }
 
 /** Restores only what hlb last applied. A pending change may need a drain and a rollback, which a repair does not have. */
@@ -247,7 +245,7 @@ function rewritingKubelet(p: Params, sources: Sources, seen: Seen): Plan {
     return refuse(
       `Expected the inventory to give kubelet the settings that hlb last applied, but ${recordPath('kubelet')} differs or is missing. Revert any pending change of kubelet's settings, or restore ${kubeletConfig} from a similar node or from the ConfigMap kubelet-config in kube-system`,
     );
-  return plan(replaced('kubelet', kubeletConfig, wanted));
+  return plan([keepBroken('kubelet', kubeletConfig), writeFile(kubeletConfig, contentOf(wanted), { mode: 0o600 })]);
 }
 
 /** Compares no manifest, since it may be unreadable. */
@@ -260,7 +258,16 @@ function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
   if (!manifest.ok) return refuse(manifest.error);
   const { path } = manifestQueryOf(part);
   if (manifestText(part, seen) === manifest.value) return plan([], { why: 'the manifest is that of the inventory' });
-  return plan([...replaced(part, path, manifest.value), healthy(part, manifest.value, p.cluster.return_seconds)]);
+  const seconds = p.cluster.return_seconds;
+  // kubelet starts the new pod only after the old one has ended, which may still run with the last manifest that it could read.
+  const away = stoppedQueryOf(part).path;
+  return plan([
+    keepBroken(part, path),
+    ...stopping([part], seconds),
+    writeFile(away, contentOf(manifest.value), { mode: 0o600 }),
+    cleanedUp(part),
+    ...starting(new Map([[part, manifest.value]]), seconds),
+  ]);
 }
 
 function recovering({ part, cluster }: Params, seen: Seen): Plan {

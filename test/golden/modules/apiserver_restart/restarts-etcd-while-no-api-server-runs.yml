@@ -11,9 +11,6 @@ changes:
     summary: restart etcd, kube-apiserver
     do:
       - kind: run
-        summary: take an API server without a graceful shutdown out of its Service
-        allowed: any
-        quiet: true
         shell: |-
           manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
           [ -e $manifest ] && ! grep -q -e '--shutdown-delay-duration=[1-9]' $manifest || exit 0
@@ -38,9 +35,43 @@ changes:
           at=/endpoints/$((line - 1))
           slice patch --type=json --patch="$(printf '[{"op":"test","path":"%s/addresses/0","value":"%s"},{"op":"remove","path":"%s"}]' $at "$address" $at)"
           sleep 3
+        summary: take an API server without a graceful shutdown out of its Service
+        allowed: any
+        quiet: true
       - kind: run
-        shell: "[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml || exit"
+        shell: |-
+          idle=
+          flag() { sed -n "s/^ *- --$1=//p" /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null; }
+          address=$(flag advertise-address | sed 's/.*:.*/[&]/') port=$(flag secure-port)
+          unready() { curl -q -g -sk --noproxy '*' -m 3 -o /dev/null -w '%{http_code}' "https://$address:$port/readyz" | grep -q '^[05]'; }
+          [ -z "$address" ] || [ -z "$port" ] || ! unready || ! unready || idle=1
+          pods() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s pods -q --namespace '^kube-system$' --label tier=control-plane --name '^(kube-apiserver)-' "$@"; }
+          before=$(pods --state ready) || exit
+          [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml || exit
+          grace=$(sed -n 's/^ *terminationGracePeriodSeconds: *\([0-9][0-9]*\).*/\1/p' /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml 2>/dev/null | sort -n | tail -n 1)
+          grace=${grace:-30} began=$(date +%s)
+          [ -z "$idle" ] || grace=1
+          mkdir /var/lib/kubelet/pods/hlb-probe 2>/dev/null
+          while [ -z "$idle" ] && systemctl is-active -q kubelet; do
+          left=$(pods --state ready) || exit
+          asked=$(stat -c %Y /var/lib/kubelet/pods/hlb-probe 2>/dev/null) now=$(date +%s)
+          [ -n "$left" ] || { [ -n "$asked" ] && [ "$(echo $before | wc -w)" -lt 1 ]; } || exit 0
+          [ -z "$asked" ] || [ $((now - asked)) -lt 8 ] || break
+          [ $((now - began)) -lt $((grace + 15)) ] || { grace=1; break; }
+          sleep 0.2
+          done
+          state=$(systemctl is-active kubelet)
+          trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
+          trap 'exit 1' HUP INT TERM
+          systemctl stop kubelet && left=$(pods) || exit
+          touch -c -t 200001010000 /var/lib/kubelet/pods/hlb-probe
+          for pod in $left; do
+          for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --pod "$pod"); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout "$grace" "$id" & done
+          done
+          wait
+          [ -z "$left" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left
         summary: stop kube-apiserver
+        timeoutMs: 360000
       - kind: wait-until
         until:
           kind: command
@@ -68,8 +99,35 @@ changes:
         allowed: any
         quiet: true
       - kind: run
-        shell: "[ ! -e /etc/kubernetes/manifests/etcd.yaml ] || mv -f /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/.hlb-stopped-etcd.yaml || exit"
+        shell: |-
+          idle=
+          pods() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s pods -q --namespace '^kube-system$' --label tier=control-plane --name '^(etcd)-' "$@"; }
+          before=$(pods --state ready) || exit
+          [ ! -e /etc/kubernetes/manifests/etcd.yaml ] || mv -f /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/.hlb-stopped-etcd.yaml || exit
+          grace=$(sed -n 's/^ *terminationGracePeriodSeconds: *\([0-9][0-9]*\).*/\1/p' /etc/kubernetes/.hlb-stopped-etcd.yaml 2>/dev/null | sort -n | tail -n 1)
+          grace=${grace:-30} began=$(date +%s)
+          [ -z "$idle" ] || grace=1
+          mkdir /var/lib/kubelet/pods/hlb-probe 2>/dev/null
+          while [ -z "$idle" ] && systemctl is-active -q kubelet; do
+          left=$(pods --state ready) || exit
+          asked=$(stat -c %Y /var/lib/kubelet/pods/hlb-probe 2>/dev/null) now=$(date +%s)
+          [ -n "$left" ] || { [ -n "$asked" ] && [ "$(echo $before | wc -w)" -lt 1 ]; } || exit 0
+          [ -z "$asked" ] || [ $((now - asked)) -lt 8 ] || break
+          [ $((now - began)) -lt $((grace + 15)) ] || { grace=1; break; }
+          sleep 0.2
+          done
+          state=$(systemctl is-active kubelet)
+          trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
+          trap 'exit 1' HUP INT TERM
+          systemctl stop kubelet && left=$(pods) || exit
+          touch -c -t 200001010000 /var/lib/kubelet/pods/hlb-probe
+          for pod in $left; do
+          for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --pod "$pod"); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout "$grace" "$id" & done
+          done
+          wait
+          [ -z "$left" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left
         summary: stop etcd
+        timeoutMs: 360000
       - kind: wait-until
         until:
           kind: command
@@ -97,7 +155,9 @@ changes:
         allowed: any
         quiet: true
       - kind: run
-        shell: "[ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit"
+        shell: |-
+          [ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit
+          systemctl start kubelet
         summary: start etcd
       - kind: wait-until
         until:
@@ -120,7 +180,9 @@ changes:
           - sh
           - etcd
       - kind: run
-        shell: "[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit"
+        shell: |-
+          [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit
+          systemctl start kubelet
         summary: start kube-apiserver
       - kind: wait-until
         until:
@@ -150,4 +212,5 @@ changes:
         shell: |-
           [ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit
           [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml || exit
+          systemctl start kubelet
         summary: start etcd, kube-apiserver

@@ -6,7 +6,9 @@ host:
   - { ask: { kind: containers, pod: etcd }, fact: { containers: [] } }
 changes:
   - kind: run
-    shell: "[ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit"
+    shell: |-
+      [ -e /etc/kubernetes/manifests/etcd.yaml ] || mv /etc/kubernetes/.hlb-stopped-etcd.yaml /etc/kubernetes/manifests/etcd.yaml || exit
+      systemctl start kubelet
     summary: start etcd
   - kind: wait-until
     until:

@@ -9,8 +9,35 @@ changes:
     summary: stop kube-scheduler
     do:
       - kind: run
-        shell: "[ ! -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv -f /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml || exit"
+        shell: |-
+          idle=
+          pods() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s pods -q --namespace '^kube-system$' --label tier=control-plane --name '^(kube-scheduler)-' "$@"; }
+          before=$(pods --state ready) || exit
+          [ ! -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv -f /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml || exit
+          grace=$(sed -n 's/^ *terminationGracePeriodSeconds: *\([0-9][0-9]*\).*/\1/p' /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml 2>/dev/null | sort -n | tail -n 1)
+          grace=${grace:-30} began=$(date +%s)
+          [ -z "$idle" ] || grace=1
+          mkdir /var/lib/kubelet/pods/hlb-probe 2>/dev/null
+          while [ -z "$idle" ] && systemctl is-active -q kubelet; do
+          left=$(pods --state ready) || exit
+          asked=$(stat -c %Y /var/lib/kubelet/pods/hlb-probe 2>/dev/null) now=$(date +%s)
+          [ -n "$left" ] || { [ -n "$asked" ] && [ "$(echo $before | wc -w)" -lt 1 ]; } || exit 0
+          [ -z "$asked" ] || [ $((now - asked)) -lt 8 ] || break
+          [ $((now - began)) -lt $((grace + 15)) ] || { grace=1; break; }
+          sleep 0.2
+          done
+          state=$(systemctl is-active kubelet)
+          trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
+          trap 'exit 1' HUP INT TERM
+          systemctl stop kubelet && left=$(pods) || exit
+          touch -c -t 200001010000 /var/lib/kubelet/pods/hlb-probe
+          for pod in $left; do
+          for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --pod "$pod"); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout "$grace" "$id" & done
+          done
+          wait
+          [ -z "$left" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left
         summary: stop kube-scheduler
+        timeoutMs: 360000
       - kind: wait-until
         until:
           kind: command
@@ -40,7 +67,9 @@ changes:
     verify: []
     undo:
       - kind: run
-        shell: "[ -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml /etc/kubernetes/manifests/kube-scheduler.yaml || exit"
+        shell: |-
+          [ -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml /etc/kubernetes/manifests/kube-scheduler.yaml || exit
+          systemctl start kubelet
         summary: start kube-scheduler
 disrupts: [nothing]
 done: [{}]

@@ -211,18 +211,12 @@ const keepEtcd = runShell(`sed -i /etcd.yaml/d ${savedPath('control-plane')}/pat
   summary: 'keep the new etcd',
 });
 
-/**
- * A kubelet that has not reached an API server since its start ends no pod, and that of a control plane uses its own. So this
- * stops the containers itself: https://github.com/kubernetes/kubernetes/blob/v1.34.0/pkg/kubelet/kubelet.go (deletePod)
- */
+/** kubelet stays stopped until it has its old files again, so that it starts no pod with a mixture of both versions. */
 function controlPlaneRestored(former: Dependents, seconds: number): readonly Change[] {
   const all = [...former.keys()];
-  const stop = `for name in ${all.toReversed().join(' ')}; do
-for id in $(${crictl} ps -a -q --name "^$name$"); do ${crictl} stop --timeout 30 "$id"; ${crictl} rm "$id"; done
-done`;
   return [
     { ...restartKubelet, verb: 'stop' },
-    runShell(stop, { summary: `stop ${all.join(', ')}` }),
+    ...stopping(all, seconds),
     restore('control-plane'),
     restartKubelet,
     ...starting(former, seconds),
