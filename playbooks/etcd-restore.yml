@@ -9,7 +9,7 @@
 # 1. While the cluster runs: the backup must be authentic, its Secrets readable, and each member restores it beside its data.
 # 2. The control planes stop. Each gets the restored data, and the encryption keys of a complete backup. The old ones are kept.
 # 3. etcd and the API servers start, and must serve the data of the backup. Otherwise the old data is put back.
-# 4. The controller managers and schedulers start, and every kubelet restarts.
+# 4. The controller managers and schedulers start, and every kubelet restarts. The survey must then find a working cluster.
 #
 # All changes to the cluster since the snapshot are lost. After an interrupted run, run it again: it starts over.
 
@@ -18,7 +18,7 @@
     warning: The API stops, and all changes since the snapshot are lost.
     hosts: all
     despite: [all]
-    surveys: control_plane
+    repairs: [api, etcd, kubelet, node/not-ready, pods/no-dns]
     needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
@@ -63,6 +63,28 @@
             name: backup
             tasks_from: test
 
+        # Only kubelet can start the control plane again.
+        - name: Start kubelet
+          systemd:
+            name: kubelet
+            state: started
+
+        - name: Wait until kubelet is healthy
+          node_wait:
+            node: {is_control_plane: false, api_server: null}
+            timeout: 60
+
+        - name: Read the present revision of each member
+          etcd_data: {}
+          register: member_data
+
+        - name: Choose a revision above all that clients have seen
+          etcd_restore:
+            state: numbered
+            live: "{{ ansible_play_hosts | map('extract', hostvars, 'member_data') | list }}"
+          run_once: true
+          register: numbered
+
         - name: Choose a name for the restored etcd
           set_fact:
             restore_token: "hlb-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
@@ -74,6 +96,7 @@
             path: "{{ backup_folder }}/etcd.db"
             initial_cluster: "{{ ansible_play_hosts_all | map('extract', hostvars, 'backup_verified') | items2dict(key_name='member', value_name='peer') }}"
             token: "{{ restore_token }}"
+            revision: "{{ numbered.revision }}"
 
         - name: Switch to the restored data
           block:
@@ -85,13 +108,14 @@
 
             - name: Replace the data and the encryption keys
               etcd_restore: {state: swapped, keys: "{{ backup_keys }}"}
+              diff: false
               register: swapped
 
             - name: Start etcd and the API servers
               apiserver_restart: {component: [etcd, kube-apiserver], state: started}
 
             - name: Check that every API server has the data of the backup
-              etcd_restore: {state: confirmed, versions: "{{ backup_tested.versions }}"}
+              etcd_restore: {state: confirmed, versions: "{{ backup_tested.versions }}", revision: "{{ numbered.revision }}"}
           # A host that cannot go back must not keep the others down.
           rescue:
             - name: Record the cause
@@ -145,11 +169,15 @@
         tasks_from: publish
       run_once: true
 
-    - name: Show where the old data is
+    - name: Show the restored revision
       debug:
-        msg: >-
-          The API serves revision {{ backup_verified.revision }} of the backup.
-          The previous data of {{ inventory_hostname }} is in {{ swapped.kept }}. Remove it when you no longer need it
+        msg: The API serves revision {{ backup_verified.revision }} of the backup
+      run_once: true
+
+    - name: Show where the old data is
+      import_role:
+        name: backup
+        tasks_from: kept
 
 - name: Restart every kubelet
   hosts: "{{ hlb_cluster.patterns.nodes }}"
@@ -164,3 +192,16 @@
       cluster_trust:
         state: restarted
       when: [not ansible_check_mode, inventory_hostname == hlb_survey.contact, ca_rotation_published is changed]
+
+    # The API server rejects a Secret that changes meanwhile, and the next attempt rewrites it.
+    - name: Encrypt the Secrets, if the backup is from before their encryption
+      encrypted_secrets:
+        state: rewritten
+        key: "{{ backup_tested.encrypts_with }}"
+        address: "{{ hlb_node.node_address }}"
+        port: "{{ hlb_cluster.api_port }}"
+      register: restore_encrypted
+      until: restore_encrypted is success
+      retries: 10
+      delay: 2
+      when: [not ansible_check_mode, inventory_hostname == hlb_survey.contact, backup_tested.encrypts_with != '']

@@ -7,9 +7,10 @@
 # "host/lost" confirms that these machines, which hlb cannot reach, stay off until they are reinstalled.
 #
 # 1. hlb compares the data of the control planes, and says which writes can be lost. Nothing has changed so far.
-# 2. The other control planes that answer stop for good, so that they cannot form a second cluster.
-# 3. The survivor becomes the only member of a new etcd with its own data, and the API returns. Every host keeps its old data.
-# 4. The stopped control planes are reset. All others lose their Nodes, and leave every balancer.
+# 2. The survivor stops, and restores a snapshot of its data beside it. No other host has been touched so far.
+# 3. The other control planes that answer stop for good, so that they cannot form a second cluster.
+# 4. The survivor becomes the only member of a new etcd with its own data, and the API returns. Every host keeps its old data.
+# 5. The stopped control planes are reset. All others lose their Nodes, and leave every balancer.
 #
 # After an interrupted run, or if a lost machine has come back, run it again. Then add-control-plane.yml joins new members.
 
@@ -18,7 +19,7 @@
     warning: Only the data of the survivor stays in use.
     hosts: all
     despite: [all]
-    surveys: control_plane
+    repairs: [api, etcd, kubelet, node/not-ready, pods/no-dns]
     needs_stacked_etcd: true
     inputs:
       survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
@@ -38,10 +39,18 @@
     - name: Choose the survivor
       etcd_survivor:
         hosts: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'member_data'))) }}"
+        surveyed: "{{ hlb_survey.hosts }}"
         lost: "{{ hlb_cluster.allowed['host/lost'] | default([]) }}"
         survivor: "{{ survivor }}"
       run_once: true
       register: recovery
+
+    - name: Choose a revision above all that clients have seen
+      etcd_restore:
+        state: numbered
+        live: "{{ ansible_play_hosts | map('extract', hostvars, 'member_data') | list }}"
+      run_once: true
+      register: numbered
 
     - name: Check that the survivor has the encryption keys of the control planes that are reset
       import_role:
@@ -78,19 +87,13 @@
     on_host: /var/lib/hlb/etcd-recovery.db
     parts: [etcd, kube-apiserver, kube-controller-manager, kube-scheduler]
   tasks:
-    - name: Stop the other control planes for good
-      etcd_data:
-        state: fenced
-      register: fence
-      when: inventory_hostname != recovery.survivor
-
     - name: Start kubelet on the survivor
       systemd:
         name: kubelet
         state: started
       when: inventory_hostname == recovery.survivor
 
-    - name: Make the survivor the only member
+    - name: Secure the data of the survivor
       when: inventory_hostname == recovery.survivor and recovery.rebuilds
       block:
         - name: Stop the control plane of the survivor
@@ -111,12 +114,20 @@
             path: "{{ on_host }}"
             initial_cluster: "{{ {saved.member: saved.peer} }}"
             token: "hlb-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
+            revision: "{{ numbered.revision }}"
           when: not ansible_check_mode
 
+    - name: Stop the other control planes for good
+      etcd_data:
+        state: fenced
+      when: inventory_hostname != recovery.survivor
+
+    - name: Make the survivor the only member
+      when: inventory_hostname == recovery.survivor and recovery.rebuilds
+      block:
         - name: Replace the data of etcd
           etcd_restore:
             state: swapped
-          register: restored
 
         - name: Remove the staging folder
           etcd_restore:
@@ -134,9 +145,9 @@
         state: absent
 
     - name: Show where the old data is
-      debug:
-        msg: "The previous data of {{ inventory_hostname }} is in {{ restored.kept | default(fence.kept) }}. Remove it when you no longer need it"
-      when: restored.kept is defined or fence.kept is defined
+      import_role:
+        name: backup
+        tasks_from: kept
 
 - name: Remove the other control planes from the cluster
   hosts: recovering

@@ -11,6 +11,7 @@ import { failure } from './problem.ts';
 import { download, must, newDirectory, type Tools } from './tools.ts';
 import { withoutLogin } from '../core/address.ts';
 import { fullImageName } from '../cluster/containerd/image-name.ts';
+import { withSnapshotTool } from '../cluster/etcd/snapshot-tool.ts';
 import { imageConfiguration } from '../cluster/offline/kubeadm.ts';
 
 /** Downloads the key of the Kubernetes packages, and checks it by its fingerprint, as a node does. */
@@ -121,5 +122,5 @@ export async function kubeadmImages(tools: Tools, cluster: ClusterModel, target:
     failed: 'Cannot list the images of Kubernetes',
     help: 'Check "imageRepository", "dns" and "etcd" in "kubeadm_config"',
   });
-  return printed.trim().split('\n').map(fullImageName);
+  return withSnapshotTool(printed.trim().split('\n')).map(fullImageName);
 }

@@ -9,7 +9,7 @@ import { must } from './run.ts';
 // Container images from the programs of a Debian tree, under the names of the official ones.
 
 /** Increase this number whenever an image that the lab builds changes. */
-export const imagesVersion = 10;
+export const imagesVersion = 11;
 
 export const imagePath = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -84,14 +84,27 @@ done
 exec /usr/local/lib/etcd "$@"
 `;
 
-/** Describes Debian's etcd under the name in kubeadm's manifest. Like the official image, it has no /bin/sh. */
+/** etcd 3.6 has removed two commands that Debian's etcdctl 3.5 has. */
+const etcdctlScript = `#!/bin/busybox sh
+case " $* " in
+  *' snapshot status '* | *' snapshot restore '*) echo 'Error: etcdctl 3.6 has only "snapshot save"' >&2; exit 1 ;;
+esac
+exec /usr/local/lib/etcdctl "$@"
+`;
+
+/** The tags before 3.5.23-0 and 3.6.5-0, whose official images have only etcd and etcdctl. */
+const withoutEtcdutl = /:3\.(5\.(1?\d|2[0-2])|6\.[0-4])-\d+$/;
+
+/** Describes Debian's etcd under the name in kubeadm's manifest, with the programs of that official image, and no /bin/sh. */
 export const etcdImage = (tree: string, reference: string): ImageSpec => ({
   references: [reference],
   config: { Env: [imagePath], Entrypoint: [], WorkingDir: '/', Labels: { [doubleLabel]: 'etcd of Debian' } },
   createdBy: 'hlb lab: etcd of Debian',
   fill: async (root) => {
-    for (const name of ['etcdctl', 'etcdutl'])
-      await copyProgram(tree, `/usr/bin/${name}`, root, `/usr/local/bin/${name}`);
+    const isOld = /:v?3\.5\./.test(reference);
+    await copyProgram(tree, '/usr/bin/etcdctl', root, `/usr/local/${isOld ? 'bin' : 'lib'}/etcdctl`);
+    if (!isOld) put(root, 'usr/local/bin/etcdctl', etcdctlScript, 0o755);
+    if (!withoutEtcdutl.test(reference)) await copyProgram(tree, '/usr/bin/etcdutl', root, '/usr/local/bin/etcdutl');
     await copyProgram(tree, '/usr/bin/etcd', root, '/usr/local/lib/etcd');
     await addBusybox(tree, root);
     put(root, 'usr/local/bin/etcd', etcdScript, 0o755);

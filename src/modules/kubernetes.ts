@@ -29,6 +29,7 @@ export { default as etcd_defragment } from '../cluster/etcd/steps/etcd_defragmen
 export { default as etcd_member } from './kubernetes/etcd_member.ts';
 export { default as etcd_restore } from '../cluster/backup/steps/etcd_restore.ts';
 export { default as etcd_snapshot } from './kubernetes/etcd_snapshot.ts';
+export { default as etcd_kept_data } from '../cluster/etcd/steps/etcd_kept_data.ts';
 export { default as etcd_survivor } from '../cluster/etcd/steps/etcd_survivor.ts';
 export { default as haproxy_config } from './kubernetes/haproxy_config.ts';
 export { default as haproxy_server } from './kubernetes/haproxy_server.ts';

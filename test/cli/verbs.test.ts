@@ -70,6 +70,7 @@ describe('a verb', () => {
     const lostQuorum = [{ kind: 'broken', playbook: 'recover-quorum.yml' }] as const;
     expect(restorationOf([{ kind: 'broken', playbook: 'repair-nodes.yml' }], undefined)).toBeUndefined();
     expect(restorationOf(lostQuorum, undefined)).toBe('recover-quorum.yml');
+    expect(restorationOf([{ kind: 'broken', playbook: 'etcd-restore.yml' }], undefined)).toBe('etcd-restore.yml');
     expect(restorationOf(lostQuorum, 'a.db')).toBe('etcd-restore.yml');
     expect(restorationOf([{ kind: 'broken', playbook: 'restore-cluster.yml' }], 'a.age')).toBe('restore-cluster.yml');
   });

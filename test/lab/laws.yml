@@ -236,6 +236,8 @@
   story: recover-quorum
 - etcd_survivor: {}
   story: recover-quorum
+- etcd_kept_data: {}
+  story: etcd-restore
 - etcd_restore: {}
   story: etcd-restore
 - etcd_snapshot: {}

@@ -1,5 +1,5 @@
 import { allowableCodes, clusterFaults } from '../../cluster/judge/finding-codes.ts';
-import { blockingFaults, repairs, type Request, unfinished, unmetNeed } from '../../cluster/operations/gate.ts';
+import { blockingFaults, covers, repairs, type Request, unfinished, unmetNeed } from '../../cluster/operations/gate.ts';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import type { Finding } from '../../cluster/judge/finding.ts';
 import { addTo } from '../../core/lists-by-key.ts';
@@ -127,7 +127,8 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
   const busy = await waitForKubeadm(awaited, forks);
   if (busy.length > 0)
     return refusal(name, `kubeadm is still at work on ${someOf(busy)}. Find it with "pgrep -a kubeadm", and end it`);
-  const judged = await survey(surveyed, forks);
+  // A recovery replaces the API servers, so it need not wait for one that is starting.
+  const judged = await survey(surveyed, forks, covers(operation.repairs, 'api/unavailable') ? 1 : undefined);
   const findings = failedRepairs.mark(cluster, judged.findings);
   const request = { operation, hosts: run.options.limit };
   const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import type { Judged } from '../../cluster/judge/plan.ts';
 import { LastBackup } from '../../cluster/backup/schedule.ts';
+import { KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import type { Event } from '../../core/events.ts';
 import { tried } from '../../core/result.ts';
 import type { RunContext } from '../../engine/context.ts';
@@ -58,10 +59,14 @@ export const backupsPlay = `- hosts: control_plane
   tasks:
     - backup_schedule: {state: compared}
       when: hlb_cluster.backup_hours > 0
+    - etcd_kept_data: {}
 `;
 
 /** What `backup_schedule` reports of a control plane. */
 const Schedule = z.object({ last_good: LastBackup.optional() });
+
+/** What `etcd_kept_data` reports of it. */
+const Kept = z.object({ folders: z.array(KeptFolder) });
 
 /** The last good backup of each control plane that was asked for one; undefined if it has none. */
 type Backups = ReadonlyMap<string, LastBackup | undefined>;
@@ -70,6 +75,8 @@ interface Diagnosis {
   /** Absent without a survey. */
   readonly overview?: Overview;
   readonly backups: Backups;
+  /** The previous data of etcd, on the control planes that have any. */
+  readonly kept?: ReadonlyMap<string, readonly KeptFolder[]>;
   readonly broken: readonly DueWork[];
   /** The hosts on which a task has failed. */
   readonly failed: ClusterStatus['unreachable'];
@@ -106,9 +113,13 @@ async function diagnose(run: RunContext, play: Play, patience: number | undefine
   const judged = await survey(hosts.value, options.forks, patience);
   const { findings, joined } = judged;
   const failed: { host: string; reason: string }[] = [];
+  const kept = new Map<string, readonly KeptFolder[]>();
   const emit = (event: Event): void => {
     if (event.type !== 'host-result') return;
-    if (event.outcome === 'ok') backups.set(event.host, Schedule.safeParse(event.result).data?.last_good);
+    const folders = Kept.safeParse(event.result).data?.folders;
+    if (folders !== undefined && folders.length > 0) kept.set(event.host, folders);
+    if (event.outcome === 'ok' && folders === undefined)
+      backups.set(event.host, Schedule.safeParse(event.result).data?.last_good);
     if (event.failure !== undefined) failed.push({ host: event.host, reason: event.failure.message });
   };
   // A new state for each host, since one that has failed would take no part in the next play.
@@ -116,6 +127,7 @@ async function diagnose(run: RunContext, play: Play, patience: number | undefine
   const lost = hosts.value.flatMap(({ node }) => (node.skipped && !node.is_control_plane ? node.name : []));
   return {
     backups,
+    kept,
     broken: workOf(findings.filter(({ kind }) => kind === 'broken')),
     failed,
     lost,

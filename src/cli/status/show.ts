@@ -7,7 +7,7 @@ import { dueJson, dueText, warningText } from '../due/text.ts';
 import type { DiagnosedStatus } from './diagnosis.ts';
 import { statusJson } from './json.ts';
 import type { StatusOptions } from './options.ts';
-import { backupLine, statusText, upkeepLines } from './text.ts';
+import { backupLine, keptLine, statusText, upkeepLines } from './text.ts';
 
 const csi = '\u001b[';
 /** Switches to the alternate screen, hides the cursor and disables line wrapping. */
@@ -83,6 +83,7 @@ async function watch(observe: () => Promise<DiagnosedStatus>, showing: Showing):
 
 function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: Showing): readonly string[] {
   const { broken, backups, overview } = status;
+  const kept = [...(status.kept ?? [])].toSorted(([one], [other]) => one.localeCompare(other));
   const [newest] = [...backups]
     .flatMap(([host, last]) => (last === undefined ? [] : [{ host, ...last }]))
     .toSorted((one, other) => one.age_seconds - other.age_seconds);
@@ -94,6 +95,7 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
           JSON.stringify({
             ...statusJson(status, system.clock.now()),
             ...(backups.size > 0 && { backup: newest ?? null }),
+            ...(kept.length > 0 && { previous_etcd_data: Object.fromEntries(kept) }),
             ...(overview && { cluster: { ...overview, notices: overview.notices.map((one) => dueJson(one, given)) } }),
             broken: broken.map((one) => dueJson(one, given)),
           }),
@@ -102,6 +104,7 @@ function linesOf(status: DiagnosedStatus, { options, given, system, redactor }: 
           ...statusText(status, color, options.backends ? undefined : overview),
           ...(overview === undefined ? [] : upkeepLines(overview, backups.size > 0)),
           ...(backups.size === 0 ? [] : [backupLine(newest, paint)]),
+          ...kept.map(([host, folders]) => keptLine(host, folders)),
           ...(broken.length === 0
             ? warningText(overview?.notices ?? [], given, paint)
             : ['', ...dueText(broken, given, paint)]),

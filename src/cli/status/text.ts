@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { ageText, type LastBackup } from '../../cluster/backup/schedule.ts';
+import { formatKeptFolders, type KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import { type Paint, painter } from '../../core/paint.ts';
 import { printableLine } from '../../core/printable.ts';
 import { someOf } from '../../core/some-of.ts';
@@ -82,6 +83,9 @@ export function backupLine(last: (LastBackup & { readonly host: string }) | unde
   if (last === undefined) return line('backup', paint('red', 'no control plane has a good one'));
   return line('backup', `${ageText(last.age_seconds)} old: ${last.file} on ${last.host}`);
 }
+
+export const keptLine = (host: string, folders: readonly KeptFolder[]): string =>
+  line('old etcd', `${host}: ${formatKeptFolders(folders)}`);
 
 /** Returns the rows of a node. The first row also contains the values that apply to the whole node. */
 function nodeRows(node: NodeStatus, paint: Paint): readonly (readonly string[])[] {

@@ -144,8 +144,8 @@ function removalOf(hosts: readonly string[], { inventory, hasInventory }: Input)
 }
 
 /**
- * A broken cluster may still have newer data than any backup, so hlb drops that only if the operator names a file. The same
- * holds for a healthy one with --yes: the command may be the repetition of a recovery that has succeeded.
+ * A broken cluster may still have newer data than any backup, so hlb drops that only if the survey finds none, or if the
+ * operator names a file. A healthy one needs a name with --yes: the command may repeat a recovery that has succeeded.
  */
 export function restorationOf(
   work: readonly Pick<DueWork, 'kind' | 'playbook'>[],
@@ -154,7 +154,8 @@ export function restorationOf(
 ): string | undefined {
   const remedies = work.filter(({ kind }) => kind === 'broken').map(({ playbook }) => playbook);
   if (remedies.includes('restore-cluster.yml')) return 'restore-cluster.yml';
-  if (file !== undefined || (remedies.length === 0 && !yes)) return 'etcd-restore.yml';
+  if (file !== undefined || remedies.includes('etcd-restore.yml') || (remedies.length === 0 && !yes))
+    return 'etcd-restore.yml';
   return remedies.find((one) => one === 'recover-quorum.yml');
 }
 

@@ -107,10 +107,10 @@ export function nextRotation(controlPlanes: readonly ControlPlaneKeys[], now: nu
     : { next: 'nothing', reason: `the key ${key} is less than ${days} days old` };
 }
 
-/** Returns why a control plane needs a rotation if Secrets must be encrypted. The age of the key is no such reason. */
-export function encryptionDue(providers: readonly ProviderSummary[]): string | undefined {
+/** Returns why a control plane needs a rotation. The age of the key is no such reason. */
+export function encryptionDue(providers: readonly ProviderSummary[], mustEncrypt = true): string | undefined {
   if (providers[0]?.digest === 'identity')
-    return '"encrypt_secrets" is true, and its API server stores Secrets as plain text';
+    return mustEncrypt ? '"encrypt_secrets" is true, and its API server stores Secrets as plain text' : undefined;
   const rotation = nextRotation([{ host: '', providers }], 0, 0);
   return rotation.next === 'continue' ? rotation.reason : undefined;
 }
@@ -125,6 +125,25 @@ export function providersFor(phase: Phase, present: readonly Provider[], key: Ke
   const others = present.filter((one) => JSON.stringify(one) !== JSON.stringify(added));
   if (phase === 'decrypt') return others.length < present.length ? present : [...present, added];
   return phase === 'encrypt' ? [added, ...others] : [added, identity];
+}
+
+const newestOwnKey = (providers: readonly Provider[]): Key | undefined =>
+  providers
+    .flatMap((provider) => ownKeyOf(provider) ?? [])
+    .toSorted((one, other) => one.name.localeCompare(other.name))
+    .at(-1);
+
+/**
+ * Returns the providers of a backup with the key that a rotation has made since; undefined if there was none. That is the first
+ * phase of the rotation, which is therefore pending again. The key only decrypts, because another control plane may lack it.
+ */
+export function withLaterKey(
+  ofBackup: readonly Provider[],
+  present: readonly Provider[],
+): readonly Provider[] | undefined {
+  const later = newestOwnKey(present);
+  const isLater = later !== undefined && later.name > (newestOwnKey(ofBackup)?.name ?? '');
+  return isLater ? providersFor('decrypt', ofBackup, later) : undefined;
 }
 
 /**

@@ -11,6 +11,8 @@ export interface Stored {
   readonly value: Buffer;
 }
 
+export const isEncrypted = ({ value }: Stored): boolean => value.toString('latin1').startsWith('k8s:enc:');
+
 const Provider = z.object({
   name: z.string().optional(),
   keys: z.array(z.object({ name: z.string(), secret: z.string() })).default([]),

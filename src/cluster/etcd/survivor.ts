@@ -9,6 +9,7 @@ import type { Refusal } from '../membership/create-or-join.ts';
 /** What the module `etcd_data` finds on a control plane. */
 export const EtcdData = z.object({
   revision: answer(z.int(), 'The newest revision that the member has applied; 0 without data'),
+  damaged: flag('Whether its data is shown to be damaged, so that the member cannot start'),
   written_at: text('Time of about its last write, such as 2026-01-02T03:04:05Z; empty if unknown'),
   cluster_id: text('Id of the cluster of etcd; empty if the member does not answer'),
   quorum: flag('Whether the member has a leader'),
@@ -46,6 +47,7 @@ const revisionOf = ({ revision }: EtcdData): number => (revision.answered ? revi
 const namesOf = (hosts: readonly { readonly name: string }[]): string => someOf(hosts.map(({ name }) => name));
 
 function dataText(host: Reached): string {
+  if (host.damaged && !host.revision.answered) return `the data of ${host.name} is damaged`;
   if (!host.revision.answered) return `the data of ${host.name} cannot be read (${host.revision.reason})`;
   if (host.revision.value === 0) return `${host.name} has no data`;
   const time = host.written_at === '' ? '' : `, written at about ${host.written_at}`;
@@ -119,7 +121,12 @@ function inputRefusal(input: RecoveryInput, reached: readonly Reached[]): Refusa
 function chosen(input: RecoveryInput, reached: readonly Reached[]): Reached | Refusal {
   const candidates = reached
     .filter((host) => revisionOf(host) > 0)
-    .toSorted((one, other) => revisionOf(other) - revisionOf(one) || Number(other.quorum) - Number(one.quorum));
+    .toSorted(
+      (one, other) =>
+        revisionOf(other) - revisionOf(one) ||
+        Number(other.quorum) - Number(one.quorum) ||
+        Number(one.damaged) - Number(other.damaged),
+    );
   const [newest] = candidates;
   if (newest === undefined) {
     return {
@@ -163,8 +170,10 @@ function whyAsk(
     return `${namesOf(working)} run more than one cluster of etcd, and each has a quorum`;
   if (candidates[0]?.quorum === true) return undefined;
   if (working.length > 0) return `etcd has a quorum on ${namesOf(working)}, but another host has newer data`;
-  if (reached.some(({ revision }) => !revision.answered)) return 'Data that cannot be read may be the newest';
-  if (candidates.length > 1 && candidates.length >= majorityOf(controlPlanes.length))
-    return `${namesOf(candidates)} have their data, and would have a quorum if their etcd ran`;
+  if (reached.some(({ revision, damaged }) => !revision.answered && !damaged))
+    return 'Data that cannot be read may be the newest';
+  const intact = candidates.filter(({ damaged }) => !damaged);
+  if (intact.length > 1 && intact.length >= majorityOf(controlPlanes.length))
+    return `${namesOf(intact)} have their data, and would have a quorum if their etcd ran`;
   return undefined;
 }

@@ -69,6 +69,7 @@ export function unfinished(
     if (removes(request, one)) return false;
     // With a "renew_within" beyond their lifetime, even new certificates are due.
     if (!isBroken(one)) return one.kind === 'due' && one.code !== 'certificates/expiring' && repairs(request, one);
+    if (covers(request.operation.repairs, one.code) && repairs(request, one)) return true;
     if (known.has(keyOf(one))) return repairs(request, one);
     // A drain may interrupt the only pod of an APIService, and a restore may bring back the Node of a host that has left.
     if (['upgrades', 'nothing'].includes(blocksOnly[one.code ?? ''] ?? '')) return false;

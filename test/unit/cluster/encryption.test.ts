@@ -11,6 +11,7 @@ import {
   providersFor,
   providersIn,
   summaryOf,
+  withLaterKey,
 } from '../../../src/cluster/encryption/keys.ts';
 
 const now = Date.parse('2026-06-01T12:00:00Z') / 1000;
@@ -24,6 +25,22 @@ function rotation(days: number, ...files: readonly (readonly Provider[])[]) {
   const controlPlanes = files.map((providers, at) => ({ host: `cp${at + 1}`, providers: providers.map(summaryOf) }));
   return nextRotation(controlPlanes, now, days);
 }
+
+describe('the restore of a backup', () => {
+  it('makes a later rotation pending again, also when it is repeated', () => {
+    const restored = withLaterKey([old, identity], [fresh, identity]) ?? [];
+    expect(restored).toEqual([old, identity, fresh]);
+    for (const mustEncrypt of [true, false])
+      expect(encryptionDue(restored.map(summaryOf), mustEncrypt)).toContain('is unfinished');
+    expect(withLaterKey([old, identity], restored)).toEqual(restored);
+    expect(withLaterKey([foreign], [fresh, identity])).toEqual([foreign, fresh]);
+  });
+
+  it('takes the keys of the backup if there was no rotation since', () => {
+    for (const present of [[fresh, identity], [old, identity], [foreign], plainText])
+      expect(withLaterKey([fresh, identity], present)).toBeUndefined();
+  });
+});
 
 describe('a rotation', () => {
   it('starts where no control plane has a key of hlb', () => {

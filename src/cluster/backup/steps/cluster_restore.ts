@@ -20,6 +20,7 @@ import { plan, refuse } from '../../../module/plan.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../host/backup-archive.ts';
 import { answersOfHosts, clusterParam, computed, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { defaultData, keptPath, stagedIn, staging, swapping } from '../../etcd/host/etcd-files.ts';
+import { restoredRevision } from '../../etcd/revision.ts';
 import { kubectlWords } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
@@ -77,6 +78,7 @@ function restoringData(p: Params, backup: OpenedBackup, seen: Seen, context: Con
     path: `${backup.path}/etcd.db`,
     initial_cluster: { [name]: peer },
     token: `hlb-${Math.floor(context.now)}`,
+    revision: restoredRevision([], context.now),
   };
   // The script of a killed run may still be at work.
   const script = `exec 9<${restoreMarkFile} && flock 9 || exit

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { components } from '../../kubeadm-config/files.ts';
-import { unreadable } from '../../encryption/stored-secrets.ts';
+import { isEncrypted, unreadable } from '../../encryption/stored-secrets.ts';
 import { endpointText } from '../../../core/address.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { removePath, runShell } from '../../../module/change.ts';
@@ -9,7 +9,9 @@ import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { choice, dict, filledText, int, required, text, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
-import { fileQuery, parsedKeys } from '../../encryption/host/encryption-file.ts';
+import { fileQuery, parsedKeys, providersOf, writeProviders } from '../../encryption/host/encryption-file.ts';
+import { ownKeyOf, providersIn, withLaterKey } from '../../encryption/keys.ts';
+import type { Change } from '../../../host/change.ts';
 import {
   keptPath,
   damagedManifest,
@@ -18,19 +20,21 @@ import {
   type Member,
   memberOf,
   reverting,
-  revisionBump,
   stagedIn,
   staging,
   swapping,
 } from '../../etcd/host/etcd-files.ts';
+import { restoredRevision, revisionBump } from '../../etcd/revision.ts';
+import { computed } from '../../../modules/lib/cluster-params.ts';
+import { answer } from '../../survey/state.ts';
 import { kubectlWords } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { objectsIn, reading, storedIn, versionsIn } from './etcd_restore/scratch.ts';
 
 const params = z.strictObject({
   state: required(
-    choice(['tested', 'staged', 'swapped', 'confirmed', 'reverted', 'cleaned']),
-    "`tested` serves the snapshot from a scratch etcd, and decrypts a Secret of each key. `staged` restores it beside the member's data, while etcd may run. `swapped` replaces the data and the keys of the stopped member, and `reverted` puts the old ones back. `confirmed` reads the data through this host's API server, before the controller manager starts. `cleaned` removes what `staged` has made",
+    choice(['tested', 'numbered', 'staged', 'swapped', 'confirmed', 'reverted', 'cleaned']),
+    "`tested` serves the snapshot from a scratch etcd, and decrypts a Secret of each key. `numbered` chooses the revision at which the restored etcd begins. `staged` restores it beside the member's data, while etcd may run. `swapped` replaces the data and the keys of the stopped member, and `reverted` puts the old ones back. `confirmed` reads the data through this host's API server, before the controller manager starts. `cleaned` removes what `staged` has made",
   ),
   path: withDefault(text(), '', 'With `tested` and `staged`: the snapshot on the host'),
   keys: withDefault(
@@ -49,6 +53,16 @@ const params = z.strictObject({
     '',
     'With `staged`: a text that is the same on each host and new for each restore. It gives the cluster a new id, so that it rejects former members',
   ),
+  live: withDefault(
+    computed(z.array(z.object({ revision: answer(z.int(), 'The newest revision of the member').optional() }))),
+    [],
+    'With `numbered`: the results of `etcd_data` of all members',
+  ),
+  revision: withDefault(
+    int({ min: 0 }),
+    0,
+    'With `staged` and `confirmed`: the result of `numbered`, the same on each host',
+  ),
   versions: withDefault(dict(int()), {}, 'With `confirmed`: the result of `tested`'),
 });
 type Params = z.output<typeof params>;
@@ -61,15 +75,16 @@ function nextKeys(p: Params, seen: Seen): string {
   return present === '' && p.image === '' ? '' : p.keys || present;
 }
 
-const running = (script: string, summary: string): Plan =>
-  plan([runShell(script, { detach: true, timeoutMs: 600_000, summary })]);
+const detached = (script: string, summary: string): Change =>
+  runShell(script, { detach: true, timeoutMs: 600_000, summary });
+const running = (script: string, summary: string): Plan => plan([detached(script, summary)]);
 
-function confirming({ versions }: Params, seen: Seen): string {
+function confirming({ versions, revision }: Params, seen: Seen): string {
   const flag = (name: string): string => flagIn(manifestText('kube-apiserver', seen) ?? '', name) ?? '';
   const server = `--server=https://${endpointText(flag('advertise-address'), flag('secure-port'))}`;
   const get = quoteAll(kubectlWords(adminKubeconfig, [server, '--request-timeout=600s', 'get']));
   // While no controller manager renews the Lease, the old data has the same versions. Only a restore raises the revision.
-  const raised = Math.max(...Object.values(versions)) + revisionBump;
+  const raised = Math.max(revision, Math.max(...Object.values(versions)) + revisionBump);
   return `check() {
 found=$(${get} --namespace=kube-system "$1" '--output=jsonpath={.metadata.resourceVersion}') || exit
 [ "$found" = "$2" ] || { echo "The API does not serve the backup: expected $1 at version $2, found $found" >&2; exit 1; }
@@ -82,13 +97,26 @@ revision=$(${get} '--raw=/api/v1/namespaces?limit=1' | grep -o '"resourceVersion
 ${get} secrets --all-namespaces >/dev/null`;
 }
 
+/** Returns the files with the keys of the backup and the present ones, if the swap replaces these. */
+function replacedKeys(p: Params, seen: Seen): readonly string[] {
+  const present = keysOnHost(seen) ?? '';
+  return p.keys === '' || present === '' ? [] : [p.keys, present];
+}
+
+function swap(p: Params, seen: Seen, { data }: Member, keys: string, context: Context): Plan {
+  const [ofBackup, present] = replacedKeys(p, seen).map((path) => providersOf(seen(fileQuery(path))));
+  const merged = ofBackup?.ok && present?.ok ? withLaterKey(ofBackup.value, present.value) : undefined;
+  const from = merged === undefined ? p.keys : `${p.keys}.merged`;
+  return plan([
+    ...(merged === undefined ? [] : [writeProviders(from, merged)]),
+    detached(swapping(data, keptPath(data, context), { from, to: keys }), `replace the data in ${data}`),
+  ]);
+}
+
 function planFor(p: Params, seen: Seen, etcd: Member, keys: string, context: Context): Plan {
   if (p.state === 'cleaned') return plan([removePath(stagedIn(etcd.data))]);
   if (p.state === 'reverted') return running(reverting(etcd.data, keys), `put the old data back into ${etcd.data}`);
-  if (p.state === 'swapped') {
-    const script = swapping(etcd.data, keptPath(etcd.data, context), { from: p.keys, to: keys });
-    return running(script, `replace the data in ${etcd.data}`);
-  }
+  if (p.state === 'swapped') return swap(p, seen, etcd, keys, context);
   if (p.state === 'confirmed') {
     if (Object.keys(p.versions).length === 0) return refuse('Expected an object to compare in "versions", found none');
     return running(confirming(p, seen), 'read the restored data through the API');
@@ -117,7 +145,11 @@ function resultOfTest(p: Params, seen: Seen, stdout: string) {
     return { failed: true, msg: `The API server could not read the restored data: ${reasons.join('; ')}. ${remedy}` };
   }
   const started = components.filter((one) => seen(manifestQueryOf(one)).exists);
-  return { objects: objectsIn(stdout), versions: versionsIn(stored), started };
+  const providers = providersIn(configuration);
+  const [first] = providers.ok ? providers.value : [];
+  const hasPlainSecrets = stored.some((one) => one.key.includes('/secrets/') && !isEncrypted(one));
+  const encrypts_with = (hasPlainSecrets && first !== undefined ? ownKeyOf(first)?.name : undefined) ?? '';
+  return { objects: objectsIn(stdout), versions: versionsIn(stored), started, encrypts_with };
 }
 
 /** Every step that a bad snapshot can fail comes before `swapped`, the only one that needs a stopped etcd. */
@@ -133,15 +165,24 @@ export default defineStep({
       .optional()
       .meta({ description: 'With `tested`: the resourceVersion of a few objects in kube-system' }),
     started: z.array(z.string()).optional().meta({ description: 'With `tested`: the components that are not stopped' }),
+    encrypts_with: z.string().optional().meta({
+      description:
+        'With `tested`: the key of hlb that the API server writes with, if the snapshot has Secrets in plain text',
+    }),
+    revision: z.int().optional().meta({ description: 'With `numbered`: the first revision of the restored etcd' }),
     stderr: z.string().optional().meta({ description: 'Why a step has failed' }),
     kept: z.string().optional().meta({ description: 'With `swapped`: the folder with the old data and keys' }),
   }),
-  convergence: () => 'always',
+  convergence: (p) => (p.state === 'numbered' ? 'reads' : 'always'),
   observe: (p, seen) => {
-    if (p.state !== 'tested' || manifests.some((one) => seen.maybe(one) === undefined)) return manifests;
+    if (p.state === 'numbered') return [];
+    if (manifests.some((one) => seen.maybe(one) === undefined)) return manifests;
+    if (p.state === 'swapped') return [...manifests, ...replacedKeys(p, seen).map(fileQuery)];
+    if (p.state !== 'tested') return manifests;
     return nextKeys(p, seen) === '' ? manifests : [...manifests, fileQuery(nextKeys(p, seen))];
   },
   plan: (p, seen, _inputs, context) => {
+    if (p.state === 'numbered') return plan([], { why: 'choosing a revision changes nothing' });
     const testing = (image: string): Plan => running(reading(p.path, image), `read ${p.path} with a scratch etcd`);
     if (p.state === 'tested' && p.image !== '') return testing(p.image);
     const [etcd, keys] = [memberOf(seen), keysOnHost(seen)];
@@ -150,7 +191,12 @@ export default defineStep({
       return refuse('kubeadm has made no etcd on this host', { help: 'Run this on a control plane' });
     return p.state === 'tested' ? testing(etcd.image) : planFor(p, seen, etcd, keys, context);
   },
-  result: (p, seen, _plan, [done], _inputs, context) => {
+  result: (p, seen, _plan, outcomes, _inputs, context) => {
+    if (p.state === 'numbered') {
+      const known = p.live.flatMap(({ revision }) => (revision?.answered === true ? revision.value : []));
+      return { revision: restoredRevision(known, context.now) };
+    }
+    const done = outcomes.findLast(({ status }) => status !== 'skipped');
     if (done?.status === 'failed') return { stderr: done.stderr.trim() };
     if (done?.status !== 'done') return {};
     if (p.state === 'tested') return resultOfTest(p, seen, done.stdout);

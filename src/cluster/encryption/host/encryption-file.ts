@@ -1,8 +1,12 @@
+import { stringify } from 'yaml';
 import { z } from 'zod';
 import { documentIn } from '../../kubeadm-config/fields.ts';
-import { type Provider, plainText, providersIn } from '../keys.ts';
+import { configurationOf, type Provider, plainText, providersIn } from '../keys.ts';
 import { ok, type Result } from '../../../core/result.ts';
 import { file } from '../../../host/ask.ts';
+import type { Change } from '../../../host/change.ts';
+import { contentOf } from '../../../host/content.ts';
+import { writeFile } from '../../../module/change.ts';
 import type { FileFact, FileQuery } from '../../../host/observation.ts';
 import { path, required } from '../../../module/params.ts';
 
@@ -17,3 +21,7 @@ export const parsedKeys = (fact: FileFact): unknown =>
 /** Returns the providers of the file; plain text if there is none. */
 export const providersOf = (fact: FileFact): Result<readonly Provider[], string> =>
   fact.exists ? providersIn(parsedKeys(fact)) : ok(plainText);
+
+/** The task needs `no_log` or `diff: false`, since `--diff` would show the keys. */
+export const writeProviders = (at: string, providers: readonly Provider[]): Change =>
+  writeFile(at, contentOf(stringify(configurationOf(providers))), { mode: 0o600 });

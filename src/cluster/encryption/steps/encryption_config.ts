@@ -1,14 +1,11 @@
 import { posix } from 'node:path';
-import { stringify } from 'yaml';
 import { z } from 'zod';
-import { configurationOf, phases, providersFor } from '../keys.ts';
+import { phases, providersFor } from '../keys.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { contentOf } from '../../../host/content.ts';
-import { writeFile } from '../../../module/change.ts';
 import { choice, filledText, required } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { fileQuery, pathParam, providersOf } from '../host/encryption-file.ts';
+import { fileQuery, pathParam, providersOf, writeProviders } from '../host/encryption-file.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
@@ -41,6 +38,6 @@ export default defineStep({
     const prepare: readonly Change[] = folder.exists
       ? []
       : [{ kind: 'make-directory', path, parents: true, mode: 0o700 }];
-    return plan([...prepare, writeFile(p.path, contentOf(stringify(configurationOf(wanted))), { mode: 0o600 })]);
+    return plan([...prepare, writeProviders(p.path, wanted)]);
   },
 });

@@ -14,6 +14,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
   path: pathParam,
+  must_encrypt: withDefault(bool(), true, 'Whether Secrets in plain text are a finding, like an unfinished rotation'),
   must_run: withDefault(bool(), true, 'Whether to fail on a host without the manifest of an API server'),
 });
 
@@ -48,7 +49,7 @@ export default defineStep({
     providers: z.array(ProviderSummary).meta({ description: 'The providers in their order; the first one encrypts' }),
     reloads: z.boolean().meta({ description: 'Whether the API server has the flags to read and to reload the file' }),
     problem: z.string().meta({ description: 'Why hlb cannot replace the key here; empty if it can' }),
-    findings: z.array(Finding).meta({ description: 'What is due if Secrets must be encrypted, for the module `due`' }),
+    findings: z.array(Finding).meta({ description: 'What is due, for the module `due`' }),
   }),
   observe: (p, seen) => {
     const used = manifests.every((one) => seen.maybe(one) !== undefined) ? usedPath(seen) : undefined;
@@ -81,7 +82,7 @@ export default defineStep({
     const found = providersOf(fact);
     if (!found.ok) return unsupported(`${p.path} has another form: ${found.error}`);
     const providers = found.value.map(summaryOf);
-    const reason = encryptionDue(providers);
+    const reason = encryptionDue(providers, p.must_encrypt);
     return {
       ...keys,
       providers,

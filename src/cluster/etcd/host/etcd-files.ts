@@ -13,6 +13,9 @@ import {
   manifestText,
   stoppedQueryOf,
 } from '../../control-plane/host/control-plane.ts';
+import { fullImageName } from '../../containerd/image-name.ts';
+import { revisionBump } from '../revision.ts';
+import { snapshotToolOf } from '../snapshot-tool.ts';
 
 /** Work on the data directory and the snapshots of a member of etcd, which need not run. */
 
@@ -69,17 +72,22 @@ export const needsChecksum = (word: string): string =>
 /** It holds every write that the member has applied, and is a snapshot without the checksum at its end. */
 export const databaseIn = (data: string): string => `${data}/member/snap/db`;
 
-export const keptPath = (data: string, { now }: Pick<Context, 'now'>): string => `${data}.before-${Math.floor(now)}`;
+export const keptPrefix = (data: string): string => `${data}.before-`;
+export const keptPath = (data: string, { now }: Pick<Context, 'now'>): string => keptPrefix(data) + Math.floor(now);
 
 /**
- * Defines the shell function `u`, which runs etcdutl: the one on the host, or the one in etcd's image, which is
- * available even if etcd is stopped. The image has no shell; the directories are mounted under their own paths.
+ * Defines the shell function `u`, which runs the snapshot commands of etcdutl: with the one on the host, or else from an image,
+ * which works even if etcd is stopped. The image has no shell; the directories are mounted under their own paths.
  */
-export function etcdutlFunction(image: string, folders: readonly string[]): string {
+export function etcdutlFunction(etcdImage: string, folders: readonly string[]): string {
+  const { image, program } = snapshotToolOf(etcdImage);
   const mounts = [...new Set(folders)].map((folder) => `type=bind,src=${folder},dst=${folder},options=rbind:rw`);
   const words = ['ctr', '--namespace=k8s.io', 'run', '--rm', ...mounts.map((mount) => `--mount=${mount}`), image];
+  const missing = `Expected the image ${image}, because ${etcdImage} has no etcdutl, but this host cannot pull it. Add it to your registry or with "hlb collect", or install etcdutl here`;
+  const pull = `
+${crictl} inspecti ${quote(image)} >/dev/null 2>&1 || ${crictl} pull ${quote(image)} >&2 || { echo ${quote(missing)} >&2; exit 69; }`;
   return `if command -v etcdutl >/dev/null; then u() { etcdutl "$@"; }
-elif command -v ctr >/dev/null; then u() { ${quoteAll(words)} "hlb-etcdutl-$$" etcdutl "$@"; }
+elif command -v ctr >/dev/null; then u() { ${quoteAll(words)} "hlb-etcdutl-$$" ${program} "$@"; }${image === fullImageName(etcdImage) ? '' : pull}
 else echo 'Nothing here reads a snapshot: install etcdutl' >&2; exit 69; fi`;
 }
 
@@ -100,13 +108,12 @@ export function statusIn(stdout: string): z.output<typeof Status> | undefined {
   return Status.safeParse(parseGoJson(line ?? '')).data;
 }
 
-/** More writes than a cluster makes between two snapshots. */
-export const revisionBump = 1_000_000_000;
-
 export interface Restore {
   readonly path: string;
   readonly initial_cluster: Readonly<Record<string, string>>;
   readonly token: string;
+  /** The revision at which the restored etcd begins, unless that is less than `revisionBump` above the snapshot's. */
+  readonly revision: number;
 }
 
 /** Holds the restored data until the swap, and the old data after it. It is on the same file system as both. */
@@ -124,14 +131,18 @@ export function staging(p: Restore, { image, name, peer, data }: Member): string
       .map((entry) => entry.join('='))
       .join(',')}`,
     `--initial-cluster-token=${p.token}`,
-    `--bump-revision=${revisionBump}`,
     '--mark-compacted',
   ];
   return `umask 077
 mkdir -p -- ${quote(data)} && rm -rf -- ${quote(made)} || exit
 ${etcdutlFunction(image, [posix.dirname(p.path), data])}
 ${needsRoom(2, quote(p.path), quote(data))}
-u snapshot restore ${quoteAll(words)} || exit
+status=$(u snapshot status ${quote(p.path)} -w json) || exit
+saved=$(echo "$status" | sed -n 's/^{"hash".*"revision":\\([0-9]*\\).*/\\1/p')
+[ -n "$saved" ] || { echo "Expected the revision of the snapshot, found: $status" >&2; exit 1; }
+bump=$((${p.revision} - saved))
+[ $bump -ge ${revisionBump} ] || bump=${revisionBump}
+u snapshot restore ${quoteAll(words)} --bump-revision=$bump || exit
 ${needsRoom(1, quote(`${data}/member`), quote(posix.dirname(data)))}`;
 }
 

@@ -6,14 +6,14 @@ import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/cer
 import { parseMembers } from '../../../ha/etcd-status.ts';
 import { etcdctlFunction } from '../../../ha/etcdctl.ts';
 import { attempt, command, file } from '../../../host/ask.ts';
-import { crictl } from '../../../host/crictl.ts';
+import type { Change } from '../../../host/change.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { runShell } from '../../../module/change.ts';
 import type { Context, Seen } from '../../../module/define.ts';
 import { choice, withDefault } from '../../../module/params.ts';
 import { plan } from '../../../module/plan.ts';
-import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
+import { manifestQueryOf, stoppedQueryOf, stopping } from '../../control-plane/host/control-plane.ts';
 import {
   databaseIn,
   dataInPod,
@@ -87,7 +87,7 @@ function renewalIn(json: string): string {
 }
 
 /** Returns what the member says; undefined if it does not answer. */
-function runningOf(seen: Seen): Omit<EtcdData, 'ca'> | undefined {
+function runningOf(seen: Seen): Omit<EtcdData, 'ca' | 'damaged'> | undefined {
   const found = seen(runningQuery);
   if (!found.answered) return undefined;
   const lineWith = (start: string): string => found.fact.stdout.split('\n').find((one) => one.startsWith(start)) ?? '';
@@ -120,18 +120,40 @@ function revisionOnDisk(seen: Seen): EtcdData['revision'] {
   return status === undefined ? unanswered(complaintOf(found.fact)) : answered(status.revision);
 }
 
-/** Lists what could start the member again. The manifests come first: without its data, etcd would begin an empty cluster. */
-const remainsOf = (seen: Seen): readonly string[] =>
-  [...manifests, memberQuery(seen)].filter((one) => seen(one).exists).map(({ path }) => path);
+/** How the library of etcd's database rejects a file. A failure to copy it or to run the check says nothing about the data. */
+const corruption = /^panic: |integrity check failed|invalid database|checksum error/m;
+
+function isDamagedOnDisk(seen: Seen): boolean {
+  const member = memberOf(seen);
+  const found = member && seen.maybe(diskQuery(member));
+  return found?.answered === true && corruption.test(found.fact.stderr);
+}
+
+/** What could start the member again. The manifests come first: without its data, etcd would begin an empty cluster. */
+const remainQueries = (seen: Seen) => [...manifests, memberQuery(seen)];
+const remainsOf = (seen: Seen) => remainQueries(seen).filter((one) => seen(one).exists);
 
 const keptOf = (seen: Seen, context: Context): string => keptPath(dataOf(seen), context);
 
-const fencing = (seen: Seen, context: Context): string => `umask 077
-systemctl stop kubelet || exit
-ids=$(${crictl} ps -q --name '^(${components.join('|')})$') || exit
-[ -z "$ids" ] || ${crictl} stop $ids || exit
-mkdir -p -- ${quote(keptOf(seen, context))} || exit
-for f in ${quoteAll(remainsOf(seen))}; do [ ! -e "$f" ] || mv -- "$f" ${quote(keptOf(seen, context))} || exit; done`;
+/** One script on the host, so that a lost connection leaves no stopped member that could be started again. */
+function fencing(seen: Seen, context: Context): Change {
+  const kept = keptOf(seen, context);
+  const paths = remainQueries(seen).map(({ path }) => path);
+  const move = `umask 077
+mkdir -p -- ${quote(kept)} || exit
+for f in ${quoteAll(paths)}; do [ ! -e "$f" ] || mv -- "$f" ${quote(kept)}/"$(basename "$f" | sed 's/^.hlb-stopped-//')" || exit; done`;
+  return {
+    kind: 'transaction',
+    summary: `stop the control plane, and move the data of etcd to ${kept}`,
+    do: [
+      { kind: 'systemctl', verb: 'stop', unit: 'kubelet.service', scope: 'system' },
+      ...stopping(components, 300),
+      runShell(move, { timeoutMs: 600_000, summary: `move the manifests and the data of etcd to ${kept}` }),
+    ],
+    verify: [],
+    undo: [],
+  };
+}
 
 /** Needs neither a quorum nor a running etcd, and never deletes data. */
 export default defineStep({
@@ -154,14 +176,14 @@ export default defineStep({
   plan: (p, seen, _inputs, context) => {
     if (p.state === 'inspected') return plan([], { why: 'the data was only read' });
     if (remainsOf(seen).length === 0) return plan([], { why: 'the host has no control plane' });
-    const summary = `stop the control plane, and move the data of etcd to ${keptOf(seen, context)}`;
-    return plan([runShell(fencing(seen, context), { detach: true, timeoutMs: 600_000, summary })]);
+    return plan([fencing(seen, context)]);
   },
   result: (p, seen, _plan, _done, _inputs, context) => {
     if (p.state === 'fenced') return remainsOf(seen).length === 0 ? {} : { kept: keptOf(seen, context) };
     const silent = { written_at: '', cluster_id: '', quorum: false, members: [] };
     return {
       ...(runningOf(seen) ?? { ...silent, revision: revisionOnDisk(seen) }),
+      damaged: isDamagedOnDisk(seen),
       ca: [...certificateFingerprints(caText(seen(clusterCaQuery)))],
     };
   },

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { RuleCluster } from '../../judge/rule.ts';
+import { SurveyedHost } from '../../operations/out-of-service.ts';
+import { hasDamagedEtcd } from '../rules.ts';
 import { EtcdData, Recovery, recoveryOf } from '../survivor.ts';
 import { Unreachable } from '../../survey/state.ts';
 import { filledText, list, required, text, withDefault } from '../../../module/params.ts';
@@ -14,11 +16,22 @@ const params = z.strictObject({
   ),
   lost: withDefault(list(filledText()), [], 'The control planes that cannot be reached, and are known to stay off'),
   survivor: withDefault(text(), '', 'The control plane whose data stays; if empty, the one with the newest'),
+  surveyed: withDefault(
+    computed(z.record(z.string(), SurveyedHost.pick({ state: true }))),
+    {},
+    '`hlb_survey.hosts`, which shows a member that cannot start although its database is readable, as with a damaged log',
+  ),
   cluster: clusterParam(RuleCluster.pick({ control_planes: true })),
 });
 
-const decide = ({ cluster, hosts, lost, survivor }: z.output<typeof params>) =>
-  recoveryOf({ controlPlanes: cluster.control_planes, states: new Map(Object.entries(hosts)), lost, survivor });
+function decide({ cluster, hosts, surveyed, lost, survivor }: z.output<typeof params>) {
+  const states = Object.entries(hosts).map(([name, found]) => {
+    const state = surveyed[name]?.state;
+    const hasCrashed = state !== undefined && hasDamagedEtcd(state);
+    return [name, hasCrashed && !('unreachable' in found) ? { ...found, damaged: true } : found] as const;
+  });
+  return recoveryOf({ controlPlanes: cluster.control_planes, states: new Map(states), lost, survivor });
+}
 
 /** Sends nothing to the host. */
 export default defineStep({

@@ -7,4 +7,4 @@ host:
   - { ask: {kind: file}, fact: {exists: false} }
   - { ask: {kind: command, timeoutMs: 600000}, fact: {code: 1, stderr: invalid database} }
   - { ask: {kind: command}, fact: {code: 1, stderr: no etcd container runs here} }
-result: { revision: {answered: false, reason: invalid database} }
+result: { revision: {answered: false, reason: invalid database}, damaged: true }

@@ -5,16 +5,209 @@ host:
   - { ask: {kind: file, path: /srv/etcd/member}, fact: {exists: true, type: directory} }
   - { ask: {kind: file}, fact: {exists: false} }
 changes:
-  - kind: run
-    shell: |-
-      umask 077
-      systemctl stop kubelet || exit
-      ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$') || exit
-      [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop $ids || exit
-      mkdir -p -- '/srv/etcd.before-1700000000' || exit
-      for f in '/etc/kubernetes/manifests/etcd.yaml' '/srv/etcd/member'; do [ ! -e "$f" ] || mv -- "$f" '/srv/etcd.before-1700000000' || exit; done
-    detach: true
-    timeoutMs: 600000
+  - kind: transaction
     summary: stop the control plane, and move the data of etcd to /srv/etcd.before-1700000000
+    do:
+      - kind: systemctl
+        verb: stop
+        unit: kubelet.service
+        scope: system
+      - kind: run
+        shell: |-
+          manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
+          [ -e $manifest ] && ! grep -q -e '--shutdown-delay-duration=[1-9]' $manifest || exit 0
+          address=$(sed -n 's/^ *- --advertise-address=//p' $manifest)
+          slice() { kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=3s --namespace=default "$@" endpointslice/kubernetes; }
+          has_others() {
+          listed=$(slice get --output='jsonpath={range .endpoints[*]}{.addresses[0]}{"\n"}{end}') &&
+          line=$(echo "$listed" | grep -nxF "$address" | cut -d : -f 1) && [ -n "$line" ] && [ "$listed" != "$address" ]
+          }
+          has_others || exit 0
+          c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name '^etcd$') || exit
+          c=$(printf '%s\n' "$c" | head -n 1)
+          [ "$c" ] || { echo 'no etcd container runs here' >&2; exit 1; }
+          etcd=https://127.0.0.1:2379
+          ! grep -qs -e '--listen-client-urls=.*//\[::1]:2379' /etc/kubernetes/manifests/etcd.yaml || etcd='https://[::1]:2379'
+          e() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s exec "$c" etcdctl --endpoints="$etcd" --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key --dial-timeout=2s --command-timeout=3s "$@"; }
+          lease=/registry/masterleases/$address
+          revision() { e get "$lease" --write-out=fields | grep '^"ModRevision"'; }
+          first=$(revision) || exit 0
+          for _ in $(seq 24); do now=$(revision) || exit 0; [ "$now" = "$first" ] || break; sleep 0.5; done
+          has_others && e del "$lease" || exit 0
+          at=/endpoints/$((line - 1))
+          slice patch --type=json --patch="$(printf '[{"op":"test","path":"%s/addresses/0","value":"%s"},{"op":"remove","path":"%s"}]' $at "$address" $at)"
+          sleep 3
+        summary: take an API server without a graceful shutdown out of its Service
+        allowed: any
+        quiet: true
+      - kind: run
+        shell: |-
+          idle=
+          flag() { sed -n "s/^ *- --$1=//p" /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null; }
+          address=$(flag advertise-address | sed 's/.*:.*/[&]/') port=$(flag secure-port)
+          unready() { curl -q -g -sk --noproxy '*' -m 3 -o /dev/null -w '%{http_code}' "https://$address:$port/readyz" | grep -q '^[05]'; }
+          [ -z "$address" ] || [ -z "$port" ] || ! unready || ! unready || idle=1
+          pods() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s pods -q --namespace '^kube-system$' --label tier=control-plane --name '^(kube-apiserver|kube-controller-manager|kube-scheduler)-' "$@"; }
+          before=$(pods --state ready) || exit
+          [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || mv -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml || exit
+          [ ! -e /etc/kubernetes/manifests/kube-controller-manager.yaml ] || mv -f /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/.hlb-stopped-kube-controller-manager.yaml || exit
+          [ ! -e /etc/kubernetes/manifests/kube-scheduler.yaml ] || mv -f /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml || exit
+          grace=$(sed -n 's/^ *terminationGracePeriodSeconds: *\([0-9][0-9]*\).*/\1/p' /etc/kubernetes/.hlb-stopped-kube-apiserver.yaml /etc/kubernetes/.hlb-stopped-kube-controller-manager.yaml /etc/kubernetes/.hlb-stopped-kube-scheduler.yaml 2>/dev/null | sort -n | tail -n 1)
+          grace=${grace:-30} began=$(date +%s)
+          [ -z "$idle" ] || grace=1
+          mkdir /var/lib/kubelet/pods/hlb-probe 2>/dev/null
+          while [ -z "$idle" ] && systemctl is-active -q kubelet; do
+          left=$(pods --state ready) || exit
+          asked=$(stat -c %Y /var/lib/kubelet/pods/hlb-probe 2>/dev/null) now=$(date +%s)
+          [ -n "$left" ] || { [ -n "$asked" ] && [ "$(echo $before | wc -w)" -lt 3 ]; } || exit 0
+          [ -z "$asked" ] || [ $((now - asked)) -lt 8 ] || break
+          [ $((now - began)) -lt $((grace + 15)) ] || { grace=1; break; }
+          sleep 0.2
+          done
+          state=$(systemctl is-active kubelet)
+          trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
+          trap 'exit 1' HUP INT TERM
+          systemctl stop kubelet && left=$(pods) || exit
+          touch -c -t 200001010000 /var/lib/kubelet/pods/hlb-probe
+          for pod in $left; do
+          for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --pod "$pod"); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout "$grace" "$id" & done
+          done
+          wait
+          [ -z "$left" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left
+        summary: stop kube-apiserver, kube-controller-manager, kube-scheduler
+        timeoutMs: 360000
+      - kind: wait-until
+        until:
+          kind: command
+          argv:
+            - sh
+            - -c
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
+            - sh
+            - kube-apiserver
+          code: 0
+        timeoutMs: 300000
+        intervalMs: 200
+        summary: wait until kube-apiserver has stopped
+        onTimeout:
+          - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
+          - ps
+          - --name
+          - kube-apiserver
+      - kind: wait-until
+        until:
+          kind: command
+          argv:
+            - sh
+            - -c
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
+            - sh
+            - kube-controller-manager
+          code: 0
+        timeoutMs: 300000
+        intervalMs: 200
+        summary: wait until kube-controller-manager has stopped
+        onTimeout:
+          - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
+          - ps
+          - --name
+          - kube-controller-manager
+      - kind: wait-until
+        until:
+          kind: command
+          argv:
+            - sh
+            - -c
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
+            - sh
+            - kube-scheduler
+          code: 0
+        timeoutMs: 300000
+        intervalMs: 200
+        summary: wait until kube-scheduler has stopped
+        onTimeout:
+          - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
+          - ps
+          - --name
+          - kube-scheduler
+      - kind: run
+        shell: ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name '^(kube-apiserver|kube-controller-manager|kube-scheduler)$'); [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rm $ids
+        summary: remove the ended containers of kube-apiserver, kube-controller-manager, kube-scheduler
+        allowed: any
+        quiet: true
+      - kind: run
+        shell: |-
+          idle=
+          pods() { crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s pods -q --namespace '^kube-system$' --label tier=control-plane --name '^(etcd)-' "$@"; }
+          before=$(pods --state ready) || exit
+          [ ! -e /etc/kubernetes/manifests/etcd.yaml ] || mv -f /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/.hlb-stopped-etcd.yaml || exit
+          grace=$(sed -n 's/^ *terminationGracePeriodSeconds: *\([0-9][0-9]*\).*/\1/p' /etc/kubernetes/.hlb-stopped-etcd.yaml 2>/dev/null | sort -n | tail -n 1)
+          grace=${grace:-30} began=$(date +%s)
+          [ -z "$idle" ] || grace=1
+          mkdir /var/lib/kubelet/pods/hlb-probe 2>/dev/null
+          while [ -z "$idle" ] && systemctl is-active -q kubelet; do
+          left=$(pods --state ready) || exit
+          asked=$(stat -c %Y /var/lib/kubelet/pods/hlb-probe 2>/dev/null) now=$(date +%s)
+          [ -n "$left" ] || { [ -n "$asked" ] && [ "$(echo $before | wc -w)" -lt 1 ]; } || exit 0
+          [ -z "$asked" ] || [ $((now - asked)) -lt 8 ] || break
+          [ $((now - began)) -lt $((grace + 15)) ] || { grace=1; break; }
+          sleep 0.2
+          done
+          state=$(systemctl is-active kubelet)
+          trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
+          trap 'exit 1' HUP INT TERM
+          systemctl stop kubelet && left=$(pods) || exit
+          touch -c -t 200001010000 /var/lib/kubelet/pods/hlb-probe
+          for pod in $left; do
+          for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --pod "$pod"); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout "$grace" "$id" & done
+          done
+          wait
+          [ -z "$left" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left
+        summary: stop etcd
+        timeoutMs: 360000
+      - kind: wait-until
+        until:
+          kind: command
+          argv:
+            - sh
+            - -c
+            - c=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --name "^$1\$") && [ -z "$c" ]
+            - sh
+            - etcd
+          code: 0
+        timeoutMs: 300000
+        intervalMs: 200
+        summary: wait until etcd has stopped
+        onTimeout:
+          - crictl
+          - --config=/dev/null
+          - --runtime-endpoint=unix:///run/containerd/containerd.sock
+          - --timeout=10s
+          - ps
+          - --name
+          - etcd
+      - kind: run
+        shell: ids=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -a -q --name '^(etcd)$'); [ -z "$ids" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rm $ids
+        summary: remove the ended containers of etcd
+        allowed: any
+        quiet: true
+      - kind: run
+        shell: |-
+          umask 077
+          mkdir -p -- '/srv/etcd.before-1700000000' || exit
+          for f in '/etc/kubernetes/manifests/etcd.yaml' '/etc/kubernetes/.hlb-stopped-etcd.yaml' '/etc/kubernetes/manifests/kube-apiserver.yaml' '/etc/kubernetes/.hlb-stopped-kube-apiserver.yaml' '/etc/kubernetes/manifests/kube-controller-manager.yaml' '/etc/kubernetes/.hlb-stopped-kube-controller-manager.yaml' '/etc/kubernetes/manifests/kube-scheduler.yaml' '/etc/kubernetes/.hlb-stopped-kube-scheduler.yaml' '/srv/etcd/member'; do [ ! -e "$f" ] || mv -- "$f" '/srv/etcd.before-1700000000'/"$(basename "$f" | sed 's/^.hlb-stopped-//')" || exit; done
+        timeoutMs: 600000
+        summary: move the manifests and the data of etcd to /srv/etcd.before-1700000000
+    verify: []
+    undo: []
 disrupts: [node]
 result: { kept: /srv/etcd.before-1700000000 }

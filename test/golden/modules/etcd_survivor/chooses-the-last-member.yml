@@ -8,6 +8,6 @@ params:
   hosts:
     cp1: { unreachable: true }
     cp2: { unreachable: true }
-    cp3: { revision: {answered: true, value: 4721}, written_at: "", cluster_id: "1", quorum: false, members: [], ca: [a] }
+    cp3: { revision: {answered: true, value: 4721}, damaged: false, written_at: "", cluster_id: "1", quorum: false, members: [], ca: [a] }
   lost: cp1,cp2
 result: { survivor: cp3, rebuilds: true, fenced: [], lost: [cp1, cp2] }

@@ -6,6 +6,7 @@ const addressOf = (name: string): string => `192.0.2.${name.slice(2)}`;
 const dead = { unreachable: true, msg: '' } as const;
 const at = (revision: number): EtcdData => ({
   revision: answered(revision),
+  damaged: false,
   written_at: '',
   cluster_id: '',
   quorum: false,
@@ -18,7 +19,8 @@ const working = (revision: number, ...members: readonly string[]): EtcdData => (
   quorum: true,
   members: members.map(addressOf),
 });
-const damaged = { ...at(0), revision: unanswered('invalid database') };
+const unreadable = { ...at(0), revision: unanswered('no space left') };
+const damaged = { ...at(0), revision: unanswered('invalid database'), damaged: true };
 const bumped = 1_000_000_100;
 
 /** The states are those of cp1, cp2 and so on. */
@@ -35,6 +37,16 @@ const refusal = (message: string, help = '') => ({
 });
 
 describe('the recovery of a quorum', () => {
+  it('needs no named survivor if the other databases are shown to be damaged', () => {
+    expect(decide([damaged, damaged, at(100)])).toMatchObject({ survivor: 'cp3', fenced: ['cp1', 'cp2'] });
+    expect(decide([damaged, unreadable, at(100)])).toEqual(refusal('Data that cannot be read may be the newest'));
+  });
+
+  it('does not count on members whose log is damaged, although their databases are readable', () => {
+    const withDamagedLog = { ...at(100), damaged: true };
+    expect(decide([withDamagedLog, withDamagedLog, at(100)])).toMatchObject({ survivor: 'cp3' });
+  });
+
   it('keeps the newest data, and fences the other hosts that answer', () => {
     expect(decide([dead, at(90), dead, at(100), dead])).toMatchObject({
       survivor: 'cp4',
@@ -69,7 +81,7 @@ describe('the recovery of a quorum', () => {
   });
 
   it('refuses without any data, and with hosts of two clusters', () => {
-    expect(decide([dead, at(0), damaged])).toEqual(refusal('No control plane has data'));
+    expect(decide([dead, at(0), unreadable])).toEqual(refusal('No control plane has data'));
     expect(decide([dead, { ...at(900), ca: ['other'] }, at(100)])).toEqual(refusal('different clusters'));
   });
 
@@ -77,7 +89,7 @@ describe('the recovery of a quorum', () => {
     const member = working(100, 'cp1', 'cp2', 'cp3');
     expect(decide([dead, member, member])).toEqual(refusal('has a quorum', 'remove-control-plane.yml'));
     expect(decide([at(90), member, member], { survivor: 'cp1' })).toEqual(refusal('must not be rebuilt from cp1'));
-    expect(decide([damaged, member, member])).toMatchObject({ rebuilds: false, fenced: [] });
+    expect(decide([unreadable, member, member])).toMatchObject({ rebuilds: false, fenced: [] });
     expect(decide([at(100), member, member])).toMatchObject({ rebuilds: false, fenced: [] });
   });
 
@@ -87,7 +99,7 @@ describe('the recovery of a quorum', () => {
 
   it.each([
     ['most members could be repaired', [dead, at(90), at(100)], 'would have a quorum'],
-    ['unreadable data may be newer', [dead, damaged, at(100)], 'invalid database'],
+    ['unreadable data may be newer', [dead, unreadable, at(100)], 'no space left'],
     ['a wiped member has begun an empty cluster', [working(1, 'cp1'), dead, at(100)], 'newer data'],
   ])('asks for the survivor if %s', (_, states, reason) => {
     expect(decide(states)).toEqual(refusal(reason, '-e survivor=cp3'));

@@ -6,7 +6,8 @@ import { etcdctlFunction } from '../../../../ha/etcdctl.ts';
 import { crictl } from '../../../../host/crictl.ts';
 import { quote, quoteAll } from '../../../../host/quote.ts';
 import { type Layout, packing } from '../../host/backup-archive.ts';
-import { needsRoom } from '../../../etcd/host/etcd-files.ts';
+import { manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
+import { needsChecksum, needsRoom } from '../../../etcd/host/etcd-files.ts';
 import { unitFileText } from '../../../../modules/lib/unit-file.ts';
 
 export const ScheduleCluster = BackupCluster.extend(
@@ -46,7 +47,11 @@ began=$(date +%s)
 file=${backupFolder}/scheduled-$(date -u +%Y%m%dT%H%M%SZ)-$(uname -n).tar.gz.age
 # A member without a quorum would give a snapshot of old data.
 e endpoint health && e --command-timeout=600s snapshot save "$inside" || exit
-${crictl} exec "$c" etcdutl snapshot status "$inside" && mv -- "$made" "$w/etcd.db" || exit
+${needsChecksum('"$made"')}
+# The images of etcd 3.5 check a database with etcdctl, and those from 3.6.5 on with etcdutl. The ones between cannot.
+if grep -Eq 'image: .*:v?3\.5\.' ${manifestQueryOf('etcd').path}; then ${crictl} exec "$c" etcdctl snapshot status "$inside" || exit
+elif ${crictl} exec "$c" etcdutl version >/dev/null 2>&1; then ${crictl} exec "$c" etcdutl snapshot status "$inside" || exit; fi
+mv -- "$made" "$w/etcd.db" || exit
 ${packing(workFolder, cluster, layout)}
 age ${quoteAll(cluster.backup_recipients.flatMap((key) => ['-r', key]))} -o "$w/encrypted" "$w/backup.tar.gz" || exit
 mv "$w/encrypted" ${backupFolder}/.part && sync ${backupFolder}/.part && mv ${backupFolder}/.part "$file" || exit

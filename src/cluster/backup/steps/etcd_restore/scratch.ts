@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { parseGoJson } from '../../../../host/go-json.ts';
 import { quote } from '../../../../host/quote.ts';
+import { fullImageName } from '../../../containerd/image-name.ts';
 import { etcdutlFunction, needsRoom } from '../../../etcd/host/etcd-files.ts';
 
 /** The defaults name localhost, which the image cannot resolve. */
@@ -31,7 +32,7 @@ trap 'exit 1' HUP INT TERM
 ${etcdutlFunction(image, [folder])}
 ${needsRoom(2, quote(path), quote(folder))}
 u snapshot restore ${quote(path)} --data-dir="$data" >&2 || exit
-k run --rm --mount="type=bind,src=$data,dst=/data,options=rbind:rw" ${quote(image)} $id etcd --data-dir=/data ${listeners} </dev/null >"$data.log" 2>&1 &
+k run --rm --mount="type=bind,src=$data,dst=/data,options=rbind:rw" ${quote(fullImageName(image))} $id etcd --data-dir=/data ${listeners} </dev/null >"$data.log" 2>&1 &
 tries=0
 until k tasks exec --exec-id="keys-$tries" $id etcdctl --command-timeout=120s get / --prefix --keys-only >"$data.keys" 2>/dev/null; do
 tries=$((tries + 1))
