@@ -2,8 +2,9 @@
 - name: Read the encryption configuration
   encryption_info:
     path: "{{ hlb_cluster.encryption_file }}"
+    must_encrypt: "{{ hlb_cluster.encrypt_secrets }}"
   register: due_encryption
-  when: hlb_cluster.encrypt_secrets and hlb_node.is_control_plane
+  when: hlb_node.is_control_plane
 
 - name: Compare the schedule of backups
   backup_schedule:
