@@ -48,6 +48,7 @@ export const suites: readonly Suite[] = [
   suite('all', 'worst-day', 'k8s/worst-day'),
   suite('all', 'search', 'k8s/search'),
   suite('all', 'health', 'k8s/health'),
+  suite('all', 'power-cut', 'k8s/power-cut'),
   suite('all', 'workloads', 'k8s/workloads'),
   suite('all', 'observed-results', 'k8s/observed-results'),
   suite('all', 'upgrades', 'k8s/upgrades'),

@@ -8,6 +8,7 @@ import { altered, backUp, newKey, reading } from '../backups.ts';
 import { expectEtcd } from '../final-state.ts';
 import { kubectl, nodesOf } from '../objects.ts';
 import { changes, changesNothing, hlb, killedAt, listHosts, projectFolder, refuses, succeeds } from '../operator.ts';
+import { powerCut } from '../power.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, expectCauses, planned } from '../worst-day/advice.ts';
 
@@ -93,7 +94,7 @@ const scheduleBackups: Story = {
 
 const restoreCluster: Story = {
   playbook: 'restore-cluster',
-  does: 'refuses a living cluster and bad backups; after all control planes are wiped, restores onto cp4, which has another address, and is killed in each phase; then cp1 replaces cp4. The API is down meanwhile, and no clients run',
+  does: 'refuses a living cluster and bad backups; after all control planes are wiped, restores onto cp4, which has another address, is killed in each phase, and loses the power once; then cp1 replaces cp4. The API is down meanwhile, and no clients run',
   via: rebuilt,
   isLong: true,
   outage: 'without clients',
@@ -123,6 +124,7 @@ const restoreCluster: Story = {
 
     await timed(async () => {
       await killedAt({ task: 'Restore the data of etcd' }, playbook, ...args);
+      await powerCut(cluster, rebuilt.control);
       await refusesAltered('has begun with another backup', 'sed -i 1p SHA256SUMS');
       await killedAt({ task: 'Create the cluster', afterMs: 3000 }, playbook, ...args);
       await expectAdvice();

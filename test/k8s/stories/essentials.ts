@@ -24,6 +24,7 @@ import {
   snapshotFolder,
   succeeds,
 } from '../operator.ts';
+import { powerCut } from '../power.ts';
 import { type Story, standard, versions } from '../story.ts';
 import { restartOf, reversible } from './reversible.ts';
 
@@ -168,7 +169,7 @@ async function expectBadBackupsStopNothing(cluster: Cluster, backup: string, key
 
 const restore: Story = {
   playbook: 'etcd-restore',
-  does: 'refuses an incomplete, a forged and a damaged backup, then restores all members and the encryption keys from a good one; the API stops meanwhile, and later writes are discarded',
+  does: 'refuses an incomplete, a forged and a damaged backup, then restores all members and the encryption keys from a good one, and again after a power cut has damaged all databases; the API stops meanwhile, and later writes are discarded',
   outage: { keeps: 'the workload' },
   run: async ({ cluster, measured }) => {
     await kubectl(cluster, 'cp1', 'delete configmap before after --ignore-not-found');
@@ -186,6 +187,10 @@ const restore: Story = {
       const words = `--server=https://${cluster.address(host)}:6443 get configmap before after --ignore-not-found -o name`;
       expect(await kubectl(cluster, host, words), host).toBe('configmap/before\n');
     }
+    if (selection.tier === 'system') return;
+    await powerCut(cluster, standard.control, standard.control);
+    await changes('etcd-restore.yml', ...reading(backup, key));
+    await kubectl(cluster, 'cp1', 'get configmap before');
   },
 };
 

@@ -4,23 +4,16 @@ import { savedBy } from '../backups.ts';
 import { expectEtcd } from '../final-state.ts';
 import { kubectl, nodesOf } from '../objects.ts';
 import { changes, killedAt, refuses, succeeds } from '../operator.ts';
+import { cutPower, powerOn } from '../power.ts';
 import { type Story, standard } from '../story.ts';
 import { commandsOf, expectCauses } from '../worst-day/advice.ts';
-
-/** To all others the machine is dead. It keeps its disk. */
-const die = `ip link set host0 down
-systemctl stop kubelet
-crictl stop $(crictl ps -q --name '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$')`;
-
-/** A link that goes down loses its routes. */
-const linkUp = 'ip link set host0 up; . /etc/hlb-lab/network; ip route replace default via "$GATEWAY"';
 
 const each = (cluster: Cluster, hosts: readonly string[], script: string): Promise<unknown> =>
   Promise.all(hosts.map((host) => cluster.ok(host, script)));
 
 export const recoverQuorum: Story = {
   playbook: 'recover-quorum',
-  does: 'rebuilds etcd on cp3 after cp1 and cp2 have died, and is killed in each phase; then resets the two, which have come back as a second cluster. The API is down meanwhile',
+  does: 'rebuilds etcd on cp3 after cp1 and cp2 have lost their power, and is killed in each phase; then resets the two, which have come back as a second cluster. The API is down meanwhile',
   isLong: true,
   outage: { keeps: 'acknowledged writes' },
   run: async ({ cluster, underClients, timed }) => {
@@ -29,7 +22,9 @@ export const recoverQuorum: Story = {
     const last = `last-${Date.now()}`;
     const recover = async (): Promise<void> => {
       await kubectl(cluster, 'cp1', `create configmap ${last}`);
-      await each(cluster, dead, die);
+      await cutPower(cluster, dead);
+      // The clients on cp3 must go on, so only its kubelet starts without an API server.
+      await cluster.ok('cp3', 'systemctl restart kubelet');
       const work = await expectCauses([/^cp1: it cannot be/, /^cp2: it cannot be/, /^cp3: etcd has lost its quorum/]);
       expect.soft(commandsOf(work)).toContain(`hlb play ${playbook} --allow host/lost=cp1,cp2`);
       expect(await savedBy(() => succeeds('etcd-snapshot.yml'))).toHaveLength(1);
@@ -49,7 +44,7 @@ export const recoverQuorum: Story = {
     try {
       await underClients(recover, ['cp3', 'w1']);
     } finally {
-      await each(cluster, dead, `${linkUp}\nsystemctl start kubelet`);
+      await powerOn(cluster);
     }
     await expectEtcd(cluster, { ...standard, control: ['cp3'] });
     expect((await nodesOf(cluster, 'cp3')).map(({ name }) => name)).toEqual(['cp3', 'w1']);
