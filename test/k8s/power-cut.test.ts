@@ -137,6 +137,7 @@ const cases: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
     await kubectl(cluster, 'cp1', `run late --image=busybox:1.37 ${onWorker} --command -- sleep 86399`);
     const runs = async (): Promise<boolean> => (await cluster.run('w1', 'pgrep -xf "sleep 86399"')).code === 0;
     await until('the late pod to run', 60_000, runs);
+    const before = await revisionOf(cluster, 'cp1');
     await cutPower(cluster, standard.control);
     for (const folder of standard.control.map((host) => etcdFolder(cluster, host)))
       renameSync(join(folder, 'member'), join(folder, `member.${Date.now()}`));
@@ -144,6 +145,7 @@ const cases: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
     await until('an empty API', 180_000, async () => (await cluster.kubectl('get --raw /livez')).code === 0);
     await exits(0, `restore ${backup}`);
     expect(await hasMark()).toEqual([true, true, true]);
+    expect(await revisionOf(cluster, 'cp1')).toBeGreaterThan(before);
     await until('the late pod to end', 60_000, async () => !(await runs()));
   },
 

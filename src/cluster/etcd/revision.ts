@@ -1,8 +1,14 @@
 // Clients of the API resume their watches from the last revision that they have seen. If a restore lowers etcd's revision, they
 // wait for it to return, and miss every change until then.
 
-/** More writes than a cluster makes between two snapshots, or during a restore. */
+/** More writes than a cluster makes between two snapshots. It is added to a snapshot's revision if the clock is of no use. */
 export const revisionBump = 1_000_000_000;
+
+/**
+ * More writes than a cluster makes during a restore. The clock gains that much in ten seconds, so no restore takes the revision
+ * ahead of the clock, where the next one would lose it if no member is readable.
+ */
+export const revisionMargin = 10_000_000;
 
 /** Leaves room for later writes below 2^53, above which JSON parsers round numbers. The clock reaches it in the year 2223. */
 const highestRevision = 8e15;
@@ -13,6 +19,6 @@ const highestRevision = 8e15;
  * million restores that add `revisionBump` each can have left.
  */
 export function restoredRevision(known: readonly number[], now: number): number {
-  const raised = known.map((revision) => revision + revisionBump);
+  const raised = known.map((revision) => revision + revisionMargin);
   return Math.min(Math.max(Math.floor(now) * 1_000_000, ...raised), highestRevision);
 }

@@ -13,7 +13,13 @@ describe('the revision of a restored etcd', () => {
 
   it('is above every readable one, although the clock is behind', () => {
     const live = restoredRevision([], now);
-    expect(restoredRevision([7, live], now - 86_400)).toBe(live + revisionBump);
+    expect(restoredRevision([7, live], now - 86_400)).toBeGreaterThan(live + 1_000_000);
+  });
+
+  it('is above that of a restore a minute ago, which could read the members', () => {
+    const first = restoredRevision([], now);
+    const second = restoredRevision([first + 500], now + 60);
+    expect(restoredRevision([], now + 120)).toBeGreaterThan(second + 500);
   });
 
   it('stays an exact number whatever a clock or a host says', () => {

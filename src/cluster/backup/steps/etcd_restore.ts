@@ -24,7 +24,7 @@ import {
   staging,
   swapping,
 } from '../../etcd/host/etcd-files.ts';
-import { restoredRevision, revisionBump } from '../../etcd/revision.ts';
+import { restoredRevision, revisionMargin } from '../../etcd/revision.ts';
 import { computed } from '../../../modules/lib/cluster-params.ts';
 import { answer } from '../../survey/state.ts';
 import { kubectlWords } from '../../../modules/lib/kubectl.ts';
@@ -84,7 +84,7 @@ function confirming({ versions, revision }: Params, seen: Seen): string {
   const server = `--server=https://${endpointText(flag('advertise-address'), flag('secure-port'))}`;
   const get = quoteAll(kubectlWords(adminKubeconfig, [server, '--request-timeout=600s', 'get']));
   // While no controller manager renews the Lease, the old data has the same versions. Only a restore raises the revision.
-  const raised = Math.max(revision, Math.max(...Object.values(versions)) + revisionBump);
+  const raised = Math.max(revision, Math.max(...Object.values(versions)) + revisionMargin);
   return `check() {
 found=$(${get} --namespace=kube-system "$1" '--output=jsonpath={.metadata.resourceVersion}') || exit
 [ "$found" = "$2" ] || { echo "The API does not serve the backup: expected $1 at version $2, found $found" >&2; exit 1; }

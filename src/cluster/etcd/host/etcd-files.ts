@@ -14,7 +14,7 @@ import {
   stoppedQueryOf,
 } from '../../control-plane/host/control-plane.ts';
 import { fullImageName } from '../../containerd/image-name.ts';
-import { revisionBump } from '../revision.ts';
+import { revisionBump, revisionMargin } from '../revision.ts';
 import { snapshotToolOf } from '../snapshot-tool.ts';
 
 /** Work on the data directory and the snapshots of a member of etcd, which need not run. */
@@ -112,7 +112,7 @@ export interface Restore {
   readonly path: string;
   readonly initial_cluster: Readonly<Record<string, string>>;
   readonly token: string;
-  /** The revision at which the restored etcd begins, unless that is less than `revisionBump` above the snapshot's. */
+  /** The revision at which the restored etcd begins, unless that is less than `revisionMargin` above the snapshot's. */
   readonly revision: number;
 }
 
@@ -141,7 +141,7 @@ status=$(u snapshot status ${quote(p.path)} -w json) || exit
 saved=$(echo "$status" | sed -n 's/^{"hash".*"revision":\\([0-9]*\\).*/\\1/p')
 [ -n "$saved" ] || { echo "Expected the revision of the snapshot, found: $status" >&2; exit 1; }
 bump=$((${p.revision} - saved))
-[ $bump -ge ${revisionBump} ] || bump=${revisionBump}
+[ $bump -ge ${revisionMargin} ] || bump=${revisionBump}
 u snapshot restore ${quoteAll(words)} --bump-revision=$bump || exit
 ${needsRoom(1, quote(`${data}/member`), quote(posix.dirname(data)))}`;
 }
