@@ -18,7 +18,7 @@
     warning: The API stops, and all changes since the snapshot are lost.
     hosts: all
     despite: [all]
-    repairs: [api, etcd, kubelet, node/not-ready, pods/no-dns]
+    repairs: [api/unavailable, api/no-leader, etcd, kubelet/down, node/not-ready, pods/no-dns, pods/no-service]
     needs_stacked_etcd: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }

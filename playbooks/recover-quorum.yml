@@ -19,7 +19,7 @@
     warning: Only the data of the survivor stays in use.
     hosts: all
     despite: [all]
-    repairs: [api, etcd, kubelet, node/not-ready, pods/no-dns]
+    repairs: [api/unavailable, api/no-leader, etcd, kubelet/down, node/not-ready, pods/no-dns, pods/no-service]
     needs_stacked_etcd: true
     inputs:
       survivor: { type: str, description: "The control plane whose data stays, if hlb asks for it" }
