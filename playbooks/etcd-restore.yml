@@ -133,22 +133,28 @@
               register: reverted
               ignore_errors: true
 
+            # An etcd that did not work before will not become healthy now.
             - name: Start what ran before
-              apiserver_restart: {component: "{{ backup_tested.started }}", state: started}
+              apiserver_restart: {component: "{{ backup_tested.started }}", state: started, timeout: "{{ 300 if hlb_survey.has_api else 10 }}"}
               register: restarted
               ignore_errors: true
               when: reverted is success and backup_tested.started | length > 0
+
+            - name: Put back the manifests that have waited for etcd
+              apiserver_restart: {component: "{{ backup_tested.started }}", state: started, timeout: 1}
+              ignore_errors: true
+              when: restarted is failed and not hlb_survey.has_api
 
             - name: Report a control plane that has not returned
               fail:
                 msg: >-
                   This control plane could not return to its old state.
                   Its old data is in {{ swapped.kept | default("etcd's folder") }}, and "hlb plan" shows what is broken. {{ restore_failure }}
-              when: reverted is failed or restarted is failed
+              when: reverted is failed or (restarted is failed and hlb_survey.has_api)
 
             - name: Report the failed restore
               fail:
-                msg: "The control plane has its old data again, and what ran before is running. {{ restore_failure }}"
+                msg: "The control plane has its old data again, and what ran before is started. {{ restore_failure }}"
 
         - name: Start the controller managers and schedulers
           apiserver_restart: {component: "{{ clients_of_etcd }}", state: started}

@@ -14,6 +14,7 @@ const probe = '/var/lib/kubelet/pods/hlb-probe';
 const probeSeconds = 8;
 /** What kubelet gets beyond the grace period of a pod. */
 const slackSeconds = 15;
+const removalTries = 45;
 
 /** The manifest of a component in kubelet's directory, and its place while the component is stopped. */
 export interface Places {
@@ -60,12 +61,18 @@ done
 state=$(systemctl is-active kubelet)
 trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
 trap 'exit 1' HUP INT TERM
-systemctl stop kubelet && left=$(pods) || exit
+systemctl stop kubelet || exit
 touch -c -t 200001010000 ${probe}
+# containerd refuses to remove a container that kubelet has just asked it to start.
+for _ in $(seq ${removalTries}); do
+left=$(pods) || exit
+[ -n "$left" ] || exit 0
 for pod in $left; do
 for id in $(${crictl} ps -q --pod "$pod"); do ${crictl} stop --timeout "$grace" "$id" & done
 done
 wait
-[ -z "$left" ] || ${crictl} rmp --force $left`;
+said=$(${crictl} rmp --force $left 2>&1) || sleep 1
+done
+echo "Expected containerd to remove the pods of ${names.join(', ')}. Restart containerd, and run this again: $said" >&2; exit 1`;
   return runShell(script, { summary: `stop ${names.join(', ')}`, timeoutMs: (seconds + 60) * 1000 });
 }

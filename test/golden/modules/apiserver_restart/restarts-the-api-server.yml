@@ -61,13 +61,19 @@ changes:
           state=$(systemctl is-active kubelet)
           trap 'case $state in active|activating) systemctl start kubelet ;; esac' EXIT
           trap 'exit 1' HUP INT TERM
-          systemctl stop kubelet && left=$(pods) || exit
+          systemctl stop kubelet || exit
           touch -c -t 200001010000 /var/lib/kubelet/pods/hlb-probe
+          # containerd refuses to remove a container that kubelet has just asked it to start.
+          for _ in $(seq 45); do
+          left=$(pods) || exit
+          [ -n "$left" ] || exit 0
           for pod in $left; do
           for id in $(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s ps -q --pod "$pod"); do crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s stop --timeout "$grace" "$id" & done
           done
           wait
-          [ -z "$left" ] || crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left
+          said=$(crictl --config=/dev/null --runtime-endpoint=unix:///run/containerd/containerd.sock --timeout=10s rmp --force $left 2>&1) || sleep 1
+          done
+          echo "Expected containerd to remove the pods of kube-apiserver. Restart containerd, and run this again: $said" >&2; exit 1
         summary: stop kube-apiserver
         timeoutMs: 360000
       - kind: wait-until
