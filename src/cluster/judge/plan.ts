@@ -177,12 +177,7 @@ export function judgeCluster(
   const isAllowed: IsAllowed = ({ host, code = '' }) =>
     (allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host)) === true;
   const { findings: ofHosts, passed } = judgeHosts(views, workersFirst, isAllowed);
-  // Every other fault would block the join of a reinstalled worker, so that comes last.
-  const isJoin = ({ code }: Finding): number => Number(code === 'node/not-joined');
-  const all = [
-    ...ofHosts.toSorted((one, other) => isJoin(one) - isJoin(other)),
-    ...findingsOf([runningKubeadm], views),
-  ];
+  const all = [...withRejoinsLate(ofHosts), ...findingsOf([runningKubeadm], views)];
   const reversible = reversibleUpgrade(
     api.version,
     controlPlanes.map(({ state }) => state),
@@ -212,6 +207,13 @@ export function judgeCluster(
     contact,
     repairs: Object.fromEntries(repairs),
   };
+}
+
+/** The join of a reinstalled worker waits for all other faults, except for those of pods, which its absence may have caused. */
+function withRejoinsLate(findings: readonly Finding[]): readonly Finding[] {
+  if (!findings.some(({ code }) => code === 'node/not-joined')) return findings;
+  const rank = ({ code = '' }: Finding): number => (code.startsWith('pods/') ? 2 : Number(code === 'node/not-joined'));
+  return findings.toSorted((one, other) => rank(one) - rank(other));
 }
 
 type IsAllowed = (finding: Finding) => boolean;

@@ -119,7 +119,7 @@ export const nodePressure: Rule = ({ kubeNode }) =>
   kubeNode?.ready === true && kubeNode.pressures !== undefined
     ? {
         kind: 'broken',
-        reason: `its Node reports ${kubeNode.pressures.join(', ')}, so it gets no new pods, and kubelet may evict some. Free what it lacks; kubelet clears the condition five minutes later`,
+        reason: `its Node reports ${kubeNode.pressures.join(', ')}, so it gets no new pods. Give it what it lacks; a pressure ends five minutes later`,
       }
     : undefined;
 

@@ -79,8 +79,8 @@ const condition = (status: string): Step => {
 };
 
 /** Cuts a program off from the API without closing its connections, so that its watches stay silent. */
-const silenced = (verb: 'I' | 'D', match: string): string => `iptables -t raw -${verb} ${match} -j DROP`;
-const ofCoreDns = 'PREROUTING -i cni0 -p tcp --dport 443';
+const silenced = (verb: 'I' | 'D', match: string): string => `iptables -t mangle -${verb} ${match} -j DROP`;
+const ofCoreDns = 'POSTROUTING -o cni0 -p tcp --sport 6443';
 
 const dropIn = '/etc/systemd/system/kubelet.service.d/30-own.conf';
 const withoutDropIn = (host: string): Step =>
