@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { command } from '../../host/ask.ts';
 import type { Run } from '../../host/change.ts';
@@ -50,6 +50,13 @@ export function kubectlList<T>(fact: CommandFact, schema: z.ZodType<T>): Result<
   const read = kubectlObject(fact, schema);
   if (!read.ok) return read;
   return read.value === undefined ? err('it printed nothing') : ok(read.value);
+}
+
+/** Parses the answer to a `get` of several names with `--ignore-not-found`: a list, a single object or nothing. */
+export function kubectlItems<T>(fact: CommandFact, schema: z.ZodType<T>): Result<readonly T[], string> {
+  const list = z.object({ items: z.array(schema) }).transform(({ items }) => items);
+  const read = kubectlObject(fact, z.union([list, schema.transform((one) => [one])]));
+  return read.ok ? ok(read.value ?? []) : read;
 }
 
 /** Log lines, and the advice after an error message. */

@@ -52,7 +52,7 @@ import {
   withKubeadmInput,
 } from '../host/kubeadm-render.ts';
 import { kubeProxyQueries, readyProxyNodes } from '../../network/host/kube-proxy.ts';
-import { kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
+import { kubectlItems, kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { coreDnsReconfigured, kubeProxyReconfigured, overridden, storedProxy } from './cluster_config/add-ons.ts';
 import { completing, missingObjectQueries, type Rendering } from './cluster_config/missing-objects.ts';
@@ -69,9 +69,9 @@ type Params = z.output<typeof params>;
 /** The ConfigMap in which hlb records what it applied, with one key for each configuration. */
 const recordName = 'hlb-applied';
 
-const maps = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', recordName].map((name) =>
-  systemObject('configmap', name),
-);
+const mapNames = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', recordName];
+const mapsQuery = systemObject('configmap', ...mapNames);
+const NamedMap = z.object({ metadata: z.object({ name: z.string() }), data: ConfigMap.shape.data.default({}) });
 const workloadOf = (addOn: 'kube-proxy' | 'coredns') =>
   systemObject(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
 const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
@@ -88,11 +88,13 @@ interface Live {
 }
 
 function liveOf(p: Params, seen: Seen): Result<Live, string> {
-  const answers = maps.map((query) => kubectlObject(seen(query), ConfigMap));
+  const maps = kubectlItems(seen(mapsQuery), NamedMap);
   const workloads = new Map(addOnsOf(p).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
-  const failed = [...answers, ...workloads.values()].find((one) => !one.ok);
+  const failed = [maps, ...workloads.values()].find((one) => !one.ok);
   if (failed?.ok === false) return err(`kubectl did not read the configuration of the cluster: ${failed.error}`);
-  const [cluster, kubelet, proxy, dns, record = {}] = answers.map((one) => (one.ok ? one.value?.data : undefined));
+  const [cluster, kubelet, proxy, dns, record = {}] = mapNames.map((name) =>
+    maps.ok ? maps.value.find(({ metadata }) => metadata.name === name)?.data : undefined,
+  );
   const read = (addOn: 'kube-proxy' | 'coredns', more = {}) => {
     const found = workloads.get(addOn);
     return found?.ok === true && found.value !== undefined ? addOnOf(found.value, more) : undefined;
@@ -166,7 +168,7 @@ export function queries(p: Params, sources: Sources, seen: Seen): readonly Obser
     kubeadmVersion,
     file(p.cluster.encryption_file),
     ...(p.before === undefined ? [] : apiServer),
-    ...maps,
+    mapsQuery,
     ...addOnsOf(p).map(workloadOf),
     ...pods,
     ...(p.state === 'upgraded' ? [kubeNodesQuery(undefined)] : []),

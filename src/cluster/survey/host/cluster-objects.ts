@@ -4,7 +4,7 @@ import { command } from '../../../host/ask.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
 import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { kubectlObject, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
+import { kubectlItems, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
 import {
   addOnPermission,
   adminBinding,
@@ -57,6 +57,12 @@ export const nameOf = ({ kind, metadata }: z.output<typeof NamedObject>): string
 /** Every cluster has this object, so an answer without it is no evidence that the others are missing. */
 const witness = 'namespace/kube-system';
 
+/** What the add-ons of kubeadm name is read at once, which saves most clusters a question. */
+const usualNames = [
+  ...Object.keys(kubeadmObjects),
+  ...['kube-proxy', 'coredns'].flatMap((addOn) => [`configmap/${addOn}`, `serviceaccount/${addOn}`]),
+];
+
 /** Returns the objects that exist, `forbidden` if admin.conf has lost its rights, and undefined without an answer. */
 function found(ask: Ask, names: readonly string[]): ReadonlyMap<string, Item> | 'forbidden' | undefined {
   const items = [witness, ...names].map((one) => {
@@ -67,9 +73,8 @@ function found(ask: Ask, names: readonly string[]): ReadonlyMap<string, Item> | 
   const query = withItems(items, ['get', '--ignore-not-found', '--output=json']);
   return ask<ReadonlyMap<string, Item> | 'forbidden'>('the objects of kubeadm', query, (fact) => {
     if (fact.stderr.includes('User "kubernetes-admin" cannot get')) return ['forbidden'];
-    const read = kubectlObject(fact, z.union([z.object({ items: z.array(Item) }), Item]));
-    const all = !read.ok || read.value === undefined ? [] : 'items' in read.value ? read.value.items : [read.value];
-    const byName = new Map(all.map((one) => [nameOf(one), one]));
+    const read = kubectlItems(fact, Item);
+    const byName = new Map((read.ok ? read.value : []).map((one) => [nameOf(one), one]));
     return byName.has(witness) ? [byName] : undefined;
   })[0];
 }
@@ -115,7 +120,7 @@ const storedIn = (objects: ReadonlyMap<string, Item>) =>
 
 /** Returns the domain of the cluster's Services; undefined while it is not known. */
 export function dnsDomainOf(ask: Ask): string | undefined {
-  const objects = found(ask, Object.keys(kubeadmObjects));
+  const objects = found(ask, usualNames);
   return typeof objects === 'object' ? storedIn(objects)?.networking.dnsDomain : undefined;
 }
 
@@ -179,23 +184,18 @@ function needsOfAddOns(objects: ReadonlyMap<string, Item>) {
 
 /** `ca` are the fingerprints of the CA on this control plane. */
 export function readObjects(ask: Ask, ca: readonly string[]): ClusterObjects {
-  const objects = found(ask, Object.keys(kubeadmObjects));
+  const objects = found(ask, usualNames);
   if (objects === undefined) return { problems: [], is_empty: false };
   if (objects === 'forbidden') {
     const text = `admin.conf has no rights, which ${adminBinding} gives it`;
     return { problems: [{ purpose: 'cluster', text, objects: [adminBinding] }], is_empty: hasNoTraceOfKubeadm(ask) };
   }
   const ofAddOns = needsOfAddOns(objects);
-  const further =
-    ofAddOns.needed.length === 0
-      ? undefined
-      : found(
-          ask,
-          ofAddOns.needed.map(([name]) => name),
-        );
+  const others = ofAddOns.needed.map(([name]) => name).filter((name) => !usualNames.includes(name));
+  const further = others.length === 0 ? undefined : found(ask, others);
+  const all = new Map([...objects, ...(typeof further === 'object' ? further : [])]);
   const problems = [
-    ...unusable(Object.entries(kubeadmObjects), objects, ca),
-    ...(typeof further === 'object' ? unusable(ofAddOns.needed, further, ca) : []),
+    ...unusable([...Object.entries(kubeadmObjects), ...ofAddOns.needed], all, ca),
     ...denied(ask, [...nodePermissions, ...ofAddOns.permissions]).map(({ purpose, denial, objects: names }) => ({
       purpose,
       text: denial,

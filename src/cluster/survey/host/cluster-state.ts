@@ -9,8 +9,8 @@ import { cordonMark, internalAddresses, isReady, NodeObject } from '../../kubele
 
 /** The questions to the API and to etcd, and what their answers mean. */
 
-export const systemObject = (kind: string, name: string): CommandQuery =>
-  kubectlQuery(adminKubeconfig, ['--namespace=kube-system', 'get', kind, name, '--ignore-not-found', '-o', 'json']);
+export const systemObject = (kind: string, ...names: readonly string[]): CommandQuery =>
+  kubectlQuery(adminKubeconfig, ['--namespace=kube-system', 'get', kind, ...names, '--ignore-not-found', '-o', 'json']);
 
 export const clusterVersionQuery = (kubeconfig: string): CommandQuery =>
   kubectlQuery(kubeconfig, ['--namespace=kube-system', 'get', 'configmap', 'kubeadm-config', '-o', 'json']);
