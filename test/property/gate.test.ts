@@ -160,6 +160,11 @@ describe('an operation', () => {
     expect(unfinished(request('reboot-nodes.yml', 'cp1'), before, worse)).toMatchObject([{ code: 'api/unavailable' }]);
   });
 
+  it('such as a restore succeeds although it has brought back the Node of a removed host', async () => {
+    const after = await findingsIn({ api: { nodes: withStranger } });
+    expect([after.length, unfinished(request('etcd-restore.yml'), await judged({}), after)]).toEqual([1, []]);
+  });
+
   it.each(['reboot-nodes.yml', 'patch-nodes.yml', 'configure.yml', 'upgrade.yml'])(
     'such as %s gets its guards from what it stops',
     (name) => {

@@ -136,7 +136,7 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
   if (!check)
     failedRepairs.begin(
       cluster,
-      findings.filter((one) => repairs(request, one)),
+      findings.filter((one) => one.playbook === name && repairs(request, one)),
     );
   run.survey = fromData({ ...judged, findings });
   run.subject = { cluster: cluster.cluster_name, version: cluster.kubernetes_version };

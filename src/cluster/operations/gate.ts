@@ -72,7 +72,7 @@ export function unfinished(
     if (covers(request.operation.repairs, one.code) && repairs(request, one)) return true;
     if (known.has(keyOf(one))) return repairs(request, one);
     // A drain may interrupt the only pod of an APIService, and a restore may bring back the Node of a host that has left.
-    if (['upgrades', 'nothing'].includes(blocksOnly[one.code ?? ''] ?? '')) return false;
+    if (one.code === 'node/unknown' || ['upgrades', 'nothing'].includes(blocksOnly[one.code ?? ''] ?? '')) return false;
     // A fault hides the other faults of its host, and those of DNS and leaders, so these may be old.
     if (known.size > 0 && (!(one.host in before.working) || covers(['pods', 'api/no-leader'], one.code))) return false;
     // With "network_plugin: none", the operator installs the network afterwards.
