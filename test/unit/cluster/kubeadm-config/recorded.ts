@@ -177,10 +177,29 @@ function clusterFacts({ version, made = 'plain', wanted = made, edit }: Situatio
   ];
 }
 
+/** One kubectl reads all ConfigMaps. Its answer has the first fact about each. */
+export function allMaps(facts: readonly object[]) {
+  const names = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', 'hlb-applied'];
+  const items = names.flatMap((name) => {
+    const stdout = facts.find(({ ask }) => ask.argv?.join(' ').includes(`get configmap ${name} `))?.fact.stdout;
+    return stdout ? { metadata: { name }, ...JSON.parse(stdout) } : [];
+  });
+  const argv = [...kubectl, 'get', 'configmap', ...names, '--ignore-not-found', '-o', 'json'];
+  return printed(argv, JSON.stringify({ items }));
+}
+
+const withAllMaps = (facts: readonly object[]): readonly object[] => [...facts, allMaps(facts)];
+
 /** Runs `cluster_config` on a cluster whose settings the module itself has recorded. */
 export async function onCluster(situation: Situation, params: object) {
   const { version, made = 'plain', wanted = made, host = [] } = situation;
-  const first = await ran(clusterConfig, made, { version }, { state: 'recorded' }, clusterFacts({ version, made }));
+  const first = await ran(
+    clusterConfig,
+    made,
+    { version },
+    { state: 'recorded' },
+    withAllMaps(clusterFacts({ version, made })),
+  );
   const record = got('configmap', 'hlb-applied', JSON.parse(z.string().parse(first.changes[0]?.['stdin'])));
-  return ran(clusterConfig, wanted, situation, params, [...host, record, ...clusterFacts(situation)]);
+  return ran(clusterConfig, wanted, situation, params, withAllMaps([...host, record, ...clusterFacts(situation)]));
 }

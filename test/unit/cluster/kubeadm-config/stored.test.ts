@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { renderedByKubeadm } from '../../../../src/cluster/kubeadm-config/stored.ts';
 import { versions } from './inventories.ts';
-import { got, kubectl, onCluster, printed, proxyPods, type Situation, storedFor } from './recorded.ts';
+import { allMaps, got, kubectl, onCluster, printed, proxyPods, type Situation, storedFor } from './recorded.ts';
 
 const [compared, applied] = [{ state: 'compared' }, { state: 'applied' }];
 const summaries = (changes: unknown) =>
@@ -120,7 +120,7 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
   });
 
   it('is refused, not empty, if kubectl fails', async () => {
-    const host = [{ ...got('configmap', 'kube-proxy'), fact: { code: 1, stderr: 'connection refused\n' } }];
+    const host = [{ ...allMaps([]), fact: { code: 1, stderr: 'connection refused\n' } }];
     expect((await on({ host })).reasons).toEqual([expect.stringMatching(/^refused: .*connection refused$/)]);
   });
 });
