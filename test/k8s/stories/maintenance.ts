@@ -174,10 +174,14 @@ const renew: Story = {
 
 const repair: Story = {
   playbook: 'repair-nodes',
-  does: 'gives the kubelet of cp1 a new certificate after its own has expired',
+  does: 'gives the kubelet of cp1 a new certificate after its own has expired, cp2 its lost sa.pub, and the kubelet of w1 its lost flags',
   run: async ({ cluster, measured }) => {
     await expireKubelet(cluster);
+    await cluster.ok('cp2', 'mv /etc/kubernetes/pki/sa.pub /root');
+    await cluster.ok('w1', 'rm /var/lib/kubelet/kubeadm-flags.env');
     await measured(() => changes('repair-nodes.yml'));
+    await cluster.ok('cp2', 'cmp /etc/kubernetes/pki/sa.pub /root/sa.pub');
+    await cluster.ok('w1', `grep -e --node-ip=${cluster.address('w1')} /proc/$(pidof kubelet)/cmdline`);
     await kubectl(cluster, 'cp1', '--kubeconfig=/etc/kubernetes/kubelet.conf get node cp1');
     await changesNothing('repair-nodes.yml');
   },
