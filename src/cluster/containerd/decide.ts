@@ -309,7 +309,11 @@ export function decideContainerd(view: ContainerdView): Result<Decision, string>
   const changesProxy = proxy.some(
     ({ before = '', after = '' }) => units.withoutHosts(before) !== units.withoutHosts(after),
   );
+  // containerd keeps the settings that it has read, so the loss would show only at its next start.
+  const isLost =
+    textOfFile(host, recordPath) !== undefined && !textOfFile(host, configPath)?.trim() && config.files.length > 0;
   const inFiles = [
+    ...(isLost ? [`containerd: ${configPath} is missing or empty`] : []),
     ...downloads.value.map((one) => {
       const former = one.program === 'containerd' ? host.program?.version : record.programs[one.program];
       return former === undefined ? `${one.program} ${one.version}` : `${one.program} ${former} -> ${one.version}`;

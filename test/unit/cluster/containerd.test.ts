@@ -329,6 +329,12 @@ describe('containerd on a joined node', () => {
     expect(await plan(proxy, { vars: { ...proxy, vip_name: 'new.test', kubernetes_version: 'v1.37.0' } })).toEqual([]);
   });
 
+  it('gets its configuration back, if that is lost while containerd runs', async () => {
+    const { after } = await decided({});
+    const { [main]: _lost, ...files } = after;
+    expect(await plan({}, { files })).toEqual([expect.stringContaining(`containerd: ${main} is missing or empty`)]);
+  });
+
   it('has the password of the proxy only in a secret file', async () => {
     const { files } = await decided({ vars: proxy });
     expect(files.filter(({ after }) => after?.includes('hunter2'))).toMatchObject([{ secret: true }]);
