@@ -96,13 +96,15 @@ describe('on a lab host', skipFor(reason), () => {
     ).toBeGreaterThanOrEqual(12);
   });
 
-  it.each(['scripts-of-init-d-start-at-boot', 'options-of-fstab-hold-spaces', 'a-crontab-that-cannot-be-read-is-kept'])(
-    'holds: %s',
-    async (name) => {
-      const { outcome, story } = await played(name);
-      expect(outcome.exitCode, story.join('\n')).toBe(0);
-    },
-  );
+  it.each([
+    'scripts-of-init-d-start-at-boot',
+    'a-unit-without-its-link-is-enabled-again',
+    'options-of-fstab-hold-spaces',
+    'a-crontab-that-cannot-be-read-is-kept',
+  ])('holds: %s', async (name) => {
+    const { outcome, story } = await played(name);
+    expect(outcome.exitCode, story.join('\n')).toBe(0);
+  });
 
   it('shows the servers of a balancer that binds its port twice', async () => {
     await played('a-balancer-with-two-bind-lines');

@@ -13,6 +13,7 @@ export function observeUnits(queries: readonly UnitQuery[]): readonly Part[] {
 /**
  * Adds `is-enabled` where `systemctl show` is not enough. For scripts in /etc/init.d, systemd generates units and
  * reports them as "generated" whether they start at boot or not; only `is-enabled` checks the links of the runlevels.
+ * systemd also remembers "enabled" until its next reload, although the link that starts the unit at boot may be gone.
  * For units of all users' managers, only the links are known. The output of `is-enabled` follows as `UNIT=WORD`, each
  * after a NUL.
  * https://www.freedesktop.org/software/systemd/man/latest/systemd-sysv-generator.html
@@ -25,7 +26,7 @@ function scriptFor(scope: UnitQuery['scope'], queries: readonly UnitQuery[]): st
   const flag = scope === 'user' ? '--user ' : '';
   return `o=$(systemctl ${flag}--no-pager show -- ${names}); c=$?
 printf '%s\\n' "$o"
-case $o in *UnitFileState=generated*) ${words(flag, '')};; esac
+case $o in *UnitFileState=generated* | *UnitFileState=enabled*) ${words(flag, '')};; esac
 exit $c`;
 }
 
@@ -68,8 +69,8 @@ function read(queries: readonly UnitQuery[], done: Finished): readonly Answer[] 
       const help = done.code === 127 ? 'This needs a host that runs systemd' : undefined;
       return failed(query, `systemd says nothing about "${query.name}"`, done, help);
     }
-    if (!isScript(block)) return { observation: query, fact: factOf(block) };
     const state = states.get(query.name) ?? '';
+    if (!isScript(block) && state !== 'disabled') return { observation: query, fact: factOf(block) };
     if (state !== 'enabled' && state !== 'disabled')
       return failed(query, `systemctl does not report whether "${query.name}" starts at boot`, done);
     return { observation: query, fact: { ...factOf(block), unitFileState: state } };
