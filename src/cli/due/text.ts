@@ -38,10 +38,12 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
   const optional = work.filter((one) => one.kind === 'optional');
   const limit = due[0]?.limit && `--limit ${shellQuote(due[0].limit)}`;
   const drift = work.filter((one) => one.kind === 'drift');
+  const nothingDue =
+    drift.length === 0
+      ? paint('green', 'No pending changes.')
+      : paint('yellow', 'No playbook is pending, but the cluster differs from the inventory.');
   return [
-    ...(due.length === 0
-      ? [paint('green', 'No pending changes.')]
-      : [`${counted(due.length, 'playbook')} pending, in this order:`]),
+    due.length === 0 ? nothingDue : `${counted(due.length, 'playbook')} pending, in this order:`,
     ...due.flatMap((one, index) => itemLines(one, options, `${index + 1}. `, paint)),
     ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', options, limit].filter(Boolean).join(' ')}`]),
     ...driftLines(drift, options, paint),

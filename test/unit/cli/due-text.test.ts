@@ -48,7 +48,7 @@ describe('hlb plan', () => {
       `        maxPods: ${pods}`,
     ];
     expect(textOf(edit('w1', 5), edit('w2', 6))).toEqual([
-      'No pending changes.',
+      'No playbook is pending, but the cluster differs from the inventory.',
       '',
       'Drift, which "hlb apply" does not erase:',
       ...linesOf('w1', 5),
