@@ -44,6 +44,7 @@ export { default as kube_wait } from './kubernetes/kube_wait.ts';
 export { default as kubeadm_attempt } from '../cluster/membership/steps/kubeadm_attempt.ts';
 export { default as kubeadm_certs } from '../cluster/certificates/steps/kubeadm_certs.ts';
 export { default as kubeadm_config } from '../cluster/kubeadm-config/steps/kubeadm_config.ts';
+export { default as kubeadm_credentials } from '../cluster/certificates/steps/kubeadm_credentials.ts';
 export { default as kubeadm_init } from '../cluster/membership/steps/kubeadm_init.ts';
 export { default as kubeadm_join } from './kubernetes/kubeadm_join.ts';
 export { default as kubeadm_reset } from '../cluster/membership/steps/kubeadm_reset.ts';
@@ -59,7 +60,6 @@ export { default as machine_findings } from '../cluster/machine/steps/machine_fi
 export { default as machine_info } from '../cluster/machine/steps/machine_info.ts';
 export { default as network_proof } from '../cluster/network/steps/network_proof.ts';
 export { default as node_endpoint } from '../cluster/balancer/steps/node_endpoint.ts';
-export { default as node_credentials } from '../cluster/certificates/steps/node_credentials.ts';
 export { default as node_identity } from '../cluster/kubelet/steps/node_identity.ts';
 export { default as node_info } from '../cluster/survey/steps/node_info.ts';
 export { default as node_network } from '../cluster/network/steps/node_network.ts';

@@ -114,7 +114,7 @@
   story: bootstrap
 - kubelet_flags: {}
   story: repair-nodes
-- node_credentials: {}
+- kubeadm_credentials: {}
   story: repair-nodes
 - kubelet_info: {node_name: law}
   law: reads

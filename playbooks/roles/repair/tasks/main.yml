@@ -6,7 +6,7 @@
   when: "'containerd' in repair_parts"
 
 - name: Make missing and damaged certificates and kubeconfigs again
-  node_credentials: {}
+  kubeadm_credentials: {}
   when: "'credentials' in repair_parts"
 
 - name: Tie kubelet to the address and the name of its Node

@@ -69,7 +69,7 @@ function reissuing(p: Params, seen: Seen, paths: readonly string[]): Change {
 
 /** Needs no API server, and nothing from another host. kubelet must restart afterwards. */
 export default defineStep({
-  name: 'node_credentials',
+  name: 'kubeadm_credentials',
   summary: 'Makes the missing and damaged certificates and kubeconfigs of a node again, from its other files',
   params,
   returns: z.object({}),
