@@ -98,7 +98,7 @@ describe('The search for faults', skipFor(noKubernetesReason()), () => {
   });
 
   it('gets a plan under every fault', async () => {
-    await tryFaults(search, faults, options.HLB_SEARCH_ALONE);
+    for (const { name } of search.planners) await tryFaults(search, faults, name, options.HLB_SEARCH_ALONE);
     expect(namesOf(withVerdict('failed', undefined))).toEqual([]);
   });
 

@@ -5,7 +5,7 @@ import type { Cluster } from '../../rig/cluster.ts';
 import { log } from '../operator.ts';
 import { type Fault, mentions } from './fault.ts';
 import { recover, undo } from './health.ts';
-import { type Finding, formatFinding, type Planner, type Seen } from './plan.ts';
+import { type Finding, formatFinding, type Planner } from './plan.ts';
 import type { Results } from './results.ts';
 
 // Asks `hlb plan` about each fault. A plan takes seconds, so the faults of one folder or kind first share one. It decides a
@@ -50,25 +50,28 @@ function findingFor(fault: Fault, group: readonly Fault[], findings: readonly Fi
   return naming ?? (twinsOf(group).length === 1 ? own.find(isOnAll) : undefined);
 }
 
-async function planUnder(group: readonly Fault[], planner: Planner): Promise<Seen> {
-  const seen = await planner.plan();
-  if (seen.verdict === 'reported' || !group.some(({ isLasting }) => isLasting)) return seen;
+/** Returns the plans of all planners. If the first has not reported a lasting fault, all plan again after its effects. */
+async function plansUnder(group: readonly Fault[], planners: readonly Planner[]) {
+  const planAll = () => Promise.all(planners.map(async ({ name, plan }) => ({ name, ...(await plan()) })));
+  const plans = await planAll();
+  if (plans[0]?.verdict === 'reported' || !group.some(({ isLasting }) => isLasting)) return plans;
   await sleep(reactionMs);
-  return planner.plan();
+  return planAll();
 }
 
+const pendingOf = ({ results }: Search, faults: readonly Fault[], name: Planner['name']): readonly Fault[] =>
+  faults.filter((fault) => results.of(fault)[name] === undefined);
+
 /** Applies the faults, records what the plans decide, and undoes them. */
-async function tryGroup(search: Search, group: readonly Fault[], planners: readonly Planner[]): Promise<void> {
+async function tryGroup(search: Search, group: readonly Fault[]): Promise<void> {
   const { cluster, hlb, results } = search;
+  const planners = search.planners.filter(({ name }) => pendingOf(search, group, name).length > 0);
   log(`=== ${group.map(({ name }) => name).join(', ')}`);
   try {
     for (const fault of group) await fault.apply();
-    const plans = await Promise.all(
-      planners.map(async (one) => ({ name: one.name, ...(await planUnder(group, one)) })),
-    );
-    for (const { name, verdict, findings } of plans) {
+    for (const { name, verdict, findings } of await plansUnder(group, planners)) {
       if (verdict === 'failed' && group.length > 1) continue;
-      for (const fault of group) {
+      for (const fault of pendingOf(search, group, name)) {
         const finding = findingFor(fault, group, findings);
         const outcome = { verdict, finding: finding === undefined ? '' : formatFinding(finding), among: group.length };
         if (finding !== undefined || verdict === 'missed') results.record(fault, { [name]: outcome });
@@ -81,34 +84,25 @@ async function tryGroup(search: Search, group: readonly Fault[], planners: reado
   await (group.some(({ isLasting }) => isLasting) ? recover(cluster, hlb) : undo(cluster, hlb));
 }
 
-async function decide(search: Search, faults: readonly Fault[], planners: readonly Planner[]): Promise<void> {
-  const pendingFor = (planner: Planner): readonly Fault[] =>
-    faults.filter((fault) => search.results.of(fault)[planner.name] === undefined);
-  const asked = planners.filter((planner) => pendingFor(planner).length > 0);
-  const [first] = asked;
-  if (first === undefined) return;
-  const group = pendingFor(first);
-  // A planner shares the trial if it lacks a verdict for exactly the same faults.
-  const sharing = asked.filter(
-    (planner) =>
-      pendingFor(planner)
-        .map(({ name }) => name)
-        .join() === group.map(({ name }) => name).join(),
-  );
-  await tryGroup(search, group, sharing);
-  const stuck = sharing.filter((planner) => pendingFor(planner).length === group.length);
-  if (group.length > 1) for (const part of split(group)) await decide(search, part, stuck);
-  await decide(
-    search,
-    faults,
-    asked.filter((planner) => !stuck.includes(planner)),
-  );
+async function decide(search: Search, faults: readonly Fault[], name: Planner['name']): Promise<void> {
+  const group = pendingOf(search, faults, name);
+  if (group.length === 0) return;
+  await tryGroup(search, group);
+  if (pendingOf(search, group, name).length < group.length) await decide(search, group, name);
+  else if (group.length > 1) for (const part of split(group)) await decide(search, part, name);
 }
 
-/** Gives every fault a verdict of every planner. The faults with a lasting effect come last. */
-export async function tryFaults(search: Search, faults: readonly Fault[], isAlone: boolean): Promise<void> {
+/**
+ * Gives every fault a verdict of one planner. The other plans at the same time, as long as it lacks a verdict too. The faults
+ * with a lasting effect come last.
+ */
+export async function tryFaults(
+  search: Search,
+  faults: readonly Fault[],
+  name: Planner['name'],
+  isAlone: boolean,
+): Promise<void> {
   const latent = faults.filter(({ isLasting }) => !isLasting);
   const groups = [...groupsOf(latent, ({ family }) => family), ...twinsOf(faults.filter(({ isLasting }) => isLasting))];
-  for (const group of isAlone ? groups.flat().map((fault) => [fault]) : groups)
-    await decide(search, group, search.planners);
+  for (const group of isAlone ? groups.flat().map((fault) => [fault]) : groups) await decide(search, group, name);
 }
