@@ -159,8 +159,10 @@ const uncordoning = ({ nodes }: NodeView['api']) =>
   nodes.answered &&
   Object.values(nodes.value).some((one) => one.cordoned_by_hlb) && { playbook: 'return-to-service.yml' };
 
-function dnsPodsText(services: NodeView['api']['services']): string {
-  const pods = services?.answered === true ? services.value.pods.filter(({ app }) => app === 'kube-dns') : undefined;
+const dnsPods = (services: NodeView['api']['services']) =>
+  services?.answered === true ? services.value.pods.filter(({ app }) => app === 'kube-dns') : undefined;
+
+function dnsPodsText(pods: ReturnType<typeof dnsPods>): string {
   if (pods === undefined || pods.some(({ ready }) => ready)) return 'Check the pods of CoreDNS and kube-proxy';
   const states = [...new Set(pods.map(({ problem }) => problem))].join(', ');
   return pods.length === 0 ? 'CoreDNS has no pod' : `No pod of CoreDNS is ready: ${states}`;
@@ -173,6 +175,8 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
   );
   const works = asked.some(({ answers }) => answers);
   const remedy = !works && views[0] && uncordoning(views[0].api);
+  const pods = dnsPods(views[0]?.api.services);
+  const crashing = pods?.find(({ problem }) => problem === 'CrashLoopBackOff');
   return asked
     .filter(({ answers }) => !answers)
     .map(({ host, server }) => ({
@@ -180,9 +184,11 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
       kind: works ? 'warning' : 'broken',
       reason: works
         ? `the DNS server ${server} answers other nodes, but not this one. Check kube-proxy and the pod network there`
-        : `the DNS server ${server} does not resolve the Service "kubernetes". ${dnsPodsText(views[0]?.api.services)}`,
+        : `the DNS server ${server} does not resolve the Service "kubernetes". ${dnsPodsText(pods)}`,
       ...remedy,
-      command: 'kubectl --namespace=kube-system get pods --output=wide',
+      command: crashing
+        ? advised`kubectl --namespace=kube-system logs ${crashing.name}`
+        : 'kubectl --namespace=kube-system get pods --output=wide',
     }));
 }
 

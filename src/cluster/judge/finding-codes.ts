@@ -46,6 +46,7 @@ export const faults = {
   'etcd/no-quorum': 'etcd has lost its quorum, or a restore has not finished.',
   'etcd/split': 'The control planes run more than one cluster of etcd.',
   'pods/no-network': 'A node has no pod network.',
+  'pods/cannot-start': 'A node keeps failing to set up the network of a new pod, for example for lack of addresses.',
   'pods/no-dns': 'The DNS of the cluster does not answer, is out of date, or could not restart.',
   'pods/no-service': 'kube-proxy does not keep the Services of a node current, or could not restart.',
   'pods/api-service': 'An APIService is unavailable.',
@@ -63,6 +64,7 @@ export const blocksOnly: Readonly<Record<string, Dependent>> = {
   'kubelet/other-program': 'upgrades',
   'node/pressure': 'upgrades',
   'pods/api-service': 'upgrades',
+  'pods/cannot-start': 'upgrades',
   'node/not-joined': 'nothing',
 } satisfies Partial<Record<Fault, Dependent>>;
 

@@ -306,7 +306,14 @@ function judgeServices(views: readonly NodeView[], isAllowed: IsAllowed): readon
     withCode('api/no-leader', controlPlane.noLeader(views)),
     findingsOf([fault('pods/no-service', services.staleProxy(views))], views),
     withCode('pods/no-dns', controlPlane.noDns(views)),
-    findingsOf([fault('pods/no-dns', services.staleDns), fault('pods/api-service', services.unavailableGroups)], views),
+    findingsOf(
+      [
+        fault('pods/no-dns', services.staleDns),
+        fault('pods/api-service', services.unavailableGroups),
+        fault('pods/cannot-start', services.podWithoutNetwork),
+      ],
+      views,
+    ),
   ];
   const cause = steps.findIndex((found) => isBroken(found.filter((one) => !isAllowed(one))));
   return steps.slice(0, cause === -1 ? undefined : cause + 1).flat();

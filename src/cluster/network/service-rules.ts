@@ -5,7 +5,7 @@ import type { NodeView, Rule } from '../judge/rule.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import type { ClusterServices } from '../survey/state.ts';
 
-/** The rules that show that the API serves all its groups, and that Services and their names are current. */
+/** The rules that show that the API serves all its groups, Services and their names are current, and pods can start. */
 
 const servicesOf = ({ api: { services } }: NodeView): ClusterServices | undefined =>
   services?.answered === true ? services.value : undefined;
@@ -59,6 +59,17 @@ export const staleDns: Rule = (view) => {
     reason: `the DNS of the cluster is out of date: ${someOf(pods)} answers that the Service ${newest?.name} does not exist`,
     command: 'kubectl --namespace=kube-system rollout restart deployment/coredns',
   };
+};
+
+export const podWithoutNetwork: Rule = (view) => {
+  const pod = servicesOf(view)?.without_network.find(({ node }) => node === view.node.node_name);
+  return (
+    pod && {
+      kind: 'broken',
+      reason: `it keeps failing to give the pod ${pod.namespace}/${pod.name} a network: ${pod.message}`,
+      command: advised`kubectl describe pod --namespace ${pod.namespace} ${pod.name}`,
+    }
+  );
 };
 
 /** https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/ */

@@ -287,6 +287,10 @@ const ClusterServices = z.object({
   newest: z.object({ name: z.string(), created_at: z.number() }).nullable(),
   /** The pods of CoreDNS that do not know it. */
   stale_dns: z.array(z.string()),
+  /** One pod for each node that keeps failing to set up its network, with kubelet's message. */
+  without_network: z.array(
+    z.object({ node: z.string(), namespace: z.string(), name: z.string(), message: z.string() }),
+  ),
 });
 export type ClusterServices = z.output<typeof ClusterServices>;
 

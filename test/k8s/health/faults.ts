@@ -128,6 +128,24 @@ export const faults: readonly Fault[] = [
     byHand: condition('False'),
   },
   {
+    name: 'a node without free pod addresses',
+    breaks: async (cluster) => {
+      await on(
+        'w1',
+        `cd /var/lib/cni/networks/*/; network=$(cut -d. -f1-3 last_reserved_ip.0)
+for n in $(seq 2 254); do [ -e $network.$n ] || printf leaked >$network.$n; done`,
+      )(cluster);
+      await on(
+        'cp1',
+        `kubectl run late --image=busybox:1.37 --overrides='{"spec":{"nodeName":"w1"}}' --restart=Never -- true`,
+      )(cluster);
+    },
+    cause: /^w1: it keeps failing to give the pod default\/late a network: .*no IP addresses available/,
+    advice: /^kubectl describe pod --namespace default late$/,
+    byHand: on('w1', 'grep -lx leaked /var/lib/cni/networks/*/* | xargs rm'),
+    afterwards: on('cp1', 'kubectl delete pod late'),
+  },
+  {
     name: 'an expired certificate inside kubelet.conf',
     breaks: on(
       'cp1',

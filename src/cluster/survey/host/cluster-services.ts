@@ -6,7 +6,7 @@ import type { ClusterServices } from '../state.ts';
 import { dnsDomainOf } from './cluster-objects.ts';
 import { unknownNameQuery } from './dns.ts';
 
-/** Reads whether the API serves all its groups, and whether kube-proxy and CoreDNS follow the Services. */
+/** Reads whether the API serves all its groups, kube-proxy and CoreDNS follow the Services, and new pods get a network. */
 
 /** Lists objects with one line each, since the JSON of all Services would be large. A message may have line breaks. */
 function rows(ask: Ask, what: string, words: readonly string[], columns: readonly string[]): readonly string[][] {
@@ -85,6 +85,44 @@ function newestService(ask: Ask, now: number): ClusterServices['newest'] {
   return all.toSorted((one, other) => other.created_at - one.created_at)[0] ?? null;
 }
 
+/** kubelet tries again every 15 s or so, and the first tries after a boot may fail. */
+const failingMs = 25_000;
+
+/** kubelet sends one event in five minutes about a pod that has had many. */
+const silentMs = 360_000;
+
+/** The events are read only if a pod waits, since a cluster keeps them for an hour. */
+function podsWithoutNetwork(ask: Ask, now: number): ClusterServices['without_network'] {
+  const waiting = rows(
+    ask,
+    'the pending pods',
+    ['pods', '--all-namespaces', '--field-selector=status.phase=Pending,spec.nodeName!=,status.podIP='],
+    ['.metadata.uid', '.spec.nodeName', '.metadata.namespace', '.metadata.name'],
+  );
+  if (waiting.length === 0) return [];
+  const events = rows(
+    ask,
+    'the events of pods',
+    ['events', '--all-namespaces', '--field-selector=reason=FailedCreatePodSandBox'],
+    ['.involvedObject.uid', '.firstTimestamp', '.lastTimestamp', '.message'],
+  );
+  const failures = new Map<string, { readonly first: number; readonly last: number; readonly message: string }>();
+  for (const [uid = '', first = '', last = '', message = ''] of events) {
+    if (!message.includes('failed to setup network')) continue;
+    const known = failures.get(uid) ?? { first: Number.POSITIVE_INFINITY, last: 0 };
+    failures.set(uid, {
+      first: Math.min(known.first, Date.parse(first)),
+      last: Math.max(known.last, Date.parse(last)),
+      message: message.replace(/^.*failed to setup network for sandbox "\w*": /, ''),
+    });
+  }
+  const failing = waiting.flatMap(([uid = '', node = '', namespace = '', name = '']) => {
+    const { first = 0, last = 0, message = '' } = failures.get(uid) ?? {};
+    return last - first >= failingMs && now * 1000 - last < silentMs ? { node, namespace, name, message } : [];
+  });
+  return [...new Map(failing.map((pod) => [pod.node, pod])).values()];
+}
+
 /** `now` is in seconds. */
 export function readServices(ask: Ask, now: number): ClusterServices {
   const [pods, newest, domain] = [addOnPods(ask), newestService(ask, now), dnsDomainOf(ask)];
@@ -98,8 +136,9 @@ export function readServices(ask: Ask, now: number): ClusterServices {
         );
   return {
     unavailable: unavailableGroups(ask),
-    pods: pods,
+    pods,
     newest,
     stale_dns: stale.map(({ name }) => name),
+    without_network: podsWithoutNetwork(ask, now),
   };
 }

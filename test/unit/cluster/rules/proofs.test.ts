@@ -33,6 +33,7 @@ const serving = (changes: Partial<ClusterServices>): NonNullable<Case['api']> =>
     pods: [proxy],
     newest: { name: 'shop.default', created_at: now - 100_000 },
     stale_dns: [],
+    without_network: [],
     ...changes,
   }),
 });
@@ -170,6 +171,15 @@ describe('health is shown', () => {
       'w1 -: .*not learned of the Service shop.default',
     ],
     ['a CoreDNS that is behind', { api: serving({ stale_dns: ['coredns-1'] }) }, 'cp1 -: .*out of date: coredns-1'],
+    [
+      'a node that gives a pod no address',
+      {
+        api: serving({
+          without_network: [{ node: 'w1', namespace: 'shop', name: 'web-1', message: 'no IP addresses' }],
+        }),
+      },
+      'w1 -: it keeps failing to give the pod shop/web-1 a network: no IP addresses',
+    ],
     ['an unavailable APIService', metrics, 'cp1 -: the APIService v1.metrics is unavailable'],
   ])('or fails with %s', async (_, one, line) => {
     expect(await found(one)).toEqual([starting(`broken ${line}`)]);
@@ -204,6 +214,13 @@ describe('no finding hides a fault:', () => {
 });
 
 describe('advice', () => {
+  it('for a CoreDNS that crashes is its log', async () => {
+    const pods = [proxy, { ...proxy, app: 'kube-dns', name: 'coredns-1', ready: false, problem: 'CrashLoopBackOff' }];
+    const states = { w1: having({ dns: { server: '10.96.0.10', answers: false } }) };
+    const { findings } = await judged({ states, api: serving({ pods }) });
+    expect(findings).toMatchObject([{ command: 'kubectl --namespace=kube-system logs coredns-1' }]);
+  });
+
   it('for a rejected host key is not to remove the machine', async () => {
     const state = { unreachable: true, msg: 'its key has changed', rejected: 'Remove the old key' };
     expect(await found({ states: { w1: state } })).toEqual([
