@@ -47,6 +47,7 @@ export const faults = {
   'etcd/split': 'The control planes run more than one cluster of etcd.',
   'pods/no-network': 'A node has no pod network.',
   'pods/cannot-start': 'A node keeps failing to set up the network of a new pod, for example for lack of addresses.',
+  'pods/no-forwarding': 'A rule of the firewall stops the traffic between the pods of a node and other nodes.',
   'pods/no-dns': 'The DNS of the cluster does not answer, is out of date, or could not restart.',
   'pods/no-service': 'kube-proxy does not keep the Services of a node current, or could not restart.',
   'pods/api-service': 'An APIService is unavailable.',
@@ -65,6 +66,7 @@ export const blocksOnly: Readonly<Record<string, Dependent>> = {
   'node/pressure': 'upgrades',
   'pods/api-service': 'upgrades',
   'pods/cannot-start': 'upgrades',
+  'pods/no-forwarding': 'upgrades',
   'node/not-joined': 'nothing',
 } satisfies Partial<Record<Fault, Dependent>>;
 

@@ -304,6 +304,7 @@ function judgeServices(views: readonly NodeView[], isAllowed: IsAllowed): readon
   const steps = [
     findingsOf([fault('api/unproven', machine.unprovenCluster)], views),
     withCode('api/no-leader', controlPlane.noLeader(views)),
+    findingsOf([fault('pods/no-forwarding', services.blockedForwarding)], views),
     findingsOf([fault('pods/no-service', services.staleProxy(views))], views),
     withCode('pods/no-dns', controlPlane.noDns(views)),
     findingsOf(

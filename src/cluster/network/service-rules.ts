@@ -61,6 +61,14 @@ export const staleDns: Rule = (view) => {
   };
 };
 
+export const blockedForwarding: Rule = ({ state: { health } }) =>
+  health?.blocking_rule === undefined
+    ? undefined
+    : {
+        kind: 'broken',
+        reason: `its pods cannot exchange traffic with other nodes, because the iptables rule "-A FORWARD ${health.blocking_rule}" comes before the rules of the pod network. Delete it there, and from the saved rules of its firewall`,
+      };
+
 export const podWithoutNetwork: Rule = (view) => {
   const pod = servicesOf(view)?.without_network.find(({ node }) => node === view.node.node_name);
   return (

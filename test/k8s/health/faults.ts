@@ -146,6 +146,12 @@ for n in $(seq 2 254); do [ -e $network.$n ] || printf leaked >$network.$n; done
     afterwards: on('cp1', 'kubectl delete pod late'),
   },
   {
+    name: 'a firewall that forwards nothing',
+    breaks: on('w1', 'iptables -I FORWARD -j REJECT'),
+    cause: /^w1: its pods cannot exchange traffic with other nodes, because the iptables rule "-A FORWARD -j REJECT/,
+    byHand: on('w1', 'iptables -D FORWARD -j REJECT'),
+  },
+  {
     name: 'an expired certificate inside kubelet.conf',
     breaks: on(
       'cp1',

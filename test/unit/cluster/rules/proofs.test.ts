@@ -6,6 +6,7 @@ import {
   type ClusterServices,
   unanswered,
 } from '../../../../src/cluster/survey/state.ts';
+import { blockingRule } from '../../../../src/cluster/network/host/forwarding.ts';
 import { type Case, down, found, having, judged, starting } from './judged.ts';
 import { fresh, nodes } from './states.ts';
 
@@ -180,6 +181,11 @@ describe('health is shown', () => {
       },
       'w1 -: it keeps failing to give the pod shop/web-1 a network: no IP addresses',
     ],
+    [
+      'a firewall that forwards nothing',
+      worker({}, { blocking_rule: '-j DROP' }),
+      'w1 -: .*"-A FORWARD -j DROP" comes before',
+    ],
     ['an unavailable APIService', metrics, 'cp1 -: the APIService v1.metrics is unavailable'],
   ])('or fails with %s', async (_, one, line) => {
     expect(await found(one)).toEqual([starting(`broken ${line}`)]);
@@ -211,6 +217,14 @@ describe('no finding hides a fault:', () => {
     const { findings } = await judged({ ...worker({ lost_flags: ['node-ip'] }), api });
     expect(findings.map(({ code }) => code)).toEqual(['kubelet/cannot-restart', 'api/no-join', 'pods/no-dns']);
   });
+});
+
+it('a rule that forwards nothing counts only before the rules of the pod network', () => {
+  const reject = '-A FORWARD -j REJECT --reject-with icmp-host-prohibited';
+  const pods = '-A FORWARD -s 10.244.0.0/16 -m comment --comment hlb-pod-network -j ACCEPT';
+  expect(blockingRule(`${reject}\n${pods}\n`)).toBe('-j REJECT --reject-with icmp-host-prohibited');
+  expect(blockingRule(`-P FORWARD DROP\n${pods}\n${reject}\n`)).toBeUndefined();
+  expect(blockingRule(`-A FORWARD -i docker0 -j DROP\n${pods}\n`)).toBeUndefined();
 });
 
 describe('advice', () => {

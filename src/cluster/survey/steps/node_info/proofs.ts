@@ -12,6 +12,7 @@ import { manifestQueryOf, manifestText, stoppedQueryOf } from '../../../control-
 import { databaseIn, dataOnHost, defaultData } from '../../../etcd/host/etcd-files.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { kubeletProcessOf, kubeletProcessQuery } from '../../../kubelet/host/kubelet-process.ts';
+import { blockingRuleOf, forwardingQuery } from '../../../network/host/forwarding.ts';
 import { hostAddresses, linksQuery } from '../../../network/host/host-addresses.ts';
 import type { NodeHealth } from '../../state.ts';
 import type { HealthSubject } from './subject.ts';
@@ -57,7 +58,7 @@ function proxyChangedAt(seen: Seen): number {
 
 export const proofQueries = (subject: HealthSubject, seen: Seen): readonly Observation[] => [
   credentialsQuery,
-  ...(subject.mayHaveJoined ? [kubeletProcessQuery, linksQuery, ...bridgeFiles] : []),
+  ...(subject.mayHaveJoined ? [kubeletProcessQuery, linksQuery, forwardingQuery, ...bridgeFiles] : []),
   ...etcdFileQueries(subject, seen),
   ...serviceQueries(subject, seen),
   ...(usesProxy(subject, seen) ? [proxyQuery] : []),
@@ -85,6 +86,7 @@ export function proofsOf(
   const missing = [...(unusable?.missing ?? []), ...missingEtcdFiles(subject, seen)];
   const kubelet = isJoined ? kubeletProcessOf(seen, subject.cluster.kubernetes_packages) : undefined;
   const addresses = isJoined ? hostAddresses(seen) : undefined;
+  const blockingRule = isJoined ? blockingRuleOf(seen) : undefined;
   const unproven = [
     ...(isJoined && !credentials.answered
       ? [`its certificates and keys cannot be checked: ${credentials.reason}`]
@@ -104,6 +106,7 @@ export function proofsOf(
     ...(kubelet?.answered === true && { kubelet: kubelet.value }),
     ...(addresses && { addresses: addresses.map(({ address }) => address) }),
     ...(isJoined && bridgeFiles.some((one) => seen(one).exists) && { has_bridge: true }),
+    ...(blockingRule !== undefined && { blocking_rule: blockingRule }),
     ...(service && { reaches_service: seen(service).met }),
     ...(changedAt > 0 && { proxy_changed_at: changedAt }),
     ...(unproven.length > 0 && { unproven }),
