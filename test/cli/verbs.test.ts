@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { shippedFolder, shippedPlaybooks } from '../../src/cli/shipped-playbooks.ts';
 import { offerEdit, withoutHosts, withVersion } from '../../src/cli/verbs/inventory-edits.ts';
+import { workOf } from '../../src/cli/due/collect.ts';
 import { restorationOf } from '../../src/cli/verbs/run.ts';
 import { verbs } from '../../src/cli/verbs/table.ts';
 import { loadInventory } from '../../src/inventory/load.ts';
@@ -73,6 +74,17 @@ describe('a verb', () => {
     expect(restorationOf([{ kind: 'broken', playbook: 'etcd-restore.yml' }], undefined)).toBe('etcd-restore.yml');
     expect(restorationOf(lostQuorum, 'a.db')).toBe('etcd-restore.yml');
     expect(restorationOf([{ kind: 'broken', playbook: 'restore-cluster.yml' }], 'a.age')).toBe('restore-cluster.yml');
+  });
+
+  it('chooses the same restore again after it has failed', () => {
+    const lost = {
+      host: 'cp1',
+      kind: 'broken',
+      reason: 'lost',
+      playbook: 'restore-cluster.yml',
+      has_failed: true,
+    } as const;
+    expect(restorationOf(workOf([lost]), 'a.age')).toBe('restore-cluster.yml');
   });
 
   it('takes a healthy cluster back to an unnamed backup only if the operator is asked', () => {

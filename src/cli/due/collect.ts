@@ -9,6 +9,8 @@ import type { JsonObject } from '../../core/value.ts';
 /** Work that the module `due` reported, with the hosts and reasons. */
 export interface DueWork
   extends Omit<Finding, 'host' | 'reason' | 'change' | 'repair' | 'vars' | 'code' | 'log' | 'has_failed'> {
+  /** The playbook that would be the remedy, and that is not advised because it has failed. */
+  readonly failed?: string;
   readonly vars: JsonObject;
   readonly hosts: readonly Pick<Finding, 'host' | 'reason' | 'change' | 'code'>[];
 }
@@ -38,10 +40,12 @@ export function createDueCollector(only?: ReadonlySet<string>): {
   };
 }
 
-function withoutFailedRemedy({ has_failed: hasFailed, ...finding }: Finding): Finding {
+function withoutFailedRemedy({ has_failed: hasFailed, ...finding }: Finding): Finding & Pick<DueWork, 'failed'> {
   if (hasFailed !== true) return finding;
   const { playbook, limit: _limit, allow: _allow, vars: _vars, ...rest } = finding;
-  return { ...rest, advice: `${playbook} has not repaired this. Correct the cause first, and only then run it again` };
+  if (playbook === undefined) return finding;
+  const advice = `${playbook} has not repaired this. Correct the cause first, and only then run it again`;
+  return { ...rest, advice, failed: playbook };
 }
 
 /** Groups the findings that have the same remedy. */

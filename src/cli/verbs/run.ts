@@ -148,11 +148,11 @@ function removalOf(hosts: readonly string[], { inventory, hasInventory }: Input)
  * operator names a file. A healthy one needs a name with --yes: the command may repeat a recovery that has succeeded.
  */
 export function restorationOf(
-  work: readonly Pick<DueWork, 'kind' | 'playbook'>[],
+  work: readonly Pick<DueWork, 'kind' | 'playbook' | 'failed'>[],
   file: string | undefined,
   { yes }: Pick<PlayOptions, 'yes'> = {},
 ): string | undefined {
-  const remedies = work.filter(({ kind }) => kind === 'broken').map(({ playbook }) => playbook);
+  const remedies = work.filter(({ kind }) => kind === 'broken').map(({ playbook, failed }) => playbook ?? failed);
   if (remedies.includes('restore-cluster.yml')) return 'restore-cluster.yml';
   if (file !== undefined || remedies.includes('etcd-restore.yml') || (remedies.length === 0 && !yes))
     return 'etcd-restore.yml';

@@ -146,8 +146,14 @@ export const lostData: Rule = (view) =>
     : undefined;
 
 /** Commands that are meant for the project's cluster must not change another one that answers at its addresses. */
-export const otherClusterThanProject: Rule = ({ node, contact, state: { ca }, project: { cas, clusterName } }) =>
-  node.name === contact && cas.length > 0 && ca.length > 0 && !ca.some((one) => cas.includes(one))
+export const otherClusterThanProject: Rule = ({
+  node,
+  contact,
+  state: { ca, rotates_ca },
+  project: { cas, clusterName },
+}) =>
+  // A rotation records its CA in the project only at its end.
+  node.name === contact && !rotates_ca && cas.length > 0 && ca.length > 0 && !ca.some((one) => cas.includes(one))
     ? {
         kind: 'broken',
         reason: `this is not the cluster of the project: it has the CA ${ca[0]}, and ${trustedFile} knows ${cas.at(-1)}. Check the addresses in the inventory. If the cluster was created again or has a new CA, add the line "${ca[0]} ${clusterName}" to that file`,

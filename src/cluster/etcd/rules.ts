@@ -53,7 +53,13 @@ export function replacementObstacle(
 const damage =
   /crc mismatch|invalid database|checksum error|assertion failed|invalid page type|already freed|freepages|already been bootstrapped|failed to recover v3 backend|tocommit\(\d+\) is out of range|failed to (open|read) WAL|failed to find database snapshot|unexpected fault address/;
 
-export const hasDamagedEtcd = ({ health }: NodeState): boolean => damage.test(health?.crashes['etcd'] ?? '');
+/** etcd reports these with the same words as damage, although its data may be whole. */
+const noAccess = /permission denied|already locked|read-only file system|no space left|too many open files/i;
+
+export function hasDamagedEtcd({ health }: NodeState): boolean {
+  const message = health?.crashes['etcd'] ?? '';
+  return damage.test(message) && !noAccess.test(message);
+}
 
 /** Advises to replace the member of etcd, if the API server of another host shows that etcd works without it. */
 export function replacingMember({ node, contact }: NodeView, reason: string): Work {

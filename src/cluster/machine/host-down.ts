@@ -26,8 +26,14 @@ const stoppedUnit = ({ state: { health } }: NodeView, unit: 'kubelet' | 'contain
   log: unit,
 });
 
-export const containerdDown: Rule = (view) =>
-  view.node.is_node && view.state.health?.containerd_stopped === true ? stoppedUnit(view, 'containerd') : undefined;
+export const containerdDown: Rule = (view) => {
+  const { node, state } = view;
+  if (!node.is_node) return undefined;
+  if (state.health?.containerd_stopped === true) return stoppedUnit(view, 'containerd');
+  const reason =
+    'its containerd runs without the CRI plugin, so kubelet cannot use it. Remove "cri" from disabled_plugins in /etc/containerd/config.toml, and restart containerd. If it is not listed there, "journalctl -u containerd" says why the plugin has failed';
+  return state.health?.lacks_cri && { kind: 'broken', reason };
+};
 
 /** kubelet renews its certificate with the old one, so it cannot after the end of that. */
 export const expiredKubelet: Rule = ({ node, state: { health } }) =>

@@ -111,6 +111,8 @@ const NodeHealth = z.object({
   addresses: z.array(z.string()).exactOptional(),
   /** Set if the node has hlb's pod network "bridge". */
   has_bridge: z.literal(true).exactOptional(),
+  /** Set if containerd runs without its CRI plugin. */
+  lacks_cri: z.literal(true).exactOptional(),
   /** The rule of the chain FORWARD that stops the traffic of pods. */
   blocking_rule: z.string().exactOptional(),
   /** Whether the host can connect to the Service "kubernetes". Absent without kube-proxy. */

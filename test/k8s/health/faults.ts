@@ -152,6 +152,15 @@ for n in $(seq 2 254); do [ -e $network.$n ] || printf leaked >$network.$n; done
     byHand: on('w1', 'iptables -D FORWARD -j REJECT'),
   },
   {
+    name: 'a containerd without CRI',
+    breaks: on(
+      'w1',
+      `cd /etc/containerd; cp config.toml /root; echo 'disabled_plugins = ["cri"]' >config.toml; systemctl restart containerd`,
+    ),
+    cause: /^w1: its containerd runs without the CRI plugin/,
+    byHand: on('w1', 'mv /root/config.toml /etc/containerd; systemctl restart containerd'),
+  },
+  {
     name: 'an expired certificate inside kubelet.conf',
     breaks: on(
       'cp1',

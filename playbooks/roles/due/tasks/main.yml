@@ -79,7 +79,8 @@
     - due_kubelet.problem | default('') != '' and 'MethodNotAllowed' not in due_kubelet.problem
     - hlb_node.allow | intersect(['kubelet/unreachable', 'api/unproven']) | length == 0
     - hlb_survey.findings | selectattr('kind', 'eq', 'broken') | list | length == 0
-    - due_requests.findings | length == 0 and due_settings.findings | selectattr('kind', 'eq', 'due') | list | length == 0
+    - due_requests.findings | selectattr('host', 'eq', inventory_hostname) | list | length == 0
+    - due_settings.findings | selectattr('kind', 'eq', 'due') | list | length == 0
 
 # These checks must be the last ones: they simulate a change, after which the state of the host is uncertain.
 - name: Compare kube-vip with the inventory

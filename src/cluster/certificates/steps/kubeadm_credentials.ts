@@ -39,9 +39,14 @@ printf '%s\\n' 'apiVersion: v1' 'kind: Config' 'current-context: kubelet' 'clust
 '    client-certificate: ${kubeletCertificate}' '    client-key: ${kubeletCertificate}' >${kubeletKubeconfig}`;
 }
 
+/** A kubelet.conf that names the CA by its path has no copy of it. */
+const caScript = `${innerFunction}
+f=${kubeletKubeconfig}; ca=$(field certificate-authority-data | base64 -d)
+[ -n "$ca" ] || { echo "$f does not contain the CA. Copy ${clusterCa} here from a control plane" >&2; exit 1; }
+keep ${clusterCa}; printf '%s\\n' "$ca" >${clusterCa}; chmod 644 ${clusterCa}`;
+
 function scriptFor(p: Params, path: string): string {
-  if (path === clusterCa)
-    return `${innerFunction}\nf=${kubeletKubeconfig}; keep ${path}; inner certificate-authority >${path}; chmod 644 ${path}`;
+  if (path === clusterCa) return caScript;
   if (path === kubeletKubeconfig) return kubeconfigScript(p);
   if (path === `${pki}/sa.pub`) return `keep ${path}; openssl pkey -in ${pki}/sa.key -pubout -out ${path}`;
   // kubelet makes both again when it starts.

@@ -186,9 +186,15 @@ describe('health is shown', () => {
       worker({}, { blocking_rule: '-j DROP' }),
       'w1 -: .*"-A FORWARD -j DROP" comes before',
     ],
+    ['a containerd without CRI', worker({}, { lacks_cri: true }), 'w1 -: its containerd runs without the CRI plugin'],
     ['an unavailable APIService', metrics, 'cp1 -: the APIService v1.metrics is unavailable'],
   ])('or fails with %s', async (_, one, line) => {
     expect(await found(one)).toEqual([starting(`broken ${line}`)]);
+  });
+
+  it('while a rotation has a CA that the project does not know yet', async () => {
+    const { findings } = await judged({ states: { cp1: { rotates_ca: true } }, project: { cas: ['old'] } });
+    expect(findings.map(({ code }) => code)).not.toContain('api/other-cluster');
   });
 
   it('while a pod of kube-proxy is replaced, and without an add-on that the inventory has turned off', async () => {

@@ -1,5 +1,6 @@
 import { hostOf } from '../../../../core/address.ts';
 import { attempt, file, glob, wait } from '../../../../host/ask.ts';
+import { crictl } from '../../../../host/crictl.ts';
 import type { Observation } from '../../../../host/observation.ts';
 import type { Seen } from '../../../../module/define.ts';
 import { kubeletCertificate } from '../../../../host/kubelet-files.ts';
@@ -56,9 +57,12 @@ function proxyChangedAt(seen: Seen): number {
   return Math.floor(Math.max(0, ...seconds.slice(0, 4)) * 1000);
 }
 
+/** containerd runs also if its CRI plugin is disabled or has failed, and kubelet notices that only after some time. */
+const runtimeQuery = probe('/bin/sh', '-c', `${crictl} version 2>&1 | grep -F 'unknown service runtime.v1.'`);
+
 export const proofQueries = (subject: HealthSubject, seen: Seen): readonly Observation[] => [
   credentialsQuery,
-  ...(subject.mayHaveJoined ? [kubeletProcessQuery, linksQuery, forwardingQuery, ...bridgeFiles] : []),
+  ...(subject.mayHaveJoined ? [kubeletProcessQuery, linksQuery, forwardingQuery, runtimeQuery, ...bridgeFiles] : []),
   ...etcdFileQueries(subject, seen),
   ...serviceQueries(subject, seen),
   ...(usesProxy(subject, seen) ? [proxyQuery] : []),
@@ -106,6 +110,7 @@ export function proofsOf(
     ...(kubelet?.answered === true && { kubelet: kubelet.value }),
     ...(addresses && { addresses: addresses.map(({ address }) => address) }),
     ...(isJoined && bridgeFiles.some((one) => seen(one).exists) && { has_bridge: true }),
+    ...(isJoined && outputOf(seen, runtimeQuery) !== '' && { lacks_cri: true }),
     ...(blockingRule !== undefined && { blocking_rule: blockingRule }),
     ...(service && { reaches_service: seen(service).met }),
     ...(changedAt > 0 && { proxy_changed_at: changedAt }),
