@@ -1,3 +1,4 @@
+import { someOf } from '../../core/some-of.ts';
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import { advised } from '../judge/advised.ts';
@@ -173,18 +174,22 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
   const asked = views.flatMap(({ node, state }) =>
     state.health?.dns ? [{ host: node.name, ...state.health.dns }] : [],
   );
-  const works = asked.some(({ answers }) => answers);
-  const remedy = !works && views[0] && uncordoning(views[0].api);
+  const working = new Set(asked.flatMap(({ answers, server }) => (answers ? server : [])));
+  const remedy = working.size === 0 && views[0] && uncordoning(views[0].api);
   const pods = dnsPods(views[0]?.api.services);
   const crashing = pods?.find(({ problem }) => problem === 'CrashLoopBackOff');
+  const cause =
+    working.size === 0
+      ? dnsPodsText(pods)
+      : `Other nodes use ${someOf([...working])}. Correct clusterDNS or --cluster-dns of its kubelet`;
   return asked
     .filter(({ answers }) => !answers)
     .map(({ host, server }) => ({
       host,
-      kind: works ? 'warning' : 'broken',
-      reason: works
+      kind: working.has(server) ? 'warning' : 'broken',
+      reason: working.has(server)
         ? `the DNS server ${server} answers other nodes, but not this one. Check kube-proxy and the pod network there`
-        : `the DNS server ${server} does not resolve the Service "kubernetes". ${dnsPodsText(pods)}`,
+        : `the DNS server ${server} does not resolve the Service "kubernetes". ${cause}`,
       ...remedy,
       command: crashing
         ? advised`kubectl --namespace=kube-system logs ${crashing.name}`

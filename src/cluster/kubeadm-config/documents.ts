@@ -50,6 +50,9 @@ export function hasAddOn(
   return !isSkipped && (addOn === 'kube-proxy' ? cluster.kube_proxy : cluster.kubeadm_config.dns?.disabled !== true);
 }
 
+export const addOnsOf = (cluster: Parameters<typeof hasAddOn>[0]) =>
+  (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(cluster, one));
+
 function withAdditions(cluster: ClusterModel, component: Component, { files }: Situation, more?: readonly string[]) {
   const given = sectionOf(cluster, component);
   return {

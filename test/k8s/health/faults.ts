@@ -161,6 +161,17 @@ for n in $(seq 2 254); do [ -e $network.$n ] || printf leaked >$network.$n; done
     byHand: on('w1', 'mv /root/config.toml /etc/containerd; systemctl restart containerd'),
   },
   {
+    name: 'a flag of kubelet with a dead DNS server',
+    breaks: on(
+      'w1',
+      `cp /etc/default/kubelet /root/default
+echo KUBELET_EXTRA_ARGS=--cluster-dns=198.19.192.53 >/etc/default/kubelet; systemctl restart kubelet`,
+    ),
+    cause: /^w1: the DNS server 198.19.192.53 does not resolve .* --cluster-dns/,
+    advice: /^kubectl /,
+    byHand: on('w1', 'mv /root/default /etc/default/kubelet; systemctl restart kubelet'),
+  },
+  {
     name: 'an expired certificate inside kubelet.conf',
     breaks: on(
       'cp1',

@@ -3,7 +3,7 @@ import { endpointInKubeconfig } from '../../balancer/endpoint/configmaps.ts';
 import { unlistedName } from '../../balancer/endpoint/node.ts';
 import { withAdopted } from '../adopted.ts';
 import { type ClusterTarget, type Comparison, changesOf, editsOf } from '../comparison.ts';
-import { hasAddOn, kubeadmInput, rejection } from '../documents.ts';
+import { addOnsOf, hasAddOn, kubeadmInput, rejection } from '../documents.ts';
 import { titleOf } from '../describe.ts';
 import { documentIn, recordIn, recordText } from '../fields.ts';
 import { keysPathOfManifest } from '../keys-path.ts';
@@ -74,7 +74,6 @@ const mapsQuery = systemObject('configmap', ...mapNames);
 const NamedMap = z.object({ metadata: z.object({ name: z.string() }), data: ConfigMap.shape.data.default({}) });
 const workloadOf = (addOn: 'kube-proxy' | 'coredns') =>
   systemObject(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
-const addOnsOf = (p: Params) => (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(p.cluster, one));
 const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')];
 const usedKeys = (seen: Seen) => keysPathOfManifest(manifestText('kube-apiserver', seen));
 const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
@@ -89,7 +88,7 @@ interface Live {
 
 function liveOf(p: Params, seen: Seen): Result<Live, string> {
   const maps = kubectlItems(seen(mapsQuery), NamedMap);
-  const workloads = new Map(addOnsOf(p).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
+  const workloads = new Map(addOnsOf(p.cluster).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
   const failed = [maps, ...workloads.values()].find((one) => !one.ok);
   if (failed?.ok === false) return err(`kubectl did not read the configuration of the cluster: ${failed.error}`);
   const [cluster, kubelet, proxy, dns, record = {}] = mapNames.map((name) =>
@@ -139,7 +138,7 @@ function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
   const body = [
     `ln -s ${adminKubeconfig} out/admin.conf`,
     'phase upload-config all --dry-run',
-    ...addOnsOf(p).map((one) => `echo ---; phase addon ${one} --print-manifest`),
+    ...addOnsOf(p.cluster).map((one) => `echo ---; phase addon ${one} --print-manifest`),
   ];
   return renderQuery(inputOf(p, sources, seen, live), sources.patches, body.join('\n'), '', onlyReports(p));
 }
@@ -169,7 +168,7 @@ export function queries(p: Params, sources: Sources, seen: Seen): readonly Obser
     file(p.cluster.encryption_file),
     ...(p.before === undefined ? [] : apiServer),
     mapsQuery,
-    ...addOnsOf(p).map(workloadOf),
+    ...addOnsOf(p.cluster).map(workloadOf),
     ...pods,
     ...(p.state === 'upgraded' ? [kubeNodesQuery(undefined)] : []),
   ];
@@ -301,7 +300,7 @@ function changingAll(
 /** The plan has one change for each of these, in this order. */
 const targetsOf = (p: Params, { comparisons }: ComparedCluster): readonly ClusterTarget[] =>
   p.state === 'upgraded'
-    ? addOnsOf(p)
+    ? addOnsOf(p.cluster)
     : comparisons.flatMap((one) => (changesOf(one, erasesEdits(p)).length > 0 ? one.target : []));
 
 function applying(p: Params, sources: Sources, seen: Seen): Plan {

@@ -7,10 +7,10 @@ import { type Answer, answered, type KubeletProcess, unanswered } from '../../su
 
 /**
  * Compares the kubelet that runs with the one that its unit would start. The unit and its environment may hold secrets, so
- * only the flags that tie kubelet to its Node are printed.
+ * only the flags that tie kubelet to its Node and its cluster are printed.
  */
 const script = String.raw`real() { [ -z "$2" ] || echo "$1 $(readlink -f "$2")"; }
-flags() { grep -v '^ *[#;]' | grep -aoE -e '--(config|kubeconfig|hostname-override|node-ip)[= ][^ "]*' | sed "s/^--/$1 /; s/=/ /"; }
+flags() { grep -v '^ *[#;]' | grep -aoE -e '--(config|kubeconfig|hostname-override|node-ip|cluster-dns)[= ][^ "]*' | sed "s/^--/$1 /; s/=/ /"; }
 pid=$(systemctl show --property MainPID --value kubelet) || exit
 unit=$(systemctl cat kubelet 2>/dev/null)
 start=$(printf '%s\n' "$unit" | sed -n 's/^ExecStart=[-+!@]*//p' | tail -n 1)
@@ -25,6 +25,12 @@ echo "name "${nodeNameWord}
 echo "boot $(cat /proc/sys/kernel/random/boot_id)"`;
 
 export const kubeletProcessQuery = attempt(command(['/bin/sh', '-c', script], { answers: 'any' }));
+
+/** Returns the first server of --cluster-dns of the running kubelet, which overrides its configuration. */
+export function dnsFlagOf(seen: Seen): string | undefined {
+  const found = seen.maybe(kubeletProcessQuery);
+  return found?.answered === true ? /^has cluster-dns ([\da-f.:]+)/im.exec(found.fact.stdout)?.[1] : undefined;
+}
 
 /** `hasPackages` says whether hlb upgrades kubelet through its package. */
 export function kubeletProcessOf(seen: Seen, hasPackages: boolean): Answer<KubeletProcess> {

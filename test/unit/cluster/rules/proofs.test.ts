@@ -187,6 +187,16 @@ describe('health is shown', () => {
       'w1 -: .*"-A FORWARD -j DROP" comes before',
     ],
     ['a containerd without CRI', worker({}, { lacks_cri: true }), 'w1 -: its containerd runs without the CRI plugin'],
+    [
+      'a kubelet that gives its pods a dead DNS server',
+      {
+        states: {
+          cp1: having({ dns: { server: '10.96.0.10', answers: true } }),
+          w1: having({ dns: { server: '10.96.0.53', answers: false } }),
+        },
+      },
+      'w1 -: the DNS server 10.96.0.53 does not resolve .* Other nodes use 10.96.0.10',
+    ],
     ['an unavailable APIService', metrics, 'cp1 -: the APIService v1.metrics is unavailable'],
   ])('or fails with %s', async (_, one, line) => {
     expect(await found(one)).toEqual([starting(`broken ${line}`)]);

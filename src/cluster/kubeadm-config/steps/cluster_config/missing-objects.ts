@@ -11,7 +11,7 @@ import { adminBinding, problemsToRepair } from '../../../control-plane/kubeadm-o
 import { inSystem } from '../../../network/host/kube-proxy.ts';
 import { addOnWorkloads, NamedObject, nameOf, readObjects } from '../../../survey/host/cluster-objects.ts';
 import { type Ask, queriesOf, readWith } from '../../../workloads/host/workloads.ts';
-import { hasAddOn, rejection } from '../../documents.ts';
+import { addOnsOf, rejection } from '../../documents.ts';
 import { Mapping } from '../../fields.ts';
 import type { Patch } from '../../files.ts';
 import { rejected, renderQuery, type SettingsParams, withKubeadmInput } from '../../host/kubeadm-render.ts';
@@ -30,16 +30,13 @@ export interface Rendering extends SettingsParams {
 const readerOf = (seen: Seen) => (ask: Ask) =>
   readObjects(ask, certificateFingerprints(caText(seen.maybe(clusterCaQuery))));
 
-const addOnsOf = ({ cluster }: Rendering) =>
-  (['kube-proxy', 'coredns'] as const).filter((one) => hasAddOn(cluster, one));
-
 function renderQueryOf(p: Rendering) {
   // In a dry run, kubeadm looks for its kubeconfig in the directory of its output.
   const body = [
     `ln -s ${adminKubeconfig} out/admin.conf`,
     'phase upload-config all --dry-run',
     'phase bootstrap-token --dry-run',
-    ...addOnsOf(p).map((one) => `echo ---; phase addon ${one} --print-manifest`),
+    ...addOnsOf(p.cluster).map((one) => `echo ---; phase addon ${one} --print-manifest`),
   ];
   return renderQuery(p.input, p.patches, body.join('\n'));
 }
@@ -122,7 +119,7 @@ export function completing(p: Rendering, seen: Seen, written: readonly string[] 
   const namesFor = (addOn: string) => problems.flatMap(({ purpose, objects }) => (purpose === addOn ? objects : []));
   const changes = [
     ...[...rendered].flatMap(([name, object]) => (names.includes(name) ? writing(name, object) : [])),
-    ...addOnsOf(p).flatMap((addOn) => refreshing(p, addOn, namesFor(addOn))),
+    ...addOnsOf(p.cluster).flatMap((addOn) => refreshing(p, addOn, namesFor(addOn))),
   ];
   return plan(changes, { then });
 }

@@ -4,6 +4,7 @@ import { answersAt } from '../../../../host/condition.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { isKubeletConfig, kubeletConfigIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
+import { dnsFlagOf } from '../../../kubelet/host/kubelet-process.ts';
 import { rivalManifests } from '../../../control-plane/rules.ts';
 import type { NodeHealth } from '../../state.ts';
 import { isHaproxy } from '../../../settings/topology.ts';
@@ -68,8 +69,9 @@ const asksDns = ({ cluster, mayHaveJoined }: HealthSubject): boolean => mayHaveJ
 function dnsOf(subject: HealthSubject, seen: Seen) {
   // A node without an API has a finding that comes first, and the operator should not wait for this one too.
   if (subject.missedEndpoint && seen.maybe(endpointQuery(subject))?.met !== true) return undefined;
-  const { clusterDNS: [server] = [], clusterDomain: domain = '' } =
+  const { clusterDNS: [configured] = [], clusterDomain: domain = '' } =
     kubeletConfigIn(asksDns(subject) ? textOf(seen, kubeletFile) : '', KubeletDns) ?? {};
+  const server = dnsFlagOf(seen) ?? configured;
   return server === undefined || domain === ''
     ? undefined
     : { server, query: dnsQuery(server, domain, subject.seconds) };
