@@ -73,8 +73,9 @@
         code: kubelet/unreachable
         reason: >-
           the API server cannot reach its kubelet, so "kubectl logs" and "kubectl exec" fail: {{ due_kubelet.problem }}.
-          {{ 'kubelet has no usable serving certificate. Look for its request with "kubectl get csr", and for serverTLSBootstrap in /var/lib/kubelet/config.yaml'
-          if 'tls: ' in due_kubelet.problem else 'Check the port 10250 between the hosts, and the permissions of the API server' }}
+          {% if 'tls: ' in due_kubelet.problem %}kubelet has no usable serving certificate. Look for its request with "kubectl get csr",
+          and for serverTLSBootstrap in /var/lib/kubelet/config.yaml{% else %}Check the port 10250 between the hosts, and the permissions
+          of the API server{% endif %}
   when:
     - due_kubelet.problem | default('') != '' and 'MethodNotAllowed' not in due_kubelet.problem
     - hlb_node.allow | intersect(['kubelet/unreachable', 'api/unproven']) | length == 0
