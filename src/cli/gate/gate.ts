@@ -1,4 +1,4 @@
-import { allowableCodes, clusterFaults } from '../../cluster/judge/finding-codes.ts';
+import { allowableCodes, traitsOf } from '../../cluster/judge/finding-codes.ts';
 import { blockingFaults, covers, repairs, type Request, unfinished, unmetNeed } from '../../cluster/operations/gate.ts';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import type { Finding } from '../../cluster/judge/finding.ts';
@@ -254,7 +254,7 @@ function remedyLines({ halted, findings = [] }: Stop, { given, paint }: GateOpti
   const isAllowable =
     halted === 'refused' && codes.length > 0 && codes.every(([code]) => allowableCodes.includes(code));
   const overrides = codes.map(
-    ([code, names]) => advised`--allow ${clusterFaults.includes(code) ? code : `${code}=${names.join(',')}`}`,
+    ([code, names]) => advised`--allow ${traitsOf(code).isOfCluster ? code : `${code}=${names.join(',')}`}`,
   );
   return [
     ...workOf(findings).flatMap((one, index) => itemLines(one, given, `${index + 1}. `, paint)),

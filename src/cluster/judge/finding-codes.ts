@@ -55,23 +55,6 @@ export const faults = {
 } as const;
 export type Fault = keyof typeof faults;
 
-type Dependent = 'joins' | 'restarts' | 'upgrades' | 'nothing';
-
-/** With these faults the cluster works for now, so each blocks only the operations that depend on what is broken. */
-export const blocksOnly: Readonly<Record<string, Dependent>> = {
-  'api/no-join': 'joins',
-  'host/unproven': 'restarts',
-  'kubelet/cannot-restart': 'restarts',
-  'kubelet/other-program': 'upgrades',
-  'node/pressure': 'upgrades',
-  'pods/api-service': 'upgrades',
-  'pods/cannot-start': 'upgrades',
-  'pods/no-forwarding': 'upgrades',
-  'node/not-joined': 'nothing',
-} satisfies Partial<Record<Fault, Dependent>>;
-
-export const leavesClusterWorking = (code = ''): boolean => code in blocksOnly;
-
 /** What the steps of an operation refuse unless the operator allows it. */
 export const risks = {
   'host/lost': 'A machine that does not answer stays off for good, so a removal or a recovery may go on without it.',
@@ -103,42 +86,61 @@ export const risks = {
 /** `change:NAME` lets hlb remove, stop or replace a package, a unit or a file of the operator. */
 export type Code = Fault | keyof typeof risks | `${'change' | 'drain/downtime' | 'drain/disruption-budget'}:${string}`;
 
-/** With these, hlb would sign invalid certificates or change the wrong cluster or Node. */
-const neverAllowed: readonly string[] = [
-  'host/clock',
-  'host/kubespray',
-  'host/other-cluster',
-  'node/wrong-name',
-  'certificates/ca-expired',
-  'etcd/lost-data',
-  'etcd/split',
-] satisfies Code[];
+/** How a code differs from the usual fault, which is of one host, blocks every operation, and can be allowed. */
+interface Traits {
+  /** The cluster works for now, so the fault blocks only the operations that depend on what is broken. */
+  readonly blocksOnly?: 'joins' | 'restarts' | 'upgrades' | 'nothing';
+  /** The survey reports it on its contact, whichever control plane that is. */
+  readonly isOfCluster?: true;
+  /** The guards judge it for each batch, and a run that was interrupted leaves it behind for the next one. */
+  readonly isLeftByStop?: true;
+  /** The host works until its next restart, so the fault must not hide later findings once it is allowed. */
+  readonly isLatent?: true;
+  /** `never`: hlb would sign invalid certificates, or change the wrong cluster or Node. `by host`: it never applies to all. */
+  readonly allowed?: 'never' | 'by host';
+}
 
-export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code) => !neverAllowed.includes(code));
+const traits: Readonly<Record<string, Traits>> = {
+  'host/unreachable': { allowed: 'by host' },
+  'host/lost': { allowed: 'by host' },
+  'host/clock': { allowed: 'never' },
+  'host/missing-files': { isLatent: true },
+  'host/kubespray': { allowed: 'never' },
+  'host/other-cluster': { allowed: 'never' },
+  'host/other-keys': { isLatent: true },
+  'host/unproven': { blocksOnly: 'restarts' },
+  'node/not-joined': { blocksOnly: 'nothing' },
+  'node/pressure': { blocksOnly: 'upgrades' },
+  'node/wrong-name': { allowed: 'never' },
+  'node/unknown': { allowed: 'by host' },
+  'node/reinstalled': { allowed: 'by host' },
+  'node/not-ready': { isLeftByStop: true },
+  'kubelet/cannot-restart': { blocksOnly: 'restarts' },
+  'kubelet/other-program': { blocksOnly: 'upgrades' },
+  'manifest/duplicate': { isLatent: true },
+  'certificates/ca-expired': { allowed: 'never' },
+  'api/unavailable': { isLeftByStop: true },
+  'api/endpoint': { isLeftByStop: true },
+  'api/missing-objects': { isOfCluster: true },
+  'api/no-join': { isOfCluster: true, blocksOnly: 'joins' },
+  'api/other-cluster': { isOfCluster: true },
+  'api/unproven': { isOfCluster: true },
+  'api/no-leader': { isOfCluster: true },
+  'etcd/unknown-member': { isOfCluster: true },
+  'etcd/lost-data': { isOfCluster: true, allowed: 'never' },
+  'etcd/read-only': { isOfCluster: true },
+  'etcd/no-quorum': { isOfCluster: true },
+  'etcd/split': { isOfCluster: true, allowed: 'never' },
+  'pods/cannot-start': { blocksOnly: 'upgrades' },
+  'pods/no-forwarding': { blocksOnly: 'upgrades' },
+  'pods/no-dns': { isOfCluster: true },
+  'pods/no-service': { isLeftByStop: true },
+  'pods/api-service': { isOfCluster: true, blocksOnly: 'upgrades' },
+  'pods/webhook': { isOfCluster: true },
+} satisfies Partial<Record<Code, Traits>>;
 
-/** The survey reports these on its contact, whichever control plane that is. */
-export const clusterFaults: readonly string[] = [
-  'api/missing-objects',
-  'api/no-join',
-  'api/no-leader',
-  'api/other-cluster',
-  'api/unproven',
-  'etcd/lost-data',
-  'etcd/no-quorum',
-  'etcd/read-only',
-  'etcd/split',
-  'etcd/unknown-member',
-  'pods/api-service',
-  'pods/no-dns',
-  'pods/webhook',
-] satisfies Fault[];
+export const traitsOf = (code = ''): Traits => traits[code] ?? {};
 
-/** These say something about particular machines, so they never apply to all. */
-export const codesWithHosts: readonly string[] = [
-  'host/unreachable',
-  'host/lost',
-  'node/unknown',
-  'node/reinstalled',
-] satisfies Code[];
+export const allowableCodes = Object.keys({ ...faults, ...risks }).filter((code) => traitsOf(code).allowed !== 'never');
 
 export const allows = (node: { readonly allow: readonly string[] }, code: Code): boolean => node.allow.includes(code);

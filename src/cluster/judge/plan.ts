@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
-import { type Fault, leavesClusterWorking } from './finding-codes.ts';
+import { type Fault, traitsOf } from './finding-codes.ts';
 import { ClusterState, type NodeState, type ProjectState } from '../survey/state.ts';
 import { reversibleUpgrade, waysOn } from '../upgrade/reversible.ts';
 import * as controlPlane from '../control-plane/rules.ts';
@@ -292,7 +292,7 @@ function withApi(ofHosts: Passing, views: readonly NodeView[], isAllowed: IsAllo
     fault('api/no-join', objects.impossibleJoin),
   ];
   const all = [...findings, ...findingsOf(ofObjects, views), ...findingsOf(dueRules, passed)];
-  const mayStopServices = (one: Finding): boolean => !isAllowed(one) && !leavesClusterWorking(one.code);
+  const mayStopServices = (one: Finding): boolean => !isAllowed(one) && traitsOf(one.code).blocksOnly === undefined;
   return {
     findings: isBroken(all.filter(mayStopServices)) ? all : [...all, ...judgeServices(passed, isAllowed)],
     passed,
@@ -325,13 +325,6 @@ interface Passing {
   readonly passed: readonly NodeView[];
 }
 
-/** A host works with these until its next restart, so one that is allowed must not hide the findings of later steps. */
-const latentFaults: readonly string[] = [
-  'manifest/duplicate',
-  'host/missing-files',
-  'host/other-keys',
-] satisfies Fault[];
-
 function passing(steps: readonly Rule[], start: Passing): Passing {
   return steps.reduce<Passing>(({ findings, passed }, rule) => {
     const found = findingsOf([rule], passed);
@@ -341,7 +334,7 @@ function passing(steps: readonly Rule[], start: Passing): Passing {
     const passes = ({ node, state }: NodeView, code = stopped.get(node.name)): boolean =>
       code === undefined ||
       (code === 'kubelet/cannot-restart' && state.kubelet_healthy) ||
-      (latentFaults.includes(code) && node.allow.includes(code));
+      (traitsOf(code).isLatent === true && node.allow.includes(code));
     return { findings: [...findings, ...found], passed: passed.filter((view) => passes(view)) };
   }, start);
 }

@@ -1,4 +1,4 @@
-import { blocksOnly, clusterFaults, type Fault } from '../judge/finding-codes.ts';
+import { traitsOf } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from '../judge/finding.ts';
@@ -20,9 +20,6 @@ export function covers(list: readonly string[], code = ''): boolean {
   return names.some((name) => list.includes(`${name}`)) && !names.some((name) => list.includes(`!${name}`));
 }
 
-/** The guards judge these for each batch, and a run that was interrupted leaves them behind for the next one. */
-const leftByStop: readonly Fault[] = ['api/unavailable', 'api/endpoint', 'node/not-ready', 'pods/no-service'];
-
 const isBroken = ({ kind }: Finding): boolean => kind === 'broken';
 
 export const repairs = ({ operation, hosts }: Request, { host, playbook, code }: Finding): boolean =>
@@ -32,11 +29,12 @@ export const repairs = ({ operation, hosts }: Request, { host, playbook, code }:
 const removes = ({ operation, hosts }: Request, { host, code = '' }: Finding): boolean =>
   operation.removes !== undefined &&
   hosts?.has(host) === true &&
-  ![...clusterFaults, 'host/other-cluster'].includes(code);
+  !traitsOf(code).isOfCluster &&
+  code !== 'host/other-cluster';
 
 /** Reports whether an operation depends on what a fault has broken. */
 function dependsOn({ name, joins, removes: removed }: Operation, code = ''): boolean {
-  const scope = blocksOnly[code];
+  const scope = traitsOf(code).blocksOnly;
   if (scope === 'joins') return joins !== undefined;
   if (scope === 'restarts') return joins === undefined && removed === undefined;
   return scope === undefined || (scope === 'upgrades' && name === 'upgrade.yml');
@@ -48,13 +46,14 @@ function dependsOn({ name, joins, removes: removed }: Operation, code = ''): boo
  */
 export function blockingFaults(request: Request, findings: readonly Finding[]): readonly Finding[] {
   const { despite, stops } = request.operation;
-  const tolerated = [...despite, ...(stops === undefined ? [] : leftByStop)];
+  const tolerates = (code = ''): boolean =>
+    covers(stops !== undefined && traitsOf(code).isLeftByStop ? [...despite, code] : despite, code);
   const broken = findings.filter(isBroken);
   const own = broken.findIndex((one) => repairs(request, one));
   return broken
     .slice(0, own === -1 ? undefined : own)
     .filter(({ code }) => dependsOn(request.operation, code))
-    .filter((one) => one.code === 'host/kubespray' || !(covers(tolerated, one.code) || removes(request, one)));
+    .filter((one) => one.code === 'host/kubespray' || !(tolerates(one.code) || removes(request, one)));
 }
 
 /** Returns the findings that show that an operation has not succeeded: its own work, and the faults that it has caused. */
@@ -72,7 +71,8 @@ export function unfinished(
     if (covers(request.operation.repairs, one.code) && repairs(request, one)) return true;
     if (known.has(keyOf(one))) return repairs(request, one);
     // A drain may interrupt the only pod of an APIService, and a restore may bring back the Node of a host that has left.
-    if (one.code === 'node/unknown' || ['upgrades', 'nothing'].includes(blocksOnly[one.code ?? ''] ?? '')) return false;
+    if (one.code === 'node/unknown' || ['upgrades', 'nothing'].includes(traitsOf(one.code).blocksOnly ?? ''))
+      return false;
     // A fault hides the other faults of its host, and those of DNS and leaders, so these may be old.
     if (known.size > 0 && (!(one.host in before.working) || covers(['pods', 'api/no-leader'], one.code))) return false;
     // With "network_plugin: none", the operator installs the network afterwards.

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { oneSlipAway } from '../../core/near.ts';
-import { allowableCodes, codesWithHosts } from '../judge/finding-codes.ts';
+import { allowableCodes, traitsOf } from '../judge/finding-codes.ts';
 import { commaSeparated, integer } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
@@ -16,7 +16,7 @@ const allowance = z.string().superRefine((input, context) => {
   if (code === 'drain/disruption-budget') expect(`one budget, as ${code}:NAMESPACE/NAME,`);
   else if (!allowableCodes.includes(code) && !/^change:.|^drain\/(downtime|disruption-budget):[^/]+\/[^/]+$/.test(code))
     expect(`a code that can be allowed, such as ${oneSlipAway(code, allowableCodes) ?? 'api/downtime'},`);
-  else if (hosts === undefined ? codesWithHosts.includes(code) : !/^[^*!&~@]+$/.test(hosts.join()))
+  else if (hosts === undefined ? traitsOf(code).allowed === 'by host' : !/^[^*!&~@]+$/.test(hosts.join()))
     expect(`the names of hosts, as ${code}=NAME,`);
 });
 
