@@ -26,10 +26,6 @@ function problemText(paths: readonly string[], health: NodeHealth | undefined): 
 const reissuing = (problem: string): Work =>
   repairing('credentials', `${problem}. hlb can make that again from the other files of the host`);
 
-const canSign = ({ state: { certificates } }: NodeView): boolean =>
-  // kubeadm reports nothing while a certificate is damaged, and the repair checks the keys itself.
-  !certificates.answered || certificates.value.leaves.every(({ renewable }) => renewable);
-
 export const controlPlaneFiles: Rule = (view) => {
   const { node, state } = view;
   if (!node.is_control_plane || !state.control_plane) return undefined;
@@ -39,7 +35,7 @@ export const controlPlaneFiles: Rule = (view) => {
     return replacingMember(view, `it lacks ${kubeletKubeconfig}. Put the files back if you have them`);
   if (own.length === 0) return undefined;
   const problem = problemText(own, state.health);
-  return canReissue(own, unusable, canSign(view))
+  return canReissue(own, [...unusable, ...(state.health?.external_keys ?? [])])
     ? reissuing(problem)
     : replacingMember(view, `${problem}. Put the files back from a copy. Until then, do not restart the host`);
 };
@@ -58,7 +54,7 @@ export const kubeletFiles: Rule = (view) => {
   const problem = `its kubelet cannot start again: ${problemText(own, state.health)}`;
   const local = own.filter((path) => path !== kubeletCertificate);
   if (local.length === 0) return repairing('kubelet_certificate', problem);
-  const work: Work = canReissue(local, unusable, false)
+  const work: Work = canReissue(local, unusable)
     ? reissuing(problem)
     : { kind: 'broken', reason: `${problem}. Copy ${clusterCa} there from a control plane` };
   // A join would take a control plane without kubelet.conf for a new one, so this must block joins too.

@@ -9,17 +9,14 @@ export function phaseOf(path: string): string | undefined {
   return path.startsWith(pki) && stemOf(path) in issuers ? `certs ${stemOf(path).replace('/', '-')}` : undefined;
 }
 
-/**
- * Reports whether a host can make all these files again from the others that it has. `unusable` are all its missing and
- * damaged files, and `canSign` says whether it has the keys of the CAs.
- */
-export function canReissue(paths: readonly string[], unusable: readonly string[], canSign: boolean): boolean {
-  const has = (path: string): boolean => !unusable.includes(path);
+/** Reports whether a host can make all these files again from the others. `lacking` are all that it lacks or cannot use. */
+export function canReissue(paths: readonly string[], lacking: readonly string[]): boolean {
+  const has = (path: string): boolean => !lacking.includes(path);
   return paths.every((path) => {
     // kubelet.conf embeds the CA, and is itself written from it.
     if (path === clusterCa) return has(kubeletKubeconfig);
     if (path === `${pki}/sa.pub`) return has(`${pki}/sa.key`);
     if (isOfKubelet(path)) return path !== kubeletCertificate;
-    return canSign && phaseOf(path) !== undefined;
+    return phaseOf(path) !== undefined && has(`${pki}/${issuers[stemOf(path)] ?? 'ca'}.key`);
   });
 }

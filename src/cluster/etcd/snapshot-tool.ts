@@ -7,6 +7,9 @@ export interface SnapshotTool {
   readonly image: string;
 }
 
+/** Matches an image whose etcdctl has the snapshot commands. It is also a pattern of "grep -E". */
+export const imageWithEtcdctl = /:v?3\.5\./;
+
 /**
  * Kubernetes built the images before 3.5.23-0 and 3.6.5-0 itself, with only etcd and etcdctl. In 3.5, etcdctl has the
  * commands of etcdutl. In 3.6 it has lost them, so those versions need etcd's own image, which is in the same repository.
@@ -15,7 +18,7 @@ export interface SnapshotTool {
 export function snapshotToolOf(etcdImage: string): SnapshotTool {
   const image = fullImageName(etcdImage);
   const [, repository, tag = ''] = /^([^@]*):([^/@:]*)(?:@.*)?$/.exec(etcdImage) ?? [];
-  if (/^v?3\.5\./.test(tag)) return { program: 'etcdctl', image };
+  if (imageWithEtcdctl.test(`:${tag}`)) return { program: 'etcdctl', image };
   const version = /^(3\.6\.[0-4])-\d+$/.exec(tag)?.[1];
   return { program: 'etcdutl', image: version === undefined ? image : fullImageName(`${repository}:v${version}`) };
 }

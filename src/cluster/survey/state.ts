@@ -102,6 +102,8 @@ const NodeHealth = z.object({
   missing_files: z.array(z.string()).exactOptional(),
   /** What is wrong with those that it has, by path. */
   damaged_files: z.record(z.string(), z.string()).exactOptional(),
+  /** The keys of CAs that a control plane does without, as with an external CA. */
+  external_keys: z.array(z.string()).exactOptional(),
   has_kubelet_certificate: z.literal(true).exactOptional(),
   /** The fingerprints of the keys that all control planes must share, by the file that publishes each. */
   shared_keys: z.record(z.string(), z.array(z.string())).exactOptional(),

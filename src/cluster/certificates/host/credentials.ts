@@ -9,6 +9,7 @@ import {
   type Credential,
   type Credentials,
   damagedAmong,
+  issuers,
   kubeletFilesIn,
   kubeletServingFiles,
   pki,
@@ -71,5 +72,11 @@ function controlPlaneFilesIn(manifests: readonly string[]): readonly string[] {
 /** `manifests` are the texts of the control plane's static pods; none on a worker. */
 export function unusableCredentials(files: Credentials, manifests: readonly string[]) {
   const needed = [...new Set([...controlPlaneFilesIn(manifests), ...kubeletFilesIn(files)])];
-  return { missing: needed.filter((path) => !files.has(path)), damaged: damagedAmong(needed, files) };
+  const signingKeys =
+    manifests.length === 0 ? [] : [...new Set(Object.values(issuers))].map((ca) => `${pki}/${ca}.key`);
+  return {
+    missing: needed.filter((path) => !files.has(path)),
+    damaged: damagedAmong(needed, files),
+    externalKeys: signingKeys.filter((path) => !files.has(path) && !needed.includes(path)),
+  };
 }

@@ -16,7 +16,7 @@ import { components, hlbDirectory } from '../../kubeadm-config/files.ts';
 import { kubeadmVersion, withKubeadmInput } from '../../kubeadm-config/host/kubeadm-render.ts';
 import { ClusterModel, NodeModel } from '../../settings/model.ts';
 import { configuredEndpoint } from '../../settings/topology.ts';
-import { issuers, kubeletServingFiles, pki, stemOf } from '../credentials.ts';
+import { kubeletServingFiles, pki, stemOf } from '../credentials.ts';
 import { credentialsOf, credentialsQuery, innerFunction, unusableCredentials } from '../host/credentials.ts';
 import { canReissue, phaseOf } from '../reissue.ts';
 
@@ -88,13 +88,9 @@ export default defineStep({
     const files = credentialsOf(seen);
     if (!files.answered) return refuse(`The certificates and keys of the host cannot be checked: ${files.reason}`);
     const manifests = components.flatMap((one) => manifestText(one, seen) ?? []);
-    const { missing, damaged } = unusableCredentials(files.value, manifests);
+    const { missing, damaged, externalKeys } = unusableCredentials(files.value, manifests);
     const unusable = [...missing, ...Object.keys(damaged)];
-    const canSign = (path: string): boolean => {
-      const key = `${pki}/${issuers[stemOf(path)] ?? 'ca'}.key`;
-      return files.value.has(key) && !unusable.includes(key);
-    };
-    const paths = unusable.filter((path) => canReissue([path], unusable, canSign(path)));
+    const paths = unusable.filter((path) => canReissue([path], [...unusable, ...externalKeys]));
     if (paths.length > 0) return plan([reissuing(p, seen, paths)]);
     return unusable.length === 0
       ? plan([], { why: 'the certificates and kubeconfigs can be used' })

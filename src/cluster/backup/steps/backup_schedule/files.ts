@@ -8,6 +8,7 @@ import { quote, quoteAll } from '../../../../host/quote.ts';
 import { type Layout, packing } from '../../host/backup-archive.ts';
 import { manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { needsChecksum, needsRoom } from '../../../etcd/host/etcd-files.ts';
+import { imageWithEtcdctl } from '../../../etcd/snapshot-tool.ts';
 import { unitFileText } from '../../../../modules/lib/unit-file.ts';
 
 export const ScheduleCluster = BackupCluster.extend(
@@ -26,7 +27,7 @@ const workFolder = '/var/lib/hlb/scheduled-backup';
 
 /**
  * The file `.made` lists the backups of the timer in their order, and no other file is removed. Old ones go before the hook
- * runs, so that a hook that always fails does not fill the disk.
+ * runs, so that a hook that always fails does not fill the disk. The script outlives upgrades, so it reads etcd's image itself.
  */
 const script = (
   cluster: ScheduleCluster,
@@ -49,7 +50,7 @@ file=${backupFolder}/scheduled-$(date -u +%Y%m%dT%H%M%SZ)-$(uname -n).tar.gz.age
 e endpoint health && e --command-timeout=600s snapshot save "$inside" || exit
 ${needsChecksum('"$made"')}
 # The images of etcd 3.5 check a database with etcdctl, and those from 3.6.5 on with etcdutl. The ones between cannot.
-if grep -Eq 'image: .*:v?3\.5\.' ${manifestQueryOf('etcd').path}; then ${crictl} exec "$c" etcdctl snapshot status "$inside" || exit
+if grep -Eq 'image: .*${imageWithEtcdctl.source}' ${manifestQueryOf('etcd').path}; then ${crictl} exec "$c" etcdctl snapshot status "$inside" || exit
 elif ${crictl} exec "$c" etcdutl version >/dev/null 2>&1; then ${crictl} exec "$c" etcdutl snapshot status "$inside" || exit; fi
 mv -- "$made" "$w/etcd.db" || exit
 ${packing(workFolder, cluster, layout)}

@@ -106,6 +106,7 @@ export function proofsOf(
     ...(hasCertificate && { has_kubelet_certificate: true }),
     ...(missing.length > 0 && { missing_files: missing }),
     ...(unusable && Object.keys(unusable.damaged).length > 0 && { damaged_files: unusable.damaged }),
+    ...(unusable && unusable.externalKeys.length > 0 && { external_keys: unusable.externalKeys }),
     ...(files && manifests.length > 0 && { shared_keys: sharedKeysIn(files) }),
     ...(kubelet?.answered === true && { kubelet: kubelet.value }),
     ...(addresses && { addresses: addresses.map(({ address }) => address) }),
