@@ -5,6 +5,7 @@ import { wrapped } from '../../core/wrapped.ts';
 import { shellQuote } from '../../python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
 import { variableText } from '../input/extra-vars.ts';
+import { nextCommand, optionsForOperation } from '../play/next-command.ts';
 import { blockingIn, type DueWork } from './collect.ts';
 import type { Margin } from './margins.ts';
 
@@ -12,9 +13,10 @@ export interface PreviewedWork extends DueWork {
   readonly margin?: Margin;
 }
 
-/** Returns the command that does the work alone. `options` are the operator's own, such as `-i inventory`. */
-export function commandOf({ playbook, command, limit, allow, vars }: DueWork, options: string): string | undefined {
-  if (playbook === undefined) return command?.startsWith('hlb ') ? `${command} ${options}`.trimEnd() : command;
+/** Returns the command that does the work alone. `given` are the operator's options, such as `-i inventory`. */
+export function commandOf({ playbook, command, limit, allow, vars }: DueWork, given: string): string | undefined {
+  if (playbook === undefined) return command?.startsWith('hlb ') ? nextCommand(command, given) : command;
+  const options = optionsForOperation(given, [playbook], allow);
   const words = Object.entries(vars).map(([name, value]) => shellQuote(variableText(name, value)));
   const override = allow === undefined ? '' : `--allow ${shellQuote(allow)}`;
   const hosts = limit === undefined ? '' : `--limit ${shellQuote(limit)}`;
@@ -37,6 +39,10 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
   const due = work.filter((one) => one.kind === 'due');
   const optional = work.filter((one) => one.kind === 'optional');
   const limit = due[0]?.limit && `--limit ${shellQuote(due[0].limit)}`;
+  const ofAll = optionsForOperation(
+    options,
+    due.flatMap(({ playbook }) => playbook ?? []),
+  );
   const drift = work.filter((one) => one.kind === 'drift');
   const nothingDue =
     drift.length === 0
@@ -45,7 +51,7 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
   return [
     due.length === 0 ? nothingDue : `${counted(due.length, 'playbook')} pending, in this order:`,
     ...due.flatMap((one, index) => itemLines(one, options, `${index + 1}. `, paint)),
-    ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', options, limit].filter(Boolean).join(' ')}`]),
+    ...(due.length === 0 ? [] : ['', `All of them: ${['hlb apply', ofAll, limit].filter(Boolean).join(' ')}`]),
     ...driftLines(drift, options, paint),
     ...(optional.length === 0
       ? []

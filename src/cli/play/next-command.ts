@@ -3,7 +3,29 @@ import { covers } from '../../cluster/operations/gate.ts';
 /** These allowances describe the machines, so every later command on this cluster needs them too. */
 const lasting = ['host/unreachable', 'node/unknown', 'unsupported'];
 /** These accept the loss of data or of hand edits, or vouch for a file or a machine. They hold for one operation only. */
-const oneTime = ['host/lost', 'node/reinstalled', 'backup', 'drift', 'upgrade/downgrade'];
+const oneTime = ['host/lost', 'node/reinstalled', 'backup', 'change', 'drift', 'upgrade/downgrade'];
+
+/** These playbooks install software or apply settings, so they meet hand edits and what the operator has installed. */
+const configuring = [
+  'add-control-plane.yml',
+  'add-worker.yml',
+  'bootstrap.yml',
+  'configure.yml',
+  'migrate-balancers.yml',
+  'move-endpoint.yml',
+  'rotate-ca.yml',
+  'rotate-encryption-key.yml',
+  'upgrade.yml',
+];
+
+/** The playbooks whose pending work depends on a one-time allowance. A repair that needs one brings its own. */
+const readers: Readonly<Record<string, readonly string[]>> = {
+  change: configuring,
+  drift: configuring,
+  'node/reinstalled': ['add-worker.yml', 'bootstrap.yml'],
+  'backup/two-cas': ['upgrade.yml'],
+  'upgrade/downgrade': ['upgrade.yml'],
+};
 
 /** A word of a shell command, with its quotes. */
 const shellWord = /(?:'[^']*'|"[^"]*"|[^\s'"])+/g;
@@ -16,15 +38,21 @@ function withAllowances(options: string, isNeeded: (code: string) => boolean): s
   return words.filter((_, at) => !isDropped(at) && !isDropped(at - 1)).join(' ');
 }
 
-/** Returns the operator's options for a different operation, such as a repair. */
-export const optionsForOperation = (given: string): string =>
-  withAllowances(given, (code) => code !== 'change' && !covers(oneTime, code));
+/**
+ * Returns the operator's options for a different operation, such as a repair, or for the `playbooks` that a plan lists. `own` is
+ * an allowance that the command has already.
+ */
+export function optionsForOperation(given: string, playbooks: readonly string[] = [], own?: string): string {
+  const read = Object.keys(readers).filter((code) => playbooks.some((one) => readers[code]?.includes(one)));
+  return withAllowances(given, (code) => code !== own && (covers(read, code) || !covers(oneTime, code)));
+}
 
-/** Adds those of the operator's options that it needs to the command that follows a successful run. */
+/** Adds those of the operator's options that it needs to a command that hlb advises. */
 export function nextCommand(next: string, given: string): string {
-  // An upgrade that is finished or undone meets the refusals of its first half again. "hlb kubeconfig" has no --allow.
+  const hasAllow = !/^hlb (collect|kubeconfig|ping)\b/.test(next);
+  // An upgrade that is finished or undone meets the refusals of its first half again.
   const options = next.startsWith('hlb upgrade')
     ? optionsForOperation(given)
-    : withAllowances(given, (code) => !next.startsWith('hlb kubeconfig') && covers(lasting, code));
+    : withAllowances(given, (code) => hasAllow && covers(lasting, code));
   return `${next} ${options}`.trimEnd();
 }

@@ -57,3 +57,37 @@ describe('hlb plan', () => {
     ]);
   });
 });
+
+describe('a listed command', () => {
+  const given = '--allow host/lost=cp2 --allow drift/settings --allow upgrade/downgrade --allow host/unreachable=w2';
+  const commandsOf = (...work: readonly Partial<DueWork>[]) =>
+    dueText(
+      work.map((one) => ({ kind: 'due', vars: {}, hosts: [{ host: 'w1', reason: 'why' }], ...one })),
+      given,
+      painter(false),
+    ).flatMap((line) => /hlb \w+( [^"]*)?$/.exec(line)?.[0] ?? []);
+
+  it('has only the one-time allowances that its playbook reads, and "hlb apply" those of all', () => {
+    expect(commandsOf({ playbook: 'configure.yml' }, { playbook: 'renew-certificates.yml' })).toEqual([
+      'hlb play configure.yml --allow drift/settings --allow host/unreachable=w2',
+      'hlb play renew-certificates.yml --allow host/unreachable=w2',
+      'hlb apply --allow drift/settings --allow host/unreachable=w2',
+    ]);
+  });
+
+  it.each<[Partial<DueWork>, string]>([
+    [
+      { playbook: 'remove-worker.yml', allow: 'host/lost=w1' },
+      'hlb play remove-worker.yml --allow host/unreachable=w2 --allow host/lost=w1',
+    ],
+    [
+      { playbook: 'configure.yml', allow: 'drift/settings' },
+      'hlb play configure.yml --allow host/unreachable=w2 --allow drift/settings',
+    ],
+    [{ command: 'hlb doctor' }, 'hlb doctor --allow host/unreachable=w2'],
+    [{ command: 'hlb ping w1' }, 'hlb ping w1'],
+    [{ command: 'hlb collect --output offline' }, 'hlb collect --output offline'],
+  ])('for %o is "%s"', (work, command) => {
+    expect(commandsOf({ kind: 'broken', ...work })).toEqual([command]);
+  });
+});
