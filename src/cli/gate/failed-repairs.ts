@@ -14,10 +14,10 @@ type Cluster = Pick<ClusterModel, 'cluster_name' | 'inventory_dir'>;
 
 /** Remembers on the controller which remedies have run without effect, so that they are not advised again. */
 export interface FailedRepairs {
-  /** Notes the findings that the next operation is to repair. */
-  readonly begin: (cluster: Cluster, findings: readonly Finding[]) => void;
-  /** Records that this operation has failed. One that was interrupted is to be run again, and stays advised. */
-  readonly fail: () => void;
+  /** Notes the findings that the next operation is to repair. `hasChanged` reports whether it has touched a host so far. */
+  readonly begin: (cluster: Cluster, findings: readonly Finding[], hasChanged: () => boolean) => void;
+  /** Records that this operation has failed. One that has stopped before its first change has tried nothing, and stays advised. */
+  readonly fail: (when: 'midway' | 'at the end') => void;
   /** Marks the findings whose remedy has failed, and forgets the failures whose fault is gone. */
   readonly mark: (cluster: Cluster, findings: readonly Finding[]) => readonly Finding[];
 }
@@ -46,14 +46,17 @@ export function createFailedRepairs(system: Pick<System, 'env' | 'home' | 'clock
       mkdirSync(dirname(pathOf(cluster)), { recursive: true, mode: 0o700 });
       writeFileSync(pathOf(cluster), JSON.stringify(Object.fromEntries(entries)));
     });
-  let running: { readonly cluster: Cluster; readonly keys: readonly string[] } | undefined;
+  let running:
+    | { readonly cluster: Cluster; readonly keys: readonly string[]; readonly hasChanged: () => boolean }
+    | undefined;
   return {
-    begin: (cluster, findings) => {
-      running = { cluster, keys: findings.filter(({ kind }) => kind === 'broken').map(keyOf) };
+    begin: (cluster, findings, hasChanged) => {
+      running = { cluster, keys: findings.filter(({ kind }) => kind === 'broken').map(keyOf), hasChanged };
     },
-    fail: () => {
-      const { cluster, keys = [] } = running ?? {};
+    fail: (when) => {
+      const { cluster, keys = [], hasChanged } = running ?? {};
       running = undefined;
+      if (when === 'midway' && hasChanged?.() !== true) return;
       const added = keys.map((key) => [key, system.clock.now()] as const);
       if (cluster !== undefined && added.length > 0) write(cluster, [...read(cluster), ...added]);
     },

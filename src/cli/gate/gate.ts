@@ -133,17 +133,18 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
   const request = { operation, hosts: run.options.limit };
   const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);
   if (blocking.length > 0) return refusal(name, `It is blocked by ${summaryOf(blocking)}`, blocking);
+  const changes = changesOf(run);
   if (!check)
     failedRepairs.begin(
       cluster,
       findings.filter((one) => one.playbook === name && repairs(request, one)),
+      () => changesOf(run) > changes,
     );
   run.survey = fromData({ ...judged, findings });
   run.subject = { cluster: cluster.cluster_name, version: cluster.kubernetes_version };
   if (operation.danger !== 'read-only')
     for (const message of findingTexts(findings.filter(({ kind }) => kind === 'warning')))
       run.options.emit({ type: 'warning', at: run.options.clock.now(), message });
-  const changes = changesOf(run);
   const latest = { judged, changes };
   return { ...request, cluster, surveyed, before: judged, changes, latest, checked: new Set(), isConfirmed: false };
 }
@@ -212,7 +213,7 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
     }
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
     if (clock.monotonic() >= deadline) {
-      options.failedRepairs.fail();
+      options.failedRepairs.fail('at the end');
       return { halted: 'failed', message, findings: options.failedRepairs.mark(admitted.cluster, findings) };
     }
     if (round === 2)

@@ -118,7 +118,7 @@ export async function execute(
       },
       gate,
     );
-    if (exitCode === exitCodes.failed) failedRepairs.fail();
+    if (exitCode === exitCodes.failed) failedRepairs.fail('midway');
     hasSucceeded = exitCode === exitCodes.ok && options.check !== true;
     return exitCode;
   } catch (error) {

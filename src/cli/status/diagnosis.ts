@@ -12,6 +12,7 @@ import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { ClusterStatus } from '../../ha/cluster-status.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { type DueWork, workOf } from '../due/collect.ts';
+import type { FailedRepairs } from '../gate/failed-repairs.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
 import type { StatusOptions } from './options.ts';
@@ -94,24 +95,31 @@ export function createDiagnosing(
   run: RunContext,
   play: Play | undefined,
   { watch }: StatusOptions,
+  failedRepairs: FailedRepairs,
 ): () => Promise<Diagnosis> {
   const { clock } = run.options;
   let last: { readonly at: number; readonly found: Diagnosis } | undefined;
   return async () => {
     if (play === undefined) return { backups: new Map(), broken: [], failed: [], lost: [] };
     if (last === undefined || clock.monotonic() - last.at > validMs)
-      last = { found: await diagnose(run, play, watch === true ? 0 : undefined), at: clock.monotonic() };
+      last = { found: await diagnose(run, play, failedRepairs, watch === true ? 0 : undefined), at: clock.monotonic() };
     return last.found;
   };
 }
 
-async function diagnose(run: RunContext, play: Play, patience: number | undefined): Promise<Diagnosis> {
+async function diagnose(
+  run: RunContext,
+  play: Play,
+  failedRepairs: FailedRepairs,
+  patience: number | undefined,
+): Promise<Diagnosis> {
   const { options, pool } = run;
   const backups = new Map<string, LastBackup | undefined>();
   const hosts = await surveyedHosts(run, play);
   if (!hosts.ok) return { backups, broken: [], failed: [{ host: 'all', reason: hosts.error }], lost: [] };
   const judged = await survey(hosts.value, options.forks, patience);
-  const { findings, joined } = judged;
+  const cluster = hosts.value[0]?.cluster;
+  const findings = cluster === undefined ? judged.findings : failedRepairs.mark(cluster, judged.findings);
   const failed: { host: string; reason: string }[] = [];
   const kept = new Map<string, readonly KeptFolder[]>();
   const emit = (event: Event): void => {
@@ -123,7 +131,7 @@ async function diagnose(run: RunContext, play: Play, patience: number | undefine
     if (event.failure !== undefined) failed.push({ host: event.host, reason: event.failure.message });
   };
   // A new state for each host, since one that has failed would take no part in the next play.
-  await runPlay({ ...createRunContext({ ...options, emit, limit: new Set(joined) }), pool }, play);
+  await runPlay({ ...createRunContext({ ...options, emit, limit: new Set(judged.joined) }), pool }, play);
   const lost = hosts.value.flatMap(({ node }) => (node.skipped && !node.is_control_plane ? node.name : []));
   return {
     backups,

@@ -3,6 +3,7 @@ import { type ObservedCluster, observeCluster } from '../../engine/rollout/obser
 import { observedCluster } from '../../guards/cluster/observed.ts';
 import { type ClusterStatus, clusterStatus } from '../../ha/cluster-status.ts';
 import type { System } from '../../system/system.ts';
+import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
@@ -33,7 +34,7 @@ export async function status(options: StatusOptions, given: string, system: Syst
     if (!sight.ok) return refuse([problem('cli/nothing-to-ask', sight.error.message)]);
     const described = clusterOf(sight.value.cluster.hosts);
     if (!described.ok) return refuse([problem('cli/nothing-to-ask', described.error)]);
-    const diagnose = createDiagnosing(run, second, options);
+    const diagnose = createDiagnosing(run, second, options, createFailedRepairs(system));
     const observe = async () => withDiagnosis(await diagnose(), await lookNow(sight.value, options.min));
     return show(observe, { options, given, system, redactor: input.redactor, signal });
   });

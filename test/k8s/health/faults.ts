@@ -206,7 +206,8 @@ systemctl daemon-reload; systemctl restart kubelet`,
 printf '[Service]\\nRestart=no\\nEnvironment=KUBELET_CONFIG_ARGS=--wrong\\n' >${dropIn}; systemctl daemon-reload`,
       );
       await exits(2, 'play repair-nodes.yml -e return_seconds=5');
-      expect(await exits(3, 'plan')).toContain('repair-nodes.yml has not repaired this');
+      for (const command of ['plan', 'status'])
+        expect(await exits(3, command)).toContain('repair-nodes.yml has not repaired this');
     },
     cause: /^w1: its kubelet does not run. The last error of kubelet is: .*--wrong/,
     byHand: withoutDropIn('w1'),

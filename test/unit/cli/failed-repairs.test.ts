@@ -6,25 +6,30 @@ import { workOf } from '../../../src/cli/due/collect.ts';
 import { commandOf } from '../../../src/cli/due/text.ts';
 import { createFailedRepairs } from '../../../src/cli/gate/failed-repairs.ts';
 
-it('A remedy that has failed is not advised again, until its fault has been gone', () => {
+const cluster = { cluster_name: 'prod', inventory_dir: '/project' };
+const fault = {
+  host: 'w1',
+  kind: 'broken',
+  code: 'kubelet/down',
+  playbook: 'repair-nodes.yml',
+  reason: 'down',
+} as const;
+
+function controller() {
   const home = mkdtempSync(join(tmpdir(), 'hlb-repairs-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const repairs = () => createFailedRepairs({ env: {}, home, clock: { now: () => 1 } });
-  const cluster = { cluster_name: 'prod', inventory_dir: '/project' };
-  const fault = {
-    host: 'w1',
-    kind: 'broken',
-    code: 'kubelet/down',
-    playbook: 'repair-nodes.yml',
-    reason: 'down',
-  } as const;
   const advice = (of: typeof cluster, ...findings: readonly object[]) =>
     workOf(repairs().mark(of, findings)).map((one) => commandOf(one, '') ?? one.advice);
+  return { repairs, advice };
+}
 
+it('A remedy that has failed is not advised again, until its fault has been gone', () => {
+  const { repairs, advice } = controller();
   const run = repairs();
-  run.begin(cluster, [fault]);
+  run.begin(cluster, [fault], () => true);
   expect(advice(cluster, fault)).toEqual(['hlb play repair-nodes.yml']);
-  run.fail();
+  run.fail('midway');
   expect(advice({ ...cluster, cluster_name: 'test' }, fault)).toEqual(['hlb play repair-nodes.yml']);
   expect(advice(cluster, { ...fault, reason: 'down, with another log' }, { ...fault, host: 'w2' })).toEqual([
     expect.stringMatching(/^repair-nodes.yml has not repaired this/),
@@ -32,4 +37,15 @@ it('A remedy that has failed is not advised again, until its fault has been gone
   ]);
   expect(advice(cluster)).toEqual([]);
   expect(advice(cluster, fault)).toEqual(['hlb play repair-nodes.yml']);
+});
+
+it.each([
+  ['stays advised if it has stopped before its first change', 'midway', /^hlb play repair-nodes.yml/],
+  ['is withdrawn if it has run all its steps, and found nothing to change', 'at the end', /has not repaired this/],
+] as const)('A remedy %s', (_, when, expected) => {
+  const { repairs, advice } = controller();
+  const run = repairs();
+  run.begin(cluster, [fault], () => false);
+  run.fail(when);
+  expect(advice(cluster, fault)).toEqual([expect.stringMatching(expected)]);
 });
