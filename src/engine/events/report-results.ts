@@ -152,7 +152,7 @@ export function createResultReporter(
     },
     done: (call, result) => {
       finished.set(call, result.outcome);
-      if (result.isUntouched === true || result.outcome === 'ok' || result.outcome === 'skipped') begun.delete(call);
+      if (!mayHaveChanged(call, result)) begun.delete(call);
       earlier?.use(earlierHosts, keyOf(call));
       const interim = result.outcome === 'ok' || result.outcome === 'changed' ? interimOf(call) : undefined;
       if (interim?.isOver === true && journal.hasInterims()) {
@@ -163,7 +163,7 @@ export function createResultReporter(
       const { outcome } = result;
       const kept = resultToSave(call, result, isOnce(call));
       const sealed = kept === undefined || inside.handler ? {} : { sealed: journal.key.seal(kept) };
-      const partial = outcome === 'failed' && begun.has(call) && { partial: true };
+      const partial = outcome !== 'changed' && begun.has(call) && { partial: true };
       journal.write([
         { kind: 'result', at: clock.now(), host: host.name, task: keyOf(call), outcome, ...sealed, ...partial },
       ]);
@@ -172,7 +172,7 @@ export function createResultReporter(
     task: (index, result, notified) => {
       count(host, result, inside);
       const own = [...intended].filter((call) => call.index === index);
-      const isPartial = isUncountedFailure(result) && own.some((call) => begun.has(call));
+      const isPartial = isUncounted(result) && own.some((call) => begun.has(call));
       if (isPartial) host.partialChanges += 1;
       const [task] = own.map((call) => call.task);
       // After a lost connection or an interrupt, it is unknown what the host has done, so its handlers stay pending.
@@ -239,9 +239,15 @@ function resultToSave(
   return isOnce ? { changed: outcome === 'changed' } : undefined;
 }
 
+/** `failed_when` or a later attempt can make "ok" of a call that failed midway. With `changed_when`, the playbook decides. */
+function mayHaveChanged({ task }: Call, { outcome, isUntouched }: CallResult): boolean {
+  if (outcome === 'ok') return isUntouched === false && task.changedWhen === undefined;
+  return outcome !== 'skipped' && isUntouched !== true;
+}
+
 /** As in Ansible, `changed` counts a failure only if it is ignored and its result says so. */
-const isUncountedFailure = ({ outcome, ignored, result }: TaskResult): boolean =>
-  outcome === 'unreachable' || (outcome === 'failed' && !(ignored && result['changed'] === true));
+const isUncounted = ({ outcome, ignored, result }: TaskResult): boolean =>
+  outcome === 'ok' || outcome === 'unreachable' || (outcome === 'failed' && !(ignored && result['changed'] === true));
 
 function count(host: HostState, result: TaskResult, inside: Inside): void {
   const { counts } = host;

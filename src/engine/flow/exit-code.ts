@@ -28,6 +28,7 @@ export function createExitCode(options: {
       // A change that has failed may have been made in part.
       if (event.type === 'host-result' || event.type === 'item-result')
         isUntouched &&= event.outcome !== 'changed' && (event.failure === undefined || !sent.has(event.taskId));
+      if (event.type === 'host-result' && event.partial === true) isUntouched = false;
       if (event.type === 'guard-verdict') refused ||= event.verdict === 'refuse';
       else if (event.type === 'host-result') pending ||= event.outcome === 'changed' || event.outcome === 'unknown';
     },

@@ -79,7 +79,10 @@ export interface CallResult {
   readonly effects: readonly Effect[];
   readonly note?: string;
   readonly changes: readonly Change[];
-  /** Set if the call failed, and its outcomes show that no change has reached the host. */
+  /**
+   * Set if the call or an earlier attempt failed: whether the outcomes show that no change has reached the host. It stays when
+   * `failed_when` hides the failure.
+   */
   readonly isUntouched?: boolean;
   /** Set if a plan was made in check mode. */
   readonly disruption?: PlanDisruption;

@@ -32,14 +32,17 @@ export async function retried(
   if (!delay.ok) return failedCall(call.item, templateFailure(delay.error));
   const most = 1 + Math.max(0, retries.value ?? defaultRetries) * shell.timeoutFactor;
   const delayMs = 1000 * Math.max(0, delay.value ?? defaultDelaySeconds);
+  let hasFailedMidway = false;
   for (let attempt = 1; ; attempt += 1) {
     const next = await executeCalls([call], shell).next();
     if (next.done === true) throw new Error('A call ended without a result');
     if (next.value.kind === 'lost') return { lost: next.value.failure };
     const came = next.value.result;
+    hasFailedMidway ||= came.isUntouched === false;
     // `changed_when` and `failed_when` can read `attempts` too.
     const result = await judges.judge({
       ...came,
+      ...(hasFailedMidway && { isUntouched: false }),
       result: { ...came.result, ...(most > 1 ? { attempts: attempt } : {}) },
     });
     // Without retries Ansible does not look at `until`.
