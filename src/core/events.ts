@@ -167,6 +167,8 @@ const GuardVerdict = fields({
   verdict: z.enum(['pass', 'wait', 'refuse']),
   /** The verdict with its numbers: `weakest node w2 keeps 2 of 3 backends, needs 1`. */
   message: text,
+  /** True if the batch stops the API, and passes because the operator has accepted that. */
+  downtime: z.literal(true).exactOptional(),
 });
 export type GuardVerdict = z.output<typeof GuardVerdict>;
 

@@ -74,9 +74,17 @@ export function createWatch(
   const awaited = new Map<string, string>();
   const report = (judged: readonly Judged[]): boolean => {
     awaited.clear();
-    for (const { guard, verdict, message, help } of judged) {
+    for (const { guard, verdict, message, help, downtime } of judged) {
       const text = help === undefined || verdict === 'pass' ? message : `${message}. ${help}`;
-      emit({ type: 'guard-verdict', at: clock.now(), playId, guard, verdict, message: text });
+      emit({
+        type: 'guard-verdict',
+        at: clock.now(),
+        playId,
+        guard,
+        verdict,
+        message: text,
+        ...(downtime && { downtime }),
+      });
     }
     return judged.every(({ verdict }) => verdict === 'pass');
   };

@@ -244,6 +244,32 @@ describe('the folded log', () => {
     expect(lines).toContain('Failed from w1 to https://10.96.0.1:443: 4 (no connection)');
   });
 
+  describe('gives no margin if the API', () => {
+    const live = (count: number): Event => ({
+      type: 'api-backends',
+      at: 0,
+      playId: 'p1',
+      nodes: [{ node: 'w1', live: count }],
+    });
+    const verdict = { type: 'guard-verdict', at: 0, playId: 'p1', guard: 'api_backends', message: 'down' } as const;
+    const accepted: Event = { ...verdict, verdict: 'pass', downtime: true };
+    const marginOf = (...events: readonly Event[]) =>
+      shown([playStart(), ...events, runEnd({})]).find((line) => line.startsWith('Lowest margin'));
+
+    it.each<[string, readonly Event[]]>([
+      ['had no live server at the start', [live(0), live(0), live(1)]],
+      ['failed before the first change', [live(1), apiRequests({ failedAsBefore: 4, withoutApi: ['w1'] })]],
+      ['was stopped as the operator has accepted', [live(1), accepted, live(0), live(1)]],
+      ['failed during accepted downtime', [live(1), apiRequests({ failedInDowntime: 4, withoutApi: ['w1'] })]],
+    ])('%s', (_, events) => {
+      expect(marginOf(...events)).toBeUndefined();
+    });
+
+    it('was down at the start, unless it is lost again', () => {
+      expect(marginOf(live(0), live(1), live(0))).toBe('Lowest margin: 0 live API backends on w1');
+    });
+  });
+
   it('says after a check how to make the changes', () => {
     const changes = task('t1', 'Configure', ['w1'], { w1: { outcome: 'changed' } });
     const lines = shown([runStart(true), playStart(['w1']), ...changes, runEnd({ w1: counts({ changed: 1 }) })], {
