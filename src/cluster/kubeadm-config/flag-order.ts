@@ -8,6 +8,9 @@ function unsortedFlags(flags: readonly Flag[]): readonly Flag[] {
   });
 }
 
+export const unsortedWords = (flags: readonly Flag[]): readonly string[] =>
+  unsortedFlags(flags).map(({ name, value }) => `--${name}=${value}`);
+
 /**
  * Returns the patches that give repeated flags the operator's order, by the suffix of their file. Before v1.36, kubeadm
  * sorts such flags by value, although the order matters: the first `service-account-issuer` signs the tokens.
@@ -16,7 +19,7 @@ function unsortedFlags(flags: readonly Flag[]): readonly Flag[] {
  * appends them: https://github.com/kubernetes/community/blob/master/contributors/devel/sig-api-machinery/strategic-merge-patch.md
  */
 export function flagOrderPatches(container: string, flags: readonly Flag[]): readonly (readonly [string, object])[] {
-  const words = unsortedFlags(flags).map(({ name, value }) => `--${name}=${value}`);
+  const words = unsortedWords(flags);
   if (words.length === 0) return [];
   return [
     [

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { patchesDirectory } from '../../kubeadm-config/files.ts';
+import { kubeletOrderRestored } from '../../kubeadm-config/host/kubelet-flag-order.ts';
+import { kubeletFlagsIn } from '../../kubeadm-config/node.ts';
 import { ignoredErrorsParam, skipFlag } from '../../membership/host/kubeadm-run.ts';
 import { isOlder, minorOf, sameVersion } from '../versions.ts';
 import { file } from '../../../host/ask.ts';
@@ -9,9 +11,10 @@ import { run } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
 import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
-import { adminKubeconfig, kubeletKubeconfig, preflightFlag } from '../../../module/kubernetes.ts';
+import { adminKubeconfig, kubeletFlagsFile, kubeletKubeconfig, preflightFlag } from '../../../module/kubernetes.ts';
 import { clusterVersionOf, clusterVersionQuery } from '../../survey/host/cluster-state.ts';
 import { versionQueries, versionsOf } from '../../survey/host/node-state.ts';
+import { textOf, textQuery } from '../../../modules/lib/probe.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
@@ -24,6 +27,7 @@ type Params = z.output<typeof params>;
 
 const admin = file(adminKubeconfig);
 const patches = file(patchesDirectory);
+const kubeletFlags = textQuery(kubeletFlagsFile);
 
 /** A worker has only its kubelet's kubeconfig, which may read the configuration of the cluster. */
 const kubeconfigOf = (seen: Seen): string => (seen(admin).exists ? adminKubeconfig : kubeletKubeconfig);
@@ -51,7 +55,13 @@ export default defineStep({
   params,
   farReaching: true,
   convergence: () => 'always',
-  observe: (_, seen) => [admin, patches, ...versionQueries, ...(seen.maybe(admin) ? [configQuery(seen)] : [])],
+  observe: (_, seen) => [
+    admin,
+    patches,
+    kubeletFlags,
+    ...versionQueries,
+    ...(seen.maybe(admin) ? [configQuery(seen)] : []),
+  ],
   plan: (p, seen) => {
     const [cluster, versions] = [clusterVersionOf(seen(configQuery(seen))), versionsOf(seen)];
     if (!cluster.answered) return refuse(cluster.reason);
@@ -60,7 +70,8 @@ export default defineStep({
     const { kubeadm } = versions.value;
     if (p.command === 'node' && !sameVersion(cluster.value, p.version))
       return refuse(`The cluster is ${cluster.value}: "apply" comes first, on one control plane`);
-    if (minorOf(kubeadm) === minorOf(p.version) && !isOlder(kubeadm, p.version)) return plan([upgrade(p, seen)]);
+    if (minorOf(kubeadm) === minorOf(p.version) && !isOlder(kubeadm, p.version))
+      return plan([upgrade(p, seen), ...kubeletOrderRestored(kubeletFlagsIn(textOf(seen, kubeletFlags)))]);
     return refuse(`Expected kubeadm ${p.version}, found ${kubeadm}`, { help: 'Install it, then run this again' });
   },
 });

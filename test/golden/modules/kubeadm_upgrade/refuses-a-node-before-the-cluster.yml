@@ -1,6 +1,7 @@
 rounds: 2
 params: { command: node, version: v1.34.9 }
 host:
+  - { ask: {"kind": "file", "path": "/var/lib/kubelet/kubeadm-flags.env"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": false} }

@@ -1,6 +1,7 @@
 rounds: 2
 params: { command: apply, version: v1.35.1 }
 host:
+  - { ask: {"kind": "file", "path": "/var/lib/kubelet/kubeadm-flags.env"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": true} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": true, "content": "    image: registry.k8s.io/etcd:3.6.5-0\n"} }

@@ -1,6 +1,7 @@
 rounds: 2
 params: { command: node, version: v1.34.9 }
 host:
+  - { ask: {"kind": "file", "path": "/var/lib/kubelet/kubeadm-flags.env"}, fact: {"exists": true, "content": "KUBELET_KUBEADM_ARGS=\"--cluster-dns=10.0.0.2 --cluster-dns=10.0.0.1\"\n"} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/hlb/patches"}, fact: {"exists": true, "type": "directory"} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/admin.conf"}, fact: {"exists": false} }
   - { ask: {"kind": "file", "path": "/etc/kubernetes/manifests/etcd.yaml"}, fact: {"exists": false} }
@@ -21,3 +22,12 @@ changes:
     detach: true
     timeoutMs: 900000
     summary: kubeadm upgrade node
+  - kind: run
+    shell: |-
+      file='/var/lib/kubelet/kubeadm-flags.env' wanted=$(printf '%s\n' '--cluster-dns=10.0.0.2' '--cluster-dns=10.0.0.1')
+      flags() { sed -n 's/^KUBELET_KUBEADM_ARGS="\(.*\)"$/\1/p' "$file" | tr ' ' '\n' | grep -xF "$@" -e "$wanted"; }
+      [ "$(flags -c)" = 2 ] && [ "$(flags)" != "$wanted" ] || exit 0
+      cp -p -- "$file" "$file.hlb-new" &&
+      printf 'KUBELET_KUBEADM_ARGS="%s"\n' "$({ flags -v; printf '%s\n' "$wanted"; } | paste -sd ' ' -)" >"$file.hlb-new" &&
+      mv -f -- "$file.hlb-new" "$file"
+    summary: restore the order of kubelet's repeated flags

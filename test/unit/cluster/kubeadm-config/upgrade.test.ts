@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import upgrade from '../../../../src/cluster/kubeadm-config/steps/kubeadm_config/upgrade.ts';
-import { onNode, printed, recorded } from './recorded.ts';
+import { fileFact, onNode, printed, recorded } from './recorded.ts';
 
 const version = 'v1.34.3';
 const running = /image: (\S+)/.exec(recorded(version, 'plain', 'etcd.yaml'))?.[1];
@@ -8,9 +8,9 @@ const words =
   'kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s --namespace=kube-system get pods --selector=component=etcd';
 const query = [...words.split(' '), '--output=jsonpath={.items[*].spec.containers[0].image}'];
 
-async function scriptOf(state: string, images = ''): Promise<string> {
+async function scriptOf(state: string, images = '', ...facts: readonly object[]): Promise<string> {
   const { changes } = await onNode(
-    { version, host: [printed(query, images)] },
+    { version, host: [printed(query, images), ...facts] },
     { state, stored_version: 'v1.33.4' },
     upgrade,
   );
@@ -36,4 +36,9 @@ it('only a container that starts after the old ones have stopped can count as a 
 
 it('the last member keeps the new etcd from its start, since it may join and fail afterwards', async () => {
   expect(await scriptOf('upgraded')).toMatch(/keep the new etcd.*start etcd/);
+});
+
+it('kubelet restarts only after its repeated flags have the order again that kubeadm may have lost', async () => {
+  const flags = fileFact('/var/lib/kubelet/kubeadm-flags.env', 'KUBELET_KUBEADM_ARGS="--dns=b --dns=a"\n');
+  expect(await scriptOf('upgraded', '', flags)).toMatch(/kubeadm upgrade.*restore the order.*kubelet.service/);
 });

@@ -235,8 +235,8 @@ export const controlPlaneRecovered = (manifests: Dependents, seconds: number): T
 export function controlPlaneReplaced(next: {
   readonly former: Dependents;
   readonly manifests: Dependents;
-  /** Undefined if kubelet keeps running. Otherwise it writes kubelet's files for the new version. */
-  readonly configureKubelet: Change | undefined;
+  /** Undefined if kubelet keeps running. Otherwise they write kubelet's files for the new version. */
+  readonly configureKubelet: readonly Change[] | undefined;
   /** Whether etcd may return to its old version after the new one has started. */
   readonly restoresEtcd: boolean;
   readonly records: readonly Change[];
@@ -253,7 +253,7 @@ export function controlPlaneReplaced(next: {
   const transaction = withSaved('control-plane', {
     do: [
       save('control-plane', [kubeletConfig, kubeletFlagsFile, ...all.map((one) => manifestQueryOf(one).path)]),
-      ...(configureKubelet === undefined ? [] : [configureKubelet]),
+      ...(configureKubelet ?? []),
       ...stopping(all, seconds),
       ...[...manifests].map(([one, text]) => writeFile(stoppedQueryOf(one).path, contentOf(text), { mode: 0o600 })),
       ...all.map(cleanedUp),

@@ -24,6 +24,7 @@ import {
   sourceNeeds,
   sourcesOf,
 } from '../../host/kubeadm-render.ts';
+import { kubeletOrderRestored } from '../../host/kubelet-flag-order.ts';
 import { kubectlQuery } from '../../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../../modules/lib/step.ts';
 import * as observed from './observed.ts';
@@ -124,11 +125,13 @@ function replacing(p: Params, sources: Sources, seen: Seen): Plan {
   );
   if (obstacles.length > 0) return refuse(obstacles.join('\n'));
   const kubelet = node.comparisons.filter(({ target }) => target === 'kubelet' && p.state === 'upgraded');
+  const { kubeletFlags } = observed.liveDocuments(p, sources, seen);
   return plan([
     controlPlaneReplaced({
       former,
       manifests: new Map([...former, ...replaced]),
-      configureKubelet: p.state === 'upgraded' ? kubeletConfigured(p) : undefined,
+      configureKubelet:
+        p.state === 'upgraded' ? [kubeletConfigured(p), ...kubeletOrderRestored(kubeletFlags)] : undefined,
       // etcd keeps its old storage format while one member has the old version: https://etcd.io/docs/v3.6/upgrades/upgrade_3_6/
       restoresEtcd:
         seen(etcdImages)
