@@ -218,3 +218,12 @@
           Reinstall the lost control planes before they reach the network again, and run "hlb plan"
       run_once: true
       when: not ansible_check_mode
+
+    # A later key was only on the lost control planes, so nothing shows whether there was one.
+    - name: Show that a retired encryption key may be in use again
+      debug:
+        msg: >-
+          The Secrets are encrypted with the key of the backup. If you have rotated that key since {{ backup_opened.manifest.created }},
+          run "hlb play rotate-encryption-key.yml -e rotate_after=0"
+      run_once: true
+      when: not ansible_check_mode and backup_opened.manifest.encryption_file != ''

@@ -17,8 +17,18 @@ const highestRevision = 8e15;
  * Returns the revision at which a restored etcd begins. `known` are the revisions that could be read, and `now` is in seconds.
  * The time in microseconds grows faster than any etcd writes, so it is above a revision that cannot be read, and above what a
  * million restores that add `revisionBump` each can have left.
+ *
+ * `replacedAt` has, for each host, the times at which earlier restores have replaced its data. If the clock is behind the last of
+ * them, each counts as one `revisionBump` after that time, since the restores of a wrong clock do not advance it.
  */
-export function restoredRevision(known: readonly number[], now: number): number {
+export function restoredRevision(
+  known: readonly number[],
+  now: number,
+  replacedAt: readonly (readonly number[])[] = [],
+): number {
   const raised = known.map((revision) => revision + revisionMargin);
-  return Math.min(Math.max(Math.floor(now) * 1_000_000, ...raised), highestRevision);
+  const last = Math.max(0, ...replacedAt.flat());
+  const bumps = now > last ? 0 : Math.max(0, ...replacedAt.map(({ length }) => length));
+  const byTime = Math.floor(Math.max(now, last)) * 1_000_000 + bumps * revisionBump;
+  return Math.min(Math.max(byTime, ...raised), highestRevision);
 }

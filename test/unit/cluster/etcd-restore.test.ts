@@ -22,6 +22,17 @@ describe('the revision of a restored etcd', () => {
     expect(restoredRevision([], now + 120)).toBeGreaterThan(second + 500);
   });
 
+  it('is above that of the last restore, although the clock is behind it and nothing can be read', () => {
+    const first = restoredRevision([], now);
+    const second = restoredRevision([], now - 86_400, [[now], []]);
+    expect(second).toBeGreaterThan(first + 100_000_000);
+    expect(restoredRevision([], now - 86_000, [[now, now - 86_400], []])).toBeGreaterThan(second + 100_000_000);
+  });
+
+  it('does not run ahead of a clock that is right', () => {
+    expect(restoredRevision([], now + 60, [[now - 60, now]])).toBe(restoredRevision([], now + 60));
+  });
+
   it('stays an exact number whatever a clock or a host says', () => {
     for (const revision of [restoredRevision([Number.MAX_SAFE_INTEGER], now), restoredRevision([], now * 100)])
       expect(Number.isSafeInteger(revision + 100_000 * revisionBump)).toBe(true);

@@ -54,7 +54,14 @@ const params = z.strictObject({
     'With `staged`: a text that is the same on each host and new for each restore. It gives the cluster a new id, so that it rejects former members',
   ),
   live: withDefault(
-    computed(z.array(z.object({ revision: answer(z.int(), 'The newest revision of the member').optional() }))),
+    computed(
+      z.array(
+        z.object({
+          revision: answer(z.int(), 'The newest revision of the member').optional(),
+          replaced_at: z.array(z.int()).default([]),
+        }),
+      ),
+    ),
     [],
     'With `numbered`: the results of `etcd_data` of all members',
   ),
@@ -194,7 +201,13 @@ export default defineStep({
   result: (p, seen, _plan, outcomes, _inputs, context) => {
     if (p.state === 'numbered') {
       const known = p.live.flatMap(({ revision }) => (revision?.answered === true ? revision.value : []));
-      return { revision: restoredRevision(known, context.now) };
+      return {
+        revision: restoredRevision(
+          known,
+          context.now,
+          p.live.map((one) => one.replaced_at),
+        ),
+      };
     }
     const done = outcomes.findLast(({ status }) => status !== 'skipped');
     if (done?.status === 'failed') return { stderr: done.stderr.trim() };

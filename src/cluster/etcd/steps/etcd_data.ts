@@ -20,6 +20,7 @@ import {
   dataOnHost,
   etcdutlFunction,
   keptPath,
+  keptPrefix,
   type Member,
   memberOf,
   statusIn,
@@ -109,6 +110,16 @@ const manifests = components.flatMap((one) => [manifestQueryOf(one), stoppedQuer
 const dataOf = (seen: Seen): string => dataOnHost(seen) ?? dataInPod(seen);
 const memberQuery = (seen: Seen) => file(`${dataOf(seen)}/member`);
 
+/** ls fails if the pattern matches nothing. */
+const keptQuery = (seen: Seen) =>
+  attempt(command(['/bin/sh', '-c', `ls -d -- ${quote(keptPrefix(dataOf(seen)))}*`], { answers: 'any' }));
+
+/** A restore must not fail for lack of these times, which only guard against a wrong clock. */
+function replacedAt(seen: Seen): readonly number[] {
+  const found = seen(keptQuery(seen));
+  return [...(found.answered ? found.fact.stdout : '').matchAll(/\.before-(\d{10})$/gm)].map(([, at]) => Number(at));
+}
+
 function revisionOnDisk(seen: Seen): EtcdData['revision'] {
   if (dataOnHost(seen) === undefined) return unanswered('the manifest of etcd is damaged');
   if (!seen(memberQuery(seen)).exists) return answered(0);
@@ -162,6 +173,10 @@ export default defineStep({
   params,
   returns: z.object({
     ...EtcdData.partial().shape,
+    replaced_at: z.array(z.int()).readonly().optional().meta({
+      description:
+        'When restores and recoveries have replaced the data, by the folders that they have left, in seconds since the epoch',
+    }),
     kept: z.string().optional().meta({ description: 'With `fenced`: the folder with the data and the manifests' }),
   }),
   farReaching: true,
@@ -171,7 +186,8 @@ export default defineStep({
     if (first.some((one) => seen.maybe(one) === undefined)) return first;
     const member = memberOf(seen);
     const readsDisk = p.state === 'inspected' && member !== undefined && runningOf(seen) === undefined;
-    return [...first, memberQuery(seen), ...(readsDisk ? [diskQuery(member)] : [])];
+    const kept = p.state === 'inspected' ? [keptQuery(seen)] : [];
+    return [...first, memberQuery(seen), ...kept, ...(readsDisk ? [diskQuery(member)] : [])];
   },
   plan: (p, seen, _inputs, context) => {
     if (p.state === 'inspected') return plan([], { why: 'the data was only read' });
@@ -184,6 +200,7 @@ export default defineStep({
     return {
       ...(runningOf(seen) ?? { ...silent, revision: revisionOnDisk(seen) }),
       damaged: isDamagedOnDisk(seen),
+      replaced_at: replacedAt(seen),
       ca: [...certificateFingerprints(caText(seen(clusterCaQuery)))],
     };
   },
