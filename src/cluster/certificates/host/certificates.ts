@@ -41,6 +41,12 @@ export type Expiration = z.output<typeof Expiration>;
 export const expirationWords = ['kubeadm', 'certs', 'check-expiration', '-o', 'json'];
 export const expirationQuery = command(expirationWords, { timeoutMs: 60_000, answers: 'any' });
 
+/** kubeadm waits ten seconds or more for an API that is down, and then takes the defaults that it takes here at once. */
+export const offlineExpirationQuery = command([...expirationWords, '--kubeconfig=/dev/null'], {
+  timeoutMs: 60_000,
+  answers: 'any',
+});
+
 /** Parses kubeadm's JSON, which may follow other output. */
 export function expirationIn(stdout: string): Expiration | undefined {
   const begin = `\n${stdout}`.lastIndexOf('\n{');

@@ -34,7 +34,7 @@ const readyQuery = ({ cluster, node }: Params) =>
   http(`https://${endpointText(node.node_address, cluster.api_port)}/readyz`, { ...ofThisCluster, timeoutMs: 10_000 });
 
 function queriesOf(p: Params) {
-  if (restarts(p)) return [...componentQueries, readyQuery(p)];
+  if (restarts(p)) return [...componentQueries(), readyQuery(p)];
   return p.operation === 'upgrade' ? versionQueries : [rebootQuery];
 }
 

@@ -11,7 +11,13 @@ import { attempt, command, containers, file, http, wait } from '../../../host/as
 import type { CommandFact, Observation } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
 import { kubeletConfig, manifestsDirectory } from '../../../module/kubernetes.ts';
-import { daysLeft, expirationOf, expirationQuery, places } from '../../certificates/host/certificates.ts';
+import {
+  daysLeft,
+  expirationOf,
+  expirationQuery,
+  offlineExpirationQuery,
+  places,
+} from '../../certificates/host/certificates.ts';
 import { flagIn, imageIn, manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { complaintOf } from '../../../modules/lib/kubectl.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
@@ -55,8 +61,10 @@ export const apiReadyQuery = (address: string, port: number, seconds: number) =>
     intervalMs: 500,
   });
 
+const expirationFrom = (seen: Seen) => expirationOf(seen.maybe(offlineExpirationQuery) ?? seen(expirationQuery));
+
 export function certificatesOf(seen: Seen, now: number): Answer<Certificates> {
-  const found = expirationOf(seen(expirationQuery));
+  const found = expirationFrom(seen);
   if (!found.answered) return found;
   const { certificates, certificateAuthorities } = found.value;
   const leaves = certificates
@@ -74,15 +82,15 @@ const containersQuery = (component: Component) => attempt(containers(component))
 const changeQuery = (path: string) => file(path, { follow: true, exact: true });
 
 /** The questions of `componentsOf`, which include that of `certificatesOf`. */
-export const componentQueries: readonly Observation[] = [
-  expirationQuery,
+export const componentQueries = (expiration = expirationQuery): readonly Observation[] => [
+  expiration,
   ...components.flatMap((name) => [manifestQueryOf(name), stoppedQueryOf(name), containersQuery(name)]),
   ...Object.values(places).flatMap(({ path, component }) => (component === '' ? [] : [changeQuery(path)])),
 ];
 
 /** Returns the components that kubeadm has made certificates for, in the order in which they restart. */
 export function componentsOf(seen: Seen): Answer<ComponentState[]> {
-  const found = expirationOf(seen(expirationQuery));
+  const found = expirationFrom(seen);
   if (!found.answered) return found;
   const used = found.value.certificates.flatMap(({ name, missing }) => (missing ? [] : (places[name] ?? [])));
   const states: ComponentState[] = [];

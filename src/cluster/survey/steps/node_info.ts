@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { isPackagedBalancer, packagedQueries } from '../../../ha/packaged-service.ts';
 import { newCaFile } from '../../certificates/rotation.ts';
+import { expirationQuery, offlineExpirationQuery } from '../../certificates/host/certificates.ts';
 import { moveFile } from '../../balancer/endpoint/node.ts';
 import { ClusterModel } from '../../settings/model.ts';
 import { RuleNode } from '../../judge/rule.ts';
@@ -115,17 +116,34 @@ const mayHaveService = ({ cluster }: Params, seen: Seen): boolean =>
 
 const usedEndpoint = (text: string): string => /^server: https:\/\/(\S+)/m.exec(text)?.[1] ?? '';
 
+/** Returns the status of one request to the endpoint; undefined unless the node uses that endpoint. */
+const endpointStatus = ({ cluster: { endpoint } }: Params, seen: Seen): number | undefined =>
+  hasJoined(seen.maybe) && usedEndpoint(seen.maybe(running)?.stdout ?? '') === endpoint
+    ? seen.maybe(endpointQuery(endpoint))?.status
+    : undefined;
+
+function expirationQueryOf(p: Params, seen: Seen) {
+  const status = endpointStatus(p, seen) ?? 200;
+  return status === 0 || status >= 500 ? offlineExpirationQuery : expirationQuery;
+}
+
+/** The endpoint has had its time once the host has waited in vain for its own API server. */
+function endpointSeconds(p: Params, seen: Seen): number | undefined {
+  const isReady = seen.maybe(apiManifest)?.exists !== true || seen.maybe(readyQuery(p))?.met;
+  if (isReady === undefined) return undefined;
+  return isReady ? p.timeout / 2 : 0;
+}
+
 /** Each answer that is still missing counts as good, so that a healthy host is asked nothing more. */
 function healthSubject(p: Params, seen: Seen): HealthSubject {
-  const isJoined = hasJoined(seen.maybe);
-  const usesEndpoint = isJoined && usedEndpoint(seen.maybe(running)?.stdout ?? '') === p.cluster.endpoint;
   return {
     cluster: p.cluster,
     seconds: p.timeout / 2,
     mayHaveJoined: mayHaveJoined(seen),
     readsComponents: readsCertificates(p, seen),
     isApiDown: seen.maybe(apiManifest)?.exists === false || seen.maybe(readyQuery(p))?.met === false,
-    missedEndpoint: usesEndpoint && seen.maybe(endpointQuery(p.cluster.endpoint))?.status === 0,
+    missedEndpoint: endpointStatus(p, seen) === 0,
+    endpointSeconds: endpointSeconds(p, seen),
   };
 }
 
@@ -156,7 +174,7 @@ export default defineStep({
     ...(seen.maybe(apiManifest)?.exists === true ? [readyQuery(p)] : []),
     // Most hosts have joined, and asking at once saves them a round trip.
     ...(mayHaveJoined(seen) ? kubeletHealthQueries(seen) : []),
-    ...(readsCertificates(p, seen) ? componentQueries : []),
+    ...(readsCertificates(p, seen) ? componentQueries(expirationQueryOf(p, seen)) : []),
     ...(p.gather.includes('versions') && mayHaveJoined(seen) ? versionQueries : []),
     ...(p.gather.includes('health') ? healthQueries(healthSubject(p, seen), seen) : []),
   ],

@@ -77,9 +77,9 @@ function dnsOf(subject: HealthSubject, seen: Seen) {
     : { server, query: dnsQuery(server, domain, subject.seconds) };
 }
 
-const endpointQuery = ({ cluster, seconds }: HealthSubject) =>
+const endpointQuery = ({ cluster, endpointSeconds = 0 }: HealthSubject) =>
   wait(answersAt(`https://${cluster.endpoint}/readyz`, { statuses: [200, 401, 403] }), {
-    timeoutMs: seconds * 1000,
+    timeoutMs: endpointSeconds * 1000,
     intervalMs: 500,
   });
 
@@ -150,7 +150,7 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     ...proofQueries(subject, seen),
     ...(asksDns(subject) ? [kubeletFile] : []),
     ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
-    ...(subject.missedEndpoint ? [endpointQuery(subject)] : []),
+    ...(subject.missedEndpoint && subject.endpointSeconds !== undefined ? [endpointQuery(subject)] : []),
     ...crashed(subject, seen).map(crashQuery),
     ...vipQueries(subject),
   ];

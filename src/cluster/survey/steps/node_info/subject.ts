@@ -11,4 +11,6 @@ export interface HealthSubject {
   readonly isApiDown: boolean;
   /** Whether the node uses the endpoint, and one request to it was not answered. */
   readonly missedEndpoint: boolean;
+  /** How long the endpoint may take to answer again; undefined while the host waits for its own API server. */
+  readonly endpointSeconds: number | undefined;
 }
