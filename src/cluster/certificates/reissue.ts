@@ -4,7 +4,7 @@ import { isOfKubelet, issuers, pki, stemOf } from './credentials.ts';
 
 /** Returns the phase of "kubeadm init" that makes a certificate with its key, or a kubeconfig. */
 export function phaseOf(path: string): string | undefined {
-  const kubeconfig = /^\/etc\/kubernetes\/(admin|scheduler|controller-manager)\.conf$/.exec(path)?.[1];
+  const kubeconfig = /^\/etc\/kubernetes\/(admin|super-admin|scheduler|controller-manager)\.conf$/.exec(path)?.[1];
   if (kubeconfig !== undefined) return `kubeconfig ${kubeconfig}`;
   return path.startsWith(pki) && stemOf(path) in issuers ? `certs ${stemOf(path).replace('/', '-')}` : undefined;
 }

@@ -20,15 +20,17 @@ export const innerFunction = String.raw`field() { sed -n "s/^ *$1: *//p" "$f" | 
 inner() { data=$(field $1-data); if [ -n "$data" ]; then echo "$data" | base64 -d; else cat "$(field $1)"; fi 2>/dev/null; }`;
 
 /** Prints a heading before each part of a file. No private key, token or password leaves the host. */
-const script = String.raw`cd /etc/kubernetes 2>/dev/null || { echo '== end'; exit; }
+const scriptFor = (
+  paths: readonly string[],
+): string => String.raw`cd /etc/kubernetes 2>/dev/null || { echo '== end'; exit; }
 ${innerFunction}
 part() { printf '\n== %s %s\n' $1 "$f"; }
 certificates() { part $1; sed -nE '/^-----BEGIN (CERTIFICATE|(RSA )?PUBLIC KEY)/,/^-----END/p'; }
 key() { part key; openssl pkey -pubout -passin pass: 2>/dev/null; [ $? != 127 ] || part no-openssl; }
-for f in /etc/kubernetes/*.conf ${pki}/*.* ${pki}/etcd/*.* ${[kubeletCertificate, ...kubeletServingFiles].join(' ')}; do
+for f in ${paths.join(' ')}; do
 [ -f "$f" ] || continue
 case $f in
-*/admin.conf | */kubelet.conf | */scheduler.conf | */controller-manager.conf)
+*.conf)
 part text; sed -E 's/(-data|token|password|value|secret):.*/\1: hidden/' "$f" | tr -d '\0' | head -c 65536
 inner certificate-authority | certificates ca; inner client-certificate | certificates certificates; inner client-key | key;;
 *.crt | *.pub) certificates certificates <"$f";;
@@ -38,8 +40,23 @@ esac
 done
 printf '\n== end\n'`;
 
-export const credentialsQuery = attempt(command(['/bin/sh', '-c', script], { answers: 'any' }));
+const queryFor = (paths: readonly string[]) =>
+  attempt(command(['/bin/sh', '-c', scriptFor(paths)], { answers: 'any' }));
 
+export const credentialsQuery = queryFor([
+  ...['admin', 'kubelet', 'scheduler', 'controller-manager'].map((name) => `/etc/kubernetes/${name}.conf`),
+  `${pki}/*.*`,
+  `${pki}/etcd/*.*`,
+  kubeletCertificate,
+  ...kubeletServingFiles,
+]);
+
+const superAdmin = '/etc/kubernetes/super-admin.conf';
+
+/** Nothing that runs needs super-admin.conf, but kubeadm neither reports nor renews certificates while it is damaged. */
+export const superAdminQuery = queryFor([superAdmin]);
+
+/** Includes super-admin.conf if that has been asked for. */
 export function credentialsOf(seen: Seen): Answer<Credentials> {
   const found = seen(credentialsQuery);
   if (!found.answered) return unanswered(found.reason);
@@ -47,7 +64,8 @@ export function credentialsOf(seen: Seen): Answer<Credentials> {
   if (/^== no-openssl /m.test(stdout)) return unanswered('openssl is not installed');
   if (!stdout.trimEnd().endsWith('== end')) return unanswered(complaintOf(found.fact));
   const files = new Map<string, Credential>();
-  for (const section of stdout.split(/^== /m)) {
+  const further = seen.maybe(superAdminQuery);
+  for (const section of `${stdout}\n${further?.answered === true ? further.fact.stdout : ''}`.split(/^== /m)) {
     const [, part, path, content] = /^(certificates|key|text|ca) (.+)\n([^]*)/.exec(section) ?? [];
     if (part === undefined || path === undefined) continue;
     files.set(path, { certificates: '', key: '', text: '', ca: '', ...files.get(path), [part]: content });
@@ -71,7 +89,8 @@ function controlPlaneFilesIn(manifests: readonly string[]): readonly string[] {
 
 /** `manifests` are the texts of the control plane's static pods; none on a worker. */
 export function unusableCredentials(files: Credentials, manifests: readonly string[]) {
-  const needed = [...new Set([...controlPlaneFilesIn(manifests), ...kubeletFilesIn(files)])];
+  const optional = files.has(superAdmin) ? [superAdmin] : [];
+  const needed = [...new Set([...controlPlaneFilesIn(manifests), ...optional, ...kubeletFilesIn(files)])];
   const signingKeys =
     manifests.length === 0 ? [] : [...new Set(Object.values(issuers))].map((ca) => `${pki}/${ca}.key`);
   return {

@@ -17,7 +17,13 @@ import { kubeadmVersion, withKubeadmInput } from '../../kubeadm-config/host/kube
 import { ClusterModel, NodeModel } from '../../settings/model.ts';
 import { configuredEndpoint } from '../../settings/topology.ts';
 import { kubeletServingFiles, pki, stemOf } from '../credentials.ts';
-import { credentialsOf, credentialsQuery, innerFunction, unusableCredentials } from '../host/credentials.ts';
+import {
+  credentialsOf,
+  credentialsQuery,
+  innerFunction,
+  superAdminQuery,
+  unusableCredentials,
+} from '../host/credentials.ts';
 import { canReissue, phaseOf } from '../reissue.ts';
 
 const params = z.strictObject({ cluster: clusterParam(ClusterModel), node: nodeParam(NodeModel) });
@@ -79,8 +85,9 @@ export default defineStep({
   params,
   returns: z.object({}),
   convergence: () => 'converges',
-  observe: () => [
+  observe: ({ node }) => [
     credentialsQuery,
+    ...(node.is_control_plane ? [superAdminQuery] : []),
     kubeadmVersion,
     ...components.flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]),
   ],

@@ -141,6 +141,7 @@ function healthSubject(p: Params, seen: Seen): HealthSubject {
     seconds: p.timeout / 2,
     mayHaveJoined: mayHaveJoined(seen),
     readsComponents: readsCertificates(p, seen),
+    hasKubeadmFailed: (seen.maybe(expirationQueryOf(p, seen))?.code ?? 0) !== 0,
     isApiDown: seen.maybe(apiManifest)?.exists === false || seen.maybe(readyQuery(p))?.met === false,
     missedEndpoint: endpointStatus(p, seen) === 0,
     endpointSeconds: endpointSeconds(p, seen),

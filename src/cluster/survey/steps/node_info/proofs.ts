@@ -8,7 +8,12 @@ import { hasJoined } from '../../../../module/kubeadm-progress.ts';
 import { outputOf, probe } from '../../../../modules/lib/probe.ts';
 import { apiService } from '../../../balancer/api-service.ts';
 import { kubeletValidUntil, sharedKeysIn } from '../../../certificates/credentials.ts';
-import { credentialsOf, credentialsQuery, unusableCredentials } from '../../../certificates/host/credentials.ts';
+import {
+  credentialsOf,
+  credentialsQuery,
+  superAdminQuery,
+  unusableCredentials,
+} from '../../../certificates/host/credentials.ts';
 import { manifestQueryOf, manifestText, stoppedQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { databaseIn, dataOnHost, defaultData } from '../../../etcd/host/etcd-files.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
@@ -62,6 +67,7 @@ const runtimeQuery = probe('/bin/sh', '-c', `${crictl} version 2>&1 | grep -F 'u
 
 export const proofQueries = (subject: HealthSubject, seen: Seen): readonly Observation[] => [
   credentialsQuery,
+  ...(subject.hasKubeadmFailed ? [superAdminQuery] : []),
   ...(subject.mayHaveJoined ? [kubeletProcessQuery, linksQuery, forwardingQuery, runtimeQuery, ...bridgeFiles] : []),
   ...etcdFileQueries(subject, seen),
   ...serviceQueries(subject, seen),

@@ -8,6 +8,8 @@ export interface HealthSubject {
   readonly mayHaveJoined: boolean;
   /** Whether the manifests and the containers of a control plane are asked for. */
   readonly readsComponents: boolean;
+  /** Whether kubeadm has failed to report when the certificates expire. */
+  readonly hasKubeadmFailed: boolean;
   readonly isApiDown: boolean;
   /** Whether the node uses the endpoint, and one request to it was not answered. */
   readonly missedEndpoint: boolean;
