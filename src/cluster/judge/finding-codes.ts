@@ -21,7 +21,9 @@ export const faults = {
   'containerd/down': 'containerd does not run.',
   'kubelet/down': 'kubelet does not run.',
   'kubelet/expired': 'The client certificate of kubelet has expired.',
-  'kubelet/cannot-restart': 'The credentials, the flags or the name of kubelet would not work at its next start.',
+  'kubelet/cannot-restart':
+    'The configuration, the credentials, the flags or the name of kubelet would not work at its next start.',
+  'kubelet/cannot-upgrade': 'The file in which kubeadm keeps the socket of containerd is missing or damaged.',
   'kubelet/other-program': 'A node runs another copy of kubelet than the one that an upgrade replaces.',
   'kubelet/unreachable': 'The API server cannot reach a kubelet, so "kubectl logs" and "kubectl exec" fail.',
   'manifest/invalid': 'The manifest of a control plane component is missing or invalid.',
@@ -116,6 +118,7 @@ const traits: Readonly<Record<string, Traits>> = {
   'node/reinstalled': { allowed: 'by host' },
   'node/not-ready': { isLeftByStop: true },
   'kubelet/cannot-restart': { blocksOnly: 'restarts' },
+  'kubelet/cannot-upgrade': { blocksOnly: 'upgrades' },
   'kubelet/other-program': { blocksOnly: 'upgrades' },
   'manifest/duplicate': { isLatent: true },
   'certificates/ca-expired': { allowed: 'never' },

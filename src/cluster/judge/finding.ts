@@ -8,6 +8,7 @@ export const Repair = z.enum([
   'node',
   'kubelet_certificate',
   'kubelet_config',
+  'kubelet_instance_config',
   'kubelet_flags',
   'credentials',
   'balancer',

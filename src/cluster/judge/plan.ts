@@ -36,6 +36,8 @@ const hostSteps = (views: readonly NodeView[]): readonly Rule[] => [
   fault('host/clock', wrongClock(views)),
   fault('host/kubespray', ofKubespray),
   fault('host/other-keys', credentials.otherKeys(views)),
+  // Before the faults whose repair restarts kubelet.
+  fault('kubelet/cannot-restart', identity.lostConfig),
   fault('kubelet/cannot-restart', credentials.kubeletFiles),
   fault('node/not-joined', nodes.reinstalledWorker),
   unfinishedKubeadm,
@@ -74,6 +76,7 @@ const dueRules: readonly Rule[] = [
   fault('node/not-ready', nodes.nodeNotReady),
   fault('node/pressure', nodes.nodePressure),
   fault('kubelet/other-program', identity.otherProgram),
+  fault('kubelet/cannot-upgrade', identity.lostInstanceConfig),
   fault('host/unproven', machine.unprovenHost),
   fault('host/unreadable', etcd.etcdUpkeep),
   objects.bridgeWithoutNodes,

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { sameAddress } from '../../core/address.ts';
-import { kubeletFlagsFile } from '../../host/kubelet-files.ts';
+import { kubeletFlagsFile, kubeletInstanceConfig } from '../../host/kubelet-files.ts';
 import { repairing } from '../judge/finding.ts';
 import type { Rule, RuleNode } from '../judge/rule.ts';
 import { commaSeparated } from '../settings/types.ts';
@@ -65,6 +65,23 @@ export const lostFlags: Rule = ({ node, state: { health } }) => {
     ? { kind: 'broken', reason: `${found}. Restore 10-kubeadm.conf of its unit, which the package kubeadm installs` }
     : repairing('kubelet_flags', `${found}, because ${kubeletFlagsFile} is missing or has changed`);
 };
+
+/** `kubeletDown` reports the file of a kubelet that does not run. */
+export const lostConfig: Rule = ({ node, state }) =>
+  node.is_node && state.joined && state.kubelet_healthy && state.health?.kubelet_config_damaged === true
+    ? repairing(
+        'kubelet_config',
+        'its kubelet cannot start again: /var/lib/kubelet/config.yaml is missing or damaged. Correct that, or let hlb write it again from the inventory',
+      )
+    : undefined;
+
+export const lostInstanceConfig: Rule = ({ node, state }) =>
+  node.is_node && state.health?.instance_config_damaged === true
+    ? repairing(
+        'kubelet_instance_config',
+        `kubeadm could not upgrade it: ${kubeletInstanceConfig} is missing or damaged. hlb can write it again`,
+      )
+    : undefined;
 
 export const otherProgram: Rule = ({ node, state: { health } }) => {
   const { installed = '', programs = [] } = health?.kubelet ?? {};

@@ -94,8 +94,10 @@ const NodeHealth = z.object({
   holds_vip: z.boolean().default(false),
   /** The components whose manifest is no pod. */
   damaged_manifests: z.array(z.string()),
-  /** Set if kubelet is down, and its file is missing or is not a KubeletConfiguration. */
+  /** Set if the file of kubelet is missing or is not a KubeletConfiguration. */
   kubelet_config_damaged: z.literal(true).exactOptional(),
+  /** Set if an upgrade needs instance-config.yaml, and that is missing or damaged. */
+  instance_config_damaged: z.literal(true).exactOptional(),
   /** The files that define the same static pod as another file. */
   rival_manifests: z.array(z.string()).exactOptional(),
   /** The certificates, keys, kubeconfigs and files of etcd that the node needs and does not have. */

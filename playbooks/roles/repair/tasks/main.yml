@@ -31,6 +31,14 @@
   diff: false
   when: "'kubelet_config' in repair_parts"
 
+- name: Give kubeadm the socket of containerd again
+  copy:
+    dest: /var/lib/kubelet/instance-config.yaml
+    content: |
+      containerRuntimeEndpoint: "unix:///run/containerd/containerd.sock"
+    mode: "0644"
+  when: "'kubelet_instance_config' in repair_parts"
+
 # After the return of its API server, a kubelet left its Node unready for over a minute. Containers keep running in a restart.
 - name: Restart kubelet
   systemd:

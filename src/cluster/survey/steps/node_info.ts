@@ -140,6 +140,7 @@ function healthSubject(p: Params, seen: Seen): HealthSubject {
     cluster: p.cluster,
     seconds: p.timeout / 2,
     mayHaveJoined: mayHaveJoined(seen),
+    kubeletVersion: seen.maybe(version)?.stdout ?? '',
     readsComponents: readsCertificates(p, seen),
     hasKubeadmFailed: (seen.maybe(expirationQueryOf(p, seen))?.code ?? 0) !== 0,
     isApiDown: seen.maybe(apiManifest)?.exists === false || seen.maybe(readyQuery(p))?.met === false,

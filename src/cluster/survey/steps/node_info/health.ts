@@ -4,6 +4,7 @@ import { answersAt } from '../../../../host/condition.ts';
 import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { isKubeletConfig, kubeletConfigIn, podIn } from '../../../kubeadm-config/fields.ts';
 import { type Component, components } from '../../../kubeadm-config/files.ts';
+import { instanceConfigQueries, isInstanceConfigDamaged } from '../../../kubelet/host/instance-config.ts';
 import { dnsFlagOf } from '../../../kubelet/host/kubelet-process.ts';
 import { rivalManifests } from '../../../control-plane/rules.ts';
 import type { NodeHealth } from '../../state.ts';
@@ -20,7 +21,7 @@ import { quote } from '../../../../host/quote.ts';
 import type { Seen } from '../../../../module/define.ts';
 import { manifestsDirectory } from '../../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
-import { clockQuery, isKubeletHealthy, kubeletFile } from '../../host/node-state.ts';
+import { clockQuery, kubeletFile } from '../../host/node-state.ts';
 import { outputOf, probe, textOf, textQuery } from '../../../../modules/lib/probe.ts';
 import { dnsQuery } from '../../host/dns.ts';
 import { errorText } from '../../host/logs.ts';
@@ -59,7 +60,7 @@ function drainedOf(subject: HealthSubject, seen: Seen): Pick<NodeHealth, 'draine
 }
 
 const isKubeletConfigDamaged = (seen: Seen): boolean =>
-  !isKubeletHealthy(seen) && seen.maybe(kubeletFile)?.answered === true && !isKubeletConfig(textOf(seen, kubeletFile));
+  seen.maybe(kubeletFile)?.answered === true && !isKubeletConfig(textOf(seen, kubeletFile));
 
 const KubeletDns = z.object({ clusterDNS: z.array(z.string()).default([]), clusterDomain: z.string().default('') });
 
@@ -145,10 +146,11 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     ...serversQueries(subject, seen),
     port(subject.cluster.lb_port),
     kubeadmAges,
-    ...(subject.mayHaveJoined ? [disks, ...Object.values(units), allManifests] : []),
+    ...(subject.mayHaveJoined
+      ? [disks, ...Object.values(units), allManifests, kubeletFile, ...instanceConfigQueries]
+      : []),
     ...manifestFiles(seen).map(([, query]) => query),
     ...proofQueries(subject, seen),
-    ...(asksDns(subject) ? [kubeletFile] : []),
     ...[dnsOf(subject, seen)?.query, etcdQuery(subject, seen)].filter((query) => query !== undefined),
     ...(subject.missedEndpoint && subject.endpointSeconds !== undefined ? [endpointQuery(subject)] : []),
     ...crashed(subject, seen).map(crashQuery),
@@ -175,6 +177,8 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
     ...proofsOf(subject, seen, [...manifestsOf(subject, seen).values()], now),
     ...(keepsExiting.length > 0 && { keeps_exiting: keepsExiting }),
     ...(subject.mayHaveJoined && isKubeletConfigDamaged(seen) && { kubelet_config_damaged: true }),
+    ...(subject.mayHaveJoined &&
+      isInstanceConfigDamaged(seen, subject.kubeletVersion) && { instance_config_damaged: true }),
     ...(ages && { kubeadm_seconds: Math.max(...ages) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
     ...drainedOf(subject, seen),

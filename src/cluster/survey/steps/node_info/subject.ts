@@ -6,6 +6,8 @@ export interface HealthSubject {
   /** How long a part may take to answer. */
   readonly seconds: number;
   readonly mayHaveJoined: boolean;
+  /** What the installed kubelet prints as its version. */
+  readonly kubeletVersion: string;
   /** Whether the manifests and the containers of a control plane are asked for. */
   readonly readsComponents: boolean;
   /** Whether kubeadm has failed to report when the certificates expire. */

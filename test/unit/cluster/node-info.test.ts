@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { expirationWords } from '../../../src/cluster/certificates/host/certificates.ts';
+import { NodeState } from '../../../src/cluster/survey/state.ts';
+import nodeInfo from '../../../src/cluster/survey/steps/node_info.ts';
+import { runCase } from '../../../src/testing/api.ts';
+import { Case } from '../../../src/testing/case.ts';
+import { credentialsQuery, superAdminQuery } from '../../../src/cluster/certificates/host/credentials.ts';
+import { fileFact, noFile, printed } from './kubeadm-config/recorded.ts';
+import { inventory } from './rules/states.ts';
+
+const [config, instance, flags] = ['config.yaml', 'instance-config.yaml', 'kubeadm-flags.env'].map(
+  (name) => `/var/lib/kubelet/${name}`,
+);
+const expiry = JSON.stringify({
+  certificates: [{ name: 'apiserver', expirationDate: '2030-01-01T00:00:00Z' }],
+  certificateAuthorities: [],
+});
+const kubeletIs = (version: string) => printed(['kubelet', '--version'], `Kubernetes ${version}\n`);
+
+const healthy = [
+  printed(['date', '+%s'], '1700000000\n'),
+  printed(expirationWords, expiry),
+  printed(credentialsQuery.of.argv, '== end\n'),
+  kubeletIs('v1.34.9'),
+  fileFact(config, 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n'),
+  fileFact(instance, 'containerRuntimeEndpoint: "unix:///run/containerd/containerd.sock"\n'),
+  fileFact('/etc/kubernetes/manifests/kube-apiserver.yaml', ''),
+  fileFact('/etc/kubernetes/kubelet.conf', ''),
+  { ask: { kind: 'command' }, fact: { stdout: 'server: https://127.0.0.1:16443\n' } },
+  { ask: { kind: 'file' }, fact: { exists: false } },
+  { ask: { kind: 'http' }, fact: { status: 200 } },
+  { ask: { kind: 'hostname' }, fact: { current: 'cp1' } },
+  { ask: { kind: 'glob' }, fact: { matches: [] } },
+  { ask: { kind: 'port' }, fact: { listeners: [] } },
+  ...['wait', 'unit', 'containers'].map((kind) => ({ ask: { kind } })),
+];
+
+/** Surveys a control plane whose answers differ from those of a healthy one. */
+async function surveyed(...facts: readonly object[]) {
+  const { cluster, node } = await inventory();
+  const params = JSON.parse(JSON.stringify({ cluster, node: node('cp1'), gather: ['certificates', 'health'] }));
+  const { rounds, result } = runCase(nodeInfo, Case.parse({ params, host: [...facts, ...healthy] }));
+  return { rounds, ...NodeState.parse(result) };
+}
+
+it('a healthy control plane answers in two round trips', async () => {
+  const { rounds, health, certificates } = await surveyed();
+  expect([rounds, certificates.answered]).toEqual([2, true]);
+  for (const key of ['kubelet_config_damaged', 'instance_config_damaged']) expect(health).not.toHaveProperty(key);
+});
+
+describe('without an API', () => {
+  const silent = { ask: { kind: 'http', url: 'https://127.0.0.1:16443/readyz' }, fact: { status: 0 } };
+  const waiting = (timeoutMs: number, met: boolean) => ({ ask: { kind: 'wait', timeoutMs }, fact: { met } });
+
+  it.each([0, 500])('kubeadm does not ask an endpoint that has the status %d', async (status) => {
+    const offline = printed([...expirationWords, '--kubeconfig=/dev/null'], expiry);
+    const { certificates } = await surveyed({ ...silent, fact: { status } }, offline, printed(expirationWords, ''));
+    expect(certificates.answered).toBe(true);
+  });
+
+  it('the endpoint gets one more try after the API server has had its ten seconds', async () => {
+    const { health } = await surveyed(silent, waiting(10_000, false), waiting(0, false), waiting(5000, true));
+    expect(health?.endpoint_silent).toBe(true);
+  });
+
+  it('the endpoint gets its own time after an API server has started', async () => {
+    const { health } = await surveyed(silent, waiting(10_000, true), waiting(0, false), waiting(5000, true));
+    expect(health?.endpoint_silent).toBe(false);
+  });
+});
+
+it('super-admin.conf is read only if kubeadm cannot report the certificates', async () => {
+  const path = '/etc/kubernetes/super-admin.conf';
+  const garbage = printed(superAdminQuery.of.argv, `== text ${path}\ngarbage\n== end\n`);
+  const failed = { ask: { kind: 'command', argv: expirationWords }, fact: { code: 1 } };
+  expect((await surveyed(garbage, failed)).health?.damaged_files).toEqual({ [path]: 'is not a kubeconfig' });
+  expect((await surveyed(garbage)).health?.damaged_files).toBeUndefined();
+});
+
+it.each([noFile(config), fileFact(config, 'garbage')])('a running kubelet can lose its configuration', async (fact) => {
+  expect(await surveyed(fact)).toMatchObject({ kubelet_healthy: true, health: { kubelet_config_damaged: true } });
+});
+
+it.each([
+  ['is garbage', [fileFact(instance, 'garbage')], true],
+  ['is missing', [noFile(instance)], true],
+  ['is missing before 1.34', [noFile(instance), kubeletIs('v1.33.4')], undefined],
+  [
+    'is missing, and kubeadm can make it from a flag',
+    [noFile(instance), fileFact(flags, 'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///a"\n')],
+    undefined,
+  ],
+])('instance-config.yaml %s', async (_, facts, isDamaged) => {
+  expect((await surveyed(...facts)).health?.instance_config_damaged).toBe(isDamaged);
+});
