@@ -27,14 +27,15 @@ function manifestProblem({ name, manifest }: ComponentState, { state: { health }
   return wrongFlag.test(crash) ? `${name} rejects a flag of ${path}: ${crash}` : undefined;
 }
 
-/** Only the manifest of etcd knows the version that has written its data, so hlb does not write that one again. */
+/** The repair has no guards, so it restarts no member of an etcd that works with other members. */
 export const brokenManifest: Rule = (view) => {
   const { components } = view.state;
+  const hasWorkingPeers = view.contact !== undefined && view.cluster.control_planes.length > 1;
   return (components.answered ? components.value : []).flatMap((component) => {
     const problem = manifestProblem(component, view);
     if (problem === undefined) return [];
     const { data: repair } = Repair.safeParse(component.name);
-    return repair === undefined
+    return repair === undefined || (repair === 'etcd' && hasWorkingPeers)
       ? replacingMember(view, `${problem}. Put the right one back if you have it`)
       : repairing(repair, `${problem}. Correct that, or let hlb write it again from the inventory`);
   });

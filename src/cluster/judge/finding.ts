@@ -13,6 +13,7 @@ export const Repair = z.enum([
   'credentials',
   'balancer',
   'kubeadm_objects',
+  'etcd',
   'kube-apiserver',
   'kube-controller-manager',
   'kube-scheduler',

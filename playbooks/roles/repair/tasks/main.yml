@@ -21,7 +21,7 @@
   kubeadm_config:
     state: rewritten
     part: "{{ item }}"
-  loop: "{{ repair_parts | select('match', 'kube-') | list }}"
+  loop: "{{ repair_parts | select('match', 'etcd|kube-') | list }}"
   diff: false
 
 - name: Write the configuration of kubelet again
@@ -46,7 +46,7 @@
     state: restarted
   when: repair_parts | intersect(repair_restarts_kubelet) | length > 0
   vars:
-    repair_restarts_kubelet: [containerd, kubelet, node, credentials, kubelet_certificate, kubelet_config, kubelet_flags, kube-apiserver]
+    repair_restarts_kubelet: [containerd, kubelet, node, credentials, kubelet_certificate, kubelet_config, kubelet_flags, etcd, kube-apiserver]
 
 - name: Start the balancer
   include_role:

@@ -4,7 +4,14 @@ import { kubeadmInput, nodeRegistration } from '../documents.ts';
 import { isKubeletConfig, Mapping, pathOf, recordText } from '../fields.ts';
 import { type Component, components, hlbDirectory, patchesDirectory } from '../files.ts';
 import type { Restricted } from '../hardening.ts';
-import { invalidCheckpoints, kubeletFlagsText, namedCertificates, nodeFields, recordPath } from '../node.ts';
+import {
+  type Documents,
+  invalidCheckpoints,
+  kubeletFlagsText,
+  namedCertificates,
+  nodeFields,
+  recordPath,
+} from '../node.ts';
 import { overriddenFields, settingsObstacles } from '../rules.ts';
 import { containers, file, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
@@ -20,6 +27,7 @@ import { plan, refuse } from '../../../module/plan.ts';
 import {
   cleanedUp,
   componentDisrupts,
+  flagOnHost,
   healthOf,
   imageIn,
   manifestQueryOf,
@@ -43,6 +51,7 @@ import {
   sourcesOf,
   withKubeadmInput,
 } from '../host/kubeadm-render.ts';
+import { databaseIn, defaultData } from '../../etcd/host/etcd-files.ts';
 import { kubeletHealthUrl } from '../../survey/host/node-state.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import * as observed from './kubeadm_config/observed.ts';
@@ -232,36 +241,66 @@ function keepBroken(part: NodeTarget, path: string): Change {
   return runShell(keep, { summary: `keep the broken file as ${kept}` });
 }
 
-/** Restores only what hlb last applied. A pending change may need a drain and a rollback, which a repair does not have. */
+/** A repair restores only what hlb last applied. A pending change may need a drain and a rollback, which it does not have. */
+function isLastApplied(
+  p: Params,
+  sources: Sources,
+  seen: Seen,
+  target: NodeTarget,
+  rendered: Partial<Documents>,
+): boolean {
+  const documents = {
+    ...observed.liveDocuments(p, sources, seen),
+    manifests: new Map(),
+    kubeletConfig: '{}',
+    ...rendered,
+  };
+  const fields = nodeFields({ ...p, files: sources.files }, documents);
+  const restored = fields.ok ? fields.value.get(target) : undefined;
+  return restored !== undefined && recordText(restored) === observed.recordedText(seen, target);
+}
+
 function rewritingKubelet(p: Params, sources: Sources, seen: Seen): Plan {
   const live = observed.liveDocuments(p, sources, seen);
   if (isKubeletConfig(live.kubeletConfig)) return plan([], { why: 'the file is not damaged' });
   const rejection = observed.rejectionOf(p, sources, seen);
   if (rejection !== undefined) return refuse(rejection);
   const wanted = seen(kubeadmVersion).code === 0 ? observed.wantedKubeletConfig(p, sources, seen) : '';
-  const fields = nodeFields({ ...p, files: [] }, { ...live, manifests: new Map(), kubeletConfig: wanted });
-  const restored = fields.ok ? fields.value.get('kubelet') : undefined;
-  if (restored === undefined || recordText(restored) !== observed.recordedText(seen, 'kubelet'))
+  if (!isLastApplied(p, sources, seen, 'kubelet', { kubeletConfig: wanted }))
     return refuse(
       `Expected the inventory to give kubelet the settings that hlb last applied, but ${recordPath('kubelet')} differs or is missing. Revert any pending change of kubelet's settings, or restore ${kubeletConfig} from a similar node or from the ConfigMap kubelet-config in kube-system`,
     );
   return plan([keepBroken('kubelet', kubeletConfig), writeFile(kubeletConfig, contentOf(wanted), { mode: 0o600 })]);
 }
 
+/** A rendered manifest lists no other member, so without data it would begin a second cluster of etcd. */
+function needsEtcdData(manifest: string): Change {
+  const database = databaseIn(flagOnHost(manifest, 'data-dir') || defaultData);
+  const missing = `Expected the data of etcd in ${database}. Without it, replace this control plane`;
+  return runShell(`[ -s ${quote(database)} ] || { echo ${quote(missing)} >&2; exit 1; }`, {
+    summary: 'check that etcd has its data',
+  });
+}
+
 /** Compares no manifest, since it may be unreadable. */
 function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
   const { part } = p;
   if (part === 'kubelet' && seen(observed.joined).exists) return rewritingKubelet(p, sources, seen);
-  if (!isComponent(part) || part === 'etcd' || !p.node.is_control_plane || !seen(observed.joined).exists)
-    return refuse('Expected the kubelet, API server, controller manager or scheduler of a joined node as "part"');
+  if (!isComponent(part) || !p.node.is_control_plane || !seen(observed.joined).exists)
+    return refuse('Expected the kubelet or a component of the control plane of a joined node as "part"');
   const manifest = observed.wantedManifest(p, sources, seen, part);
   if (!manifest.ok) return refuse(manifest.error);
   const { path } = manifestQueryOf(part);
   if (manifestText(part, seen) === manifest.value) return plan([], { why: 'the manifest is that of the inventory' });
+  if (part === 'etcd' && !isLastApplied(p, sources, seen, part, { manifests: new Map([[part, manifest.value]]) }))
+    return refuse(
+      `Expected the inventory to give etcd the settings that hlb last applied, but ${recordPath(part)} differs or is missing. Revert any pending change of etcd's settings, or restore ${path} from a copy`,
+    );
   const seconds = p.cluster.return_seconds;
   // kubelet starts the new pod only after the old one has ended, which may still run with the last manifest that it could read.
   const away = stoppedQueryOf(part).path;
   return plan([
+    ...(part === 'etcd' && p.cluster.control_planes.length > 1 ? [needsEtcdData(manifest.value)] : []),
     keepBroken(part, path),
     ...stopping([part], seconds),
     writeFile(away, contentOf(manifest.value), { mode: 0o600 }),

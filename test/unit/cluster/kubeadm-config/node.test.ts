@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import kubeadmConfig from '../../../../src/cluster/kubeadm-config/steps/kubeadm_config.ts';
 import { fingerprintOf } from '../../../../src/cluster/kubeadm-config/adopted.ts';
 import { recordIn } from '../../../../src/cluster/kubeadm-config/fields.ts';
 import { versions } from './inventories.ts';
@@ -36,6 +37,33 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       const unrecorded = [noFile(path), noFile('/etc/kubernetes/hlb/applied/kubelet.json')];
       for (const situation of [{ wanted: 'tuned', host: [noFile(path)] }, { host: unrecorded }] as const)
         expect((await on(situation, rewritten)).refusal).toMatch(/last applied.*ConfigMap kubelet-config/);
+    });
+  });
+
+  describe('whose manifest of etcd is lost', () => {
+    const [lost, rewritten] = [noFile('/etc/kubernetes/manifests/etcd.yaml'), { state: 'rewritten', part: 'etcd' }];
+
+    it('gets it back', async () => {
+      const { changes } = await on({ host: [lost] }, rewritten);
+      expect(changes).toContainEqual(expect.objectContaining({ content: recorded(version, 'plain', 'etcd.yaml') }));
+    });
+
+    it('asks kubeadm for the version in the record', async () => {
+      const asked: unknown[] = [];
+      const observe: typeof kubeadmConfig.observe = (...given) => {
+        const queries = kubeadmConfig.observe(...given);
+        asked.push(queries);
+        return queries;
+      };
+      const record = fileFact('/etc/kubernetes/hlb/applied/etcd.json', '[[["image"], "own/etcd:3.5.99-0"]]');
+      await onNode({ version, host: [lost, record] }, rewritten, { ...kubeadmConfig, observe });
+      expect(JSON.stringify(asked)).toMatch(/imageTag\W+3\.5\.99-0/);
+    });
+
+    it('gets neither pending settings, nor a version that hlb has not recorded', async () => {
+      const unrecorded = [lost, noFile('/etc/kubernetes/hlb/applied/etcd.json')];
+      for (const situation of [{ wanted: 'tuned', host: [lost] }, { host: unrecorded }] as const)
+        expect((await on(situation, rewritten)).refusal).toMatch(/last applied.*etcd.json/);
     });
   });
 

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/cluster/survey/state.ts';
 import { blockingRule } from '../../../../src/cluster/network/host/forwarding.ts';
 import { type Case, down, found, having, judged, starting } from './judged.ts';
-import { fresh, nodes } from './states.ts';
+import { components, fresh, nodes } from './states.ts';
 
 const kubelet = {
   installed: '/usr/bin/kubelet',
@@ -111,6 +111,23 @@ describe('health is shown', () => {
       'a damaged certificate',
       { states: { cp1: damaged(`${pki}/apiserver.crt`) } },
       'cp1 repair-nodes.yml: \\S+apiserver.crt has no certificate',
+    ],
+    [
+      'a damaged super-admin.conf',
+      {
+        states: { cp1: { ...damaged('/etc/kubernetes/super-admin.conf'), certificates: unanswered('no kubeconfig') } },
+      },
+      'cp1 repair-nodes.yml: \\S+super-admin.conf',
+    ],
+    [
+      'a damaged certificate of an external CA',
+      { states: { cp1: having({ missing_files: [`${pki}/apiserver.crt`], external_keys: [`${pki}/ca.key`] }) } },
+      'cp1 remove-control-plane.yml: it lacks \\S+apiserver.crt',
+    ],
+    [
+      'a running kubelet without its configuration',
+      worker({}, { kubelet_config_damaged: true }),
+      'w1 repair-nodes.yml: its kubelet cannot start again: /var/lib/kubelet/config.yaml',
     ],
     [
       'a damaged key of a CA',
@@ -258,6 +275,19 @@ describe('advice', () => {
     ]);
   });
 
+  it.each([
+    ['the only control plane', { inventory: 'control_plane: {hosts: {cp1: {ansible_host: 192.0.2.1}}}' }, {}],
+    ['a control plane while no API server is ready', {}, { cp2: down, cp3: down }],
+  ])('for a lost manifest of etcd on %s is to write it again', async (_, cluster, others) => {
+    const cp1 = { ...down, components: components({ name: 'etcd', manifest: 'absent' }) };
+    expect((await judged({ ...cluster, states: { cp1, ...others } })).repairs).toEqual({ cp1: ['etcd'] });
+  });
+
+  it('for a lost key does not restart a kubelet without its configuration', async () => {
+    const cp1 = having({ kubelet_config_damaged: true, missing_files: [`${pki}/apiserver.key`] });
+    expect((await judged({ states: { cp1 } })).repairs).toEqual({ cp1: ['kubelet_config', 'credentials'] });
+  });
+
   it('for the only API server has the allowance without which it is refused', async () => {
     const inventory = 'control_plane: {hosts: {cp1: {ansible_host: 192.0.2.1}}}';
     const { findings } = await judged({ inventory, states: { cp1: { ...down, ...having({}) } } });
@@ -269,6 +299,7 @@ it.each<readonly [string, Case, readonly string[]]>([
   ['api/no-join', noJoin, ['add-worker.yml']],
   ['pods/api-service', metrics, ['upgrade.yml']],
   ['kubelet/cannot-restart', worker({ lost_flags: ['node-ip'] }), ['upgrade.yml', 'reboot-nodes.yml']],
+  ['kubelet/cannot-upgrade', worker({}, { instance_config_damaged: true }), ['upgrade.yml']],
   ['node/not-joined', { states: { w1: fresh('w1') } }, []],
 ])('%s blocks only what depends on it', async (_, one, blocked) => {
   const { findings } = await judged(one);

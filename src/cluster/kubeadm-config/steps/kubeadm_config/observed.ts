@@ -185,15 +185,18 @@ type Rendering = SettingsParams & { readonly state: string };
 /** Returns kubeadm's input for a node that has joined. Between two versions, it is the one of the upgrade. */
 export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
   const { versions, isBetweenVersions } = versionsOf(p, seen);
-  const pod = componentsOf(p).includes('etcd') ? podIn(manifestText('etcd', seen) ?? '') : undefined;
-  const imageTag = p.state === 'upgraded' ? undefined : /:([^:/]+)$/.exec(pod?.spec.containers[0].image ?? '')?.[1];
+  const hasEtcd = componentsOf(p).includes('etcd');
+  const pod = hasEtcd ? podIn(manifestText('etcd', seen) ?? '') : undefined;
+  // Without its manifest, only the record knows the version of etcd that has written the data.
+  const image = pod?.spec.containers[0].image ?? (hasEtcd && recordIn(recordedText(seen, 'etcd'))?.get('["image"]'));
+  const imageTag = p.state === 'upgraded' || typeof image !== 'string' ? undefined : /:([^:/]+)$/.exec(image)?.[1];
   const situation = {
     ...newSituation(p, sources, seen),
     version:
       p.state === 'upgraded' ? p.cluster.kubernetes_version : isBetweenVersions ? versions.kubeadm : versions.running,
     keepsProfiling: keepsProfiling(p, seen),
     ...(p.node.is_control_plane ? {} : { certificatesDir: noCertificates }),
-    ...(pod === undefined ? {} : { etcd: { imageTag, flags: flagsOfPod(pod).filter(isFlagOfJoin) } }),
+    ...(hasEtcd && { etcd: { imageTag, flags: pod === undefined ? [] : flagsOfPod(pod).filter(isFlagOfJoin) } }),
   };
   return kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' });
 }
