@@ -92,6 +92,9 @@ export function renderedByKubeadm(
   };
 }
 
+/** The field with the hash of the patches of CoreDNS. */
+export const patchesField = ['file', 'corednsdeployment*'];
+
 /** Returns the fields of each stored configuration, or the name of the ConfigMap that cannot be read. */
 export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, Fields>, string> {
   const [cluster, kubelet, proxy] = [
@@ -111,7 +114,7 @@ export function storedFields(stored: Stored): Result<ReadonlyMap<ClusterTarget, 
   return ok(
     new Map([
       ['kube-proxy', addOn(stored.kubeProxy, leaves(proxy))],
-      ['coredns', addOn(stored.coreDns, leaves(stored.coreDns?.patches ?? '', ['file', 'corednsdeployment*']))],
+      ['coredns', addOn(stored.coreDns, leaves(stored.coreDns?.patches ?? '', patchesField))],
       ['kubeadm-config', fieldsOf(clusterEntries(cluster))],
       ['kubelet-config', fieldsOf(leaves(kubelet))],
     ]),

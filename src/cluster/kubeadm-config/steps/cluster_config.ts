@@ -56,6 +56,7 @@ import { kubectlItems, kubectlObject, storeRecord } from '../../../modules/lib/k
 import { defineStep } from '../../../modules/lib/step.ts';
 import { coreDnsReconfigured, kubeProxyReconfigured, overridden, storedProxy } from './cluster_config/add-ons.ts';
 import { completing, missingObjectQueries, type Rendering } from './cluster_config/missing-objects.ts';
+import { type ClusterRecord, clusterRecordIn, damagedRecord, patchesKey, recordName } from './cluster_config/record.ts';
 
 const params = z.strictObject({
   state: required(
@@ -66,9 +67,6 @@ const params = z.strictObject({
 });
 type Params = z.output<typeof params>;
 
-/** The ConfigMap in which hlb records what it applied, with one key for each configuration. */
-const recordName = 'hlb-applied';
-
 const mapNames = ['kubeadm-config', 'kubelet-config', 'kube-proxy', 'coredns', recordName];
 const mapsQuery = systemObject('configmap', ...mapNames);
 const NamedMap = z.object({ metadata: z.object({ name: z.string() }), data: ConfigMap.shape.data.default({}) });
@@ -78,10 +76,9 @@ const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apise
 const usedKeys = (seen: Seen) => keysPathOfManifest(manifestText('kube-apiserver', seen));
 const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
 
-interface Live {
+interface Live extends ClusterRecord {
   readonly stored: Stored;
   readonly running: z.output<typeof Running>;
-  readonly record: Readonly<Record<string, string>>;
   /** The endpoint of kube-proxy; empty without one. */
   readonly proxyEndpoint: string;
 }
@@ -91,9 +88,10 @@ function liveOf(p: Params, seen: Seen): Result<Live, string> {
   const workloads = new Map(addOnsOf(p.cluster).map((one) => [one, kubectlObject(seen(workloadOf(one)), Workload)]));
   const failed = [maps, ...workloads.values()].find((one) => !one.ok);
   if (failed?.ok === false) return err(`kubectl did not read the configuration of the cluster: ${failed.error}`);
-  const [cluster, kubelet, proxy, dns, record = {}] = mapNames.map((name) =>
+  const [cluster, kubelet, proxy, dns, applied = {}] = mapNames.map((name) =>
     maps.ok ? maps.value.find(({ metadata }) => metadata.name === name)?.data : undefined,
   );
+  const { record, damagedKeys } = clusterRecordIn(applied);
   const read = (addOn: 'kube-proxy' | 'coredns', more = {}) => {
     const found = workloads.get(addOn);
     return found?.ok === true && found.value !== undefined ? addOnOf(found.value, more) : undefined;
@@ -109,10 +107,15 @@ function liveOf(p: Params, seen: Seen): Result<Live, string> {
     clusterConfiguration,
     kubeletConfiguration: kubelet?.['kubelet'] ?? '',
     kubeProxy: ofProxy === undefined || configuration === undefined ? undefined : { configuration, ...ofProxy },
-    // A Deployment does not tell which patches made it.
-    coreDns: ofDns === undefined ? undefined : { ...ofDns, patches: record['coredns-patches'] ?? '' },
+    coreDns: ofDns === undefined ? undefined : { ...ofDns, patches: record[patchesKey] ?? '' },
   };
-  return ok({ stored, running, record, proxyEndpoint: endpointInKubeconfig(proxy?.['kubeconfig.conf'] ?? '') });
+  return ok({
+    stored,
+    running,
+    record,
+    damagedKeys,
+    proxyEndpoint: endpointInKubeconfig(proxy?.['kubeconfig.conf'] ?? ''),
+  });
 }
 
 function patchesHash({ patches }: Sources): string {
@@ -239,7 +242,7 @@ function unmovedProxy(p: Params, seen: Seen): string | undefined {
 }
 
 function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
-  if (entries.every(([key, text]) => (live.record[key] ?? '') === text)) return [];
+  if (live.damagedKeys.length === 0 && entries.every(([key, text]) => (live.record[key] ?? '') === text)) return [];
   return [storeRecord(recordName, { ...live.record, ...Object.fromEntries(entries) })];
 }
 
@@ -251,7 +254,7 @@ function recording(p: Params, sources: Sources, seen: Seen): Plan {
   const fields = storedFields({ ...stored, coreDns: stored.coreDns && { ...stored.coreDns, patches } });
   if (!fields.ok) return refuse(unreadable(fields.error));
   const texts = [...fields.value].map(([target, one]) => [target, recordText(one)] as const);
-  return plan(recorded(live.value, [...texts, ['coredns-patches', patches]]));
+  return plan(recorded(live.value, [...texts, [patchesKey, patches]]));
 }
 
 function kubeadmRun(input: string, { patches }: Sources, body: string, summary: string): Change {
@@ -314,7 +317,7 @@ function applying(p: Params, sources: Sources, seen: Seen): Plan {
   const settled = cluster.comparisons.filter((one) => due.includes(one.target) || editsOf(one).length === 0);
   const texts = settled.flatMap((one) => [
     [one.target, recordText(due.includes(one.target) ? one.wanted : one.live)] as const,
-    ...(one.target === 'coredns' ? [['coredns-patches', patchesHash(sources)] as const] : []),
+    ...(one.target === 'coredns' ? [[patchesKey, patchesHash(sources)] as const] : []),
   ]);
   const all = [...changes.value, ...recorded(cluster.live, texts)];
   return plan(all, all.length === 0 ? { why: 'no setting of the cluster is pending' } : {});
@@ -382,12 +385,14 @@ export default defineStep({
       const found = compared(p, sourcesOf(p, inputs), seen);
       const reason = unmovedEndpoint(p, seen) ?? unmovedProxy(p, seen);
       const move = reason === undefined ? [] : findingsOf([() => ({ playbook: 'move-endpoint.yml', reason })], [p]);
+      const ofRecord =
+        typeof found === 'string' || found.isBetweenVersions ? [] : findingsOf([() => damagedRecord(found.live)], [p]);
       const stored = typeof found === 'string' || p.before !== 'join' ? [] : [found.live.stored, found.wanted];
       const [keys, problem] = p.before === 'join' ? [usedKeys(seen), keysProblem(p, found, seen)] : [];
       const brought = { ...p.cluster, encryption_file: keys ?? p.cluster.encryption_file };
       const needed = [...new Set(stored.flatMap((one) => filesOfOperator(brought, one.clusterConfiguration)))];
       return {
-        findings: [...move, ...findingsFor(p, found)],
+        findings: [...move, ...ofRecord, ...findingsFor(p, found)],
         ...offeredIn(found),
         ...(problem !== undefined && { keys_problem: problem }),
         ...(needed.length > 0 && { needed_files: needed }),

@@ -44,6 +44,17 @@ describe.each(versions)('A cluster of kubeadm %s', (version) => {
     expect(await on({ made }, applied)).toMatchObject({ changes: [], refusal: undefined });
   });
 
+  it.each(['coredns-patches', 'kubeadm-config'])('names garbage in the record of %s, and replaces it', async (key) => {
+    const host = [got('configmap', 'hlb-applied', { data: { [key]: 'garbage' } })];
+    expect((await on({ host })).result.findings).toMatchObject([
+      { kind: 'due', playbook: 'configure.yml', reason: expect.stringMatching(`hlb-applied is damaged: ${key}`) },
+    ]);
+    const { changes } = await on({ host }, applied);
+    expect(summaries(changes)).toEqual(['write the ConfigMap hlb-applied']);
+    const repaired = got('configmap', 'hlb-applied', JSON.parse(z.string().parse(changes[0]?.['stdin'])));
+    expect((await on({ host: [repaired] })).reasons).toEqual([]);
+  });
+
   it('lists a change of kube-proxy, and in one line each what the nodes list themselves', async () => {
     expect((await on({ wanted: 'tuned' })).reasons).toEqual([
       'due: kube-proxy mode: (not set) -> nftables',
