@@ -200,9 +200,17 @@ export function noDns(views: readonly NodeView[]): readonly Finding[] {
 
 /** https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy */
 export const deadWebhooks: Rule = ({ node, contact, api }) =>
-  (node.name === contact && api.webhooks?.answered === true ? api.webhooks.value : []).map((one) => ({
-    kind: 'broken',
-    reason: `the admission webhook ${one.name} rejects new pods, so evicted pods would not return: its Service ${one.namespace}/${one.service} has no ready endpoint. Start its pods, or delete ${one.configuration}`,
-    ...uncordoning(api),
-    command: advised`kubectl get pods --namespace ${one.namespace}`,
-  }));
+  (node.name === contact && api.webhooks?.answered === true ? api.webhooks.value : []).map((one) => {
+    const found = `the admission webhook ${one.name} rejects new pods, so evicted pods would not return: its Service ${one.namespace}/${one.service}`;
+    if (one.lacks_service)
+      return {
+        kind: 'broken',
+        reason: `${found} does not exist. Install its program again, or delete ${one.configuration}`,
+      };
+    return {
+      kind: 'broken',
+      reason: `${found} has no ready endpoint. Start its pods, or delete ${one.configuration}`,
+      ...uncordoning(api),
+      command: advised`kubectl get pods --namespace ${one.namespace}`,
+    };
+  });

@@ -257,6 +257,8 @@ const DeadWebhook = z.object({
   configuration: z.string(),
   namespace: z.string(),
   service: z.string(),
+  /** Set if the Service does not exist. */
+  lacks_service: z.literal(true).exactOptional(),
 });
 export type DeadWebhook = z.output<typeof DeadWebhook>;
 

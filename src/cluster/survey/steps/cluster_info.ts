@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Answer, ClusterState, notAsked, unanswered } from '../state.ts';
+import { type Answer, ClusterState, type DeadWebhook, notAsked, unanswered } from '../state.ts';
 import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
 import { etcdQuery } from '../../../ha/etcd-status.ts';
 import { attempt } from '../../../host/ask.ts';
@@ -19,6 +19,7 @@ import {
 import { readObjects } from '../host/cluster-objects.ts';
 import { readServices } from '../host/cluster-services.ts';
 import { storageOf, storageQuery } from '../../etcd/host/etcd-storage.ts';
+import { kubectlQuery } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { queriesOf, readWith, requiredWebhooks, type Ask } from '../../workloads/host/workloads.ts';
 
@@ -46,11 +47,23 @@ const queryOf = (p: Params, part: Part) =>
     }[part],
   );
 
-const deadWebhooks = (ask: Ask) => requiredWebhooks(ask).flatMap(({ pods, ...one }) => (pods.length === 0 ? one : []));
+function lacksService(ask: Ask, { namespace, service }: DeadWebhook): boolean {
+  const words = ['get', `service/${service}`, `--namespace=${namespace}`, '--ignore-not-found', '--output=name'];
+  return ask('the Service of a webhook', kubectlQuery(adminKubeconfig, words), ({ code, stdout }) => [
+    code === 0 && stdout.trim() === '',
+  ]).includes(true);
+}
+
+/** A webhook has no pods until its endpoints are read, so its Service is asked for only after that. */
+function deadWebhooks(ask: Ask, seen: Seen): DeadWebhook[] {
+  const dead = requiredWebhooks(ask).flatMap(({ pods, ...one }) => (pods.length === 0 ? one : []));
+  if (!readWith(seen, requiredWebhooks).answered) return dead;
+  return dead.map((one) => ({ ...one, ...(lacksService(ask, one) && { lacks_service: true }) }));
+}
 
 /** The parts whose later questions depend on earlier answers. `now` is in seconds. */
 const readersOf = (seen: Seen, now: number) => ({
-  webhooks: deadWebhooks,
+  webhooks: (ask: Ask) => deadWebhooks(ask, seen),
   objects: (ask: Ask) => readObjects(ask, certificateFingerprints(caText(seen.maybe(clusterCaQuery)))),
   services: (ask: Ask) => readServices(ask, now),
 });

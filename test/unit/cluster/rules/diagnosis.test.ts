@@ -43,6 +43,17 @@ describe('the survey names', () => {
       'broken cp1 .*policy.example.org',
     ],
     [
+      'a webhook without a Service',
+      {
+        api: {
+          webhooks: answered([
+            { name: 'a.example.org', configuration: 'policy', namespace: 'ops', service: 'a', lacks_service: true },
+          ]),
+        },
+      },
+      'broken cp1 .*its Service ops/a does not exist',
+    ],
+    [
       'a copy of a manifest',
       { states: { cp1: having({ rival_manifests: ['etcd.yaml', 'etcd.yaml.bak'] }) } },
       'broken cp1 .*etcd.yaml.bak',
