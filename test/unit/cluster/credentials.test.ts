@@ -9,9 +9,14 @@ import {
   credentialsQuery,
   unusableCredentials,
 } from '../../../src/cluster/certificates/host/credentials.ts';
+import kubeadmCredentials from '../../../src/cluster/certificates/steps/kubeadm_credentials.ts';
 import { keyOf } from '../../../src/host/key.ts';
 import { seenIn } from '../../../src/module/seen.ts';
+import { runCase } from '../../../src/testing/api.ts';
+import { Case } from '../../../src/testing/case.ts';
 import { requires } from '../../rig/selection.ts';
+import { kubeadmIs } from './kubeadm-config/recorded.ts';
+import { inventory } from './rules/states.ts';
 
 // Runs the script of the survey on the files of a control plane, in a folder that stands for "/".
 
@@ -53,7 +58,7 @@ inline ca client >../admin.conf; kubeconfig ca 'client-certificate: ${pem}' 'cli
     const { stdout, stderr, status } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
     const fact = { answered: true, fact: { code: status, stderr, stdout: stdout.replaceAll(root, '') } };
     const files = credentialsOf(seenIn(new Map([[keyOf(credentialsQuery), { observation: credentialsQuery, fact }]])));
-    return { stdout, files: files.value, ...unusableCredentials(files.value, [manifest]) };
+    return { root, stdout, files: files.value, ...unusableCredentials(files.value, [manifest]) };
   }
 
   it('are sound, and no private key leaves the host', () => {
@@ -80,6 +85,35 @@ inline ca client >../admin.conf; kubeconfig ca 'client-certificate: ${pem}' 'cli
   it('lack the files that a manifest or kubelet.conf names, and half of a serving certificate', () => {
     const { missing } = surveyed('rm sa.pub $pem; cp client.crt $(dirname $pem)/kubelet.crt');
     expect(missing).toEqual([`${pki}/sa.pub`, pem, '/var/lib/kubelet/pki/kubelet.key']);
+  });
+
+  /** Runs the repair of a worker whose ca.crt is damaged. */
+  async function repairedCa(kubeletConf: string) {
+    const { root, stdout } = surveyed(`echo garbage >ca.crt; ${kubeletConf}`);
+    const { cluster, node } = await inventory();
+    const host = [
+      kubeadmIs('v1.34.9'),
+      { ask: { kind: 'file' }, fact: { exists: false } },
+      { ask: { kind: 'command' }, fact: { stdout: stdout.replaceAll(root, '') } },
+    ];
+    const params = JSON.parse(JSON.stringify({ cluster, node: node('w1') }));
+    const [{ shell: script }] = runCase(kubeadmCredentials, Case.parse({ params, host })).changes;
+    const inRoot = script.replaceAll(/\/etc\/kubernetes|\/var\/lib\/kubelet/g, `${root}$&`);
+    const { status, stderr } = spawnSync('sh', ['-c', inRoot], { encoding: 'utf8' });
+    return { status, stderr, ca: readFileSync(`${root}${pki}/ca.crt`, 'utf8') };
+  }
+
+  it('get their CA back from kubelet.conf', async () => {
+    expect(await repairedCa(':')).toMatchObject({ status: 0, ca: readFileSync(`${sound}${pki}/ca.crt`, 'utf8') });
+  });
+
+  it('keep a damaged CA if kubelet.conf only names its path', async () => {
+    const byPath = `sed -i 's|certificate-authority-data: .*|certificate-authority: ${pki}/ca.crt|' ../kubelet.conf`;
+    expect(await repairedCa(byPath)).toEqual({
+      status: 1,
+      stderr: expect.stringContaining('does not contain the CA'),
+      ca: 'garbage\n',
+    });
   });
 
   it('end with a certificate inside kubelet.conf, although the one that kubelet renews lasts longer', () => {
