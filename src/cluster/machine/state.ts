@@ -125,9 +125,11 @@ export const Packages = z.object({
   kubernetes: z.array(z.object({ name: z.string(), version: z.string(), held: z.boolean() })),
   /** Whether hlb has configured their repository. */
   own_repository: z.boolean(),
+  /** hlb's entry for that repository, or its key, if the package manager cannot use it. */
+  unusable_file: z.string().exactOptional(),
   /** The days until hlb's copy of the signing key expires; null without one, or if it never does. */
   key_days: z.int().nullable(),
-  /** Whether the host has needrestart or unattended-upgrades, without hlb's exceptions. */
+  /** Whether a file that keeps upgrades of packages from restarting services is missing or differs. */
   restarts_services: z.boolean(),
 });
 export type Packages = z.output<typeof Packages>;

@@ -1,9 +1,5 @@
-import { command, file } from '../../../host/ask.ts';
+import { command } from '../../../host/ask.ts';
 import type { Seen } from '../../../module/define.ts';
-
-export const needrestartProgram = file('/usr/sbin/needrestart');
-/** Keeps needrestart from restarting the services that the script below looks at. It sorts after other files. */
-export const needrestartFile = '/etc/needrestart/conf.d/zz-hlb.conf';
 
 /**
  * A node needs a reboot if

@@ -32,6 +32,14 @@ export const expiringKey: MachineRule = (view) => {
   return { kind: 'optional', playbook: 'bootstrap.yml', reason };
 };
 
+export const unusableRepository: MachineRule = (view) => {
+  const { unusable_file: path } = view.state.packages;
+  const isManaged = view.cluster.kubernetes_packages && view.cluster.offline_folder === '';
+  return isListed(view) && isManaged && path !== undefined
+    ? { playbook: 'bootstrap.yml', reason: `its package manager cannot use ${path}, so updates of packages fail` }
+    : undefined;
+};
+
 export const unguardedRestarts: MachineRule = (view) =>
   isListed(view) && view.state.packages.restarts_services
     ? { playbook: 'bootstrap.yml', reason: 'an upgrade of its packages may restart containerd or the balancer' }

@@ -18,6 +18,7 @@ import {
   packagesNotHeld,
   unguardedRestarts,
   unusableFolder,
+  unusableRepository,
 } from './packages.ts';
 import type { IntrusionRule, MachineRule } from './rule.ts';
 import {
@@ -64,6 +65,7 @@ export const machineRules: readonly MachineRule[] = [
   removedNames,
   packagesNotHeld,
   expiringKey,
+  unusableRepository,
   unguardedRestarts,
   driftingClock,
   fullDisk,

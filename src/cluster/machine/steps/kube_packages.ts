@@ -17,12 +17,13 @@ import {
 } from '../../../modules/lib/package-manager/detect.ts';
 import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
+import { ownRepositoryQueries } from '../host/own-repository.ts';
 import {
   choiceOf,
   indexLacks,
   provide,
   type RepositoryView,
-  removeDouble,
+  removeRejectedEntry,
   repositoryQueries,
 } from './kube_packages/repository.ts';
 
@@ -53,7 +54,7 @@ const installed = (manager: PackageManager) => manager.installed([...heldPackage
 const stateQueries = (manager: PackageManager): readonly Observation[] => [
   ...installed(manager).ask,
   ...manager.held.ask,
-  ...manager.sources.ask,
+  ...ownRepositoryQueries(manager),
 ];
 
 function viewOf(
@@ -92,8 +93,8 @@ function queriesOf(
 
 /** What must happen before the index says what the host can install. */
 function preparation(p: Params, view: RepositoryView): readonly Change[] {
-  const double = p.state === 'present' ? removeDouble(view) : [];
-  return [...double, ...(indexLacks(view) ? [view.manager.refresh] : [])];
+  const rejected = p.state === 'present' ? removeRejectedEntry(view) : [];
+  return [...rejected, ...(indexLacks(view) ? [view.manager.refresh] : [])];
 }
 
 function unheld({ manager, seen }: RepositoryView): readonly string[] {
@@ -106,8 +107,10 @@ const holding = (view: RepositoryView, names: readonly string[]): readonly Chang
   names.length === 0 ? [] : [view.manager.hold(names, view.seen)];
 
 function planPackages(p: Params, view: RepositoryView, context: Context): Plan {
-  if (p.state === 'available' && removeDouble(view).length > 0)
-    return plan([], { why: 'the installation first removes the repository of hlb, which the host has twice' });
+  if (p.state === 'available' && removeRejectedEntry(view).length > 0)
+    return plan([], {
+      why: 'the installation first removes the repository of hlb, which is damaged or configured twice',
+    });
   const provision = provide(view);
   if ('reason' in provision) {
     const { help } = provision;

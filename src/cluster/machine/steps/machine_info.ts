@@ -10,21 +10,20 @@ import { select } from '../../offline/select.ts';
 import { nothingSelected, type Selection } from '../../offline/selection.ts';
 import { targetOf } from '../../offline/system.ts';
 import { heldPackages } from '../package-repository.ts';
-import { bytesOf, textOf } from '../../../core/bytes.ts';
-import { file } from '../../../host/ask.ts';
+import { textOf } from '../../../core/bytes.ts';
 import type { Seen } from '../../../module/define.ts';
 import type { Inputs, Need } from '../../../module/need.ts';
 import { bool, withDefault } from '../../../module/params.ts';
 import { clusterParam, nodeParam, occasionParam } from '../../../modules/lib/cluster-params.ts';
 import { asking, containerdHost } from '../../containerd/host/containerd-host.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../../network/host/host-addresses.ts';
-import { publicKeysIn } from '../../../modules/lib/openpgp.ts';
 import { aptManager } from '../../../modules/lib/package-manager/apt.ts';
 import { managerOf, managerQueries } from '../../../modules/lib/package-manager/detect.ts';
 import { dnfManager } from '../../../modules/lib/package-manager/dnf.ts';
-import { textAt, textQuery } from '../../../modules/lib/package-manager/text-file.ts';
+import { textAt } from '../../../modules/lib/package-manager/text-file.ts';
 import { probe, succeeds } from '../../../modules/lib/probe.ts';
-import { needrestartFile, needrestartProgram } from '../host/reboot-required.ts';
+import { ownKeysOf, ownRepositoryQueries, unusableRepositoryFile } from '../host/own-repository.ts';
+import { lacksRestartGuards, restartGuardQueries } from '../host/restart-guards.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { basics } from './machine_info/basics.ts';
 import { boot } from './machine_info/boot.ts';
@@ -84,29 +83,27 @@ const network: Part<Network> = {
   }),
 };
 
-const restarters = [needrestartProgram, file('/usr/bin/unattended-upgrade')];
-const exceptions = file(needrestartFile);
-
 /** Asks both package managers, which saves the round trip that would find out which one the host has. */
 const queries = [aptManager({ env: {} }), dnfManager({ env: {} })].flatMap((manager) => [
   ...manager.installed(heldPackages).ask,
   ...manager.held.ask,
-  textQuery(manager.ownKey),
+  ...ownRepositoryQueries(manager),
 ]);
 
 const packages: Part<Packages> = {
-  observe: () => [...managerQueries, ...queries, ...restarters, exceptions],
+  observe: () => [...managerQueries, ...queries, ...restartGuardQueries],
   read: (p, seen, { now }) => {
     const manager = managerOf(p.cluster, seen);
     const held = manager?.held.read(seen) ?? [];
     const versions = [...(manager?.installed(heldPackages).read(seen) ?? [])];
-    const key = manager === undefined ? undefined : textAt(manager.ownKey, seen);
-    const expires = publicKeysIn(bytesOf(key ?? ''))?.expires ?? Number.POSITIVE_INFINITY;
+    const expires = (manager && ownKeysOf(manager, seen))?.expires ?? Number.POSITIVE_INFINITY;
+    const unusable = manager && unusableRepositoryFile(manager, seen);
     return {
       kubernetes: versions.map(([name, version]) => ({ name, version, held: held.includes(name) })),
-      own_repository: key !== undefined,
+      own_repository: manager !== undefined && textAt(manager.ownKey, seen) !== undefined,
+      ...(unusable !== undefined && { unusable_file: unusable }),
       key_days: Number.isFinite(expires) ? Math.floor((expires - now) / 86_400) : null,
-      restarts_services: restarters.some((query) => seen(query).exists) && !seen(exceptions).exists,
+      restarts_services: lacksRestartGuards(manager?.format, seen),
     };
   },
 };

@@ -1,75 +1,18 @@
 import { z } from 'zod';
-import { heldPackages } from '../package-repository.ts';
-import type { Seen } from '../../../module/define.ts';
 import { planOr } from '../../../module/plan.ts';
 import { managerOf, managerQueries } from '../../../modules/lib/package-manager/detect.ts';
-import { withExcluded } from '../../../modules/lib/package-manager/dnf-ini.ts';
-import { textAt, textQuery, writeText } from '../../../modules/lib/package-manager/text-file.ts';
-import { needrestartFile, needrestartProgram } from '../host/reboot-required.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
+import { restartGuardQueries, writeRestartGuards } from '../host/restart-guards.ts';
 
-const mark = '# Written by hlb.';
-
-/** https://github.com/liske/needrestart/blob/master/ex/needrestart.conf */
-const needrestart = `${mark} needrestart lists these services, and patch-nodes.yml restarts them one node at a time.
-${['containerd', 'kubelet', 'haproxy-apiserver-lb'].map((unit) => `$nrconf{override_rc}{qr(^${unit}\\.service)} = 0;\n`).join('')}`;
-
-/** A running containerd may not work with the shims of a newer one, so it is not enough to prevent its restart. */
-const unattendedFile = '/etc/apt/apt.conf.d/52hlb-unattended-upgrades';
-const unattended = `${mark} patch-nodes.yml upgrades containerd one node at a time.
-Unattended-Upgrade::Package-Blacklist { "containerd"; };
-`;
-
-/**
- * The scripts of Debian's packages ask this program before they restart a service. invoke-rc.d puts an action in parentheses
- * if the service is disabled: https://people.debian.org/~hmh/invokerc.d-policyrc.d-specification.txt
- */
-const policyFile = '/usr/sbin/policy-rc.d';
-const policy = `#!/bin/sh
-${mark} No package stops or restarts containerd; patch-nodes.yml does that one node at a time.
-[ "$1" != --quiet ] || shift
-case "\${1%.service} $2" in
-  'containerd stop' | 'containerd restart' | 'containerd try-restart' | *' ('*) exit 101 ;;
-esac
-exit 0
-`;
-
-/** The scripts of rpm packages ask nobody. https://dnf.readthedocs.io/en/latest/automatic.html */
-const automaticFile = '/etc/dnf/automatic.conf';
-
-function ofApt(seen: Seen) {
-  const found = seen(textQuery(policyFile));
-  const isOwn = !found.exists || textAt(policyFile, seen)?.includes(mark) === true;
-  return [
-    ...writeText(needrestartFile, needrestart, seen),
-    ...writeText(unattendedFile, unattended, seen),
-    ...(isOwn ? writeText(policyFile, policy, seen, 0o755) : []),
-  ];
-}
-
-function ofDnf(seen: Seen) {
-  const text = textAt(automaticFile, seen);
-  const names = ['containerd', 'containerd.io', ...heldPackages];
-  return [
-    // EPEL has needrestart.
-    ...(seen(needrestartProgram).exists ? writeText(needrestartFile, needrestart, seen) : []),
-    ...(text === undefined ? [] : writeText(automaticFile, withExcluded(text, 'base', names), seen)),
-  ];
-}
-
-/** haproxy needs nothing more: the scripts of its package know only its own unit, which hlb does not use. */
 export default defineStep({
   name: 'package_restarts',
   summary: 'Keeps installations and unattended upgrades from restarting containerd, kubelet and the balancer',
   params: z.strictObject({}),
   convergence: () => 'converges',
-  observe: () => [
-    ...managerQueries,
-    needrestartProgram,
-    ...[needrestartFile, unattendedFile, policyFile, automaticFile].map(textQuery),
-  ],
-  plan: (_p, seen) => {
-    const format = managerOf({ proxy_environment: {} }, seen)?.format;
-    return planOr(format === 'deb' ? ofApt(seen) : ofDnf(seen), 'no installation restarts them');
-  },
+  observe: () => [...managerQueries, ...restartGuardQueries],
+  plan: (_p, seen) =>
+    planOr(
+      writeRestartGuards(managerOf({ proxy_environment: {} }, seen)?.format, seen),
+      'no installation restarts them',
+    ),
 });

@@ -17,6 +17,7 @@ import { removePath } from '../../../../module/change.ts';
 import { type Refusal, refuse } from '../../../../module/plan.ts';
 import { armored, isArmored, type PublicKeys } from '../../../../modules/lib/openpgp.ts';
 import { restoreText, textAt, textQuery, writeText } from '../../../../modules/lib/package-manager/text-file.ts';
+import { hasDamagedSource } from '../../host/own-repository.ts';
 import { dateOf, freshKey, type KeyView, keyQueries, pinnedKeysAt } from './key.ts';
 
 export interface RepositoryView extends KeyView {
@@ -48,10 +49,15 @@ function sourcesOf({ manager, seen }: KeyView) {
   };
 }
 
-/** Removes hlb's entry if the operator has added the same repository since: apt rejects two entries with different keys. */
-export function removeDouble(view: KeyView): readonly Change[] {
+/**
+ * Removes hlb's entry if it is damaged, or if the operator has added the same repository since: apt rejects two entries with
+ * different keys.
+ */
+export function removeRejectedEntry(view: KeyView): readonly Change[] {
+  const { manager, seen } = view;
   const { own, sources } = sourcesOf(view);
-  return own !== undefined && sources.some(({ place }) => place === own.place) ? [removePath(own.file)] : [];
+  const isDouble = own !== undefined && sources.some(({ place }) => place === own.place);
+  return isDouble || (!manager.isOffline && hasDamagedSource(manager, seen)) ? [removePath(manager.ownSource)] : [];
 }
 
 /** The key files of the operator's entries for Kubernetes. */
@@ -90,7 +96,7 @@ export function repositoryQueries(view: RepositoryView): readonly Observation[] 
   const fetches = !manager.isOffline && indexLacks(view) && choiceOf(view).kind !== 'mirror';
   const renews = sourcesOf(view).own !== undefined || keyFiles.some((path) => mayRenew(path, view));
   return [
-    ...[manager.ownSource, manager.ownKey, sideSource, ...keyFiles].map(textQuery),
+    ...[sideSource, ...keyFiles].map(textQuery),
     ...(fetches || renews ? keyQueries(view) : []),
     ...(fetches ? manager.listing(repository.url).ask : []),
   ];

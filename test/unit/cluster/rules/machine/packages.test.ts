@@ -28,6 +28,14 @@ describe('the rules for packages', () => {
     expect(await inPlan({ restarts_services: true })).toMatchObject([{ kind: 'due', playbook: 'bootstrap.yml' }]);
   });
 
+  it("make bootstrap.yml due for a damaged file of hlb's repository, unless the operator installs the packages", async () => {
+    const machines = having(true, { unusable_file: '/etc/apt/keyrings/hlb-kubernetes.asc' });
+    expect(await judged(machines, {}, 'plan')).toMatchObject([
+      { kind: 'due', playbook: 'bootstrap.yml', reason: expect.stringContaining('hlb-kubernetes.asc') },
+    ]);
+    expect(await judged(machines, { kubernetes_packages: false }, 'plan')).toEqual([]);
+  });
+
   it("refuse to replace the operator's packages on a new host, unless each is allowed or hlb has installed it", async () => {
     expect(await found(having(false, { kubernetes }), { allow: ['change:kubeadm'] }, 'join')).toEqual([
       expect.stringContaining('w1: hlb would replace the package kubelet. It has the version 1.30.2'),

@@ -1,0 +1,28 @@
+import { bytesOf } from '../../../core/bytes.ts';
+import type { Observation } from '../../../host/observation.ts';
+import type { Seen } from '../../../module/define.ts';
+import { publicKeysIn } from '../../../modules/lib/openpgp.ts';
+import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
+import { textAt, textQuery } from '../../../modules/lib/package-manager/text-file.ts';
+
+// The two files with which hlb configures the repository of Kubernetes. If one is damaged, no package of the host can be updated.
+
+export const ownRepositoryQueries = (manager: PackageManager): readonly Observation[] => [
+  ...manager.sources.ask,
+  ...[manager.ownSource, manager.ownKey].map(textQuery),
+];
+
+const hasEntry = (manager: PackageManager, seen: Seen): boolean =>
+  manager.sources.read(seen).some(({ file }) => file === manager.ownSource);
+
+export const hasDamagedSource = (manager: PackageManager, seen: Seen): boolean =>
+  seen(textQuery(manager.ownSource)).exists && !hasEntry(manager, seen);
+
+export const ownKeysOf = (manager: PackageManager, seen: Seen) =>
+  publicKeysIn(bytesOf(textAt(manager.ownKey, seen) ?? ''));
+
+/** Returns the file that the package manager cannot use. Without an entry, the next upgrade writes both. */
+export function unusableRepositoryFile(manager: PackageManager, seen: Seen): string | undefined {
+  if (hasDamagedSource(manager, seen)) return manager.ownSource;
+  return hasEntry(manager, seen) && ownKeysOf(manager, seen) === undefined ? manager.ownKey : undefined;
+}
