@@ -37,6 +37,15 @@
         joining: "{{ groups['joining'] | default([]) }}"
       run_once: true
 
+- name: Prepare the new control planes
+  hosts: joining
+  any_errors_fatal: true
+  roles:
+    - node
+    - role: balancer
+      when: hlb_node.runs_balancer
+      balancer_keep_loaded: true
+
 - name: Join the new control planes, one at a time
   hosts: joining
   rolling:
@@ -50,10 +59,6 @@
           use_proxy: false
           patience: 120
   roles:
-    - node
-    - role: balancer
-      when: hlb_node.runs_balancer
-      balancer_keep_loaded: true
     - join
     - verify
   tasks:

@@ -10,7 +10,7 @@
 # 2. The survivor stops, and restores a snapshot of its data beside it. No other host has been touched so far.
 # 3. The other control planes that answer stop for good, so that they cannot form a second cluster.
 # 4. The survivor becomes the only member of a new etcd with its own data, and the API returns. Every host keeps its old data.
-# 5. The stopped control planes are reset. All others lose their Nodes, and leave every balancer.
+# 5. The stopped control planes are reset. All others lose their Nodes. If a machine is lost, they also leave every balancer.
 #
 # After an interrupted run, or if a lost machine has come back, run it again. Then add-control-plane.yml joins new members.
 
@@ -168,9 +168,10 @@
         tasks_from: former-members
       when: inventory_hostname == recovery.survivor
 
+# A lost machine may return with its old data. A host that was reset serves nothing until it has joined again, so it may stay.
 - name: Remove their API servers from every balancer
   import_playbook: update-backends.yml
-  when: not ansible_check_mode
+  when: not ansible_check_mode and hostvars[groups['recovering'][0]].recovery.lost | length > 0
 
 - name: Show the next step
   hosts: recovering

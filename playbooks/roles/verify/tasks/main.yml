@@ -23,6 +23,8 @@
   crictl_wait:
     pod: haproxy-apiserver-lb
     container: haproxy
+    # The next task proves more than a wait would, if the container is known from before the join.
+    stable: "{{ 0 if balancer_container is defined else omit }}"
   register: verify_balancer
   when: hlb_cluster.lb_placement == 'static_pod'
 
