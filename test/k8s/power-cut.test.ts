@@ -34,7 +34,10 @@ async function revisionOf(cluster: Cluster, host: string): Promise<number> {
   return Number(/"Revision" : (\d+)/.exec(stdout)?.[1]);
 }
 
-/** Creates a ConfigMap, and returns a function that lists it through each API server. */
+/**
+ * Creates a ConfigMap, and returns a function that lists it through each API server. A member saves that a write was
+ * acknowledged only with the next one, so a second write follows.
+ */
 async function mark(cluster: Cluster): Promise<() => Promise<readonly boolean[]>> {
   const name = `mark-${Date.now()}`;
   await kubectl(cluster, 'cp1', `create configmap ${name}`);
@@ -42,7 +45,10 @@ async function mark(cluster: Cluster): Promise<() => Promise<readonly boolean[]>
     const words = `--server=https://${cluster.address(host)}:6443 get configmap ${name} --ignore-not-found`;
     return (await kubectl(cluster, host, words)) !== '';
   };
-  return () => Promise.all(standard.control.map(has));
+  const list = () => Promise.all(standard.control.map(has));
+  await kubectl(cluster, 'cp1', `label configmap ${name} saved=true`);
+  expect(await list()).toEqual([true, true, true]);
+  return list;
 }
 
 /**
@@ -88,9 +94,9 @@ const cases: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
     expect(printed).toMatch(isReady);
     expect(await hasMark()).toEqual([true, true, true]);
     expect(await revisionOf(cluster, 'cp1')).toBeGreaterThan(before);
-    const kept = /cp2: .*\/var\/lib\/etcd\.before-\d+ \(\d+ MiB\)/;
+    const kept = /\/var\/lib\/etcd\.before-\d+ \(\d+ MiB\)/;
     expect(printed).toMatch(kept);
-    expect(await exits(0, 'status')).toMatch(kept);
+    expect(await exits(0, 'status')).toMatch(new RegExp(`cp2: .*${kept.source}`));
   },
 
   'recovers the quorum after two databases are damaged': async (cluster) => {

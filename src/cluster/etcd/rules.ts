@@ -168,6 +168,11 @@ export const leftEtcd: Rule = ({ cluster, node, state, api: { etcd } }) => {
   };
 };
 
+/** A member that hlb has stopped is not asked, so it reports no problem. */
+const isServing = ({ health, components }: NodeState): boolean =>
+  !health?.etcd_problem &&
+  !(components.answered && components.value.some(({ name, manifest }) => name === 'etcd' && manifest === 'stopped'));
+
 /**
  * Decides, while no API server is ready, whether etcd lacks a quorum because of what was found on other hosts. Returns
  * undefined if not, and no finding if repairing those hosts brings it back. `views` are the hosts that have answered, and
@@ -182,7 +187,7 @@ export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[
   if (members.length === 0) return nothingLeft(views, all);
   const survivors = members.filter((member) => sound.includes(member));
   // A member that serves has a quorum, whatever the inventory lists.
-  if (survivors.length >= quorum || survivors.some(({ state }) => !state.health?.etcd_problem)) return undefined;
+  if (survivors.length >= quorum || survivors.some(({ state }) => isServing(state))) return undefined;
   if (members.length >= quorum) return [];
   const silent = all.filter((name) => !views.some(({ node }) => node.name === name));
   const left = members.map(({ node }) => node.name).join(', ');

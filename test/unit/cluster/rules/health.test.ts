@@ -110,6 +110,14 @@ describe('without a ready API server', () => {
     ]);
   });
 
+  it('advises the recovery again if it has stopped the survivor, and has then failed', async () => {
+    const damaged = { ...waiting, ...having({ crashes: { etcd: 'panic: assertion failed' } }) };
+    const stopped = components({ name: 'etcd', manifest: 'stopped', started_at: null });
+    const cp3 = { ...down, endpoint_answers: false, control_plane: false, components: stopped };
+    const { findings } = await judged(without({ cp1: damaged, cp2: damaged, cp3 }));
+    expect(findings.at(-1)).toMatchObject({ host: 'cp3', playbook: 'recover-quorum.yml' });
+  });
+
   it.each<readonly [NonNullable<Case['project']>, object]>([
     [{ backup: 'a.db' }, { playbook: 'etcd-restore.yml', vars: { snapshot: 'a.db' }, allow: 'backup/unverified' }],
     [
