@@ -67,6 +67,15 @@
         name: network
         tasks_from: node
 
+    # A host receives the CA of the cluster when it joins.
+    - name: Make the balancer verify the certificates of API servers
+      import_role:
+        name: balancer
+        tasks_from: config
+      vars:
+        balancer_keep_loaded: true
+      when: hlb_node.runs_balancer
+
     - name: Wait until the new control plane is healthy
       node_wait:
         node: "{{ hlb_node }}"

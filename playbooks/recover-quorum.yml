@@ -10,6 +10,7 @@
 # 2. The survivor stops, and restores a snapshot of its data beside it. No other host has been touched so far.
 # 3. The other control planes that answer stop for good, so that they cannot form a second cluster.
 # 4. The survivor becomes the only member of a new etcd with its own data, and the API returns. Every host keeps its old data.
+#    The kubelets that stay restart, so that they find the API at once.
 # 5. The stopped control planes are reset. All others lose their Nodes. If a machine is lost, they also leave every balancer.
 #
 # After an interrupted run, or if a lost machine has come back, run it again. Then add-control-plane.yml joins new members.
@@ -148,6 +149,17 @@
       import_role:
         name: backup
         tasks_from: kept
+
+# A kubelet that has started without an API waits up to a minute before it asks again, and starts no pod until then.
+- name: Restart the kubelets that stay
+  hosts: "{{ hlb_cluster.patterns.nodes }}{{ ':!leaving' if 'leaving' in groups else '' }}"
+  tasks:
+    - name: Restart kubelet
+      systemd:
+        name: kubelet
+        state: restarted
+      ignore_unreachable: true
+      when: hlb_survey.hosts[inventory_hostname].state.kubelet_healthy | default(false)
 
 - name: Remove the other control planes from the cluster
   hosts: recovering
