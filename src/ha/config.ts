@@ -55,6 +55,12 @@ export function supportFile(name: string, ending: string, text: string): Support
   return { name: `${name}-${hashOf('sha256', text).slice(0, 12)}.${ending}`, text };
 }
 
+/** Returns the files of `supportFile` that a configuration names in a directory, each with the start of its hash. */
+export const supportFilesIn = (text: string, directory: string): readonly { name: string; hash: string }[] =>
+  [...text.matchAll(/ (\S+)\/(\w+-([\da-f]{12})\.\w+)$/gm)].flatMap(([, parent, name = '', hash = '']) =>
+    parent === directory ? { name, hash } : [],
+  );
+
 /** The oldest version of haproxy that supports all settings of the configuration. */
 export const oldestVersion: HaproxyVersion = { major: 2, minor: 6 };
 

@@ -73,6 +73,7 @@ const apiSteps: readonly Rule[] = [
 /** The rules for hosts that have passed all steps. order.ts gives the order of their playbooks. */
 const dueRules: readonly Rule[] = [
   fault('balancer/no-margin', etcd.unreachableServers),
+  fault('balancer/cannot-restart', machine.lostBalancerFiles),
   fault('node/not-ready', nodes.nodeNotReady),
   fault('node/pressure', nodes.nodePressure),
   fault('kubelet/other-program', identity.otherProgram),

@@ -51,14 +51,27 @@ export const kubeletDown: Rule = (view) => {
     : stoppedUnit(view, 'kubelet');
 };
 
-export const deadBalancer: Rule = (view) => {
+/** Reports whether the host should have hlb's balancer where the inventory says, with no move or replacement pending. */
+function hasSettledBalancer(view: NodeView): boolean {
   const { node, state, isEndpointUsed } = view;
-  if (!node.runs_balancer || state.health?.balancer_stopped !== true) return undefined;
-  // migrate-balancers.yml finishes the replacement that has left a stand-in.
-  if (state.stand_in === true) return undefined;
-  // A balancer that has to move is not where the inventory says.
-  if (!isEndpointUsed || endpointMoves(view) || balancerMoves(view) || hasForeignBalancer(view)) return undefined;
-  return repairing('balancer', 'its balancer does not run');
+  const isMoving = !isEndpointUsed || endpointMoves(view) || balancerMoves(view) || state.stand_in === true;
+  return node.runs_balancer && !isMoving && !hasForeignBalancer(view);
+}
+
+export const deadBalancer: Rule = (view) =>
+  view.state.health?.balancer_stopped === true && hasSettledBalancer(view)
+    ? repairing('balancer', 'its balancer does not run')
+    : undefined;
+
+export const lostBalancerFiles: Rule = (view) => {
+  const paths = view.state.health?.balancer_files;
+  if (paths === undefined || !hasSettledBalancer(view)) return undefined;
+  return {
+    kind: 'broken',
+    // Only bootstrap.yml sends the CA to a host that is no node.
+    playbook: view.node.is_node ? 'update-backends.yml' : 'bootstrap.yml',
+    reason: `its balancer cannot start again: ${paths.join(', ')} is missing or damaged`,
+  };
 };
 
 /** due.yml compares a node's own balancer with the inventory, and finds the API servers that are drained there. */

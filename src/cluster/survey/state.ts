@@ -88,6 +88,8 @@ const NodeHealth = z.object({
   balancer_stopped: z.boolean(),
   /** The API servers that are out of use in the host's balancer. Absent if no balancer of hlb answers. */
   drained: z.array(z.string()).exactOptional(),
+  /** The missing or damaged files without which the running balancer would not start again. */
+  balancer_files: z.array(z.string()).exactOptional(),
   /** Whether the node uses the endpoint of the inventory, and no API server answers there. */
   endpoint_silent: z.boolean(),
   /** Whether an interface of this control plane has the address of kube-vip. */

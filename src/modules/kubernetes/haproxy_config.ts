@@ -17,6 +17,7 @@ import {
   currentText,
   examine,
   firstFiles,
+  isOwnDirectory,
   lostSupportFiles,
   supportQueries,
   prepareMigration,
@@ -72,6 +73,9 @@ function loading(p: Params, seen: Seen): Plan {
 
 const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === renderConfig(configOf(p));
 
+const unknownFileProblem = (p: Params, seen: Seen): string | undefined =>
+  isOwnDirectory(p, seen) ? undefined : foreignProblem(p, currentText(p, seen));
+
 function completed(p: Params, seen: Seen, why: string): Plan {
   const changes = lostSupportFiles(p, seen);
   return plan(changes, changes.length === 0 ? { why } : {});
@@ -97,7 +101,7 @@ function planForStopped(p: Params, seen: Seen): Plan {
     });
   }
   if (isCurrent(p, seen)) return completed(p, seen, 'the configuration is as it should be; the balancer does not run');
-  const foreign = foreignProblem(p, currentText(p, seen));
+  const foreign = unknownFileProblem(p, seen);
   return foreign === undefined ? plan(firstFiles(p)) : refuse(foreign, { help: foreignHelp });
 }
 
@@ -105,7 +109,7 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
   const problem = versionProblem(parseVersion(seen(versionQuery(container)).stdout));
   if (problem !== undefined) return refuse(problem, { help: 'Install a newer haproxy, or use a newer image' });
   const current = currentText(p, seen);
-  const foreign = foreignProblem(p, current);
+  const foreign = unknownFileProblem(p, seen);
   if (foreign !== undefined) return refuse(foreign, { help: foreignHelp });
   const closed = closedBinds(p, current);
   const users = closed.length === 0 ? '' : seen(usersQuery(closed)).stdout.trim();

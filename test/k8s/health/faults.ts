@@ -237,6 +237,59 @@ printf '[Service]\\nRestart=no\\nEnvironment=KUBELET_CONFIG_ARGS=--wrong\\n' >${
     refuses: { 'restart-control-plane.yml -e restart_all=true --allow api/downtime': /blocked by host\/missing-files/ },
   },
   {
+    name: 'a damaged super-admin.conf',
+    breaks: on('cp1', 'echo garbage >/etc/kubernetes/super-admin.conf'),
+    cause: /^cp1: \S+super-admin.conf is not a kubeconfig/,
+    advice: repair,
+    afterwards: on('cp1', 'kubectl --kubeconfig=/etc/kubernetes/super-admin.conf get node cp1'),
+  },
+  {
+    name: 'a lost configuration of a running kubelet',
+    breaks: on('w1', 'cd /var/lib/kubelet; rm config.yaml; echo garbage >instance-config.yaml'),
+    cause: /^w1: its kubelet cannot start again: \S+config.yaml is missing or damaged/,
+    advice: repair,
+    afterwards: async (cluster) => {
+      await kubeletRestarts('w1')(cluster);
+      await cluster.ok('w1', 'grep containerRuntimeEndpoint /var/lib/kubelet/instance-config.yaml');
+    },
+  },
+  {
+    name: 'a lost manifest of the only etcd',
+    breaks: on('cp1', 'kubectl create configmap precious; rm /etc/kubernetes/manifests/etcd.yaml'),
+    cause: /^cp1: \S+ has no manifest of etcd/,
+    advice: repair,
+    afterwards: hasItsData,
+  },
+  {
+    name: 'a damaged record in the cluster',
+    breaks: on('cp1', `kubectl -n kube-system patch configmap hlb-applied -p '{"data":{"coredns-patches":"x"}}'`),
+    cause: /^cp1: the record in the ConfigMap hlb-applied is damaged/,
+    advice: /^hlb play configure.yml$/,
+  },
+  {
+    name: 'a damaged configuration of a running balancer',
+    breaks: async (cluster) => {
+      await cluster.ok('w1', 'echo garbage >/etc/kubernetes/haproxy/haproxy.cfg');
+      await cluster.ok('w2', 'rm /etc/kubernetes/haproxy/*.lua');
+    },
+    cause: /^w1: its balancer cannot start again: \S+haproxy.cfg is missing or damaged/,
+    advice: /^hlb play update-backends.yml$/,
+    refuses: { 'reboot-nodes.yml -e reboot_all=true --limit w1': /blocked by balancer\/cannot-restart/ },
+    afterwards: on('w2', 'crictl exec $(crictl ps -q --name haproxy) haproxy -c -f /usr/local/etc/haproxy/haproxy.cfg'),
+  },
+  {
+    name: 'damaged files of the package manager',
+    breaks: async (cluster) => {
+      await cluster.ok('w1', 'truncate -s 40 /etc/apt/sources.list.d/hlb-kubernetes.list /etc/apt/apt.conf.d/52hlb-*');
+      await cluster.ok('w2', 'rm /etc/apt/keyrings/hlb-kubernetes.asc /usr/sbin/policy-rc.d');
+    },
+    cause: /^w1: its package manager cannot use \S+hlb-kubernetes.list/,
+    advice: /^hlb play bootstrap.yml$/,
+    afterwards: async (cluster) => {
+      for (const host of hosts.workers) await cluster.ok(host, 'apt-cache policy kubelet && ls /usr/sbin/policy-rc.d');
+    },
+  },
+  {
     name: 'a CoreDNS that misses new Services',
     breaks: async (cluster) => {
       for (const host of ['cp1', 'w1', 'w2']) await cluster.ok(host, silenced('I', ofCoreDns));

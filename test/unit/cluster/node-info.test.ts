@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { expirationWords } from '../../../src/cluster/certificates/host/certificates.ts';
 import { NodeState } from '../../../src/cluster/survey/state.ts';
 import nodeInfo from '../../../src/cluster/survey/steps/node_info.ts';
+import { renderConfig, sessionsScript } from '../../../src/ha/config.ts';
+import { podLayout } from '../../../src/ha/layout.ts';
 import { runCase } from '../../../src/testing/api.ts';
 import { Case } from '../../../src/testing/case.ts';
 import { credentialsQuery, superAdminQuery } from '../../../src/cluster/certificates/host/credentials.ts';
@@ -93,4 +95,42 @@ it.each([
   ],
 ])('instance-config.yaml %s', async (_, facts, isDamaged) => {
   expect((await surveyed(...facts)).health?.instance_config_damaged).toBe(isDamaged);
+});
+
+describe('of a running balancer', () => {
+  const path = `${podLayout.directory}/haproxy.cfg`;
+  const script = `${podLayout.directory}/${sessionsScript.name}`;
+  const text = renderConfig({
+    servers: [{ name: 'cp1', address: '192.0.2.1', port: 6443 }],
+    bind: '127.0.0.1',
+    port: 16_443,
+    healthPort: 16_444,
+    socket: '/run/admin.sock',
+    stateFile: '/servers.state',
+    maxConnections: 10,
+    aliveStatuses: [200],
+    scriptFile: `${podLayout.inside}/${sessionsScript.name}`,
+  });
+  const running = [
+    fileFact(`${podLayout.socketDirectory}/admin.sock`, ''),
+    {
+      ask: { kind: 'haproxy' },
+      fact: {
+        answers: [
+          '1\n# be_id be_name srv_id srv_name srv_addr srv_op_state srv_admin_state\n3 apiservers 1 cp1 192.0.2.1 2 0\n',
+        ],
+      },
+    },
+  ];
+
+  it.each([
+    ['nothing', [fileFact(path, text), fileFact(script, sessionsScript.text)], undefined],
+    ['a missing configuration', [], [path]],
+    ['a truncated configuration', [fileFact(path, text.slice(0, text.length / 2))], [path]],
+    ['a missing script', [fileFact(path, text)], [script]],
+    ['an emptied script', [fileFact(path, text), fileFact(script, '')], [script]],
+  ])('the survey reports %s in two round trips', async (_, files, unusable) => {
+    const { rounds, health } = await surveyed(...running, ...files);
+    expect([rounds, health?.drained, health?.balancer_files]).toEqual([2, [], unusable]);
+  });
 });

@@ -77,6 +77,9 @@ const supportFiles = (p: Params): readonly Change[] =>
 const supportQuery = (p: Params, name: string) => file(onHost(p, name), { hashes: ['sha256'] });
 export const supportQueries = (p: Params) => supportOf(p).map(({ name }) => supportQuery(p, name));
 
+/** Reports whether hlb has written into the balancer's directory. A configuration there that it cannot read is then damaged. */
+export const isOwnDirectory = (p: Params, seen: Seen): boolean => seen(supportQuery(p, sessionsScript.name)).exists;
+
 /** Writes those of the files that are missing or damaged. haproxy has read them already, but would not start again. */
 export const lostSupportFiles = (p: Params, seen: Seen): readonly Change[] =>
   supportOf(p).flatMap(({ name, text }) => {

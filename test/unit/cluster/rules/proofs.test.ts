@@ -315,3 +315,9 @@ it.each<readonly [string, Case, readonly string[]]>([
   );
   expect(operations.map(({ name }) => name)).toEqual(blocked);
 });
+
+it('a balancer that has lost a file is a fault, which update-backends.yml repairs', async () => {
+  const states = { w1: having({ balancer_files: ['/etc/kubernetes/haproxy/haproxy.cfg'] }) };
+  expect(await found({ states })).toEqual([starting('broken w1 update-backends.yml: its balancer cannot start again')]);
+  expect(await found({ states, vars: { lb_port: 17_443 } })).not.toContainEqual(starting('broken'));
+});

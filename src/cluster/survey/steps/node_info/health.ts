@@ -11,7 +11,7 @@ import type { NodeHealth } from '../../state.ts';
 import { isHaproxy } from '../../../settings/topology.ts';
 import { defaultPlace, socketOf } from '../../../../ha/balancer-place.ts';
 import { backendName } from '../../../../ha/config.ts';
-import { configName, podLayout, serviceLayout } from '../../../../ha/layout.ts';
+import { configName, type Placement, podLayout, serviceLayout } from '../../../../ha/layout.ts';
 import { parseServersState } from '../../../../ha/servers-state.ts';
 import { addressQuery } from '../../../../ha/vip-status.ts';
 import { attempt, command, containers, file, glob, haproxy, http, port, unit, wait } from '../../../../host/ask.ts';
@@ -23,6 +23,7 @@ import { manifestsDirectory } from '../../../../module/kubernetes.ts';
 import { fatalLine, healthOf, manifestQueryOf } from '../../../control-plane/host/control-plane.ts';
 import { clockQuery, kubeletFile } from '../../host/node-state.ts';
 import { outputOf, probe, textOf, textQuery } from '../../../../modules/lib/probe.ts';
+import { startFileQueries, unusableStartFiles } from '../../../balancer/host/start-files.ts';
 import { dnsQuery } from '../../host/dns.ts';
 import { errorText } from '../../host/logs.ts';
 import { proofQueries, proofsOf } from './proofs.ts';
@@ -45,18 +46,28 @@ const kubeadmAges = probe('ps', '-C', 'kubeadm', '-o', 'etimes=');
 const containerd = attempt(unit('containerd'));
 const units = { containerd, kubelet: attempt(unit('kubelet')) };
 const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
+const balancerSocket = (placement: Placement) => socketOf({ ...defaultPlace, placement });
+
 function serversQueries({ cluster: { lb_placement: placement } }: HealthSubject, seen: Seen) {
-  const isInstalled = isHaproxy(placement) && balancerConfigs.some((config) => seen.maybe(config)?.exists === true);
-  return isInstalled ? [attempt(haproxy(socketOf({ ...defaultPlace, placement }), ['show servers state']))] : [];
+  if (!isHaproxy(placement)) return [];
+  const signs = [...balancerConfigs, file(balancerSocket(placement))];
+  const isInstalled = signs.some((sign) => seen.maybe(sign)?.exists === true);
+  return isInstalled ? [attempt(haproxy(balancerSocket(placement), ['show servers state']))] : [];
 }
 
-function drainedOf(subject: HealthSubject, seen: Seen): Pick<NodeHealth, 'drained'> {
+const balancerQueries = ({ cluster: { lb_placement: placement } }: HealthSubject, seen: Seen) =>
+  isHaproxy(placement) ? [file(balancerSocket(placement)), ...startFileQueries(placement, seen)] : [];
+
+function runningBalancerOf(subject: HealthSubject, seen: Seen): Pick<NodeHealth, 'drained' | 'balancer_files'> {
+  const { lb_placement: placement, lb_port: ownPort } = subject.cluster;
   const servers = serversQueries(subject, seen)
     .map((query) => seen(query))
     .flatMap((found) => (found.answered ? parseServersState(found.fact.answers[0] ?? '') : []))
     .filter(({ backend }) => backend === backendName);
   const drained = servers.filter(({ admin }) => admin !== 'ready').map(({ server }) => server);
-  return servers.length === 0 ? {} : { drained };
+  if (servers.length === 0 || !isHaproxy(placement)) return {};
+  const unusable = unusableStartFiles(placement, ownPort, seen);
+  return { drained, ...(unusable.length > 0 && { balancer_files: unusable }) };
 }
 
 const isKubeletConfigDamaged = (seen: Seen): boolean =>
@@ -143,6 +154,7 @@ const vipQueries = ({ cluster, readsComponents }: HealthSubject) =>
 export function healthQueries(subject: HealthSubject, seen: Seen): readonly Observation[] {
   return [
     ...balancerConfigs,
+    ...balancerQueries(subject, seen),
     ...serversQueries(subject, seen),
     port(subject.cluster.lb_port),
     kubeadmAges,
@@ -181,7 +193,7 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
       isInstanceConfigDamaged(seen, subject.kubeletVersion) && { instance_config_damaged: true }),
     ...(ages && { kubeadm_seconds: Math.max(...ages) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
-    ...drainedOf(subject, seen),
+    ...runningBalancerOf(subject, seen),
     full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
     containerd_stopped:
       service?.answered === true && service.fact.loadState !== 'not-found' && service.fact.activeState !== 'active',
