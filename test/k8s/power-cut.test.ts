@@ -84,6 +84,9 @@ async function expectCurrentDns(cluster: Cluster): Promise<void> {
   await kubectl(cluster, 'cp1', `delete service,pod ${name} --grace-period=1`);
 }
 
+const asCreator = (address: string): string => `systemctl stop kubelet
+sed -i '/--initial-cluster-state/d; s|--initial-cluster=.*|--initial-cluster=cp1=https://${address}:2380|' /etc/kubernetes/manifests/etcd.yaml`;
+
 const cases: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   'restores a backup after all databases are damaged': async (cluster) => {
     const hasMark = await mark(cluster);
@@ -133,7 +136,8 @@ const cases: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
       );
     }
     await expectCurrentDns(cluster);
-    await followAdvice([/encryption-key/]);
+    expect(commandsOf(await planned())).toEqual(['hlb play rotate-encryption-key.yml']);
+    await exits(0, 'play rotate-encryption-key.yml');
   },
 
   'restores a backup onto members that have started empty, and ends later pods': async (cluster) => {
@@ -144,6 +148,8 @@ const cases: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
     const runs = async (): Promise<boolean> => (await cluster.run('w1', 'pgrep -xf "sleep 86399"')).code === 0;
     await until('the late pod to run', 60_000, runs);
     const before = await revisionOf(cluster, 'cp1');
+    // Only the creator of a cluster starts without data and peers, and cp1 may have joined again since.
+    await cluster.ok('cp1', asCreator(cluster.address('cp1')));
     await cutPower(cluster, standard.control);
     for (const folder of standard.control.map((host) => etcdFolder(cluster, host)))
       renameSync(join(folder, 'member'), join(folder, `member.${Date.now()}`));

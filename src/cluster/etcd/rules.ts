@@ -51,7 +51,7 @@ export function replacementObstacle(
 
 /** How etcd and its database end at the start if the data directory is damaged or emptied. */
 const damage =
-  /crc mismatch|invalid database|checksum error|assertion failed|invalid page type|already freed|freepages|already been bootstrapped|failed to recover v3 backend|tocommit\(\d+\) is out of range|failed to (open|read) WAL|failed to find database snapshot|unexpected fault address/;
+  /crc mismatch|invalid database|checksum error|assertion failed|invalid page type|already freed|freepages|already been bootstrapped|cannot fetch cluster info from peer urls|member count is unequal|failed to recover v3 backend|tocommit\(\d+\) is out of range|failed to (open|read) WAL|failed to find database snapshot|unexpected fault address/;
 
 /** etcd reports these with the same words as damage, although its data may be whole. */
 const noAccess = /permission denied|already locked|read-only file system|no space left|too many open files/i;

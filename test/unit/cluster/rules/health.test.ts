@@ -55,6 +55,7 @@ describe('a host with a fault and all that follows from it', () => {
     [{ crashes: { 'kube-apiserver': 'Error: unknown flag: --x' } }, 'repair-nodes.yml: kube-apiserver rejects a flag'],
     [{ damaged_manifests: ['etcd'] }, 'remove-control-plane.yml: .*etcd.yaml is not the YAML of a pod'],
     [{ crashes: { etcd: 'discovery failed: walpb: crc mismatch' } }, 'remove-control-plane.yml: the data of its etcd'],
+    [{ crashes: { etcd: 'cannot fetch cluster info from peer urls' } }, 'remove-control-plane.yml: the data of its'],
     [{ crashes: { etcd: 'failed to open WAL: permission denied' } }, '-: .*permission denied.*hlb has no repair'],
     [{ crashes: { etcd: 'bind: address already in use' } }, '-: .*etcd has ended with: bind.*hlb has no repair'],
     [{ crashes: { 'kube-apiserver': 'open audit.yaml: no such file' } }, '-: .*audit.yaml.*hlb has no repair'],
