@@ -180,6 +180,13 @@
         tasks_from: former-members
       when: inventory_hostname == recovery.survivor
 
+    # Their holders have stopped, and the survivor would wait for them to expire.
+    - name: Delete the leases of the controller manager and the scheduler
+      command: kubectl --namespace=kube-system delete leases kube-controller-manager kube-scheduler --ignore-not-found
+      environment: {KUBECONFIG: /etc/kubernetes/admin.conf, NO_PROXY: "*"}
+      disrupts: nothing
+      when: inventory_hostname == recovery.survivor and recovery.rebuilds
+
 # A lost machine may return with its old data. A host that was reset serves nothing until it has joined again, so it may stay.
 - name: Remove their API servers from every balancer
   import_playbook: update-backends.yml

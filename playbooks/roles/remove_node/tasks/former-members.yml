@@ -15,3 +15,14 @@
     state: absent
   loop: "{{ remove_node_rebuilt.nodes.value | difference(remove_node_rebuilt.etcd.value.members | map(attribute='name')) }}"
   when: "'node-role.kubernetes.io/control-plane' in remove_node_rebuilt.nodes.value[item].labels"
+  register: remove_node_deleted
+
+# Kubernetes deletes them only after up to a minute, and replaces no pod of CoreDNS until then.
+- name: Delete the pods of these Nodes
+  command:
+    argv: [kubectl, delete, pods, --all-namespaces, "--field-selector=spec.nodeName={{ item }}", --force, --wait=false]
+  environment: {KUBECONFIG: /etc/kubernetes/admin.conf, NO_PROXY: "*"}
+  loop: "{{ remove_node_deleted.results | default([]) | select('changed') | map(attribute='item') | list }}"
+  # An admission webhook without its pods may refuse this.
+  failed_when: false
+  disrupts: nothing
