@@ -174,7 +174,7 @@ sed -i 's/- kube-apiserver$/&\n    - --no-such-flag/' /etc/kubernetes/manifests/
   'restarts API servers that hang, whose kubelets have never reached one': async (cluster) => {
     await Promise.all(standard.control.map((host) => cluster.ok(host, 'kill -STOP $(pgrep -x kube-apiserver)')));
     await Promise.all(allHosts.map((host) => cluster.ok(host, 'systemctl restart kubelet')));
-    await exits(0, 'restart --allow api/downtime');
+    expect(await followAdvice([/restart-control-plane.yml$/])).toContain('all control planes restart at once');
   },
 };
 

@@ -109,6 +109,8 @@ export const Judged = z.object({
   /** The control planes whose API server is ready. */
   ready: z.array(z.string()),
   has_api: z.boolean(),
+  /** Whether no API server is ready, not even that of a control plane that hlb cannot reach. */
+  is_down: z.boolean(),
   /** The upgrade that can still be undone. */
   reversible: z.object({ from: z.string(), to: z.string() }).exactOptional(),
   /** The workers that claim to be new although their Node exists. No other finding hides them here. */
@@ -194,6 +196,8 @@ export function judgeCluster(
           ...all.filter(({ playbook }) => playbook !== 'upgrade.yml'),
           ...waysOn(reversible).map((one) => ({ ...one, host: contact })),
         ];
+  const mayServeUnseen =
+    lost.some(({ node }) => node.is_control_plane) && reached.some(({ state }) => state.endpoint_answers);
   const repairs = new Map<string, Repair[]>();
   for (const { host, repair } of findings) if (repair !== undefined) addTo(repairs, host, repair);
   return {
@@ -207,6 +211,7 @@ export function judgeCluster(
     api,
     reinstalled: findingsOf([nodes.reinstalledWorker], views).map(({ host }) => host),
     has_api: ready.length > 0,
+    is_down: ready.length === 0 && !mayServeUnseen,
     ...(reversible && { reversible }),
     contact,
     repairs: Object.fromEntries(repairs),

@@ -97,6 +97,14 @@ it.each([
   expect((await surveyed(...facts)).health?.instance_config_damaged).toBe(isDamaged);
 });
 
+it.each([
+  ['0', undefined],
+  ['2', ['kubelet']],
+])('a kubelet that has exited after %s restarts is said to keep exiting: %j', async (NRestarts, names) => {
+  const exited = { ask: { kind: 'unit', name: 'kubelet' }, fact: { subState: 'auto-restart', properties: { NRestarts } } };
+  expect((await surveyed(exited)).health?.keeps_exiting).toEqual(names);
+});
+
 describe('of a running balancer', () => {
   const path = `${podLayout.directory}/haproxy.cfg`;
   const script = `${podLayout.directory}/${sessionsScript.name}`;

@@ -48,6 +48,12 @@
   vars:
     repair_restarts_kubelet: [containerd, kubelet, node, credentials, kubelet_certificate, kubelet_config, kubelet_flags, etcd, kube-apiserver]
 
+# Without an API, the scheduler waits up to a minute between its attempts, and does not lead until then.
+- name: Restart the scheduler
+  apiserver_restart:
+    component: [kube-scheduler]
+  when: "'kube-apiserver' in repair_parts and hlb_survey.is_down"
+
 - name: Start the balancer
   include_role:
     name: balancer

@@ -111,6 +111,13 @@ describe('without a ready API server', () => {
     ]);
   });
 
+  it('takes the cluster for down, unless a control plane that hlb cannot reach may serve', async () => {
+    const isDown = async (states: Case['states']) => (await judged(without({ cp2: waiting, ...states }))).is_down;
+    expect(await isDown({ cp1: waiting, w1: { endpoint_answers: true } })).toBe(true);
+    expect(await isDown({ cp1: 'unreachable' })).toBe(true);
+    expect(await isDown({ cp1: 'unreachable', w1: { endpoint_answers: true } })).toBe(false);
+  });
+
   it('advises the recovery again if it has stopped the survivor, and has then failed', async () => {
     const damaged = { ...waiting, ...having({ crashes: { etcd: 'panic: assertion failed' } }) };
     const stopped = components({ name: 'etcd', manifest: 'stopped', started_at: null });

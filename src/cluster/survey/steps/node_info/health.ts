@@ -175,7 +175,9 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
   const service = subject.mayHaveJoined ? seen(containerd) : undefined;
   const keepsExiting = Object.entries(subject.mayHaveJoined ? units : {}).flatMap(([name, query]) => {
     const found = seen(query);
-    return found.answered && found.fact.subState === 'auto-restart' ? name : [];
+    // After a boot, kubelet often exits once because containerd is still starting.
+    const hasExitedBefore = found.answered && found.fact.properties['NRestarts'] !== '0';
+    return hasExitedBefore && found.fact.subState === 'auto-restart' ? name : [];
   });
   const dns = dnsOf(subject, seen);
   const crashes = crashed(subject, seen).map((name) => [name, errorText(outputOf(seen, crashQuery(name)))] as const);
