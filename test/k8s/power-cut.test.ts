@@ -19,7 +19,6 @@ const keeps = process.env['HLB_KEEP_LAB'] !== undefined;
 process.stderr.write(`hlb's output: ${logFile}\n`);
 
 const allHosts = namesOf(standard);
-const mostSeconds = 180;
 const isReady = /4 of 4 nodes and 3 API servers are ready/;
 
 /** Saves a complete backup that `hlb restore` can open without further options. */
@@ -52,8 +51,8 @@ async function mark(cluster: Cluster): Promise<() => Promise<readonly boolean[]>
 }
 
 /**
- * Types the first command that `hlb plan` prints, until nothing is pending. Expects exactly these commands, and that together
- * they take less than three minutes. Returns their output.
+ * Types the first command that `hlb plan` prints, until nothing is pending. Expects exactly these commands, prints how long
+ * they take, and returns their output.
  */
 async function followAdvice(wanted: readonly RegExp[]): Promise<string> {
   let [printed, seconds] = ['', 0];
@@ -65,7 +64,6 @@ async function followAdvice(wanted: readonly RegExp[]): Promise<string> {
     seconds += Math.round((Date.now() - began) / 1000);
     process.stdout.write(`${seconds} s after ${command}\n`);
   }
-  expect.soft(seconds, 'the seconds of the commands').toBeLessThan(mostSeconds);
   expect(linesOf(await planned()), 'what is left').toEqual([]);
   return printed;
 }

@@ -1,5 +1,13 @@
 import { allowableCodes, traitsOf } from '../../cluster/judge/finding-codes.ts';
-import { blockingFaults, covers, repairs, type Request, unfinished, unmetNeed } from '../../cluster/operations/gate.ts';
+import {
+  blockingFaults,
+  covers,
+  isReturning,
+  repairs,
+  type Request,
+  unfinished,
+  unmetNeed,
+} from '../../cluster/operations/gate.ts';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import type { Finding } from '../../cluster/judge/finding.ts';
 import { addTo } from '../../core/lists-by-key.ts';
@@ -207,16 +215,17 @@ async function verify(run: RunContext, admitted: Admitted, options: GateOptions)
   for (let round = 1; !signal.aborted; round += 1) {
     const after = await survey(surveyed, forks);
     const findings = unfinished(admitted, before, after.findings);
-    if (findings.length === 0) {
+    const isLate = clock.monotonic() >= deadline;
+    if (findings.length === 0 && (isLate || !isReturning(before, after.findings))) {
       options.conclude?.(conclusionOf(admitted, after));
       break;
     }
     const message = `${operation.name} has run all its steps, but the survey still finds ${summaryOf(findings)}`;
-    if (clock.monotonic() >= deadline) {
+    if (isLate) {
       options.failedRepairs.fail('at the end');
       return { halted: 'failed', message, findings: options.failedRepairs.mark(admitted.cluster, findings) };
     }
-    if (round === 2)
+    if (round === 2 && findings.length > 0)
       emit({ type: 'warning', at: clock.now(), message: `${message}. Waiting for the cluster to settle` });
     await clock.sleep(3000, signal).catch(() => undefined);
   }

@@ -1,4 +1,4 @@
-import { traitsOf } from '../judge/finding-codes.ts';
+import { type Fault, traitsOf } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from '../judge/finding.ts';
@@ -79,6 +79,13 @@ export function unfinished(
     return one.code !== 'pods/no-network' || one.playbook !== undefined;
   });
 }
+
+/** These end by themselves after an outage, when kubelets, the scheduler and pods have found the API again. */
+const effectsOfOutage = ['node/not-ready', 'api/no-leader', 'pods/no-service', 'pods/no-dns'] satisfies Fault[];
+
+/** Reports whether a cluster is still returning from an outage. An operation waits for that, but does not fail for it. */
+export const isReturning = (before: Pick<Judged, 'is_down'>, after: readonly Finding[]): boolean =>
+  before.is_down && after.some((one) => isBroken(one) && covers(effectsOfOutage, one.code));
 
 /** Returns why the cluster does not meet what a playbook declares that it needs, in whole sentences. */
 export function unmetNeed(

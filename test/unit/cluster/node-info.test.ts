@@ -101,7 +101,10 @@ it.each([
   ['0', undefined],
   ['2', ['kubelet']],
 ])('a kubelet that has exited after %s restarts is said to keep exiting: %j', async (NRestarts, names) => {
-  const exited = { ask: { kind: 'unit', name: 'kubelet' }, fact: { subState: 'auto-restart', properties: { NRestarts } } };
+  const exited = {
+    ask: { kind: 'unit', name: 'kubelet' },
+    fact: { subState: 'auto-restart', properties: { NRestarts } },
+  };
   expect((await surveyed(exited)).health?.keeps_exiting).toEqual(names);
 });
 

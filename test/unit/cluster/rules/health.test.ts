@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isReturning } from '../../../../src/cluster/operations/gate.ts';
 import { answered, type NodeHealth, unanswered, unaskedCluster } from '../../../../src/cluster/survey/state.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
 import { certificates, components, etcd, fresh, nodes } from './states.ts';
@@ -116,6 +117,14 @@ describe('without a ready API server', () => {
     expect(await isDown({ cp1: waiting, w1: { endpoint_answers: true } })).toBe(true);
     expect(await isDown({ cp1: 'unreachable' })).toBe(true);
     expect(await isDown({ cp1: 'unreachable', w1: { endpoint_answers: true } })).toBe(false);
+  });
+
+  it('an operation then waits for DNS, which it does not after a run on a working cluster', async () => {
+    const outage = await judged(without({ cp1: waiting, cp2: waiting }));
+    const { findings } = await judged({ states: everywhere(() => having(silentDns)) });
+    expect(isReturning(outage, findings)).toBe(true);
+    expect(isReturning(outage, [])).toBe(false);
+    expect(isReturning(await judged({}), findings)).toBe(false);
   });
 
   it('advises the recovery again if it has stopped the survivor, and has then failed', async () => {
