@@ -192,6 +192,7 @@
       systemd:
         name: kubelet
         state: restarted
+      when: inventory_hostname not in hlb_survey.cannot_restart
 
     # The pods of the backup may have started before the present CA was published.
     - name: Restart the workloads that mount the CA, if the backup has a different one

@@ -159,7 +159,10 @@
         name: kubelet
         state: restarted
       ignore_unreachable: true
-      when: hlb_survey.hosts[inventory_hostname].state.kubelet_healthy | default(false)
+      when:
+        - hostvars[groups['recovering'][0]].recovery.rebuilds
+        - hlb_survey.hosts[inventory_hostname].state.kubelet_healthy | default(false)
+        - inventory_hostname not in hlb_survey.cannot_restart
 
 - name: Remove the other control planes from the cluster
   hosts: recovering
@@ -184,6 +187,7 @@
     - name: Delete the leases of the controller manager and the scheduler
       command: kubectl --namespace=kube-system delete leases kube-controller-manager kube-scheduler --ignore-not-found
       environment: {KUBECONFIG: /etc/kubernetes/admin.conf, NO_PROXY: "*"}
+      failed_when: false
       disrupts: nothing
       when: inventory_hostname == recovery.survivor and recovery.rebuilds
 

@@ -34,7 +34,7 @@
       group_by:
         key: restarting_at_once
       changed_when: false
-      when: hlb_survey.is_down
+      when: hlb_survey.is_down and inventory_hostname in hlb_survey.joined
 
     - name: Announce their restart
       debug:

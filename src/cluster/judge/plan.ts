@@ -109,8 +109,10 @@ export const Judged = z.object({
   /** The control planes whose API server is ready. */
   ready: z.array(z.string()),
   has_api: z.boolean(),
-  /** Whether no API server is ready, not even that of a control plane that hlb cannot reach. */
+  /** Whether a cluster exists and no API server is ready, not even that of a control plane that hlb cannot reach. */
   is_down: z.boolean(),
+  /** The nodes whose kubelet would not work after a restart. */
+  cannot_restart: z.array(z.string()),
   /** The upgrade that can still be undone. */
   reversible: z.object({ from: z.string(), to: z.string() }).exactOptional(),
   /** The workers that claim to be new although their Node exists. No other finding hides them here. */
@@ -211,7 +213,8 @@ export function judgeCluster(
     api,
     reinstalled: findingsOf([nodes.reinstalledWorker], views).map(({ host }) => host),
     has_api: ready.length > 0,
-    is_down: ready.length === 0 && !mayServeUnseen,
+    is_down: common.clusterExists && ready.length === 0 && !mayServeUnseen,
+    cannot_restart: findings.flatMap(({ host, code }) => (code === 'kubelet/cannot-restart' ? host : [])),
     ...(reversible && { reversible }),
     contact,
     repairs: Object.fromEntries(repairs),

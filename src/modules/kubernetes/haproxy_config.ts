@@ -76,6 +76,8 @@ const isCurrent = (p: Params, seen: Seen): boolean => currentText(p, seen) === r
 const unknownFileProblem = (p: Params, seen: Seen): string | undefined =>
   isOwnDirectory(p, seen) ? undefined : foreignProblem(p, currentText(p, seen));
 
+const isServed = (p: Params, seen: Seen): boolean => answerText(seen(servedQuery(p))) === configHash(configOf(p));
+
 function completed(p: Params, seen: Seen, why: string): Plan {
   const changes = lostSupportFiles(p, seen);
   return plan(changes, changes.length === 0 ? { why } : {});
@@ -118,8 +120,7 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
       help: 'Run playbooks/move-endpoint.yml: it serves both ports until nothing uses the old one',
     });
   }
-  const serves = answerText(seen(servedQuery(p))) === configHash(configOf(p));
-  if (serves && isCurrent(p, seen)) return completed(p, seen, 'the balancer serves this configuration');
+  if (isServed(p, seen) && isCurrent(p, seen)) return completed(p, seen, 'the balancer serves this configuration');
   return plan([...examine(p, container), ...trial(p, seen), update(p, seen, container)], {
     warnings: [...reloadWarnings(p, seen), ...(listensElsewhere(p, seen) ? [elsewhere(p)] : [])],
   });
@@ -131,6 +132,8 @@ function planForRunning(p: Params, seen: Seen, { container }: NonNullable<Runnin
  * available.
  */
 function listensElsewhere(p: Params, seen: Seen): boolean {
+  // The process then listens where it should, even if its file is damaged.
+  if (isServed(settled(p, seen), seen)) return false;
   const text = currentText(p, seen) ?? '';
   const before = listenersIn({ path: configPath(p), text });
   const [api, health] = [endpointText(p.bind, p.port), endpointText('127.0.0.1', p.health_port)];

@@ -255,10 +255,10 @@ printf '[Service]\\nRestart=no\\nEnvironment=KUBELET_CONFIG_ARGS=--wrong\\n' >${
   },
   {
     name: 'a lost manifest of the only etcd',
-    breaks: on('cp1', 'kubectl create configmap precious; rm /etc/kubernetes/manifests/etcd.yaml'),
+    breaks: on('cp1', 'kubectl create configmap lasting; rm /etc/kubernetes/manifests/etcd.yaml'),
     cause: /^cp1: \S+ has no manifest of etcd/,
     advice: repair,
-    afterwards: hasItsData,
+    afterwards: on('cp1', 'kubectl delete configmap lasting'),
   },
   {
     name: 'a damaged record in the cluster',

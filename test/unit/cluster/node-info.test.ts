@@ -102,7 +102,7 @@ it.each([
   ['2', ['kubelet']],
 ])('a kubelet that has exited after %s restarts is said to keep exiting: %j', async (NRestarts, names) => {
   const exited = {
-    ask: { kind: 'unit', name: 'kubelet' },
+    ask: { kind: 'unit', name: 'kubelet.service' },
     fact: { subState: 'auto-restart', properties: { NRestarts } },
   };
   expect((await surveyed(exited)).health?.keeps_exiting).toEqual(names);

@@ -48,11 +48,17 @@
   vars:
     repair_restarts_kubelet: [containerd, kubelet, node, credentials, kubelet_certificate, kubelet_config, kubelet_flags, etcd, kube-apiserver]
 
+- name: Wait for the API server that has restarted with etcd
+  node_wait:
+    node: "{{ hlb_node }}"
+    timeout: "{{ hlb_cluster.return_seconds }}"
+  when: "'etcd' in repair_parts"
+
 # Without an API, the scheduler waits up to a minute between its attempts, and does not lead until then.
 - name: Restart the scheduler
   apiserver_restart:
     component: [kube-scheduler]
-  when: "'kube-apiserver' in repair_parts and hlb_survey.is_down"
+  when: repair_parts | intersect(['etcd', 'kube-apiserver']) | length > 0 and hlb_survey.is_down
 
 - name: Start the balancer
   include_role:

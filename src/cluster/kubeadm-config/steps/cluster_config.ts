@@ -243,7 +243,9 @@ function unmovedProxy(p: Params, seen: Seen): string | undefined {
 
 function recorded(live: Live, entries: readonly (readonly [string, string])[]): readonly Change[] {
   if (live.damagedKeys.length === 0 && entries.every(([key, text]) => (live.record[key] ?? '') === text)) return [];
-  return [storeRecord(recordName, { ...live.record, ...Object.fromEntries(entries) })];
+  const stored = storeRecord(recordName, { ...live.record, ...Object.fromEntries(entries) });
+  // The repair of the record counts as a change, unlike its upkeep.
+  return [{ ...stored, quiet: live.damagedKeys.length === 0 }];
 }
 
 function recording(p: Params, sources: Sources, seen: Seen): Plan {

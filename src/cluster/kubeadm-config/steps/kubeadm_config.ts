@@ -32,6 +32,7 @@ import {
   imageIn,
   manifestQueryOf,
   manifestText,
+  puttingBack,
   starting,
   stoppedQueryOf,
   stopping,
@@ -273,10 +274,12 @@ function rewritingKubelet(p: Params, sources: Sources, seen: Seen): Plan {
   return plan([keepBroken('kubelet', kubeletConfig), writeFile(kubeletConfig, contentOf(wanted), { mode: 0o600 })]);
 }
 
-/** A rendered manifest lists no other member, so without data it would begin a second cluster of etcd. */
+const dataOf = (manifest: string | undefined): string | undefined => flagOnHost(manifest, 'data-dir') || undefined;
+
+/** A rendered manifest lists no other member, so without data it would begin an empty cluster. */
 function needsEtcdData(manifest: string): Change {
-  const database = databaseIn(flagOnHost(manifest, 'data-dir') || defaultData);
-  const missing = `Expected the data of etcd in ${database}. Without it, replace this control plane`;
+  const database = databaseIn(dataOf(manifest) ?? defaultData);
+  const missing = `Expected the data of etcd in ${database}. Put it back or mount it. If it is lost, replace this control plane, or see "hlb doc restore-cluster.yml" if it is the only one`;
   return runShell(`[ -s ${quote(database)} ] || { echo ${quote(missing)} >&2; exit 1; }`, {
     summary: 'check that etcd has its data',
   });
@@ -296,16 +299,26 @@ function rewriting(p: Params, sources: Sources, seen: Seen): Plan {
     return refuse(
       `Expected the inventory to give etcd the settings that hlb last applied, but ${recordPath(part)} differs or is missing. Revert any pending change of etcd's settings, or restore ${path} from a copy`,
     );
+  const usedData = part === 'etcd' ? dataOf(manifestText(part, seen)) : undefined;
+  if (usedData !== undefined && usedData !== dataOf(manifest.value))
+    return refuse(
+      `Expected ${path} to keep the data of etcd in ${dataOf(manifest.value)}, as the inventory says, found ${usedData}. Correct the file by hand`,
+    );
   const seconds = p.cluster.return_seconds;
+  // An API server without its etcd lets kubelet's requests hang, and finds the new etcd only after minutes.
+  const dependents: readonly Component[] =
+    part === 'etcd' && seen(manifestQueryOf('kube-apiserver')).exists ? ['kube-apiserver'] : [];
   // kubelet starts the new pod only after the old one has ended, which may still run with the last manifest that it could read.
   const away = stoppedQueryOf(part).path;
   return plan([
-    ...(part === 'etcd' && p.cluster.control_planes.length > 1 ? [needsEtcdData(manifest.value)] : []),
+    ...(part === 'etcd' ? [needsEtcdData(manifest.value)] : []),
     keepBroken(part, path),
-    ...stopping([part], seconds),
+    ...stopping([part, ...dependents], seconds),
     writeFile(away, contentOf(manifest.value), { mode: 0o600 }),
     cleanedUp(part),
     ...starting(new Map([[part, manifest.value]]), seconds),
+    // Its manifest may be the next one to repair, so nothing waits for it.
+    ...dependents.map((one) => puttingBack([one])),
   ]);
 }
 

@@ -15,8 +15,13 @@ export const ownRepositoryQueries = (manager: PackageManager): readonly Observat
 const hasEntry = (manager: PackageManager, seen: Seen): boolean =>
   manager.sources.read(seen).some(({ file }) => file === manager.ownSource);
 
-export const hasDamagedSource = (manager: PackageManager, seen: Seen): boolean =>
-  seen(textQuery(manager.ownSource)).exists && !hasEntry(manager, seen);
+/** How an operator turns a repository off, for apt and for dnf. */
+const disabled = /^\s*(#\s*deb\s|enabled\s*=\s*(0|no|false|off)\b)/im;
+
+export function hasDamagedSource(manager: PackageManager, seen: Seen): boolean {
+  const text = textAt(manager.ownSource, seen);
+  return text !== undefined && !hasEntry(manager, seen) && !disabled.test(text);
+}
 
 export const ownKeysOf = (manager: PackageManager, seen: Seen) =>
   publicKeysIn(bytesOf(textAt(manager.ownKey, seen) ?? ''));

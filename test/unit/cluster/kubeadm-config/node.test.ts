@@ -48,6 +48,19 @@ describe.each(versions)('A control plane of kubeadm %s', (version) => {
       expect(changes).toContainEqual(expect.objectContaining({ content: recorded(version, 'plain', 'etcd.yaml') }));
     });
 
+    it('first checks the data, and stops the API server before etcd', async () => {
+      const steps = JSON.stringify((await on({ host: [lost] }, rewritten)).changes);
+      expect(steps).toMatch(
+        /check that etcd has its data.*stop kube-apiserver.*stop etcd.*start etcd.*start kube-apiserver/,
+      );
+    });
+
+    it('keeps a manifest that names other data', async () => {
+      const moved = recorded(version, 'plain', 'etcd.yaml').replace('path: /var/lib/etcd', 'path: /var/lib/restored');
+      const host = [fileFact('/etc/kubernetes/manifests/etcd.yaml', moved)];
+      expect((await on({ host }, rewritten)).refusal).toMatch(/found \/var\/lib\/restored/);
+    });
+
     it('asks kubeadm for the version in the record', async () => {
       const asked: unknown[] = [];
       const observe: typeof kubeadmConfig.observe = (...given) => {
