@@ -322,6 +322,7 @@ function judgeServices(views: readonly NodeView[], isAllowed: IsAllowed): readon
     findingsOf(
       [
         fault('pods/no-dns', services.staleDns),
+        fault('pods/dns-crashes', services.crashingDns),
         fault('pods/api-service', services.unavailableGroups),
         fault('pods/cannot-start', services.podWithoutNetwork),
       ],

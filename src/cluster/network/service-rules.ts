@@ -61,6 +61,21 @@ export const staleDns: Rule = (view) => {
   };
 };
 
+/** A rollout keeps the last old pod, so DNS may still answer, until that pod ends. */
+export const crashingDns: Rule = (view) => {
+  if (view.node.name !== view.contact || !hasAddOn(view.cluster, 'coredns')) return undefined;
+  const pod = servicesOf(view)?.pods.find(
+    ({ app, problem }) => app === 'kube-dns' && /CrashLoopBackOff|RunContainerError/.test(problem),
+  );
+  return (
+    pod && {
+      kind: 'broken',
+      reason: `the pod ${pod.name} of CoreDNS does not start (${pod.problem}), so DNS may end with its last running pod`,
+      command: advised`kubectl --namespace=kube-system describe pod ${pod.name}`,
+    }
+  );
+};
+
 export const blockedForwarding: Rule = ({ state: { health } }) =>
   health?.blocking_rule === undefined
     ? undefined

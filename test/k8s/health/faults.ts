@@ -237,6 +237,15 @@ printf '[Service]\\nRestart=no\\nEnvironment=KUBELET_CONFIG_ARGS=--wrong\\n' >${
     refuses: { 'restart-control-plane.yml -e restart_all=true --allow api/downtime': /blocked by host\/missing-files/ },
   },
   {
+    name: 'an account of CoreDNS without a token',
+    breaks: on(
+      'cp1',
+      `kubectl -n kube-system patch serviceaccount coredns -p '{"automountServiceAccountToken":false}'`,
+    ),
+    cause: /^cp1: .*serviceaccount\/coredns gives its pods no token/,
+    advice: repair,
+  },
+  {
     name: 'a damaged super-admin.conf',
     breaks: on('cp1', 'echo garbage >/etc/kubernetes/super-admin.conf'),
     cause: /^cp1: \S+super-admin.conf is not a kubeconfig/,

@@ -39,13 +39,20 @@ function withItems(items: readonly object[], words: readonly string[]): CommandQ
 
 const PodSpec = z.object({
   serviceAccountName: z.string().default('default'),
+  automountServiceAccountToken: z.boolean().optional(),
   volumes: z
-    .array(z.object({ configMap: z.object({ name: z.string(), optional: z.boolean().default(false) }).optional() }))
+    .array(
+      z.object({
+        configMap: z.object({ name: z.string(), optional: z.boolean().default(false) }).optional(),
+        projected: z.object({}).optional(),
+      }),
+    )
     .default([]),
 });
 export const NamedObject = z.object({ kind: z.string(), metadata: z.object({ name: z.string() }) });
 const Item = NamedObject.extend({
   data: z.record(z.string(), z.string()).default({}),
+  automountServiceAccountToken: z.boolean().default(true),
   spec: z.object({ template: z.object({ spec: PodSpec }).optional() }).optional(),
 });
 type Item = z.output<typeof Item>;
@@ -167,19 +174,33 @@ function unusable(needed: Needed, objects: ReadonlyMap<string, Item>, ca: readon
 
 export const addOnWorkloads = { 'kube-proxy': 'daemonset/kube-proxy', coredns: 'deployment/coredns' } as const;
 
+/** The pod's own setting wins, and a hardened pod may mount its token itself. */
+const lacksToken = (spec: z.output<typeof PodSpec>, account: Item | undefined): boolean =>
+  account?.automountServiceAccountToken === false &&
+  spec.automountServiceAccountToken === undefined &&
+  spec.volumes.every(({ projected }) => projected === undefined);
+
 /** Returns what the pods of the add-ons need to start. The workloads name it, since an operator may have installed others. */
 function needsOfAddOns(objects: ReadonlyMap<string, Item>) {
   const all = (['kube-proxy', 'coredns'] as const).flatMap((addOn) => {
     const spec = objects.get(addOnWorkloads[addOn])?.spec?.template?.spec;
     if (spec === undefined) return [];
     const maps = spec.volumes.flatMap(({ configMap: map }) => (map?.optional === false ? `configmap/${map.name}` : []));
-    const names = [`serviceaccount/${spec.serviceAccountName}`, ...maps];
+    const account = `serviceaccount/${spec.serviceAccountName}`;
+    const names = [account, ...maps];
     return {
       needed: names.map((name) => [name, addOn] as const),
       allowed: addOnPermission(addOn, spec.serviceAccountName),
+      withoutToken: lacksToken(spec, objects.get(account))
+        ? [{ purpose: addOn, text: `${account} gives its pods no token`, objects: [account] }]
+        : [],
     };
   });
-  return { needed: all.flatMap(({ needed }) => needed), permissions: all.map(({ allowed }) => allowed) };
+  return {
+    needed: all.flatMap(({ needed }) => needed),
+    permissions: all.map(({ allowed }) => allowed),
+    withoutToken: all.flatMap(({ withoutToken }) => withoutToken),
+  };
 }
 
 /** `ca` are the fingerprints of the CA on this control plane. */
@@ -196,6 +217,7 @@ export function readObjects(ask: Ask, ca: readonly string[]): ClusterObjects {
   const all = new Map([...objects, ...(typeof further === 'object' ? further : [])]);
   const problems = [
     ...unusable([...Object.entries(kubeadmObjects), ...ofAddOns.needed], all, ca),
+    ...needsOfAddOns(all).withoutToken,
     ...denied(ask, [...nodePermissions, ...ofAddOns.permissions]).map(({ purpose, denial, objects: names }) => ({
       purpose,
       text: denial,

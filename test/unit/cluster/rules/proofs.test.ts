@@ -321,3 +321,12 @@ it('a balancer that has lost a file is a fault, which update-backends.yml repair
   expect(await found({ states })).toEqual([starting('broken w1 update-backends.yml: its balancer cannot start again')]);
   expect(await found({ states, vars: { lb_port: 17_443 } })).not.toContainEqual(starting('broken'));
 });
+
+it('a pod of CoreDNS that crashes is a fault although DNS answers', async () => {
+  const pod = { ...proxy, app: 'kube-dns', name: 'coredns-2', ready: false };
+  const foundWith = (problem: string) => found({ api: serving({ pods: [{ ...pod, problem }] }) });
+  expect(await foundWith('CrashLoopBackOff')).toEqual([
+    starting('broken cp1 -: the pod coredns-2 of CoreDNS does not'),
+  ]);
+  expect(await foundWith('ContainerCreating')).toEqual([]);
+});

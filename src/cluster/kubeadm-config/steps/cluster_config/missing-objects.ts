@@ -72,7 +72,9 @@ function writing(name: string, object: JsonObject): Change {
     ? ['auth', 'reconcile']
     : ['apply', '--server-side', '--field-manager=hlb', '--force-conflicts=true'];
   const { resourceVersion: _, ...metadata } = Mapping.parse(object['metadata']);
-  const stdin = JSON.stringify({ ...object, metadata });
+  // An apply keeps the fields that kubeadm's object lacks.
+  const token = name.startsWith('serviceaccount/') && { automountServiceAccountToken: true };
+  const stdin = JSON.stringify({ ...object, metadata, ...token });
   return kubectlRun(adminKubeconfig, [...words, '--filename=-'], { stdin, summary: `write ${name}` });
 }
 
