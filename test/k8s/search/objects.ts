@@ -87,8 +87,8 @@ async function restore(cluster: Cluster, object: KubeObject): Promise<void> {
   const managers = [{ op: 'add', path: '/metadata/managedFields', value: metadata.managedFields }];
   if (metadata.managedFields.length > 0)
     await superKubectl(cluster, ['patch', ...placeOf(object), '--type=json', `--patch=${JSON.stringify(managers)}`]);
-  // Tokens are bound to the UID of their ServiceAccount, so its pods need new ones.
-  if (verb === 'create' && object.kind === 'ServiceAccount') {
+  // The pods of a ServiceAccount have no token, or one that is bound to its former UID.
+  if (object.kind === 'ServiceAccount') {
     const pods = [`--namespace=${metadata.namespace}`, `--field-selector=spec.serviceAccountName=${metadata.name}`];
     await superKubectl(cluster, ['delete', 'pods', ...pods, '--grace-period=1', '--wait=false']);
   }
