@@ -14,8 +14,7 @@ import type { Search } from './trials.ts';
 
 async function play(...args: readonly string[]): Promise<void> {
   const { code, stdout, stderr } = await hlb(['play', '--yes', ...args]);
-  if (code !== 0)
-    throw new Error(/^.*(fatal|failed:|error).*(\n.*)?/m.exec(stdout + stderr)?.[0] ?? lastLines(stdout + stderr, 3));
+  if (code !== 0) throw new Error(/^.*(✖|error).*(\n.*)?/m.exec(stdout + stderr)?.[0] ?? lastLines(stdout + stderr, 3));
 }
 
 const smokeTest = (): Promise<void> => play(join(import.meta.dirname, 'smoke-test.yml'));
