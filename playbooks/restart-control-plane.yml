@@ -44,7 +44,7 @@
 
 # The guards would find no API server to protect, and each member of etcd needs the others for its quorum.
 - name: Restart a cluster that is down
-  hosts: restarting_at_once
+  hosts: "{{ 'restarting_at_once' if 'restarting_at_once' in groups else '!all' }}"
   tasks:
     - name: Restart all components
       apiserver_restart:
