@@ -89,7 +89,15 @@ async function measureWork(): Promise<void> {
   const install = join(dir, 'install.yml');
   const task = { copy: { dest: '/etc/hlb-lab/version', content: `${nextVersion}\n` } };
   writeFileSync(install, JSON.stringify([task]));
-  writeFileSync(join(dir, 'upgrade.yml'), JSON.stringify({ kubernetes_version: nextVersion, before_node: install }));
+  writeFileSync(
+    join(dir, 'upgrade.yml'),
+    JSON.stringify({
+      kubernetes_version: nextVersion,
+      before_node: install,
+      snapshots: dir,
+      backup_recipients: ['age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'],
+    }),
+  );
   const commands: readonly (readonly [Command, readonly number[]])[] = [
     [['reboot-nodes.yml', '-e', 'reboot_all=true'], labSizes],
     // A lab can be upgraded only once.

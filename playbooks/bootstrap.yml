@@ -14,6 +14,7 @@
     danger: safe
     joins: all
     needs_one_ca: true
+    saves_backup: true
     # It also restores the prerequisites of broken nodes.
     despite: [all, "!host", "!api/no-join", "!api/other-cluster", "!etcd/lost-data"]
 
@@ -182,3 +183,12 @@
   hosts: "{{ hlb_cluster.patterns.nodes }}"
   roles:
     - network
+
+- name: Schedule the backups of a new cluster
+  hosts: control_plane
+  tasks:
+    - name: Set the timer
+      import_role:
+        name: backup
+        tasks_from: first-schedule
+      when: hlb_survey.joined | length == 0

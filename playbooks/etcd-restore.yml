@@ -4,9 +4,10 @@
 #   hlb play etcd-restore.yml -i inventory -e snapshot=etcd-20260102T030405Z.tar.gz.age -e identity=key.txt
 #   hlb play etcd-restore.yml -i inventory -e snapshot=/srv/etcd.db --allow backup/unverified --yes
 #
-# A file name without a directory stands for a snapshot that etcd-snapshot.yml saved beside the inventory.
+# A file name without a directory stands for a backup in the folder of the setting "snapshots".
 #
 # 1. While the cluster runs: the backup must be authentic, its Secrets readable, and each member restores it beside its data.
+#    The present state is saved as a backup, if a member can still read it.
 # 2. The control planes stop. Each gets the restored data, and the encryption keys of a complete backup. The old ones are kept.
 # 3. etcd and the API servers start, and must serve the data of the backup. Otherwise the old data is put back.
 # 4. The controller managers and schedulers start, and every kubelet restarts. The survey must then find a working cluster.
@@ -20,6 +21,7 @@
     despite: [all]
     repairs: [api/unavailable, api/no-leader, etcd, kubelet/down, node/not-ready, pods/no-dns, pods/no-service]
     needs_stacked_etcd: true
+    saves_backup: true
     inputs:
       snapshot: { type: str, description: The file that etcd-snapshot.yml has saved }
       identity: { type: str, description: The file with the private key of an encrypted backup }
@@ -47,6 +49,7 @@
   any_errors_fatal: true
   vars:
     clients_of_etcd: [kube-apiserver, kube-controller-manager, kube-scheduler]
+    continues: "{{ hlb_survey.hosts.values() | selectattr('state.open_operation.kind', 'defined') | list | length > 0 }}"
   tasks:
     - name: Test and restore the backup
       block:
@@ -78,6 +81,15 @@
           etcd_data: {}
           register: member_data
 
+        # After an interruption, the members may have the restored data already.
+        - name: Save the state that the restore replaces
+          import_role:
+            name: backup
+            tasks_from: before-restore
+          vars:
+            backup_members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'member_data'))) }}"
+          when: not continues
+
         - name: Choose a revision above all that clients have seen
           etcd_restore:
             state: numbered
@@ -97,6 +109,12 @@
             initial_cluster: "{{ ansible_play_hosts_all | map('extract', hostvars, 'backup_verified') | items2dict(key_name='member', value_name='peer') }}"
             token: "{{ restore_token }}"
             revision: "{{ numbered.revision }}"
+
+        - name: Record the restore as open
+          import_role:
+            name: open_operation
+          vars:
+            open_operation_record: {kind: restore, file: "{{ snapshot }}"}
 
         - name: Switch to the restored data
           block:
@@ -152,6 +170,12 @@
                   Its old data is in {{ swapped.kept | default("etcd's folder") }}, and "hlb plan" shows what is broken. {{ restore_failure }}
               when: reverted is failed or (restarted is failed and hlb_survey.has_api)
 
+            - name: Record the restore as ended
+              import_role:
+                name: open_operation
+                tasks_from: end
+              when: not continues
+
             - name: Report the failed restore
               fail:
                 msg: "The control plane has its old data again, and what ran before is started. {{ restore_failure }}"
@@ -177,7 +201,9 @@
 
     - name: Show the restored revision
       debug:
-        msg: The API serves revision {{ backup_verified.revision }} of the backup
+        msg: |-
+          The API serves revision {{ backup_verified.revision }} of the backup.
+          {{ backup_return | default('This run has saved no backup of the state before the restore. ' ~ hlb_survey.backup.obstacle) }}
       run_once: true
 
     - name: Show where the old data is
@@ -212,3 +238,25 @@
       retries: 10
       delay: 2
       when: [not ansible_check_mode, inventory_hostname == hlb_survey.contact, backup_tested.encrypts_with != '']
+
+- name: End the restore
+  hosts: control_plane
+  tasks:
+    # The database keeps the earlier revisions of the Secrets until both have run.
+    - name: Remove the Secrets in plain text from the databases
+      when: not ansible_check_mode and backup_tested.encrypts_with != ''
+      block:
+        - name: Drop the old revisions
+          etcd_defragment:
+            state: compacted
+          run_once: true
+
+        - name: Defragment the member
+          etcd_defragment:
+            state: defragmented
+          throttle: 1
+
+    - name: Record the restore as finished
+      import_role:
+        name: open_operation
+        tasks_from: end

@@ -1,32 +1,37 @@
 # yaml-language-server: $schema=../schemas/playbook.json
-# Saves a snapshot of etcd, verifies it, and copies it to this machine. Of those that hlb has saved, the newest ten are kept.
+# Saves an encrypted backup of the cluster on this machine. Of those that hlb has saved, the newest ten are kept.
 #
 #   hlb play etcd-snapshot.yml -i inventory
 #   hlb play etcd-snapshot.yml -i inventory -e snapshots_kept=30 -e snapshots=/srv/backups/prod
 #
-# With the setting "backup_recipients", the file is a complete backup: it also has the CAs, the keys and the files of the
-# control plane, and is encrypted. A plain snapshot contains all Secrets, but not the key that encrypts them at rest.
+# It has a verified snapshot of etcd, and the CAs, the keys and the files of the control plane.
 
 - operation:
     danger: safe
     during_upgrade: true
     despite: [all]
     surveys: control_plane
+    saves_backup: true
     inputs:
-      snapshots_kept: { type: int, description: Number of snapshots to keep on this machine }
+      snapshots_kept: { type: int, description: Number of backups to keep on this machine }
 
 - name: Save a snapshot of etcd
   hosts: control_plane
   vars:
     snapshots_kept: 10
-    on_host: /var/lib/hlb/snapshot
-    is_complete: "{{ hlb_cluster.backup_recipients | length > 0 }}"
     is_live: "{{ living_control_plane_info.etcd.answered | default(false) }}"
   tasks:
     - name: Check that at least one snapshot is kept
       assert:
         that: snapshots_kept >= 1
         fail_msg: "\"snapshots_kept\" is {{ snapshots_kept }}, expected 1 or more"
+      run_once: true
+
+    - name: Check that the backup can be encrypted and kept
+      assert:
+        that: hlb_survey.backup.obstacle == ''
+        fail_msg: "{{ hlb_survey.backup.obstacle }}"
+        quiet: true
       run_once: true
 
     - name: Find a control plane whose etcd answers, or else the one with the newest data
@@ -47,47 +52,16 @@
           Run rotate-ca.yml first, or pass "--allow backup/two-cas"
       run_once: true
 
-    - name: Save a snapshot and copy it to this machine
-      run_once: true
-      block:
-        - name: Save and verify the snapshot
-          etcd_snapshot:
-            path: "{{ on_host }}/etcd.db"
-            source: "{{ 'member' if is_live else 'disk' }}"
-          delegate_to: "{{ living_control_plane }}"
-          register: saved
-
-        - name: Name the file
-          set_fact:
-            snapshot_file: "{{ hlb_cluster.snapshots | expanduser }}/etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.{{ 'tar.gz.age' if is_complete else 'db' }}"
-
-        - name: Pack the snapshot with the keys and files of the control plane
-          cluster_backup:
-            state: packed
-            path: "{{ on_host }}"
-          delegate_to: "{{ living_control_plane }}"
-          when: is_complete
-
+    - name: Save the backup
+      import_role:
+        name: backup
+        tasks_from: save
+      vars:
+        backup_host: "{{ living_control_plane }}"
+        backup_source: "{{ 'member' if is_live else 'disk' }}"
+        backup_into: "{{ hlb_cluster.snapshots }}"
         # A copy of a disk or a snapshot with two CAs may be worse than the older ones, so it replaces none.
-        - name: Save it on this machine, and remove the oldest backups that hlb has made
-          cluster_backup:
-            state: fetched
-            path: "{{ on_host }}"
-            file: "{{ snapshot_file }}"
-            keep: "{{ snapshots_kept if is_live and rotation.next == '' else omit }}"
-          delegate_to: "{{ living_control_plane }}"
-
-        - name: Record the CA in the project, which then vouches for the backup
-          cluster_backup:
-            state: trusted
-          delegate_to: "{{ living_control_plane }}"
-          when: is_complete
-      always:
-        - name: Remove the snapshot from the host
-          file:
-            path: "{{ on_host }}"
-            state: absent
-          delegate_to: "{{ living_control_plane }}"
+        backup_keep: "{{ snapshots_kept if is_live and rotation.next == '' else 0 }}"
 
     - name: Show that the snapshot may lack the last writes
       debug:
@@ -95,14 +69,20 @@
       run_once: true
       when: not is_live
 
-    - name: Show the saved snapshot
+    - name: Show the saved backup
       debug:
-        msg: "{{ snapshot_file }}: {{ saved['keys'] }} keys at revision {{ saved.revision }}, {{ saved.size }} bytes, hash {{ saved.hash }}"
+        msg: |-
+          {{ backup_saved_file }}: {{ made['keys'] }} keys at revision {{ made.revision }}, {{ made.size }} bytes, hash {{ made.hash }}
+          {{ opened if backup_fetched.opens else untried }}
+      vars:
+        made: "{{ backup_snapshot }}"
+        opened: The key in {{ hlb_cluster.backup_identity }} has opened it.
+        untried: This machine has no key that opens it. Try yours with "hlb backup verify --identity FILE".
       run_once: true
       when: not ansible_check_mode
 
-    - name: Show what a plain snapshot lacks
+    - name: Show what the backup lacks
       debug:
-        msg: This plain snapshot is not encrypted, and cannot replace lost control planes. For a complete backup, set "backup_recipients"
+        msg: No control plane has {{ hlb_survey.backup.absent | join(', ') }}, so this backup alone cannot replace lost control planes
       run_once: true
-      when: not is_complete
+      when: hlb_survey.backup.absent | length > 0

@@ -118,6 +118,13 @@
             revision: "{{ numbered.revision }}"
           when: not ansible_check_mode
 
+    - name: Record the recovery as open
+      import_role:
+        name: open_operation
+      vars:
+        open_operation_record: {kind: recovery, lost: "{{ recovery.lost }}"}
+      when: inventory_hostname == recovery.survivor
+
     - name: Stop the other control planes for good
       etcd_data:
         state: fenced
@@ -196,9 +203,14 @@
   import_playbook: update-backends.yml
   when: not ansible_check_mode and hostvars[groups['recovering'][0]].recovery.lost | length > 0
 
-- name: Show the next step
+- name: End the recovery
   hosts: recovering
   tasks:
+    - name: Record the recovery as finished
+      import_role:
+        name: open_operation
+        tasks_from: end
+
     - name: Show how the cluster gets its control planes back
       debug:
         msg: >-

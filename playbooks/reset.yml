@@ -40,3 +40,13 @@
       import_role:
         name: remove_node
         tasks_from: reset
+
+# Otherwise "hlb plan" would take the empty hosts for the loss of the cluster. A read-only project must not fail the reset.
+- name: Note in the project that the cluster has ended
+  hosts: control_plane
+  tasks:
+    - name: Note that the next cluster is a new one
+      cluster_backup:
+        state: announced
+      run_once: true
+      ignore_errors: true

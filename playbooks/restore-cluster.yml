@@ -211,6 +211,11 @@
       cluster_restore:
         state: finished
 
+    - name: Schedule the backups
+      import_role:
+        name: backup
+        tasks_from: first-schedule
+
     - name: Show the next step
       debug:
         msg: >-

@@ -42,7 +42,7 @@
         upgrade_direction: "{{ 'undo' if undo | default(false) | bool else 'reversible' }}"
         rollout_check_stops_api: "{{ upgrade_differs }}"
 
-- name: Save a snapshot of etcd
+- name: Save a backup
   import_playbook: etcd-snapshot.yml
   when: not ansible_check_mode and not undo | default(false) | bool and hlb_survey.reversible is not defined
 

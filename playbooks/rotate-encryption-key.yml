@@ -6,7 +6,8 @@
 #
 # 1. Every API server gets the new key for reading. If Secrets were not encrypted before, configure.yml restarts each one once.
 # 2. Every API server writes with the new key.
-# 3. All Secrets are rewritten, until etcd has none with another key.
+# 3. All Secrets are rewritten, until etcd has none with another key. If they were not encrypted before, etcd is compacted and
+#    defragmented, which removes the plain text from its database.
 # 4. The old keys are removed from every API server, which must still be able to read the Secrets.
 #
 # A phase starts when every API server reports that it has loaded the configuration of the previous one. After an interrupted
@@ -40,6 +41,7 @@
         name: rollout_check
       vars:
         rollout_check_stops_api: true
+        rollout_check_stops_etcd: "{{ encryption_plan.was_plain }}"
       when: encryption_plan.needs_flags
 
 - name: Add the new key to every API server
@@ -100,6 +102,19 @@
           retries: 10
           delay: 2
 
+- name: Remove the Secrets in plain text from the database of etcd
+  import_playbook: defragment-etcd.yml
+  vars:
+    defragment_all: true
+  when: hostvars[groups['control_plane'] | first].encryption_plan.was_plain and not ansible_check_mode
+
+- name: Remove the old keys
+  hosts: control_plane
+  any_errors_fatal: true
+  tasks:
+    - name: Remove the old keys if a rotation is pending
+      when: encryption_plan.due
+      block:
         - name: Remove the old keys from every API server
           import_role:
             name: encryption
@@ -118,3 +133,22 @@
             key: "{{ encryption_plan.key }}"
             address: "{{ hlb_node.node_address }}"
             port: "{{ hlb_cluster.api_port }}"
+
+    - name: List the copies that may still have Secrets in plain text
+      when: encryption_plan.was_plain and not ansible_check_mode
+      block:
+        - name: List the previous data of etcd
+          etcd_kept_data: {}
+          register: kept
+
+        - name: Show the copies on the control plane
+          debug:
+            msg: >-
+              Secrets from before the encryption remain in etcd's write-ahead log until etcd replaces those files
+              {{- ', and in ' ~ kept.text if kept.text else '' }}. Replace the ones that must not be read from this disk
+
+        - name: Show the copies on this machine
+          debug:
+            msg: These snapshots have the Secrets in plain text, so delete them after "hlb backup". {{ hlb_survey.backup.plain | join(', ') }}
+          run_once: true
+          when: hlb_survey.backup.plain | length > 0

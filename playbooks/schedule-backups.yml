@@ -10,30 +10,25 @@
     danger: safe
     despite: [all]
     surveys: control_plane
+    saves_backup: true
 
 - name: Schedule the backups
   hosts: control_plane
   tasks:
-    # Not every distribution has a package of it.
-    - name: Look for age, which encrypts the backups
-      shell: command -v age || true
-      register: own_age
-      changed_when: false
-      check_mode: false
-      disrupts: nothing
+    - name: Check that the backups can be encrypted
+      assert:
+        that: hlb_cluster.backup_recipients | length > 0 or 'backup_hours' not in hlb_cluster.defaulted
+        fail_msg: "{{ hlb_survey.backup.obstacle }}"
+        quiet: true
+      run_once: true
 
-    - name: Install age
-      host_packages:
-        names: [age]
-      when: hlb_cluster.backup_hours > 0 and own_age.stdout == ''
-
-    - name: Set the timer, and make a backup if one is pending
-      backup_schedule:
-        state: applied
-      # The hook may hold a password.
-      diff: false
-      # A snapshot costs its member of etcd some speed.
-      throttle: 1
+    - name: Set the timer
+      import_role:
+        name: backup
+        tasks_from: schedule
+      vars:
+        # A snapshot costs its member of etcd some speed.
+        backup_throttle: 1
 
     - name: Record the CA in the project, which then vouches for its backups
       cluster_backup:

@@ -7,7 +7,7 @@
 #
 # 1. hlb checks all nodes, and lists all obstacles together: pods that block a drain, versions, hand edits, packages, images and
 #    downtime. Nothing has changed so far.
-# 2. A snapshot of etcd is saved and copied to this machine.
+# 2. An encrypted backup is saved on this machine.
 # 3. Every node gets the new kubeadm, every control plane the new images. Nothing restarts.
 # 4. The control planes restart one at a time, each drained in every balancer first. The add-ons follow, then the workers in batches,
 #    zone by zone: one first, then a tenth of them ("worker_batch").
@@ -66,7 +66,7 @@
           set_fact:
             survey_visit: false
 
-- name: Save a snapshot of etcd
+- name: Save a backup
   import_playbook: etcd-snapshot.yml
   when: not ansible_check_mode and hlb_survey.api.version.value != hlb_cluster.kubernetes_version
 
@@ -79,6 +79,14 @@
         name: upgrade
         tasks_from: download
       when: survey_visit
+
+    # The inventory still has the newer version, so "hlb apply" would upgrade again after an interruption.
+    - name: Record a downgrade as open
+      import_role:
+        name: open_operation
+      vars:
+        open_operation_record: {kind: downgrade, version: "{{ hlb_cluster.kubernetes_version }}"}
+      when: survey_visit and hlb_node.is_control_plane and hlb_cluster.kubernetes_version is version(hlb_survey.api.version.value, '<')
 
 - name: Upgrade the control planes
   hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
@@ -113,3 +121,11 @@
     zone: "{{ rollout_check_own_zone | default(survey_host.zone) }}"
   roles:
     - upgrade
+
+- name: End a downgrade
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}:&control_plane"
+  tasks:
+    - name: Record the downgrade as finished
+      import_role:
+        name: open_operation
+        tasks_from: end

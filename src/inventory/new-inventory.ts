@@ -23,10 +23,11 @@ export interface NewProject {
   readonly connection: Readonly<Record<string, string | number | boolean>>;
 }
 
-/** Returns the text of `inventory.yml`. */
+/** Returns the text of `inventory.yml`. `recipient` is the public key for its backups. */
 export function inventoryText(
   clusterName: string,
   { controlPlanes, workers, balancers = [], connection }: NewProject,
+  recipient?: string,
 ): string {
   const group = (name: string, hosts: readonly NewHost[]): string =>
     stringify({ [name]: { hosts: Object.fromEntries(hosts.map((host) => [host.name, hostVars(host)])) } });
@@ -44,6 +45,7 @@ export function inventoryText(
           cluster_name: clusterName,
           kubernetes_version: versionOfNewClusters,
           containerd_version: defaultRelease,
+          ...(recipient !== undefined && { backup_recipients: [recipient] }),
         },
       },
     }),

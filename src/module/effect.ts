@@ -31,6 +31,17 @@ export type Effect =
   | { readonly kind: 'append-text'; readonly path: string; readonly text: string }
   /** Adds a backup to the record at `path`, in its folder. With `keep`, removes the older backups of that record. */
   | { readonly kind: 'retain-backups'; readonly path: string; readonly added: string; readonly keep?: number }
+  /**
+   * Decrypts a backup with the private keys in the file `identity`, and fails unless that gives `sha256`. The file may be
+   * missing, and without `mustFit` it may have other keys.
+   */
+  | {
+      readonly kind: 'try-key';
+      readonly path: string;
+      readonly identity: string;
+      readonly sha256: string;
+      readonly mustFit: boolean;
+    }
   /** Saves a file of the host on the controller. A relative `localPath` starts at the playbook's directory. */
   | {
       readonly kind: 'save-file';

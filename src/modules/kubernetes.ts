@@ -1,5 +1,6 @@
 export { default as apiserver_names } from '../cluster/balancer/steps/apiserver_names.ts';
 export { default as apiserver_restart } from './kubernetes/apiserver_restart.ts';
+export { default as backup_coverage } from '../cluster/backup/steps/backup_coverage.ts';
 export { default as backup_schedule } from '../cluster/backup/steps/backup_schedule.ts';
 export { default as balancer_migration } from '../cluster/balancer/steps/balancer_migration.ts';
 export { default as balancer_stand_in } from '../cluster/balancer/steps/balancer_stand_in.ts';

@@ -12,7 +12,7 @@ describe('A controller with no other program than ssh', () => {
       const { hlb, dir } = await setupHlb({
         hosts: '[control_plane]\ncp1 ansible_host=127.0.0.1 ansible_port=1\n',
         'plays/play.yml':
-          '- hosts: all\n  gather_facts: false\n  tasks: [import_role: {name: backup, tasks_from: newest}]\n',
+          '- operation: {danger: read-only}\n- hosts: all\n  tasks: [import_role: {name: backup, tasks_from: newest}]\n',
         ...Object.fromEntries(names.map((name) => [`snapshots/hosts/etcd-${name}`, ''])),
       });
       const env = { PATH: pathWithOnlySsh(dir), ANSIBLE_ROLES_PATH: join(playbooks, 'roles') };

@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { identityToRecipient } from 'age-encryption';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { lines, setupHlb } from '../rig/hlb.ts';
 
 describe('hlb init', () => {
@@ -33,6 +35,24 @@ describe('hlb init', () => {
     expect(await hlb(['check', 'bootstrap.yml', '-i', 'prod/inventory.yml'])).toMatchObject({ code: 0 });
   });
 
+  it('makes one key for backups outside all projects, says where it is, and puts only its public key into each', async () => {
+    const { hlb, dir } = await setupHlb();
+    const said = [];
+    for (const project of ['one', 'two'])
+      said.push((await hlb(['init', project, '--control-plane', 'cp1=192.0.2.11'])).stdout);
+    const path = join(dir, '.config/hlb/backup-key.txt');
+    expect(said).toEqual([
+      expect.stringContaining(`new private key is ${path}`),
+      expect.stringContaining(`Their private key is ${path}`),
+    ]);
+    expect(statSync(path).mode & 0o777).toBe(0o600);
+    const recipient = await identityToRecipient(/^AGE-.*/m.exec(readFileSync(path, 'utf8'))?.[0] ?? '');
+    for (const project of ['one', 'two'])
+      expect(parse(readFileSync(join(dir, project, 'inventory.yml'), 'utf8')).all.vars.backup_recipients).toEqual([
+        recipient,
+      ]);
+  });
+
   it('keeps snapshots and kubeconfigs out of git, and keeps the lines of an existing .gitignore', async () => {
     const { hlb, read } = await setupHlb({ '.gitignore': '*.log\nkubeconfig' });
     await hlb(['init', '--control-plane', 'cp1']);
@@ -51,7 +71,7 @@ describe('hlb init', () => {
       text.match(
         /(?<=age-keygen -o |identity=|--report (?=run)|hlb plan --out |^hlb kubeconfig .*(--output|-o|>) |tar -xz -C )[a-z][\w./-]*/gm,
       ) ?? [];
-    expect(created).toEqual(expect.arrayContaining(['backup-key.txt', 'ci.kubeconfig', 'snapshots/opened']));
+    expect(created).toEqual(expect.arrayContaining(['ci.kubeconfig', 'snapshots/opened']));
     const git = (...words: readonly string[]) => execFileSync('git', words, { cwd: dir, encoding: 'utf8' });
     git('init', '--quiet');
     expect(git('check-ignore', ...created, ...readdirSync(dir), 'certs/ca.pem', 'files/chrony.conf')).toBe(

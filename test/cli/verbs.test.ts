@@ -91,6 +91,7 @@ describe('a verb', () => {
     expect(restorationOf([], undefined)).toBe('etcd-restore.yml');
     expect(restorationOf([], undefined, { yes: true })).toBeUndefined();
     expect(restorationOf([], 'a.db', { yes: true })).toBe('etcd-restore.yml');
+    expect(restorationOf([], 'a.age', { yes: true }, false)).toBe('restore-cluster.yml');
   });
 
   it('completes hosts, but runs no program of the project for that', async () => {

@@ -43,6 +43,14 @@ export const reading = (path: string, key: Key): readonly string[] => [
   `identity=${key.file}`,
 ];
 
+/** Returns the snapshot in a backup, as "etcdctl snapshot save" would have written it. */
+export async function snapshotIn(path: string, identity: string): Promise<Buffer> {
+  const decrypter = new Decrypter();
+  decrypter.addIdentity(identity);
+  const input = await decrypter.decrypt(readFileSync(path));
+  return execFileSync('tar', ['-xzO', 'etcd.db'], { input, maxBuffer: 2 ** 30 });
+}
+
 /** Writes a copy of a backup whose content a script has changed, and returns its path. */
 export async function altered(path: string, key: Key, script: string): Promise<string> {
   const [decrypter, encrypter] = [new Decrypter(), new Encrypter()];

@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { generateX25519Identity, identityToRecipient } from 'age-encryption';
+import { snapshotIn } from './backups.ts';
 import { type Document, parseDocument } from 'yaml';
 import { deployWorkload } from '../../src/lab/clients/workload.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
@@ -162,9 +164,11 @@ async function removesOnlyWhatNoNodeNeeds(made: HandMade): Promise<void> {
 async function usesExternalEtcd(made: HandMade): Promise<void> {
   const { cluster, project } = made;
   expect(await said(made, [0], 'status')).toContain('3 of 3 voting members healthy, quorum 2, tolerates 1 failure');
-  await said(made, [0], 'play', 'etcd-snapshot.yml', '-e', `snapshots=${join(project, 'saved')}`);
-  const file = readdirSync(join(project, 'saved')).find((name) => name.endsWith('.db')) ?? '';
-  expect(readFileSync(join(project, 'saved', file), 'latin1')).toContain('/registry/minions/cp1');
+  const identity = await generateX25519Identity();
+  const settings = `snapshots=${join(project, 'saved')} backup_recipients=${await identityToRecipient(identity)}`;
+  expect(await said(made, [0], 'backup', '-e', settings)).toContain('/etc/kubernetes/pki/etcd/ca.key');
+  const file = readdirSync(join(project, 'saved')).find((name) => name.endsWith('.age')) ?? '';
+  expect((await snapshotIn(join(project, 'saved', file), identity)).includes('/registry/minions/cp1')).toBe(true);
 
   await cluster.ok('lb1', 'systemctl stop etcd');
   expect(await said(made, [0], 'status')).toContain('2 of 3 voting members healthy');

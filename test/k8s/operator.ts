@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
+import { backupFolders, withHome } from '../../src/cluster/backup/places.ts';
 import type { LabIo } from '../../src/lab/options.ts';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { bin, pathWithOnlySsh, type Ran } from '../rig/hlb.ts';
@@ -18,7 +19,7 @@ export const clusterName = 'stories';
 /** The operator's project. It lies in the lab's folder, so that it lasts exactly as long as the cluster. */
 export const projectFolder = join(labFiles(labPlaces(process.env), labName).home, 'project');
 export const inventory = join(projectFolder, 'inventory.yml');
-export const snapshotFolder = join(projectFolder, 'snapshots', clusterName);
+export const snapshotFolder = withHome(projectFolder, backupFolders(undefined, clusterName, projectFolder)[0]);
 const settingsFile = join(projectFolder, 'group_vars', 'all', 'settings.yml');
 
 /** Has every line that hlb has printed, with its time. It outlasts the lab. */
@@ -81,7 +82,8 @@ function runHlb(args: readonly string[], kill?: Phase): Promise<Ran> {
 export function makeProject(lab: TestLab, version: string): void {
   mkdirSync(join(projectFolder, 'group_vars/all'), { recursive: true });
   copyFileSync(lab.vars, join(projectFolder, 'group_vars', 'all', 'lab.yml'));
-  writeFileSync(settingsFile, stringify({ cluster_name: clusterName, kubernetes_version: version }));
+  // A timer would have a pending backup after each rotation of the CA. The suite "defaults" has one.
+  writeFileSync(settingsFile, stringify({ cluster_name: clusterName, kubernetes_version: version, backup_hours: 0 }));
 }
 
 export const hasProject = (): boolean => existsSync(settingsFile);

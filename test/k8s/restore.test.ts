@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import type { Cluster } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { skipFor } from '../rig/selection.ts';
-import { altered, backUp, type Key, newKey, reading, savedBy } from './backups.ts';
+import { altered, backUp, type Key, newKey, reading, snapshotIn } from './backups.ts';
 import { expectCluster } from './final-state.ts';
 import { labWith } from './new-cluster.ts';
 import { containersOf, kubectl } from './objects.ts';
@@ -34,8 +34,11 @@ describe('etcd-restore.yml', skipFor(noKubernetesReason()), () => {
 
   const onAll = (script: string) => Promise.all(standard.control.map((host) => cluster.ok(host, script)));
   const trusting = (path: string) => ['-e', `snapshot=${path}`, '--allow', 'backup/unverified'];
-  const snapshot = async (): Promise<string> =>
-    join(snapshotFolder, ...(await savedBy(() => succeeds('etcd-snapshot.yml'))));
+  async function snapshot(): Promise<string> {
+    const path = join(projectFolder, `${randomUUID()}.db`);
+    writeFileSync(path, await snapshotIn(await backUp(key), key.identity));
+    return path;
+  }
 
   /** Writes a Secret, and returns a function that counts the API servers that have it. */
   async function write(): Promise<() => Promise<number>> {

@@ -232,6 +232,8 @@
   story: restore-cluster
 - backup_schedule: {}
   story: schedule-backups
+- backup_coverage: {}
+  story: schedule-backups
 - etcd_data: {}
   story: recover-quorum
 - etcd_survivor: {}

@@ -4,7 +4,7 @@ import { type Ran, ranHlb, setupHlb } from '../rig/hlb.ts';
 import { labFor, labGone, noLabReason } from '../rig/lab.ts';
 import { losesNone } from '../rig/lose-none.ts';
 import { skipFor } from '../rig/selection.ts';
-import { play, playShipped, type Recap, shipped } from '../rig/shipped.ts';
+import { savingIn, play, playShipped, type Recap, shipped } from '../rig/shipped.ts';
 
 const nextVersion = 'v1.35.1';
 
@@ -263,7 +263,10 @@ describe('a running cluster', skipFor(reason), () => {
     // The doubles read their version from this file.
     const install = `- copy: {dest: /etc/hlb-lab/version, content: "${nextVersion}\\n"}\n`;
     const { dir } = await setupHlb({ 'install.yml': install });
-    const args = ['-e', `kubernetes_version=${nextVersion} before_node=${dir}/install.yml snapshots=${dir}/snapshots`];
+    const args = [
+      '-e',
+      `kubernetes_version=${nextVersion} before_node=${dir}/install.yml ${savingIn(`${dir}/snapshots`)}`,
+    ];
     await losesNothing('upgrade.yml', [...args, '--limit', 'control_plane']);
     await losesNothing('upgrade.yml', args);
     const { stdout } = await cluster.kubectl('get nodes --no-headers');

@@ -7,6 +7,10 @@ import { type HlbRig, ranHlb } from './hlb.ts';
 /** The path of a playbook that comes with hlb. */
 export const shipped = (file: string): string => join(import.meta.dirname, '..', '..', 'playbooks', file);
 
+/** The settings with which a lab on doubles saves its backups in a folder. Nobody has the private key. */
+export const savingIn = (folder: string): string =>
+  `snapshots=${folder} backup_hours=0 backup_recipients=age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p`;
+
 export interface Recap {
   readonly code: number | null;
   /** The number of tasks that changed something, and of those that failed or did not reach the host, over all hosts. */

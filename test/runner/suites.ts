@@ -45,6 +45,7 @@ export const suites: readonly Suite[] = [
   suite('system', 'adopt', 'k8s/adopt'),
   suite('system', 'stories', 'k8s/stories'),
 
+  suite('all', 'defaults', 'k8s/defaults'),
   suite('all', 'worst-day', 'k8s/worst-day'),
   suite('all', 'search', 'k8s/search'),
   suite('all', 'health', 'k8s/health'),

@@ -14,6 +14,7 @@ import { localFiles } from '../../system/files.ts';
 import { runProgram } from '../../system/run-program.ts';
 import type { System } from '../../system/system.ts';
 import { written } from '../../vars/written.ts';
+import { backupKey } from '../backup-key.ts';
 import { refuse as refuseWith, writerOf } from '../diagnostics.ts';
 import { findDue } from '../due/find.ts';
 import { dueText } from '../due/text.ts';
@@ -103,11 +104,15 @@ async function adoptNodes(nodes: Nodes, folder: string, around: Around): Promise
     return exitCodes.refused;
   }
   const names = unreached.map(({ name }) => name);
-  const project = { ...imported, clusterName, logins: nodes.logins, unreached: names, extra };
+  const key = 'backup_recipients' in extra ? undefined : await backupKey(system);
+  if (key?.ok === false) return refuse([key.error], around);
+  const given = { ...extra, ...(key && { backup_recipients: [key.value.recipient] }) };
+  const project = { ...imported, clusterName, logins: nodes.logins, unreached: names, extra: given };
   const files = await writeProject(folder, { ...project, page, ca: health.ca }, around);
   if (!files.ok) return refuse([files.error], around);
   const { paths, newPassword } = files.value;
   print([`Wrote ${paths.join(', ')}${folder === '.' ? '' : ` in ${folder}`}. No host was changed.`]);
+  print(key?.value.lines ?? []);
   if (newPassword !== undefined)
     print([`${newPassword} opens the secrets of the project. git ignores it, so keep a copy.`]);
   if (around.options.privateKey !== undefined)

@@ -61,7 +61,9 @@ export async function healthOf(
   if (contact === undefined) throw new Error('hlb adopt has no control plane to ask');
 
   const controlPlanes = hosts.filter(({ node }) => node.is_control_plane);
-  const described = controlPlanes.map((host) => ({ ...host, cluster, reachedAt: host.node.node_address }));
+  // No project exists yet, so the survey has no backups to find.
+  const controller = { home: '', env: () => undefined };
+  const described = controlPlanes.map((host) => ({ ...host, cluster, controller, reachedAt: host.node.node_address }));
   const { api, hosts: surveyed, contact: asker } = await survey(described, described.length, 1);
   const states = Object.entries(surveyed);
   const unchecked: string[] = [];

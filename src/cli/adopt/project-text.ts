@@ -106,7 +106,8 @@ export function inventoryText({ draft, clusterName, logins, unreached, extra }: 
   const isLogin = ([name]: readonly [string, Json]): boolean => !settings.has(name);
   const given = Object.entries(extra).map(([name, value]) => [
     name,
-    settings.get(name)?.secret === true ? marked(value, undefined, seal) : value,
+    // Valid recipients are public keys, which need no vault.
+    settings.get(name)?.secret === true && name !== 'backup_recipients' ? marked(value, undefined, seal) : value,
   ]);
   const vars = {
     ...Object.fromEntries(Object.entries(all).filter(isLogin)),

@@ -1,21 +1,42 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { backupToRestore } from '../../cluster/backup/advice.ts';
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { backupObstacle, backupToRestore } from '../../cluster/backup/advice.ts';
+import { withHome } from '../../cluster/backup/places.ts';
 import { ownCasIn, trustedFile } from '../../cluster/backup/trust.ts';
-import type { ClusterModel } from '../../cluster/settings/model.ts';
 import type { ProjectState } from '../../cluster/survey/state.ts';
 import { tried } from '../../core/result.ts';
 import { localFiles } from '../../system/files.ts';
+import type { DescribedHost } from '../read-only/described-hosts.ts';
 
-/** Reads what the project knows about its cluster. `now` is in milliseconds since the epoch. */
-export function projectStateOf(cluster: ClusterModel, now: number): ProjectState {
-  // The folder does not exist before the first backup.
-  const backup = backupToRestore(tried(() => readdirSync(cluster.snapshots)) ?? [], now);
+type Project = Pick<DescribedHost, 'cluster' | 'controller' | 'shell'>;
+
+/** Lists the files in the folders of the backups, which do not exist before the first one. */
+const savedFiles = ({ cluster, controller }: Project): readonly string[] =>
+  cluster.backup_folders
+    .map((folder) => withHome(controller.home, folder))
+    .flatMap((folder) => (tried(() => readdirSync(folder)) ?? []).map((name) => join(folder, name)));
+
+/** Returns the path of the backup that a restore would take. */
+export function newestBackup(project: Project): string | undefined {
+  const files = savedFiles(project);
+  const name = backupToRestore(
+    files.map((path) => basename(path)),
+    project.shell.clock.now(),
+  );
+  return files.find((path) => basename(path) === name);
+}
+
+/** Reads what the controller knows about the cluster of a host. */
+export function projectStateOf(project: Project): ProjectState {
+  const { cluster, controller } = project;
   const trusted = localFiles.readFile(join(cluster.inventory_dir, trustedFile)) ?? '';
+  const newest = newestBackup(project);
   return {
     clusterName: cluster.cluster_name,
-    backup,
-    hasIdentity: cluster.backup_identity !== '',
+    backup: newest && basename(newest),
+    plainSnapshots: savedFiles(project).filter((path) => /\/etcd-\w+\.db$/.test(path)),
+    backupObstacle: backupObstacle(cluster, controller.env('CI')),
+    hasIdentity: existsSync(withHome(controller.home, cluster.backup_identity)),
     cas: ownCasIn(trusted, cluster.cluster_name),
   };
 }

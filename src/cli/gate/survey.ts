@@ -51,7 +51,7 @@ export async function survey(hosts: readonly DescribedHost[], forks: number, pat
     apiOf(hosts.find(({ node }) => node.name === contact && ready.includes(contact))),
     limit.map(asked, async (host) => ({ ...host, blocked: await blockedPorts(host, ready) })),
   ]);
-  const judged = judgeCluster(first.cluster, probed, api, projectStateOf(first.cluster, first.shell.clock.now()));
+  const judged = judgeCluster(first.cluster, probed, api, projectStateOf(first));
   const shells = new Map(hosts.map(({ node, shell }) => [node.name, shell]));
   return { ...judged, findings: await limit.map(judged.findings, (one) => withLog(one, shells.get(one.host))) };
 }

@@ -11,6 +11,7 @@ import { hostJson } from '../../inventory/print.ts';
 import { type Ask, createAsk } from '../../system/prompt.ts';
 import { runProgram } from '../../system/run-program.ts';
 import type { System } from '../../system/system.ts';
+import { backupKey } from '../backup-key.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { projectFile } from '../settings/project-file.ts';
@@ -80,12 +81,14 @@ export async function init(folder: string, options: InitOptions, system: System)
   const project =
     options.from === undefined ? await askForHosts(options, createAsk(system)) : await convert(options.from);
   if ('diagnostics' in project) return refuse(project.diagnostics, system);
+  const key = 'inventory' in project ? undefined : await backupKey(system);
+  if (key?.ok === false) return refuse([key.error], system);
   const files: Record<string, string> =
     'inventory' in project
       ? { [projectFile]: settingsText(relative(resolve(folder), resolve(project.inventory)) || '.') }
       : {
           [projectFile]: settingsText(inventoryFile),
-          [inventoryFile]: inventoryText(basename(resolve(folder)), project),
+          [inventoryFile]: inventoryText(basename(resolve(folder)), project, key?.value.recipient),
         };
   files['first.yml'] = firstPlaybook;
   const gitignore = join(folder, '.gitignore');
@@ -96,6 +99,7 @@ export async function init(folder: string, options: InitOptions, system: System)
   system.out.write(
     [
       `Wrote ${Object.keys(files).join(', ')}`,
+      ...(key?.value.lines ?? []),
       '',
       'Next:',
       ...into,

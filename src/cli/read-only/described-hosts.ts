@@ -8,6 +8,7 @@ import { hostShell } from '../../engine/connection/open-shell.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { settle } from '../../engine/controller/ask.ts';
+import type { Controller } from '../../engine/options.ts';
 import { openPlay } from '../../engine/play/open-play.ts';
 import { scopeOfPlay } from '../../engine/variables/variables.ts';
 import type { Play } from '../../playbook/tree.ts';
@@ -19,6 +20,7 @@ export interface DescribedHost {
   readonly node: NodeModel;
   readonly reachedAt: string;
   readonly shell: Shell;
+  readonly controller: Pick<Controller, 'home' | 'env'>;
 }
 
 /** Returns a play that gives hosts their variables. Its task never runs; an empty play would get a warning. */
@@ -48,6 +50,7 @@ export async function describedHosts(run: RunContext, play: Play): Promise<Resul
       node: NodeModel.parse(node),
       reachedAt: z.coerce.string().parse(address ?? host.name),
       shell: hostShell(host, batch),
+      controller: run.options.controller,
     });
   }
   return ok(found);

@@ -1,11 +1,8 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { z } from 'zod';
 import type { Judged } from '../../cluster/judge/plan.ts';
 import { LastBackup } from '../../cluster/backup/schedule.ts';
 import { KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import type { Event } from '../../core/events.ts';
-import { tried } from '../../core/result.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
@@ -13,6 +10,7 @@ import type { ClusterStatus } from '../../ha/cluster-status.ts';
 import type { Play } from '../../playbook/tree.ts';
 import { type DueWork, workOf } from '../due/collect.ts';
 import type { FailedRepairs } from '../gate/failed-repairs.ts';
+import { newestBackup } from '../gate/project-state.ts';
 import { survey, surveyedHosts } from '../gate/survey.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';
 import type { StatusOptions } from './options.ts';
@@ -43,16 +41,9 @@ export function overviewOf(described: readonly DescribedHost[], { hosts, api, fi
       };
     }),
     next_expiry: certificates.toSorted((one, other) => one.days - other.days)[0] ?? null,
-    local_backup: newestIn(cluster?.snapshots ?? ''),
+    local_backup: (described[0] && newestBackup(described[0])) ?? null,
     notices: workOf(findings.filter(({ kind }) => kind !== 'broken')),
   };
-}
-
-function newestIn(folder: string): string | null {
-  // The folder does not exist before the first backup.
-  const names = tried(() => readdirSync(folder).sort());
-  const name = names?.findLast((one) => /^etcd-\d{8}T\d{6}Z\.(db|tar\.gz\.age)$/.test(one));
-  return name === undefined ? null : join(folder, name);
 }
 
 export const backupsPlay = `- hosts: control_plane
@@ -64,7 +55,7 @@ export const backupsPlay = `- hosts: control_plane
 `;
 
 /** What `backup_schedule` reports of a control plane. */
-const Schedule = z.object({ last_good: LastBackup.optional() });
+const Schedule = z.object({ is_scheduled: z.literal(true), last_good: LastBackup.optional() });
 
 /** What `etcd_kept_data` reports of it. */
 const Kept = z.object({ folders: z.array(KeptFolder) });
@@ -126,8 +117,8 @@ async function diagnose(
     if (event.type !== 'host-result') return;
     const folders = Kept.safeParse(event.result).data?.folders;
     if (folders !== undefined && folders.length > 0) kept.set(event.host, folders);
-    if (event.outcome === 'ok' && folders === undefined)
-      backups.set(event.host, Schedule.safeParse(event.result).data?.last_good);
+    const schedule = Schedule.safeParse(event.result).data;
+    if (schedule !== undefined) backups.set(event.host, schedule.last_good);
     if (event.failure !== undefined) failed.push({ host: event.host, reason: event.failure.message });
   };
   // A new state for each host, since one that has failed would take no part in the next play.

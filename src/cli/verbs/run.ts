@@ -98,7 +98,9 @@ export async function runVerb(
   }
   if (way === 'reversible' || way === 'undo') playbook = 'reversible-upgrade.yml';
   const restoration =
-    verb.name === 'restore' && typeof found === 'object' ? restorationOf(found.work, file, given) : playbook;
+    verb.name === 'restore' && typeof found === 'object'
+      ? restorationOf(found.work, file, given, found.survey?.joined.length !== 0)
+      : playbook;
   if (restoration === undefined) {
     const help =
       '"hlb plan" shows whether something is broken, and a repair that may lose less. To restore a backup anyway, name it: hlb restore FILE';
@@ -151,9 +153,11 @@ export function restorationOf(
   work: readonly Pick<DueWork, 'kind' | 'playbook' | 'failed'>[],
   file: string | undefined,
   { yes }: Pick<PlayOptions, 'yes'> = {},
+  hasControlPlane = true,
 ): string | undefined {
   const remedies = work.filter(({ kind }) => kind === 'broken').map(({ playbook, failed }) => playbook ?? failed);
-  if (remedies.includes('restore-cluster.yml')) return 'restore-cluster.yml';
+  if ((remedies.length === 0 && !hasControlPlane) || remedies.includes('restore-cluster.yml'))
+    return 'restore-cluster.yml';
   if (file !== undefined || remedies.includes('etcd-restore.yml') || (remedies.length === 0 && !yes))
     return 'etcd-restore.yml';
   return remedies.find((one) => one === 'recover-quorum.yml');

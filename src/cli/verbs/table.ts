@@ -75,16 +75,16 @@ export const verbs: readonly Verb[] = [
   },
   {
     name: 'backup',
-    summary: 'save a backup of etcd on this machine, or verify one',
+    summary: 'save an encrypted backup on this machine, or verify one',
     playbooks: ['etcd-snapshot.yml'],
-    examples: { '': 'with "backup_recipients" in the inventory, it is encrypted and includes the keys of the cluster' },
+    examples: { '': 'all that a rebuild of the control planes needs' },
   },
   {
     name: 'backup verify',
     argument: '[file]',
     summary: 'restore a backup into a scratch etcd, and count its objects',
     playbooks: ['verify-backup.yml'],
-    examples: { '--identity key.txt': 'the newest encrypted backup' },
+    examples: { '': 'the newest backup', 'FILE --identity key.txt': 'this backup, with another key' },
   },
   {
     name: 'restore',
@@ -94,7 +94,7 @@ export const verbs: readonly Verb[] = [
     // A backup may have Nodes and settings that the inventory no longer has.
     next: 'hlb plan',
     examples: {
-      '--identity key.txt': 'the newest encrypted backup',
+      '': 'the newest backup',
       'etcd.db --allow backup/unverified': 'a plain snapshot',
     },
   },

@@ -23,6 +23,9 @@ export const OpenedBackup = z.object({
   id: text('With `opened`: a checksum of all its content'),
   endpoint: text('With `opened`: the address at which the nodes reached the API'),
   authorities: count('With `opened`: the number of certificates in its ca.crt'),
+  absent: z.array(z.string()).default([]).meta({
+    description: 'With `opened`: the files of CAs that it lacks, because the cluster has an external CA or etcd',
+  }),
   manifest: BackupManifest,
 });
 export type OpenedBackup = z.output<typeof OpenedBackup>;
@@ -75,6 +78,10 @@ export function keysFileOf({
   const flag = apiServer?.extraArgs?.findLast(({ name }) => name === 'encryption-provider-config')?.value;
   return flag !== undefined ? pathOnHost(flag, apiServer?.extraVolumes ?? []) : encryption_file;
 }
+
+/** Returns the time in the name of a backup, in milliseconds since the epoch; NaN if it has none. */
+export const timeInName = (name: string): number =>
+  Date.parse(/\d{8}T\d{6}Z/.exec(name)?.[0].replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:') ?? '');
 
 /** Of hlb's backups, oldest first, returns all but the last `keep`. The newest complete one stays too: only it has the keys. */
 export const expiredBackups = (names: readonly string[], keep: number): readonly string[] =>

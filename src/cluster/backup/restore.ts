@@ -90,6 +90,12 @@ export function backupRefusal(
       help: 'Go on with that one. To start over, reinstall the new control planes',
     };
   }
+  if (backup.absent.length > 0) {
+    return {
+      message: `The backup lacks ${someOf(backup.absent)}, which the control planes did not have either`,
+      help: 'Create one control plane with the certificates of your CA and the files of the backup, then run "hlb restore"',
+    };
+  }
   if (backup.authorities > 1) {
     return {
       message: `Expected one certificate in ca.crt of the backup, found ${backup.authorities}: it was made during a rotation of the CA`,

@@ -29,6 +29,13 @@ const graceSeconds = 3600;
 export const isOverdue = (hours: number, last: LastBackup | undefined): boolean =>
   hours > 0 && (last === undefined || last.age_seconds > hours * 3600 + graceSeconds);
 
+/** For a control plane without a timer, if the inventory does not say whether it wants one. */
+export const scheduleOffer: Work = {
+  kind: 'warning',
+  reason: 'it makes no scheduled backups',
+  advice: 'set "backup_hours" to 6 and run "hlb apply", or to 0 to keep it so',
+};
+
 export function scheduleWork(hours: number, differs: boolean, last: LastBackup | undefined): Work | undefined {
   const playbook = 'schedule-backups.yml';
   if (differs && hours === 0) return { playbook, reason: 'it has a timer for backups, and "backup_hours" is 0' };

@@ -1,4 +1,4 @@
-import { createPrivateKey, sign, verify, X509Certificate } from 'node:crypto';
+import { createPrivateKey, createPublicKey, sign, verify, X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { err, ok, type Result, tried } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
@@ -6,7 +6,7 @@ import { certificateFingerprints, clusterCa } from '../../ha/certificate.ts';
 import type { Content } from '../../host/change.ts';
 import { hashOf } from '../../host/content.ts';
 import { parseGoJson } from '../../host/go-json.ts';
-import { authorityFiles, backupFormat, BackupManifest, type OpenedBackup } from './contents.ts';
+import { authorityFiles, backupFormat, BackupManifest, type OpenedBackup, timeInName } from './contents.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
 
 /**
@@ -57,6 +57,8 @@ export interface Owner {
   /** The CA of the cluster, and that of etcd, on the control plane that gets the backup. Both are empty on a new machine. */
   readonly controlPlane: readonly string[];
   readonly etcd: readonly string[];
+  /** The public key of ServiceAccount tokens on that control plane. It vouches for the backups of a cluster with an external CA. */
+  readonly accountKey?: string;
   /** After the loss of all control planes: the CA of each host. */
   readonly nodes: Readonly<Record<string, readonly string[]>>;
 }
@@ -68,12 +70,21 @@ function bytesOf(archive: Archive, name: string): Uint8Array {
 
 const textOf = (archive: Archive, name: string): string => new TextDecoder().decode(bytesOf(archive, name));
 
+/** Returns the files that a cluster with an external CA or etcd does without, and that the backup has never had. */
+const absentIn = (archive: Archive): string[] =>
+  authorityFiles.filter(
+    (path) =>
+      /ca\.key$|\/etcd\//.test(path) && !archive.has(`files${path}`) && !textOf(archive, 'SHA256SUMS').includes(path),
+  );
+
 function damageOf(archive: Archive, { encryption_file }: BackupManifest): string | undefined {
   const sums = [...textOf(archive, 'SHA256SUMS').matchAll(/^(\w{64}) {2}\.\/(.+)$/gm)].map(([, sum, name = '']) => ({
     sum,
     name,
   }));
-  const files = [...authorityFiles, encryption_file].filter(Boolean).map((path) => `files${path}`);
+  const files = [...authorityFiles, encryption_file]
+    .filter((path) => path !== '' && !absentIn(archive).includes(path))
+    .map((path) => `files${path}`);
   const needed = new Set(['SHA256SUMS', 'etcd.db', ...files, ...sums.map(({ name }) => name)]);
   const missing = [...needed].filter((name) => !archive.has(name));
   if (missing.length > 0) return `it is incomplete: it lacks ${someOf(missing)}`;
@@ -85,10 +96,10 @@ function damageOf(archive: Archive, { encryption_file }: BackupManifest): string
 }
 
 /** Only a signature shows that: a key file can contain the public numbers of any certificate beside made-up private ones. */
-function isKeyOf(certificate: string, key: string): boolean {
+function isKeyOf(certificateOrPublicKey: string, key: string): boolean {
   const message = Buffer.from('hlb backup');
   const signature = () => sign(null, message, createPrivateKey(key));
-  return tried(() => verify(null, message, new X509Certificate(certificate).publicKey, signature())) === true;
+  return tried(() => verify(null, message, createPublicKey(certificateOrPublicKey), signature())) === true;
 }
 
 const anotherBackup = 'Name another backup with "-e snapshot=FILE"';
@@ -121,8 +132,8 @@ function ownerRefusal(held: readonly string[], etcd: readonly string[], owner: O
 
 /** The newest backup is chosen by its name, which a writer of the folder can give to an old one. */
 function renamingRefusal(name: string, { created }: BackupManifest): Refusal | undefined {
-  const named = /\d{8}T\d{6}Z/.exec(name)?.[0].replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:') ?? created;
-  if (!(Date.parse(named) - Date.parse(created) > 3_600_000)) return undefined;
+  if (!(timeInName(name) - Date.parse(created) > 3_600_000)) return undefined;
+  const named = new Date(timeInName(name)).toISOString().replace('.000', '');
   return {
     message: `its name has the time ${named}, but it was made at ${created}`,
     help: 'If you want this backup, remove the time from its name, and pass it with "-e snapshot=FILE"',
@@ -142,8 +153,15 @@ export function judgeBackup(name: string, archive: Archive, owner: Owner): Resul
   const inFile = (path: string): string => textOf(archive, `files/etc/kubernetes/${path}`);
   const authorities =
     textOf(archive, `files${clusterCa}`).match(/-----BEGIN CERTIFICATE-----[\w+/=\s]+-----END CERTIFICATE-----/g) ?? [];
+  const absent = absentIn(archive);
+  const hasExternalCa = absent.includes('/etc/kubernetes/pki/ca.key');
+  if (hasExternalCa && !isKeyOf(owner.accountKey ?? '', inFile('pki/sa.key')))
+    return err({
+      message: 'it has no ca.key, as with an external CA, and its sa.key is not that of this control plane',
+      help: 'Such a backup restores only the etcd of control planes that still have their certificates',
+    });
   const held = authorities
-    .filter((one) => isKeyOf(one, inFile('pki/ca.key')))
+    .filter((one) => hasExternalCa || isKeyOf(one, inFile('pki/ca.key')))
     .flatMap((one) => hashOf('sha256', new X509Certificate(one).raw));
   const refusal =
     ownerRefusal(held, certificateFingerprints(inFile('pki/etcd/ca.crt')), owner) ?? renamingRefusal(name, manifest);
@@ -152,6 +170,7 @@ export function judgeBackup(name: string, archive: Archive, owner: Owner): Resul
     id: archive.get('SHA256SUMS')?.content.sha256 ?? '',
     endpoint: /^ +server: https:\/\/(\S+)/m.exec(inFile('admin.conf'))?.[1] ?? '',
     authorities: authorities.length,
+    absent,
     manifest,
   });
 }

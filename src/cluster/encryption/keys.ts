@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { hashOf } from '../../host/content.ts';
+import type { Work } from '../judge/finding.ts';
 
 /** https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#rotating-a-decryption-key */
 
@@ -107,24 +108,49 @@ export function nextRotation(controlPlanes: readonly ControlPlaneKeys[], now: nu
     : { next: 'nothing', reason: `the key ${key} is less than ${days} days old` };
 }
 
-/** Returns why a control plane needs a rotation. The age of the key is no such reason. */
-export function encryptionDue(providers: readonly ProviderSummary[], mustEncrypt = true): string | undefined {
-  if (providers[0]?.digest === 'identity')
-    return mustEncrypt ? '"encrypt_secrets" is true, and its API server stores Secrets as plain text' : undefined;
+/** Reports whether etcd may still have Secrets in plain text. See `providersFor` for the second `identity`. */
+export const mayHavePlainText = (providers: readonly ProviderSummary[]): boolean =>
+  providers.slice(0, -1).some(({ digest }) => digest === 'identity') || providers[0]?.digest === 'identity';
+
+/** Compares a control plane with `encrypt_secrets`, which is undefined if the inventory leaves it out. The age of a key is no finding. */
+export function encryptionWork(providers: readonly ProviderSummary[], wanted: boolean | undefined): Work | undefined {
   const rotation = nextRotation([{ host: '', providers }], 0, 0);
-  return rotation.next === 'continue' ? rotation.reason : undefined;
+  const playbook = 'rotate-encryption-key.yml';
+  if (providers[0]?.digest === 'identity') {
+    if (wanted === false) return undefined;
+    const reason = 'its API server stores Secrets as plain text';
+    return wanted
+      ? { playbook, reason: `"encrypt_secrets" is true, and ${reason}` }
+      : {
+          kind: 'warning',
+          reason,
+          advice: 'set "encrypt_secrets" to true and run "hlb apply", or to false to keep it so',
+        };
+  }
+  if (wanted === false && rotation.next !== 'start')
+    return {
+      kind: 'refused',
+      reason: '"encrypt_secrets" is false, but its API server encrypts Secrets, and hlb does not decrypt them',
+      advice: 'remove "encrypt_secrets" from the inventory',
+    };
+  return rotation.next === 'continue' ? { playbook, reason: rotation.reason } : undefined;
 }
 
 /** The phases of a rotation, in their order. Each starts when all API servers have loaded the one before. */
 export const phases = ['decrypt', 'encrypt', 'only'] as const;
 export type Phase = (typeof phases)[number];
 
-/** Returns the providers of a control plane in a phase. Only the last phase removes any. */
+/**
+ * Returns the providers of a control plane in a phase. Only the last phase removes any. While the first key replaces plain
+ * text, `identity` is listed twice: otherwise the file would look finished before the Secrets are rewritten.
+ */
 export function providersFor(phase: Phase, present: readonly Provider[], key: Key): readonly Provider[] {
   const added = providerOf(key);
   const others = present.filter((one) => JSON.stringify(one) !== JSON.stringify(added));
   if (phase === 'decrypt') return others.length < present.length ? present : [...present, added];
-  return phase === 'encrypt' ? [added, ...others] : [added, identity];
+  if (phase === 'only') return [added, identity];
+  const wasPlain = others.length === 1 && present[0] !== undefined && 'identity' in present[0];
+  return [added, ...others, ...(wasPlain ? [identity] : [])];
 }
 
 const newestOwnKey = (providers: readonly Provider[]): Key | undefined =>

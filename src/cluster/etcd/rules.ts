@@ -1,6 +1,7 @@
 import { isMemberAt } from '../../ha/etcd-status.ts';
 import { majorityOf } from '../../ha/quorum.ts';
 import { restoring } from '../backup/advice.ts';
+import { trustedFile } from '../backup/trust.ts';
 import { advised } from '../judge/advised.ts';
 import type { ApiServer } from '../settings/model.ts';
 import type { Etcd, EtcdStorage, NodeState } from '../survey/state.ts';
@@ -180,7 +181,8 @@ const isServing = ({ health, components }: NodeState): boolean =>
  */
 export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[]): readonly Finding[] | undefined {
   const [joined] = views.filter(({ state }) => state.joined);
-  if (joined === undefined || joined.cluster.external_etcd !== null) return undefined;
+  if (joined === undefined) return formerCluster(views);
+  if (joined.cluster.external_etcd !== null) return undefined;
   const all = joined.cluster.control_planes.map(({ name }) => name);
   const quorum = majorityOf(all.length);
   const members = views.filter(({ node, state }) => node.is_control_plane && state.joined && !hasDamagedEtcd(state));
@@ -199,6 +201,17 @@ export function lostQuorum(views: readonly NodeView[], sound: readonly NodeView[
     ...(silent.length > 0 && { allow: `host/lost=${silent.join(',')}` }),
     reason: `${reason}. Bring the others back, which loses no write. Only if they are lost for good, rebuild etcd`,
   }));
+}
+
+/** New machines at the addresses of a lost cluster must not get an empty one, whose backups would displace those with the data. */
+function formerCluster(views: readonly NodeView[]): readonly Finding[] | undefined {
+  const answering = views.filter(({ node }) => node.is_control_plane);
+  const [first] = answering;
+  if (first === undefined || first.project.cas.length === 0 || views.some(({ state }) => state.belongs))
+    return undefined;
+  if (answering.length < first.cluster.control_planes.length) return undefined;
+  const reason = `no host belongs to a cluster, but the project has had one, as ${trustedFile} shows. To begin an empty one instead, run "hlb play bootstrap.yml"`;
+  return answering.map(({ node }) => ({ host: node.name, kind: 'broken', playbook: 'restore-cluster.yml', reason }));
 }
 
 function nothingLeft(views: readonly NodeView[], all: readonly string[]): readonly Finding[] | undefined {

@@ -18,6 +18,8 @@ import { ofKubespray } from '../adoption/kubespray.ts';
 import { outOfService, SurveyedHost, surveyedHostsOf } from '../operations/out-of-service.ts';
 import { pendingUpgrade } from '../upgrade/rules.ts';
 import { unfinishedRestore } from '../backup/restore.ts';
+import { BackupState, backupStateOf } from '../backup/advice.ts';
+import { withOpenOperations } from '../operations/open-operation.ts';
 import type { AskedHost, NodeView, Rule, RuleCluster } from './rule.ts';
 import { runningKubeadm, unfinishedKubeadm } from '../membership/unfinished-kubeadm.ts';
 import { wrongClock } from '../machine/wrong-clock.ts';
@@ -119,6 +121,7 @@ export const Judged = z.object({
   reinstalled: z.array(z.string()),
   /** The control plane for requests to the cluster, or the one that creates it. */
   contact: z.string(),
+  backup: BackupState,
   /** What repair-nodes.yml does, by host. */
   repairs: z.record(z.string(), z.array(Repair)),
 });
@@ -185,7 +188,7 @@ export function judgeCluster(
   const isAllowed: IsAllowed = ({ host, code = '' }) =>
     (allowed.get(host)?.includes(code) ?? cluster.allowed[code]?.includes(host)) === true;
   const { findings: ofHosts, passed } = judgeHosts(views, workersFirst, isAllowed);
-  const all = [...withRejoinsLate(ofHosts), ...findingsOf([runningKubeadm], views)];
+  const all = [...withOpenOperations(controlPlanes, withRejoinsLate(ofHosts)), ...findingsOf([runningKubeadm], views)];
   const reversible = reversibleUpgrade(
     api.version,
     controlPlanes.map(({ state }) => state),
@@ -217,6 +220,11 @@ export function judgeCluster(
     cannot_restart: findings.flatMap(({ host, code }) => (code === 'kubelet/cannot-restart' ? host : [])),
     ...(reversible && { reversible }),
     contact,
+    backup: backupStateOf(
+      project,
+      controlPlanes.flatMap(({ state }) => (state.joined ? state : [])),
+      cluster.external_etcd !== null,
+    ),
     repairs: Object.fromEntries(repairs),
   };
 }

@@ -71,7 +71,9 @@ export function needsOf(cluster: OfflineCluster, node: MachineNode, system: Targ
     kubernetes: cluster.kubernetes_packages ? cluster.kubernetes_version : '',
     packages: [
       ...node.node_packages,
-      ...(node.is_control_plane && cluster.backup_hours > 0 ? ['age'] : []),
+      ...(node.is_control_plane && cluster.backup_hours > 0 && !cluster.defaulted.includes('backup_hours')
+        ? ['age']
+        : []),
       ...ofSystem,
       ...(isPackaged ? [distributionPackage] : []),
       ...balancer,

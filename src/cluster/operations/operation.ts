@@ -15,6 +15,7 @@ export interface Operation {
   readonly joins: (typeof joiningHosts)[number] | undefined;
   readonly needsStackedEtcd: boolean;
   readonly needsOneCa: boolean;
+  readonly savesBackup?: boolean;
   readonly duringUpgrade?: boolean;
   /** The codes of faults that it repairs, besides those whose remedy names it. */
   readonly repairs: readonly string[];

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { officialFingerprint, officialRepository } from '../machine/package-repository.ts';
 import { bool, filledText, integer, text, textLike, texts } from './types.ts';
 import { defaultVersion } from '../upgrade/versions.ts';
+import { defaultKeyFile } from '../backup/places.ts';
 import { nextRun, setting } from './setting.ts';
 
 /** A login would be in a file that every user of a host can read. */
@@ -59,9 +60,9 @@ export const cluster = {
     }),
     snapshots: setting(filledText.exactOptional(), {
       description:
-        'The folder of etcd snapshots on the controller. Old ones are removed, so each cluster needs its own.',
-      computedDefault: '`snapshots/CLUSTER_NAME` beside the inventory',
-      change: 'New snapshots are saved there.',
+        'The folder of the backups on the controller. Old ones are removed, so each cluster needs its own. Its path begins at the folder of the inventory.',
+      computedDefault: 'a folder for this project and cluster in `~/.local/share/hlb/backups`',
+      change: 'New backups are saved there.',
     }),
     backup_recipients: setting(
       texts
@@ -69,23 +70,31 @@ export const cluster = {
         .default([]),
       {
         description:
-          'The public keys that backups are encrypted to, as age-keygen prints them (age1...). If you set one, backups also contain the CAs and keys of the cluster.',
+          'The public keys that backups are encrypted to, as age-keygen prints them (age1...). "hlb init", "hlb adopt" or the first backup in a terminal adds one.',
         change: 'New backups are encrypted to them.',
         // A private key may be given by mistake.
         secret: true,
       },
     ),
-    backup_identity: setting(text.default(''), {
+    backup_identity: setting(text.exactOptional(), {
       description:
         'The file on the controller with the private key that opens backups. Its path begins at the folder of the inventory.',
+      computedDefault: `\`${defaultKeyFile}\``,
+      change: nextRun,
+    }),
+    backup_key_copy: setting(text.default(''), {
+      description:
+        'Where you keep a copy of the private key, such as "the team\'s password manager". Without it, "hlb plan" warns while only one key opens the backups.',
       change: nextRun,
     }),
     backup_hours: setting(
       integer(0)
         .refine((hours) => hours === 0 || 24 % hours === 0, 'one of 0, 1, 2, 3, 4, 6, 8, 12 and 24')
-        .default(0),
+        .exactOptional(),
       {
         description: 'Hours between the backups that a timer makes on each control plane; 0 for no timer.',
+        computedDefault:
+          '6 for a new cluster with `backup_recipients`; an existing one keeps its timers, or stays without',
         change: scheduled,
       },
     ),
@@ -99,10 +108,10 @@ export const cluster = {
       change: scheduled,
       secret: true,
     }),
-    encrypt_secrets: setting(bool.default(false), {
+    encrypt_secrets: setting(bool.exactOptional(), {
       description: 'Whether the API servers encrypt Secrets in etcd.',
-      change: 'rotate-encryption-key.yml turns encryption on. No playbook turns it off.',
-      example: 'true',
+      computedDefault: '`true` for a new cluster; an existing one stays as it is',
+      change: 'rotate-encryption-key.yml turns encryption on. `false` is refused while the cluster encrypts.',
     }),
     encryption_file: setting(textLike(/^\//, 'an absolute path').default('/etc/kubernetes/enc/config.yaml'), {
       description: 'The encryption configuration on the control planes. Its folder must contain no other files.',

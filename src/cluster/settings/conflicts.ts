@@ -70,7 +70,7 @@ export function settingConflicts(cluster: ClusterModel): readonly SettingProblem
       code: 'cluster/conflict',
       path: apiServerFlagPath('encryption-provider-config'),
       message: 'With "encrypt_secrets", hlb sets the flag "encryption-provider-config" itself',
-      help: 'Leave the flag out, or turn "encrypt_secrets" off to manage the keys yourself',
+      help: 'Leave the flag out, or remove "encrypt_secrets" to manage the keys yourself',
     });
   const all = cluster.ignore_preflight_errors.findIndex((name) => name.toLowerCase() === 'all');
   if (all !== -1)

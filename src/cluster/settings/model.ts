@@ -13,11 +13,20 @@ export type ApiServer = z.output<typeof ApiServer>;
  */
 const places = z.record(z.string(), z.string());
 
+export const settingsOfNewClusters = ['snapshots', 'backup_identity', 'backup_hours', 'encrypt_secrets'] as const;
+
 /** The variable `hlb_cluster`: the cluster as its inventory describes it, regardless of `--limit`. */
 export const ClusterModel = z.object({
   ...ClusterSettings.shape,
   cluster_name: z.string(),
   snapshots: z.string(),
+  /** `snapshots`, and other folders in which a restore looks for backups. */
+  backup_folders: names.default([]),
+  backup_identity: z.string().default(''),
+  backup_hours: z.int().default(0),
+  encrypt_secrets: z.boolean().default(false),
+  /** Those of these settings that the inventory leaves out. A default changes no existing cluster. */
+  defaulted: z.array(z.enum(settingsOfNewClusters)).default([]),
   pod_subnet: z.string(),
   service_subnet: z.string(),
   https_proxy: z.string(),

@@ -1,9 +1,10 @@
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { basename, dirname, extname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { endpointText } from '../../core/address.ts';
 import type { Placement } from '../../ha/layout.ts';
 import { fullImageName } from '../containerd/image-name.ts';
-import type { ClusterModel, NodeModel } from './model.ts';
+import { backupFolders, defaultKeyFile, fromInventory } from '../backup/places.ts';
+import { type ClusterModel, type NodeModel, settingsOfNewClusters } from './model.ts';
 import { proxyOf } from './proxy.ts';
 import { allowanceOf } from './checks.ts';
 import type { ClusterSettings, HostSettings } from './all.ts';
@@ -53,7 +54,7 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
   return {
     ...settings,
     cluster_name: name,
-    snapshots: settings.snapshots ?? join(dirname(inventoryFile), 'snapshots', name),
+    ...dataProtectionOf(settings, name, dirname(inventoryFile)),
     offline_folder: settings.offline_folder === '' ? '' : resolve(dirname(inventoryFile), settings.offline_folder),
     // Unlike kubelet, ctr does not complete a name such as "haproxy:3.2".
     lb_image: fullImageName(settings.lb_image),
@@ -89,6 +90,22 @@ export function clusterModel(described: DescribedCluster): ClusterModel {
     common_kubelet_config: commonKubeletConfig(nodes),
     patterns: patternsOf(described, skipped),
     places: described.places,
+  };
+}
+
+/** Fills in the defaults of backups and of the encryption at rest. */
+function dataProtectionOf(settings: ClusterSettings, name: string, inventoryDir: string) {
+  const { etcd, apiServer } = settings.kubeadm_config;
+  const folders = backupFolders(settings.snapshots, name, inventoryDir);
+  const canSchedule = settings.backup_recipients.length > 0 && etcd?.external === undefined;
+  const hasOwnKeys = apiServer?.extraArgs?.some((flag) => flag.name === 'encryption-provider-config') === true;
+  return {
+    snapshots: folders[0],
+    backup_folders: folders,
+    backup_identity: fromInventory(inventoryDir, settings.backup_identity || defaultKeyFile),
+    backup_hours: settings.backup_hours ?? (canSchedule ? 6 : 0),
+    encrypt_secrets: settings.encrypt_secrets ?? !hasOwnKeys,
+    defaulted: settingsOfNewClusters.filter((one) => (settings[one] ?? '') === ''),
   };
 }
 

@@ -150,6 +150,14 @@ export const unfinished = z.enum(['', 'init', 'join']).default('').meta({
 export const RestoreMark = z.object({ id: z.string(), file: z.string() });
 export type RestoreMark = z.output<typeof RestoreMark>;
 
+/** An operation that has begun and has not finished, with what its next run needs. */
+export const OpenOperation = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('restore'), file: z.string() }),
+  z.object({ kind: z.literal('recovery'), lost: z.array(z.string()) }),
+  z.object({ kind: z.literal('downgrade'), version: z.string() }),
+]);
+export type OpenOperation = z.output<typeof OpenOperation>;
+
 export const NodeState = z.object({
   belongs: flag('Whether the host has files of a cluster, of an interrupted join too'),
   joined: flag('Whether its kubelet has joined a cluster, and kubeadm has finished'),
@@ -174,6 +182,10 @@ export const NodeState = z.object({
   stand_in: optionalFlag('True if an interrupted run has left a stand-in of the balancer'),
   restoring: RestoreMark.exactOptional().meta({
     description: 'If restore-cluster.yml has begun on the host and has not finished: `id` and `file` of its backup',
+  }),
+  open_operation: OpenOperation.exactOptional().meta({
+    description:
+      'If a restore of etcd, a recovery or a downgrade has begun and has not finished: its `kind` and its input',
   }),
   kubespray: optionalFlag('True if Kubespray manages the host'),
   kube_vip: flag('Whether it has the manifest of kube-vip'),
@@ -349,7 +361,10 @@ export interface ProjectState {
   readonly clusterName: string;
   /** The file name of the backup that a restore would take. */
   readonly backup: string | undefined;
-  /** Whether the settings name the private key of complete backups. */
+  readonly plainSnapshots: readonly string[];
+  /** Why the controller cannot save a backup. */
+  readonly backupObstacle: string | undefined;
+  /** Whether the controller has the file of `backup_identity`. */
   readonly hasIdentity: boolean;
   /** The fingerprints of the CAs that its cluster has had; empty if it has recorded none. */
   readonly cas: readonly string[];

@@ -13,6 +13,7 @@ import { knownAll } from '../variables/variables.ts';
 import { includedVariables } from '../controller/vars-file.ts';
 import { updateRecord } from './local-records.ts';
 import { saveFile } from './save-file.ts';
+import { tryKey } from './try-key.ts';
 import { mirrorHere } from './mirror-here.ts';
 
 /** The host of the task, and the hosts that receive its facts. */
@@ -69,6 +70,8 @@ export async function carryOut(
       ).finally(run.inputs.forget);
     case 'save-file':
       return saveFile(effect, resolve(batch.play.play.baseDir, effect.localPath), shell).finally(run.inputs.forget);
+    case 'try-key':
+      return tryKey(effect, run.inputs);
     case 'append-text':
     case 'retain-backups':
       return updateRecord(effect, (path) => resolve(batch.play.play.baseDir, path)).finally(run.inputs.forget);

@@ -70,6 +70,7 @@ function readOperation(loading: Loading, node: YamlNode, path: string): Declared
     needsStackedEtcd: read('needs_stacked_etcd', literalBoolean) ?? false,
     joins: word('joins', joiningHosts),
     duringUpgrade: read('during_upgrade', literalBoolean) ?? false,
+    savesBackup: read('saves_backup', literalBoolean) ?? false,
     needsOneCa: read('needs_one_ca', literalBoolean) ?? false,
     repairs: read('repairs', readCodes) ?? [],
     despite: read('despite', readCodes) ?? [],

@@ -68,6 +68,11 @@ export const operationKeys: readonly Key[] = [
   key('joins', 'literal-text', 'The hosts that join. The gate refuses if a second cluster could result.', joiningHosts),
   key('during_upgrade', 'literal-boolean', 'Whether it may change the cluster while a reversible upgrade is open.'),
   key('needs_one_ca', 'literal-boolean', 'Whether it is refused during a rotation of the CA.'),
+  key(
+    'saves_backup',
+    'literal-boolean',
+    'Whether hlb first makes a key for backups, if it runs in a terminal and has none.',
+  ),
   key('needs_stacked_etcd', 'literal-boolean', 'Whether a cluster with an external etcd is refused.'),
 ];
 

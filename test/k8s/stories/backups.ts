@@ -83,7 +83,7 @@ const scheduleBackups: Story = {
       await changes(playbook, ...args);
       expect(await due()).toBe('No pending changes.\n');
     } finally {
-      await succeeds(playbook);
+      await succeeds(playbook, '-e', 'backup_hours=0');
     }
     await cluster.ok(
       'cp1',

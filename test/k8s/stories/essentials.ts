@@ -142,9 +142,10 @@ export const upgrade: Story = {
 const snapshot: Story = {
   playbook: 'etcd-snapshot',
   isCheckedLater: true,
-  does: 'saves a snapshot on a controller without sudo, and then an encrypted backup',
+  does: 'saves an encrypted backup on a controller without sudo, and then one for another key',
   run: async ({ cluster, measured }) => {
-    const saved = await savedBy(() => measured(() => changes('etcd-snapshot.yml')));
+    const save = async () => expect((await changes('etcd-snapshot.yml')).text).toContain('has opened it');
+    const saved = await savedBy(() => measured(save));
     expect(saved.map((name) => statSync(join(snapshotFolder, name)).mode & 0o777)).toEqual([0o600]);
     expect(statSync(await backUp(await newKey())).mode & 0o777).toBe(0o600);
     for (const host of standard.control)

@@ -9,7 +9,7 @@ import { noCollectorReason, type Registry, startRegistry } from '../../rig/docke
 import { bin } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason, type TestLab } from '../../rig/lab.ts';
 import { skipFor } from '../../rig/selection.ts';
-import { playShipped, type Recap } from '../../rig/shipped.ts';
+import { savingIn, playShipped, type Recap } from '../../rig/shipped.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noKubernetesReason() ?? noCollectorReason();
@@ -49,7 +49,7 @@ describe('hosts without any network beyond each other', skipFor(reason), () => {
       file,
       lab.inventory,
       '-e',
-      `offline_folder=${folder} snapshots=${home}/snapshots allow=api/downtime`,
+      `offline_folder=${folder} ${savingIn(`${home}/snapshots`)} allow=api/downtime`,
       ...args,
     );
   const upgrade = (): Promise<Recap> => playbook('upgrade.yml', '-e', `kubernetes_version=${next}`);

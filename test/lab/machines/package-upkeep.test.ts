@@ -10,6 +10,7 @@ import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
 import { indexOwnRepository, offerUpdate, repositoryUrl } from '../../rig/lab-repository.ts';
 import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
+import { savingIn } from '../../rig/shipped.ts';
 
 const reason =
   noKubernetesReason() ??
@@ -30,7 +31,7 @@ describe('the packages of a running cluster', skipFor(reason), () => {
       '-i',
       dirname(cluster.lab.inventory),
       '-e',
-      `snapshots=${folder}/snapshots`,
+      savingIn(`${folder}/snapshots`),
       '-e',
       'lb_placement=service',
     ]);

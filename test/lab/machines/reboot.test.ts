@@ -5,7 +5,7 @@ import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
 import { skipFor } from '../../rig/selection.ts';
-import { play, shipped } from '../../rig/shipped.ts';
+import { savingIn, play, shipped } from '../../rig/shipped.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 const reason = noKubernetesReason();
@@ -151,11 +151,11 @@ crictl ps -q --name '^(kube-|etcd)' | sort`;
       inventory(),
       ...placement,
       '-e',
-      `snapshots=${join(rig.dir, 'saved')}`,
+      savingIn(join(rig.dir, 'saved')),
     ];
     const { code, stdout, stderr } = await rig.hlb(args, env);
     expect(code, stdout + stderr).toBe(0);
-    expect(readdirSync(join(rig.dir, 'saved'))).toContainEqual(expect.stringMatching(/\.db$/));
+    expect(readdirSync(join(rig.dir, 'saved'))).toContainEqual(expect.stringMatching(/\.age$/));
     expect(await cluster.ok('cp1', `find /var/lib/hlb -name '*.db'`)).toBe('');
   });
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, noKubernetesReason, type TestLab } from '../../rig/lab.ts';
 import { skipFor } from '../../rig/selection.ts';
-import { playShipped } from '../../rig/shipped.ts';
+import { savingIn, playShipped } from '../../rig/shipped.ts';
 import { unchanged } from '../../rig/unchanged.ts';
 
 /**
@@ -106,9 +106,9 @@ describe('A cluster whose kubeadm fails at one phase after another', skipFor(rea
 
   it('finds the etcd of a Node that has another name than its host', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'hlb-snapshots-'));
-    const { code, text } = await playShipped('etcd-snapshot.yml', lab.inventory, '-e', `snapshots=${folder}`);
+    const { code, text } = await playShipped('etcd-snapshot.yml', lab.inventory, '-e', savingIn(folder));
     expect(await sh('cp1', 'hostname')).toContain('machine-cp1');
-    expect(readdirSync(folder), text).toContainEqual(expect.stringMatching(/\.db$/));
+    expect(readdirSync(folder), text).toContainEqual(expect.stringMatching(/\.age$/));
     rmSync(folder, { recursive: true });
     expect(code, text).toBe(0);
   });

@@ -8,6 +8,7 @@ import { ranHlb, setupHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';
 import { skipFor } from '../../rig/selection.ts';
 import { unchanged } from '../../rig/unchanged.ts';
+import { savingIn } from '../../rig/shipped.ts';
 
 const reason = noKubernetesReason();
 
@@ -59,7 +60,7 @@ describe('a real cluster with all three kinds of blocking pods', skipFor(reason)
   let cluster: Cluster;
   let snapshots: string;
   let remedies: readonly string[];
-  const upgrade = () => ['upgrade.yml', '-e', `kubernetes_version=v1.34.3 snapshots=${snapshots}`];
+  const upgrade = () => ['upgrade.yml', '-e', `kubernetes_version=v1.34.3 ${savingIn(snapshots)}`];
 
   beforeAll(async () => {
     cluster = clusterOn(await labFor(name, { shape, k8sVersions: ['1.33.4', '1.34.3'], fresh: true }));
@@ -172,7 +173,7 @@ describe('doubles with two control planes that are two minor versions behind', s
   disrupts: nothing
 `,
     });
-    const settings = `kubernetes_version=v1.36.1 allow=api/downtime before_node=${dir}/install.yml snapshots=${dir}/snapshots`;
+    const settings = `kubernetes_version=v1.36.1 allow=api/downtime before_node=${dir}/install.yml ${savingIn(`${dir}/snapshots`)}`;
     const upgrade = ['play', '--yes', 'upgrade.yml', '-e', settings];
     const refused = await unchanged(cluster.lab, () => hlbOn(cluster, 3, upgrade));
     expect(refused).toContain('cp1, cp2: containerd cannot get registry.k8s.io/kube-apiserver:v1.36.1');

@@ -107,6 +107,15 @@ describe('A backup', () => {
     if (name !== 'SHA256SUMS') expect(judged({ ...rest, [name]: `${String(text)} ` })).toContain(`checksum of ${name}`);
   });
 
+  it('of a cluster with an external CA is accepted only with the key of its ServiceAccount tokens', () => {
+    const { privatePem, publicPem } = newKeyPair();
+    const { [`${pki}/ca.key`]: _, SHA256SUMS = '', ...rest } = backup({ [`${pki}/sa.key`]: privatePem });
+    const files = { ...rest, SHA256SUMS: String(SHA256SUMS).replace(/.*pki\/ca\.key\n/, '') };
+    expect(judged(files, { accountKey: publicPem })).toBe('accepted');
+    for (const accountKey of ['', newKeyPair().publicPem])
+      expect(judged(files, { accountKey })).toContain('its sa.key');
+  });
+
   it('is refused with a snapshot that lacks its checksum, in a later format, and under the name of a newer one', () => {
     expect(judged(backup({ 'etcd.db': snapshot.subarray(0, -32) }))).toContain('sha256 checksum');
     expect(judged(backup({ 'manifest.json': '{"format": 2}' }))).toContain('the format 2');
@@ -128,7 +137,7 @@ describe('The module cluster_backup', () => {
       'site.yml',
       JSON.stringify([{ hosts: 'all', connection: 'local', gather_facts: false, tasks }]),
     );
-    return ranHere(dir, ['play', playbook, '-i', 'cp1,']);
+    return ranHere(dir, ['play', playbook, '-i', 'cp1,', '-vv']);
   }
 
   /** Packs and encrypts the files, all with the setuid bit, and returns the arguments that read the backup. */
@@ -167,15 +176,38 @@ describe('The module cluster_backup', () => {
     expect([statSync(join(named, 'ca.crt')).mode & 0o7777, existsSync(canary)]).toEqual([0o755, false]);
   });
 
+  it('opens what it has saved, and fails only if the key that the inventory names does not fit', async () => {
+    const [fitting, wrong] = [await generateX25519Identity(), await generateX25519Identity()];
+    const rig = await setupHlb({ 'host/backup.tar.gz': 'canary', fitting, wrong });
+    const backup_recipients = [await identityToRecipient(fitting)];
+    const file = join(rig.dir, 'saved/etcd-1.age');
+    const saves = (key: string, defaulted: readonly string[] = []) =>
+      runs(rig, { state: 'fetched', file, identity: join(rig.dir, key) }, { backup_recipients, defaulted });
+    expect(await saves('fitting')).toMatchObject({ code: 0, out: expect.stringMatching(/opens":true/) });
+    expect(readFileSync(file, 'latin1')).not.toContain('canary');
+    for (const ran of [await saves('missing'), await saves('wrong', ['backup_identity'])])
+      expect(ran).toMatchObject({ code: 0, out: expect.stringMatching(/opens":false/) });
+    expect(await saves('wrong')).toMatchObject({ code: 2, out: expect.stringContaining('encrypted to another key') });
+    expect(await runs(rig, { state: 'fetched', file })).toMatchObject({
+      code: 2,
+      out: expect.stringContaining('backup_recipients'),
+    });
+  });
+
   it('removes only backups that it has saved for this cluster, oldest first, and never the newest complete one', async () => {
     const foreign = ['etcd-20200101T000000Z.db', 'etcd-snapshot-2026-01-05.db'];
     const rig = await setupHlb({
-      'host/etcd.db': 'data',
+      'host/backup.tar.gz': 'data',
       ...Object.fromEntries(foreign.map((name) => [`saved/${name}`, 'old'])),
     });
+    const backup_recipients = [await identityToRecipient(await generateX25519Identity())];
     const save = async (name: string, cluster_name = 'prod') =>
       expect(
-        await runs(rig, { state: 'fetched', file: join(rig.dir, 'saved', name), keep: 2 }, { cluster_name }),
+        await runs(
+          rig,
+          { state: 'fetched', file: join(rig.dir, 'saved', name), keep: 2 },
+          { cluster_name, backup_recipients },
+        ),
       ).toMatchObject({ code: 0 });
     await save('etcd-other.db', 'test');
     for (const name of ['etcd-9.age', 'etcd-replaced.db']) await save(name);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   configurationOf,
-  encryptionDue,
+  encryptionWork,
   hasLoaded,
   keyName,
+  mayHavePlainText,
   nextRotation,
   type Provider,
   phases,
@@ -30,8 +31,8 @@ describe('the restore of a backup', () => {
   it('makes a later rotation pending again, also when it is repeated', () => {
     const restored = withLaterKey([old, identity], [fresh, identity]) ?? [];
     expect(restored).toEqual([old, identity, fresh]);
-    for (const mustEncrypt of [true, false])
-      expect(encryptionDue(restored.map(summaryOf), mustEncrypt)).toContain('is unfinished');
+    for (const mustEncrypt of [true, undefined])
+      expect(encryptionWork(restored.map(summaryOf), mustEncrypt)?.reason).toContain('is unfinished');
     expect(withLaterKey([old, identity], restored)).toEqual(restored);
     expect(withLaterKey([foreign], [fresh, identity])).toEqual([foreign, fresh]);
   });
@@ -107,12 +108,39 @@ describe('a configuration', () => {
 });
 
 it('"encrypt_secrets" makes a rotation due until Secrets are encrypted, whatever the age of the key', () => {
-  const due = (...providers: readonly Provider[]) => encryptionDue(providers.map(summaryOf));
+  const due = (...providers: readonly Provider[]) => encryptionWork(providers.map(summaryOf), true)?.reason;
   expect(due(identity)).toContain('plain text');
   expect(due(identity, fresh)).toContain('plain text');
   expect(due(fresh, old, identity)).toContain('unfinished');
   expect(due(old, identity)).toBeUndefined();
   expect(due(foreign)).toBeUndefined();
+});
+
+it('a cluster that stores plain text is offered the encryption, and "encrypt_secrets: false" is never ignored', () => {
+  const work = (wanted: boolean | undefined, ...providers: readonly Provider[]) =>
+    encryptionWork(providers.map(summaryOf), wanted);
+  expect(work(undefined, identity)).toEqual({
+    kind: 'warning',
+    reason: expect.any(String),
+    advice: expect.stringContaining('encrypt_secrets'),
+  });
+  expect([work(false, identity), work(undefined, fresh, identity), work(false, foreign)]).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+  expect(work(false, fresh, identity)?.kind).toBe('refused');
+});
+
+it('the first encryption stays pending, with plain text in etcd, until its last phase', () => {
+  let present = plainText;
+  for (const phase of ['decrypt', 'encrypt', 'decrypt', 'encrypt'] as const) {
+    present = providersFor(phase, present, key);
+    expect([rotation(90, present).next, mayHavePlainText(present.map(summaryOf))], phase).toEqual(['continue', true]);
+  }
+  present = providersFor('only', present, key);
+  expect([rotation(90, present).next, mayHavePlainText(present.map(summaryOf))]).toEqual(['nothing', false]);
+  expect(mayHavePlainText(providersFor('encrypt', [old, identity], key).map(summaryOf))).toBe(false);
 });
 
 describe('an API server has loaded its file', () => {

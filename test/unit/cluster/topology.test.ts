@@ -20,7 +20,8 @@ describe('The topology', () => {
     const { cluster, node } = await withSettings('', 'others:\n  hosts: {bastion: }\n');
     expect(cluster).toMatchObject({
       cluster_name: 'hosts',
-      snapshots: `${cluster.inventory_dir}/snapshots/hosts`,
+      snapshots: expect.stringMatching(/^~\/.local\/share\/hlb\/backups\/hosts-\w{8}$/),
+      backup_folders: [cluster.snapshots, `${cluster.inventory_dir}/snapshots/hosts`],
       endpoint: '127.0.0.1:16443',
       api_servers: [
         { name: 'CP1', address: '192.0.2.11', port: 6443 },

@@ -1,4 +1,4 @@
-snapshot: "{{ backup_newest | default('') }}"
+snapshot: "{{ hlb_survey.backup.file }}"
 identity: "{{ hlb_cluster.backup_identity }}"
 # The fingerprints of the cluster's CA on other hosts, by name.
 backup_ca: {}

@@ -1,14 +1,16 @@
 - name: Check that the file exists
   assert:
-    that: backup_file | expanduser is exists
+    that: backup_file is exists
     fail_msg: Expected a backup at {{ backup_file }}, found no such file
     quiet: true
   run_once: true
 
 - name: Check that an encrypted backup has its key
   assert:
-    that: identity | length > 0 or not backup_is_complete
-    fail_msg: "\"{{ snapshot }}\" is encrypted. Name the file with its private key with \"--identity FILE\", or with the setting \"backup_identity\""
+    that: not backup_is_complete or backup_identity_file is exists
+    fail_msg: >-
+      "{{ snapshot }}" is encrypted. Expected its private key in {{ backup_identity_file }}, found no such file.
+      Name the file with "--identity FILE", or with the setting "backup_identity"
     quiet: true
   run_once: true
 

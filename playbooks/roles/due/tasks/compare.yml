@@ -2,7 +2,7 @@
 - name: Read the encryption configuration
   encryption_info:
     path: "{{ hlb_cluster.encryption_file }}"
-    must_encrypt: "{{ hlb_cluster.encrypt_secrets }}"
+    must_encrypt: "{{ omit if 'encrypt_secrets' in hlb_cluster.defaulted else hlb_cluster.encrypt_secrets }}"
   register: due_encryption
   when: hlb_node.is_control_plane
 

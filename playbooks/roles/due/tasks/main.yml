@@ -58,9 +58,17 @@
   register: due_network
   when: hlb_survey.has_api
 
+- name: Look for a recent backup
+  backup_coverage:
+    local: "{{ hlb_survey.backup }}"
+    schedules: "{{ groups['control_plane'] | map('extract', hostvars, 'due_backups') | select('defined') | list }}"
+  run_once: true
+  register: due_coverage
+  when: hlb_survey.has_api
+
 - name: Report the differences of the cluster
   due:
-    findings: "{{ due_requests.findings + due_stored.findings + due_network.findings }}"
+    findings: "{{ due_requests.findings + due_stored.findings + due_network.findings + due_coverage.findings }}"
   run_once: true
   when: hlb_survey.has_api
 

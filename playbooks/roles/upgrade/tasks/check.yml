@@ -66,10 +66,11 @@
   import_role:
     name: rollout_check
   vars:
+    upgrade_backup_obstacle: "{{ hlb_survey.backup.obstacle if hlb_survey.api.version.value != hlb_cluster.kubernetes_version else '' }}"
     rollout_check_machines: upgrade
     rollout_check_drains: "{{ survey_plan.due | default(false) }}"
     rollout_check_stops_etcd: "{{ survey_plan.due | default(false) }}"
     rollout_check_steps: "{{ upgrade_route.steps if upgrade_direction in ['upgrade', 'finish'] else [] }}"
     rollout_check_continues: "{{ upgrade_has_stepped | default(false) }}"
-    rollout_check_obstacles: "{{ upgrade_route.obstacles + ([upgrade_stored.msg] if 'msg' in upgrade_stored else []) }}"
+    rollout_check_obstacles: "{{ upgrade_route.obstacles + [upgrade_stored.msg | default(''), upgrade_backup_obstacle] | select | list }}"
     rollout_check_results: "{{ [upgrade_skew, upgrade_settings, upgrade_alpha, upgrade_registry] + upgrade_packages.results | default([]) }}"

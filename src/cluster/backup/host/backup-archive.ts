@@ -35,13 +35,19 @@ grep -qaF /configmaps/kube-system/kubeadm-config ${snapshot} ||
 
 /**
  * Adds the files and the manifest to the folder, which holds the snapshot as etcd.db, and packs all of it into
- * backup.tar.gz there. It reads the versions on the host, so that it stays right after an upgrade.
+ * backup.tar.gz there. It reads the versions on the host, so that it stays right after an upgrade. `absent` are the
+ * files of CAs that the cluster does without.
  */
-export const packing = (folder: string, cluster: BackupCluster, { keys }: Layout): string => String.raw`umask 077
+export const packing = (
+  folder: string,
+  cluster: BackupCluster,
+  { keys }: Layout,
+  absent: readonly string[] = [],
+): string => String.raw`umask 077
 w=${quote(folder)}
 rm -rf -- "$w/files"
 ${holdsCluster('"$w/etcd.db"')}
-for f in ${authorityFiles.join(' ')}; do
+for f in ${authorityFiles.filter((path) => !absent.includes(path)).join(' ')}; do
 [ -s "$f" ] || { echo "A backup needs $f, which this host lacks" >&2; exit 1; }
 done
 version=${manifestWord('kube-apiserver', String.raw`image: [^@]*:\(v[0-9.]*[0-9]\).*`)}

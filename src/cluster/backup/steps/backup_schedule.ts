@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { Finding, findingsOf } from '../../judge/finding.ts';
-import { isOverdue, LastBackup, lastGoodBackup, scheduleWork } from '../schedule.ts';
+import { isOverdue, LastBackup, lastGoodBackup, scheduleOffer, scheduleWork } from '../schedule.ts';
 import { caText, clusterCaQuery } from '../../../ha/certificate.ts';
 import { file, unit } from '../../../host/ask.ts';
 import type { Change, Systemctl } from '../../../host/change.ts';
@@ -92,6 +92,10 @@ export default defineStep({
   params,
   returns: z.object({
     findings: z.array(Finding).optional().meta({ description: 'With `compared`: what is due, for the module `due`' }),
+    is_scheduled: z
+      .boolean()
+      .optional()
+      .meta({ description: 'With `compared`: whether the host has a timer, or must have one' }),
     last_good: LastBackup.optional().meta({
       description: 'With `compared`: `file` and `age_seconds` of the last backup that the hook has shipped',
     }),
@@ -111,8 +115,10 @@ export default defineStep({
   result: (p, seen, _plan, _done, _inputs, context) => {
     if (p.state !== 'compared') return {};
     const last = lastOf(p, seen, context);
-    const work = scheduleWork(hoursOf(p), changesOf(p, seen)?.length !== 0, last);
+    const isOffer =
+      hoursOf(p) > 0 && p.cluster.defaulted.includes('backup_hours') && !seen(unitFileQuery(timerFile)).exists;
+    const work = isOffer ? scheduleOffer : scheduleWork(hoursOf(p), changesOf(p, seen)?.length !== 0, last);
     const findings = [...findingsOf([() => work], [{ node: { name: context.host } }])];
-    return { findings, ...(last !== undefined && { last_good: last }) };
+    return { findings, is_scheduled: hoursOf(p) > 0 && !isOffer, ...(last !== undefined && { last_good: last }) };
   },
 });

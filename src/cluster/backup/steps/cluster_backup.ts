@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { authorityFiles, BackupCluster, backupPaths, keysFileOf, OpenedBackup } from '../contents.ts';
 import { type Archive, judgeBackup, newClusterText, trustedFile, trustedIn, trustingText } from '../trust.ts';
+import { ClusterModel } from '../../settings/model.ts';
 import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
@@ -43,7 +44,7 @@ const params = z
         'authorities_installed',
         'files_installed',
       ]),
-      '`inspected` only reports. `announced` notes in the project that a new cluster begins, and `trusted` records the CA of this control plane in the project. `packed` packs the snapshot in `path` with the files of the control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`, or without them the plain snapshot. The others verify `file` on the controller first: `opened` copies its snapshot and its encryption keys into `path`, `authorities_installed` gives a new control plane its CAs and keys, and `files_installed` the missing files that `kubeadm_config` names',
+      '`inspected` only reports. `announced` notes in the project that a new cluster begins, and `trusted` records the CA of this control plane in the project. `packed` packs the snapshot in `path` with the files of the control plane. `fetched` saves that archive as `file`, encrypted to `backup_recipients`, and tries whether `identity` opens it. The others verify `file` on the controller first: `opened` copies its snapshot and its encryption keys into `path`, `authorities_installed` gives a new control plane its CAs and keys, and `files_installed` the missing files that `kubeadm_config` names',
     ),
     path: withDefault(
       path(),
@@ -57,8 +58,9 @@ const params = z
       {},
       'After the loss of all control planes: the `ca` of `node_info` for each host, by name',
     ),
+    absent: withDefault(list(path()), [], 'With `packed`: the files of CAs that the cluster does without'),
     keep: optional(int({ min: 1 }), "With `fetched`: how many of hlb's backups stay in the folder. Default: all"),
-    cluster: clusterParam(BackupCluster.extend({ inventory_dir: z.string() })),
+    cluster: clusterParam(BackupCluster.extend({ inventory_dir: z.string(), defaulted: ClusterModel.shape.defaulted })),
   })
   .refine((p) => p.file !== '' || (p.state !== 'fetched' && !readsFile(p.state)), {
     error: 'Name the backup on the controller',
@@ -74,10 +76,8 @@ const archiveNeed = (p: Params) => ({ kind: 'tree', src: p.file, identity: p.ide
 const trustedNeed = (p: Params) =>
   ({ kind: 'tree', src: posix.join(p.cluster.inventory_dir, trustedFile), mayBeAbsent: true }) as const;
 const etcdCaQuery = file('/etc/kubernetes/pki/etcd/ca.crt', { contentLimit: 256 * 1024 });
-const savedQuery = (p: Params) =>
-  file(posix.join(p.path, p.cluster.backup_recipients.length > 0 ? 'backup.tar.gz' : 'etcd.db'), {
-    hashes: ['sha256'],
-  });
+const accountKeyQuery = file('/etc/kubernetes/pki/sa.pub', { contentLimit: 256 * 1024 });
+const savedQuery = (p: Params) => file(posix.join(p.path, 'backup.tar.gz'), { hashes: ['sha256'] });
 
 const archiveOf = (p: Params, inputs: Inputs): Archive =>
   new Map(inputs(archiveNeed(p)).files.map((one) => [one.relative, one]));
@@ -95,21 +95,18 @@ function trusting(p: Params, seen: Seen, inputs: Inputs): Plan {
 }
 
 function packed(p: Params, seen: Seen): Plan {
-  if (p.cluster.kubeadm_config.etcd?.external !== undefined) {
-    return refuse('hlb cannot restore a cluster with an external etcd, so it makes no backup of one', {
-      help: 'Remove "backup_recipients" to get a plain snapshot',
-    });
-  }
   const layout = layoutOf(seen);
   if (layout === undefined) return damagedManifest(seen);
   const summary = 'pack the snapshot, the keys and the files of the control plane';
-  return plan([runShell(packing(p.path, p.cluster, layout), { detach: true, timeoutMs: 600_000, summary })]);
+  return plan([runShell(packing(p.path, p.cluster, layout, p.absent), { detach: true, timeoutMs: 600_000, summary })]);
 }
 
 function fetching(p: Params, seen: Seen): Plan {
   const [fact, remotePath] = [seen(savedQuery(p)), savedQuery(p).path];
   const sha256 = fact.exists ? fact.hashes.sha256 : undefined;
   if (sha256 === undefined) return refuse(`Expected the file ${remotePath}, found none`);
+  if (p.cluster.backup_recipients.length === 0)
+    return refuse('Expected a public key in "backup_recipients", found none');
   const record = posix.join(posix.dirname(p.file), `.hlb-${encodeURIComponent(p.cluster.cluster_name)}.sha256`);
   return plan([], {
     effects: [
@@ -120,6 +117,13 @@ function fetching(p: Params, seen: Seen): Plan {
         sha256,
         isLarge: true,
         recipients: p.cluster.backup_recipients,
+      },
+      {
+        kind: 'try-key',
+        path: p.file,
+        identity: p.identity,
+        sha256,
+        mustFit: !p.cluster.defaulted.includes('backup_identity'),
       },
       {
         kind: 'retain-backups',
@@ -137,6 +141,7 @@ const judged = (p: Params, seen: Seen, inputs: Inputs) =>
     project: trustedIn(trustedText(p, inputs), p.cluster.cluster_name),
     controlPlane: certificateFingerprints(caText(seen(clusterCaQuery))),
     etcd: certificateFingerprints(caText(seen(etcdCaQuery))),
+    accountKey: caText(seen(accountKeyQuery)),
     nodes: p.ca,
   });
 
@@ -196,6 +201,7 @@ export default defineStep({
   returns: z.object({
     ...OpenedBackup.partial().shape,
     damaged: z.boolean().optional().meta({ description: 'With `inspected`: whether a manifest prevents a backup' }),
+    opens: z.boolean().optional().meta({ description: 'With `fetched`: whether `identity` has opened the saved file' }),
     keys_file: z.string().optional().meta({ description: 'With `opened`: the copy of its encryption keys, or empty' }),
   }),
   convergence: (p) => (p.state === 'inspected' ? 'reads' : 'always'),
@@ -205,7 +211,7 @@ export default defineStep({
     if (p.state === 'inspected' || p.state === 'packed') return layoutQueries;
     if (p.state === 'fetched') return [savedQuery(p)];
     const named = p.state === 'files_installed' ? namedFiles(p, inputs) : [];
-    return [clusterCaQuery, etcdCaQuery, ...named.map((at) => file(at))];
+    return [clusterCaQuery, etcdCaQuery, accountKeyQuery, ...named.map((at) => file(at))];
   },
   plan: planFor,
   result: (p, seen, _plan, _done, inputs) => {

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { AnyConfiguration, encryptionDue, keyDigests, ProviderSummary, summaryOf } from '../keys.ts';
+import { AnyConfiguration, encryptionWork, keyDigests, ProviderSummary, summaryOf } from '../keys.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
 import { encryptionFlag, keysPathOfManifest } from '../../kubeadm-config/keys-path.ts';
 import { Finding } from '../../judge/finding.ts';
 import { hashOf } from '../../../host/content.ts';
 import type { FileFact } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
-import { bool, withDefault } from '../../../module/params.ts';
+import { bool, optional, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { fileQuery, pathParam, providersOf } from '../host/encryption-file.ts';
@@ -14,7 +14,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 
 const params = z.strictObject({
   path: pathParam,
-  must_encrypt: withDefault(bool(), true, 'Whether Secrets in plain text are a finding, like an unfinished rotation'),
+  must_encrypt: optional(bool(), 'The setting `encrypt_secrets`, if the inventory has it'),
   must_run: withDefault(bool(), true, 'Whether to fail on a host without the manifest of an API server'),
 });
 
@@ -82,13 +82,13 @@ export default defineStep({
     const found = providersOf(fact);
     if (!found.ok) return unsupported(`${p.path} has another form: ${found.error}`);
     const providers = found.value.map(summaryOf);
-    const reason = encryptionDue(providers, p.must_encrypt);
+    const work = encryptionWork(providers, p.must_encrypt);
     return {
       ...keys,
       providers,
       reloads: used !== undefined && flagIn(manifest, 'encryption-provider-config-automatic-reload') === 'true',
       problem: '',
-      findings: reason === undefined ? [] : [{ host, kind: 'due', playbook: 'rotate-encryption-key.yml', reason }],
+      findings: work === undefined ? [] : [{ host, kind: 'due', ...work }],
     };
   },
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { keyName, nextRotation, ProviderSummary } from '../keys.ts';
+import { keyName, mayHavePlainText, nextRotation, ProviderSummary } from '../keys.ts';
 import { int, required } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -24,6 +24,7 @@ export default defineStep({
   returns: z.object({
     due: z.boolean().meta({ description: 'Whether there is something to do' }),
     needs_flags: z.boolean().meta({ description: 'Whether it is due, and an API server does not reload the file yet' }),
+    was_plain: z.boolean().meta({ description: 'Whether it is due, and etcd may have Secrets in plain text' }),
     key: z.string().meta({ description: 'Name of the key that all control planes get; empty if nothing is due' }),
     holder: z.string().meta({ description: 'The control plane that has this key, or that generates it' }),
   }),
@@ -41,6 +42,7 @@ export default defineStep({
       rotation.next === 'continue'
         ? rotation
         : { key: due ? keyName(now) : '', holder: p.control_planes[0]?.host ?? '' };
-    return { due, needs_flags: due && p.control_planes.some((one) => !one.reloads), key, holder };
+    const was_plain = due && p.control_planes.some(({ providers }) => mayHavePlainText(providers));
+    return { due, was_plain, needs_flags: due && p.control_planes.some((one) => !one.reloads), key, holder };
   },
 });

@@ -5,13 +5,14 @@ import { expirationQuery, offlineExpirationQuery } from '../../certificates/host
 import { moveFile } from '../../balancer/endpoint/node.ts';
 import { ClusterModel } from '../../settings/model.ts';
 import { RuleNode } from '../../judge/rule.ts';
-import { NodeState, notAsked } from '../state.ts';
+import { NodeState, notAsked, OpenOperation } from '../state.ts';
 import { defaultPlace } from '../../../ha/balancer-place.ts';
 import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
 import { configName, layoutOf } from '../../../ha/layout.ts';
 import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
 import { standIn } from '../../../ha/stand-in.ts';
 import { command, file, http, silence } from '../../../host/ask.ts';
+import { fileText } from '../../../host/content.ts';
 import type { FileQuery } from '../../../host/observation.ts';
 import type { Seen } from '../../../module/define.ts';
 import { hasJoined, progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
@@ -23,6 +24,8 @@ import {
   manifestsDirectory,
 } from '../../../module/kubernetes.ts';
 import { choice, float, list, withDefault } from '../../../module/params.ts';
+import { openOperationFile } from '../../operations/open-operation.ts';
+import { parseGoJson } from '../../../host/go-json.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../../backup/host/backup-archive.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { kubesprayTrace } from '../../adoption/kubespray.ts';
@@ -44,6 +47,8 @@ import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts'
 import { defineStep } from '../../../modules/lib/step.ts';
 import { healthQueries, nodeHealth } from './node_info/health.ts';
 import type { HealthSubject } from './node_info/subject.ts';
+
+const openQuery = file(openOperationFile, { contentLimit: 8192 });
 
 const params = z.strictObject({
   cluster: clusterParam(ClusterModel),
@@ -167,6 +172,7 @@ export default defineStep({
     ...(mayHaveService(p, seen) ? packagedQueries : []),
     file(standIn.socket),
     restoreMarkQuery,
+    openQuery,
     kubeVipManifest,
     file(moveFile),
     file(newCaFile),
@@ -186,6 +192,7 @@ export default defineStep({
     const isPackaged = isPackagedBalancer(seen.maybe, Number(usedEndpoint(seen(running).stdout).split(':').at(-1)));
     const isService = isPackaged || seen(serviceConfig).exists;
     const restoring = restoreMarkOf(seen);
+    const open = OpenOperation.safeParse(parseGoJson(fileText(seen(openQuery)) ?? '')).data;
     const said = (pattern: RegExp): string => (isJoined ? (pattern.exec(seen(running).stdout)?.[1] ?? '') : '');
     const ready = isControlPlane ? seen(readyQuery(p)) : { met: false, last: 'it runs no API server' };
     return {
@@ -207,6 +214,7 @@ export default defineStep({
       ...(isJoined && (isPackaged || mountedFile(seen(podManifest)) !== undefined) && { foreign_balancer: true }),
       ...(isJoined && seen(file(standIn.socket)).exists && { stand_in: true }),
       ...(restoring !== undefined && { restoring }),
+      ...(open !== undefined && { open_operation: open }),
       ...(seen(file(kubesprayTrace)).exists && { kubespray: true }),
       cgroup_driver: said(/^cgroupDriver: (\S+)/m),
       kube_vip: seen(kubeVipManifest).exists,

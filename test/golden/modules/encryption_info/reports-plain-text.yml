@@ -1,6 +1,7 @@
 why: asking changes nothing
 params:
   path: /etc/kubernetes/enc/config.yaml
+  must_encrypt: true
 host:
   - ask:
       kind: file

@@ -33,7 +33,15 @@ export async function judged(one: Case): Promise<Judged> {
     cluster,
     asked,
     { ...api, ...one.api },
-    { clusterName: 'prod', backup: undefined, hasIdentity: false, cas: [], ...one.project },
+    {
+      clusterName: 'prod',
+      backup: undefined,
+      plainSnapshots: [],
+      backupObstacle: undefined,
+      hasIdentity: false,
+      cas: [],
+      ...one.project,
+    },
   );
 }
 

@@ -64,12 +64,20 @@ describe('the backup for new control planes', () => {
     kubernetes_version: 'v1.34.9',
     encryption_file: '/etc/kubernetes/enc/config.yaml',
   };
-  const backup: OpenedBackup = { path: '/b', id: 'a', endpoint: '127.0.0.1:16443', authorities: 1, manifest };
+  const backup: OpenedBackup = {
+    path: '/b',
+    id: 'a',
+    endpoint: '127.0.0.1:16443',
+    authorities: 1,
+    absent: [],
+    manifest,
+  };
 
   it.each<[string | undefined, Partial<OpenedBackup>]>([
     [undefined, {}],
     [undefined, { manifest: { ...manifest, encryption_file: '' } }],
     ['has begun with another backup, "first.tar.gz.age"', { id: 'b' }],
+    ['The backup lacks /etc/kubernetes/pki/ca.key', { absent: ['/etc/kubernetes/pki/ca.key'] }],
     ['during a rotation of the CA', { authorities: 2 }],
     ['the endpoint 192.0.2.1:6443, and the inventory', { endpoint: '192.0.2.1:6443' }],
     ['Kubernetes v1.33.4, and the inventory', { manifest: { ...manifest, kubernetes_version: 'v1.33.4' } }],

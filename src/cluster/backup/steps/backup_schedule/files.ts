@@ -12,7 +12,7 @@ import { imageWithEtcdctl } from '../../../etcd/snapshot-tool.ts';
 import { unitFileText } from '../../../../modules/lib/unit-file.ts';
 
 export const ScheduleCluster = BackupCluster.extend(
-  ClusterModel.pick({ backup_hook: true, backup_hours: true, backups_kept: true }).shape,
+  ClusterModel.pick({ backup_hook: true, backup_hours: true, backups_kept: true, defaulted: true }).shape,
 );
 type ScheduleCluster = z.output<typeof ScheduleCluster>;
 

@@ -1,0 +1,1 @@
+open_operation_file: /etc/kubernetes/hlb/open-operation.json

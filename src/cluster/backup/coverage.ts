@@ -1,0 +1,62 @@
+import type { z } from 'zod';
+import { someOf } from '../../core/some-of.ts';
+import type { Work } from '../judge/finding.ts';
+import { ClusterModel } from '../settings/model.ts';
+import type { BackupState } from './advice.ts';
+import { timeInName } from './contents.ts';
+import { ageText, type LastBackup } from './schedule.ts';
+
+/** Whether the operator could rebuild the cluster after the loss of its control planes, or of the controller. */
+
+export const CoverageCluster = ClusterModel.pick({
+  backup_hook: true,
+  backup_key_copy: true,
+  backup_recipients: true,
+});
+
+interface Coverage {
+  readonly cluster: z.output<typeof CoverageCluster>;
+  readonly local: Pick<BackupState, 'file' | 'plain'>;
+  /** The last good backups of the control planes' timers. */
+  readonly scheduled: readonly LastBackup[];
+  /** Seconds since the epoch. */
+  readonly now: number;
+}
+
+const recentSeconds = 7 * 86_400;
+
+function missingBackup({ cluster, local: { file }, scheduled, now }: Coverage): Work | undefined {
+  const age = file.endsWith('.age') ? now - timeInName(file) / 1000 : undefined;
+  const isScheduled = scheduled.some((one) => one.age_seconds <= recentSeconds);
+  if ((age !== undefined && age <= recentSeconds) || (isScheduled && cluster.backup_hook !== '')) return undefined;
+  if (isScheduled)
+    return {
+      reason: 'the recent backups of the cluster are only on its control planes, and would be lost with them',
+      advice: 'run "hlb backup", or ship them with "backup_hook"',
+    };
+  const found =
+    age === undefined ? 'has no complete backup of the cluster' : `has no backup newer than ${ageText(age)}`;
+  return { reason: `this machine ${found}`, command: 'hlb backup' };
+}
+
+const singleKey = ({ cluster }: Coverage): Work | undefined =>
+  new Set(cluster.backup_recipients).size === 1 && cluster.backup_key_copy === ''
+    ? {
+        reason: 'only one key opens the backups, and no copy of it is known',
+        advice: 'store a copy and set "backup_key_copy" to its place, or add a second key to "backup_recipients"',
+      }
+    : undefined;
+
+const plainSnapshots = ({ local: { plain } }: Coverage): Work | undefined =>
+  plain.length === 0
+    ? undefined
+    : {
+        reason: `snapshots on this machine are not encrypted, and may show all Secrets: ${someOf(plain)}`,
+        advice: 'delete them once you have a complete backup',
+      };
+
+/** The findings are warnings, because `hlb apply` can remedy none of them. */
+export const coverageWork = (coverage: Coverage): readonly Work[] =>
+  [missingBackup, singleKey, plainSnapshots]
+    .flatMap((rule) => rule(coverage) ?? [])
+    .map((work) => ({ ...work, kind: 'warning' }));
