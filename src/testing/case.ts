@@ -213,7 +213,7 @@ export function runCase(module: Module, one: Case): Came {
     const after = new Map(expected.host.length > 0 ? [] : facts);
     observeAll((seen) => current.observe(seen), after, [...expected.host, ...one.host]);
     for (const [key, fact] of after) facts.set(key, fact);
-    const next = current.plan(seenIn(facts));
+    const next = current.plan(seenIn(facts), { now: one.now, outcomes: later.length === 0 ? one.done : [] });
     later.push({ plan: next, changes: next.kind === 'plan' ? next.changes.map(shownChange) : [] });
     stage = next.kind === 'plan' ? next.then : undefined;
   }

@@ -64,6 +64,8 @@ export const risks = {
   'host/lost': 'A machine that does not answer stays off for good, so a removal or a recovery may go on without it.',
   'node/reinstalled':
     'A worker whose Node exists joins again. It gets a bootstrap token, and a Node without your taints.',
+  'node/removed': 'A host that was removed from the cluster joins it again.',
+  'packages/unreachable-repository': 'Nodes are patched without the updates of the package repositories that fail.',
   'api/downtime': 'The API is unavailable during maintenance, as with fewer than three control planes.',
   'drain/unmanaged-pods': 'A drain deletes pods without a controller.',
   'drain/emptydir-data': 'A drain deletes the data of emptyDir volumes.',
@@ -118,6 +120,7 @@ const traits: Readonly<Record<string, Traits>> = {
   'node/wrong-name': { allowed: 'never' },
   'node/unknown': { allowed: 'by host' },
   'node/reinstalled': { allowed: 'by host' },
+  'node/removed': { allowed: 'by host' },
   'node/not-ready': { isLeftByStop: true },
   'kubelet/cannot-restart': { blocksOnly: 'restarts' },
   'kubelet/cannot-upgrade': { blocksOnly: 'upgrades' },

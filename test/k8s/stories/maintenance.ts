@@ -6,7 +6,7 @@ import { expectCluster, namesOf } from '../final-state.ts';
 import { expectKubeconfigWorks } from '../kubeconfig.ts';
 import { leaderElection, replacedBalancers } from '../losses.ts';
 import { containersOf, kubectl, nodesOf, podsOf } from '../objects.ts';
-import { changes, changesNothing, hlb, inventory, log, set, settings } from '../operator.ts';
+import { changes, changesNothing, exits, hlb, inventory, log, set, settings } from '../operator.ts';
 import { edition, writeSettings } from '../settings.ts';
 import { type Story, standard } from '../story.ts';
 import { expectNoWaste, expireKubelet, wasteSpace } from '../worst-day/damage.ts';
@@ -299,6 +299,13 @@ const patch: Story = {
   tolerates: leaderElection,
   run: async ({ cluster, measured }) => {
     await cluster.ok('cp1', offerUpdate('ethtool'));
+    const dead = '/etc/apt/sources.list.d/dead.list';
+    await cluster.write('w1', dead, 'deb http://127.0.0.1:1/dead ./\n');
+    try {
+      expect(await exits(3, 'patch')).toMatch(/127\.0\.0\.1:1[^]*packages\/unreachable-repository/);
+    } finally {
+      await cluster.ok('w1', `rm ${dead}`);
+    }
     await cluster.ok('w1', offerUpdate('ethtool', 'touch /run/reboot-required'));
     for (const host of namesOf(standard)) await cluster.ok(host, 'touch /run/same-boot');
     await measured(() => changes('patch-nodes.yml'), ['cp2', 'cp3']);

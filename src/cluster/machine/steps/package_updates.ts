@@ -1,9 +1,12 @@
 import { z } from 'zod';
+import type { ChangeOutcome } from '../../../host/change.ts';
 import type { Observation } from '../../../host/observation.ts';
 import type { Context, Plan, Seen } from '../../../module/define.ts';
 import { bool, choice, withDefault } from '../../../module/params.ts';
 import { plan, refuse, staged } from '../../../module/plan.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { allows } from '../../judge/finding-codes.ts';
+import { RuleNode } from '../../judge/rule.ts';
 import { needsReboot, rebootQuery } from '../host/reboot-required.ts';
 import {
   askManager,
@@ -21,11 +24,22 @@ const params = z.strictObject({
   update_cache: withDefault(bool(), false, 'Fetch the index first, except in check mode'),
   // The offline folder has no updates, so they come from the repositories of the host.
   cluster: clusterParam(PackageAccess.omit({ offline_folder: true })),
+  node: nodeParam(RuleNode.pick({ allow: true })),
 });
 type Params = z.output<typeof params>;
 
 const refreshes = (p: Params, { check }: Context): boolean => p.update_cache && !check;
 const queriesOf = (manager: PackageManager): readonly Observation[] => [...manager.updates.ask, rebootQuery];
+
+const skipsRepositories = (p: Params): boolean => allows(p.node, 'packages/unreachable-repository');
+
+/** A repository that fails may be the one with the security updates. */
+function failedRefresh(outcome: ChangeOutcome | undefined): Plan | undefined {
+  if (outcome?.status !== 'done' || outcome.code === 0) return undefined;
+  return refuse(`Expected every package repository to answer, found: ${outcome.stderr.trim()}`, {
+    help: 'Repair or disable the repository on the host. To patch without its updates, add "--allow packages/unreachable-repository"',
+  });
+}
 
 function planUpdates(p: Params, manager: PackageManager, seen: Seen): Plan {
   const updates = manager.updates.read(seen);
@@ -56,14 +70,15 @@ export default defineStep({
     const manager = managerOf(p.cluster, seen);
     if (manager === undefined) return noManager;
     if (!refreshes(p, context)) return planUpdates(p, manager, seen);
-    return staged([manager.refresh], {
+    const isStrict = !skipsRepositories(p);
+    return staged([isStrict ? manager.refreshAll : manager.refresh], {
       observe: () => queriesOf(manager),
-      plan: (now) => planUpdates(p, manager, now),
+      plan: (now, after) => (isStrict && failedRefresh(after?.outcomes[0])) || planUpdates(p, manager, now),
     });
   },
   result: (p, seen, planned, done) => {
     const manager = managerOf(p.cluster, seen);
-    const warnings = refreshFields(manager, planned, done);
+    const warnings = skipsRepositories(p) ? refreshFields(manager, planned, done) : {};
     // The stage that asks has not run if the lock was not free.
     if (manager === undefined || queriesOf(manager).some((query) => seen.maybe(query) === undefined)) return warnings;
     const found = manager.updates.read(seen);

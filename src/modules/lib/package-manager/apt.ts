@@ -114,6 +114,7 @@ export function aptManager({ env, isOffline = false }: Access): PackageManager {
     ...aptGet(['-o', 'APT::Update::Error-Mode=any', ...options], ['update']),
     touches: ['packages', 'file:/var/lib/apt'],
   });
+  const refresh: Run = { ...update(), allowed: 'any', quiet: true };
   const changing = [
     '-y',
     '--no-remove',
@@ -196,7 +197,8 @@ export function aptManager({ env, isOffline = false }: Access): PackageManager {
           : unanswered(stderr.trim());
       },
     },
-    refresh: { ...update(), allowed: 'any', quiet: true },
+    refresh,
+    refreshAll: refresh,
     complaint: ({ code, stderr }) => (code === 0 ? '' : stderr.trim()),
     fetch: (path) => update('-o', `Dir::Etc::SourceList=${path}`, '-o', 'Dir::Etc::SourceParts=-', '--no-list-cleanup'),
     trust: () => [],

@@ -92,6 +92,7 @@ export function dnfManager({ env, isOffline = false }: Access): PackageManager {
       lockSeconds: longLockSeconds,
       summary: `dnf ${words.join(' ')}`,
     });
+  const refresh: Run = { ...dnf(['--refresh'], ['makecache']), allowed: 'any', quiet: true, touches: ['packages'] };
   const slow = { env, timeoutMs: 300_000, about: 'packages' };
   const repoquery = (options: readonly string[], words: readonly string[]) => {
     const query = command(skippingBroken([...options, 'repoquery', ...format, ...words]), {
@@ -181,7 +182,8 @@ export function dnfManager({ env, isOffline = false }: Access): PackageManager {
         return answered([...new Set(rows.value.map(({ name }) => name))].filter((name) => !locked.includes(name)));
       },
     },
-    refresh: { ...dnf(['--refresh'], ['makecache']), allowed: 'any', quiet: true, touches: ['packages'] },
+    refresh,
+    refreshAll: { ...refresh, command: { argv: argv(['--setopt=*.skip_if_unavailable=0', '--refresh', 'makecache']) } },
     // dnf exits with 0 when it has skipped a repository.
     complaint: ({ stderr }) => stderr.trim(),
     fetch: () => ({

@@ -49,6 +49,8 @@ export interface PackageManager {
 
   /** Updates the index of every repository that answers. It never fails, and is no change. */
   readonly refresh: Run;
+  /** Like `refresh`, but its exit code is 0 only if every repository has answered. */
+  readonly refreshAll: Run;
   /** Returns what the outcome of `refresh` says about the other repositories; empty if all have answered. */
   readonly complaint: (outcome: Extract<ChangeOutcome, { status: 'done' }>) => string;
   /** Updates the index of the repository in a file that hlb has written, and fails if it cannot. */

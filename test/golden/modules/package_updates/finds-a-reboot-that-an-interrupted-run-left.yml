@@ -1,5 +1,5 @@
 why: listing changes nothing
-params: { cluster: {} }
+params: { cluster: {}, node: {} }
 rounds: 2
 host:
   - { ask: { kind: file, path: /usr/bin/apt-get }, fact: { exists: true } }

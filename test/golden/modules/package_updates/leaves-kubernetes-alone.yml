@@ -1,5 +1,5 @@
 why: only a package of Kubernetes has an update
-params: { state: installed, cluster: {} }
+params: { state: installed, cluster: {}, node: {} }
 rounds: 2
 host:
   - { ask: { kind: file, path: /usr/bin/apt-get }, fact: { exists: true } }

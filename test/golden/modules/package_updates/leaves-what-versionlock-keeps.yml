@@ -1,5 +1,5 @@
 why: dnf would not install those updates, and every run would drain the node for them
-params: { cluster: {} }
+params: { cluster: {}, node: {} }
 rounds: 2
 host:
   - { ask: { kind: file, path: /usr/bin/dnf }, fact: { exists: true } }

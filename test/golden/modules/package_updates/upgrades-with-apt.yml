@@ -1,4 +1,4 @@
-params: { state: installed, cluster: {} }
+params: { state: installed, cluster: {}, node: {} }
 rounds: 2
 host:
   - { ask: { kind: file, path: /usr/bin/apt-get }, fact: { exists: true } }
