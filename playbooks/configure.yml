@@ -10,7 +10,8 @@
 #    before it or its etcd restarts. A component that fails with its new settings gets the old ones back, and the run stops.
 #    containerd comes first on each node, and a node is drained before containerd gets another version.
 # 3. kube-proxy and CoreDNS get their settings, and the cluster stores all settings for later joins and upgrades.
-# 4. The Nodes get their labels, taints and serving certificates.
+# 4. The Nodes get their labels, taints and serving certificates. Before a node gets a NoExecute taint, the pods that do not
+#    tolerate it are drained.
 
 - operation:
     danger: disruptive
@@ -42,6 +43,16 @@
     - name: Check that containerd can get its settings
       import_role:
         name: containerd
+        tasks_from: check
+
+- name: Find the nodes that get a NoExecute taint
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  any_errors_fatal: true
+  check_mode: true
+  tasks:
+    - name: Check that their pods can be drained
+      import_role:
+        name: node_settings
         tasks_from: check
 
 - name: Find the nodes that need a change
@@ -116,3 +127,14 @@
       import_role:
         name: settings
         tasks_from: cluster
+
+- name: Set the NoExecute taints
+  hosts: "{{ hlb_cluster.patterns.nodes_not_skipped }}"
+  rolling:
+    when: node_settings_drains
+    batch: 1
+  tasks:
+    - name: Drain and taint the node
+      import_role:
+        name: node_settings
+        tasks_from: drain

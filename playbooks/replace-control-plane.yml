@@ -24,8 +24,19 @@
 
 - name: Mark the hosts to remove
   hosts: "{{ ansible_limit }}"
+  check_mode: true
   roles:
     - mark_for_removal
+
+- name: Check that nothing would stop the drain
+  hosts: leaving
+  check_mode: true
+  any_errors_fatal: true
+  tasks:
+    - name: Look for pods that block the drain
+      import_role:
+        name: remove_node
+        tasks_from: check
 
 - name: Check that another control plane takes its place
   hosts: control_plane:!leaving
@@ -58,15 +69,6 @@
       delegate_to: "{{ hlb_survey.contact }}"
       run_once: true
       when: "'host/lost' in hostvars[item].hlb_node.allow"
-
-- name: Check that nothing would stop the drain
-  hosts: leaving
-  any_errors_fatal: true
-  tasks:
-    - name: Look for pods that block the drain
-      import_role:
-        name: remove_node
-        tasks_from: check
 
 - name: Join the new control plane and update every balancer
   import_playbook: add-control-plane.yml

@@ -117,6 +117,10 @@ export function compareNode(
   };
 }
 
+/** Reports whether a change makes Kubernetes delete pods at once, regardless of their disruption budgets. */
+export const evictsPods = ({ kind, field, wanted }: NodeDifference): boolean =>
+  kind === 'taint' && field.endsWith(':NoExecute') && wanted !== undefined;
+
 const shown = (value: string | undefined): string => (value === undefined ? '(absent)' : value || '""');
 
 /** Returns a line such as `label topology.kubernetes.io/zone: a -> b`. */

@@ -19,6 +19,7 @@ export const RolloutHost = z.object({
     is_control_plane: true,
     name: true,
     node_name: true,
+    node_taints: true,
   }),
   drains: z.boolean().default(false),
   /** Both count only on a control plane. */

@@ -1,12 +1,11 @@
 import { someOf } from '../../core/some-of.ts';
 import { allows } from '../judge/finding-codes.ts';
-import { type Afterwards, acceptsDowntime, type DrainedNode } from './impact.ts';
+import { type Afterwards, acceptsDowntime, type DrainedNode, mustLeave } from './impact.ts';
 import {
   type Announced,
   budgetsOf,
   halfOf,
   idOf,
-  isEvictable,
   isReady,
   isSurging,
   type Pod,
@@ -123,7 +122,7 @@ export function drainStep(view: BatchView, original: ReadonlySet<string>): Step 
   // A kubelet whose own API server is down confirms nothing. The reset of its host ends the pod.
   const isGone = ({ endsAt = now }: Pod): boolean => afterwards === 'removed' && now > endsAt + 10;
   const leaving = view.pods.filter(
-    (pod) => nodes.has(pod.node) && isEvictable(pod) && original.has(pod.uid) && !isGone(pod),
+    (pod) => mustLeave(pod, nodes.get(pod.node), afterwards) && original.has(pod.uid) && !isGone(pod),
   );
   const workloads = workloadsIn(view);
   const progress = noted(view, workloads, leaving);

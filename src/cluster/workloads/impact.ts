@@ -3,7 +3,7 @@ import { someOf } from '../../core/some-of.ts';
 import { allows } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { KubeNode } from '../survey/state.ts';
-import { createPlacement, mayRunOn, meets, type Placement, tolerates } from './placement.ts';
+import { createPlacement, isEvictedBy, mayRunOn, meets, type Placement, tolerates } from './placement.ts';
 import {
   amountOf,
   halfOf,
@@ -21,7 +21,7 @@ import {
 // Predicts which workloads the drains of a run interrupt. The scheduler may choose other nodes than this prediction. A drain
 // then stops instead of interrupting a workload of several replicas.
 
-export type DrainedNode = Pick<NodeModel, 'name' | 'node_name' | 'allow' | 'drain_timeout'>;
+export type DrainedNode = Pick<NodeModel, 'name' | 'node_name' | 'allow' | 'drain_timeout' | 'node_taints'>;
 
 export interface DrainView extends WorkloadState {
   readonly drained: readonly DrainedNode[];
@@ -36,9 +36,15 @@ export interface DrainView extends WorkloadState {
   readonly now: number;
 }
 
-/** What becomes of a node after its drain. */
-export const afterDrain = ['returns', 'cordoned', 'removed'] as const;
+/** What becomes of a node after its drain. `tainted`: it gets its `node_taints`, and keeps the pods that tolerate them. */
+export const afterDrain = ['returns', 'cordoned', 'removed', 'tainted'] as const;
 export type Afterwards = (typeof afterDrain)[number];
+
+/** Reports whether a drain moves a pod. `node` is the node of the pod, if that is drained. */
+export const mustLeave = (pod: Pod, node: DrainedNode | undefined, afterwards: Afterwards): boolean =>
+  node !== undefined &&
+  isEvictable(pod) &&
+  (afterwards !== 'tainted' || node.node_taints.some((taint) => isEvictedBy(pod, taint)));
 
 export const acceptsDowntime = (node: Pick<NodeModel, 'allow'>, { title }: Workload): boolean =>
   allows(node, 'drain/downtime') || allows(node, `drain/downtime:${title}`);
@@ -60,6 +66,16 @@ type VolumesOf = (pod: Pod) => readonly Volume[];
 /** Nodes that return are drained in turn, and all others are gone together. */
 const turnOf = ({ afterwards }: DrainView, { node }: Pod): string => (afterwards === 'returns' ? node : '');
 
+/** Returns the nodes that may take the evicted pods, with the taints that they will have. */
+function remainingNodes({ nodes, drained, afterwards }: DrainView): readonly (readonly [string, KubeNode])[] {
+  const taintsOf = new Map(drained.map((one) => [one.node_name, one.node_taints]));
+  return Object.entries(nodes).flatMap(([name, node]) => {
+    const added = taintsOf.get(name);
+    if (added === undefined || afterwards === 'returns') return [[name, node] as const];
+    return afterwards === 'tainted' ? [[name, { ...node, taints: [...node.taints, ...added] }] as const] : [];
+  });
+}
+
 /** Returns the pods that no other node can take, each with the reason. */
 function strandedPods(
   view: DrainView,
@@ -68,7 +84,7 @@ function strandedPods(
   placement: Placement,
 ): ReadonlyMap<Pod, string> {
   const gone = new Set(view.afterwards === 'returns' ? [] : view.drained.map((one) => one.node_name));
-  const nodes = Object.entries(view.nodes).filter(([name]) => !gone.has(name));
+  const nodes = remainingNodes(view);
   const [used, turns, stranded] = [new Map<string, number>(), new Map<string, Pod[]>(), new Map<Pod, string>()];
   for (const pod of view.pods) addUsage(used, pod.node, pod);
   for (const pod of evicted) addTo(turns, turnOf(view, pod), pod);
@@ -134,7 +150,9 @@ export function impactOf(view: DrainView): Impact {
   const volumes = new Map(view.volumes.map((one) => [one.claim, one]));
   const volumesOf: VolumesOf = ({ namespace, claims }) =>
     claims.flatMap((name) => volumes.get(titleOf({ namespace, name })) ?? []);
-  const evicted = view.pods.filter((pod) => drained.has(pod.node) && isEvictable(pod) && pod.endsAt === undefined);
+  const evicted = view.pods.filter(
+    (pod) => mustLeave(pod, drained.get(pod.node), view.afterwards) && pod.endsAt === undefined,
+  );
   const placement = createPlacement(view.pods, view.nodes);
   const stranded = strandedPods(view, evicted, volumesOf, placement);
   const fateOf = (workload: Workload): Fate => {

@@ -8,21 +8,12 @@ import {
   type Impact,
   impactLines,
   impactOf,
+  mustLeave,
   nodesApart,
   noRoom,
   surgeCommand,
 } from './impact.ts';
-import {
-  type Announced,
-  type Budget,
-  budgetsOf,
-  idOf,
-  isEvictable,
-  isReady,
-  type Pod,
-  surgeAnnotation,
-  titleOf,
-} from './state.ts';
+import { type Announced, type Budget, budgetsOf, idOf, isReady, type Pod, surgeAnnotation, titleOf } from './state.ts';
 
 /**
  * Predicts what would stop `kubectl drain`: its own filters, and the API's rules of eviction.
@@ -58,6 +49,14 @@ function losses(pods: readonly Evicted[], code: Code, what: string, remedy: stri
 const nothing: Verdict = { obstacles: [], notices: [] };
 const obstacle = (...lines: readonly string[]): Verdict => ({ obstacles: [lines.join('\n  ')], notices: [] });
 const notice = (line: string): Verdict => ({ obstacles: [], notices: [line] });
+
+/** The reset of a removed host also deletes the data of the pods that a drain leaves there. */
+function deletedByReset(pods: readonly Evicted[]): Verdict {
+  const losing = pods.filter(({ pod }) => pod.hasEmptyDir);
+  return losing.length === 0
+    ? nothing
+    : notice(`The removal deletes the emptyDir data of these pods: ${listOf(losing)}`);
+}
 
 const overrideOf = (budget: Budget): Code => `drain/disruption-budget:${titleOf(budget)}`;
 
@@ -201,10 +200,11 @@ function fateVerdict(
 /** Returns what would stop the drains of these nodes, and what they will do to the workloads. */
 export function judgeDrains(view: DrainView): Verdict & { readonly announced: Announced } {
   const drained = new Map(view.drained.map((node) => [node.node_name, node]));
-  const all = view.pods.flatMap((pod): readonly Evicted[] => {
+  const present = view.pods.flatMap((pod): readonly Evicted[] => {
     const node = drained.get(pod.node);
-    return node === undefined || !isEvictable(pod) ? [] : [{ pod, node }];
+    return node === undefined ? [] : [{ pod, node }];
   });
+  const all = present.filter(({ pod, node }) => mustLeave(pod, node, view.afterwards));
   const evicted = all.filter(({ pod }) => pod.endsAt === undefined);
   const impact = impactOf(view);
   const verdicts = [
@@ -214,13 +214,14 @@ export function judgeDrains(view: DrainView): Verdict & { readonly announced: An
       'A drain deletes pods without a controller for good',
       'Delete them yourself. To let hlb delete them, add',
     ),
-    losses(
-      // The reset of a removed host deletes that data anyway.
-      evicted.filter(({ pod }) => pod.hasEmptyDir && view.afterwards !== 'removed'),
-      'drain/emptydir-data',
-      'A drain deletes the data of pods with an emptyDir',
-      'If they can do without that data, add',
-    ),
+    view.afterwards === 'removed'
+      ? deletedByReset(present)
+      : losses(
+          evicted.filter(({ pod }) => pod.hasEmptyDir),
+          'drain/emptydir-data',
+          'A drain deletes the data of pods with an emptyDir',
+          'If they can do without that data, add',
+        ),
     ...budgetVerdicts(evicted, view, impact),
     ...slowPods(all, view),
     ...sideEffects(evicted, view, impact),

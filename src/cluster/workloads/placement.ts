@@ -7,14 +7,24 @@ import { type AffinityTerm, type NodeTerms, type Pod, selects, type Spread } fro
 // https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
 // https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
 
-export const tolerates = ({ tolerations }: Pod, { key, value, effect }: KubeNode['taints'][number]): boolean =>
-  effect === 'PreferNoSchedule' ||
-  tolerations.some(
+type Taint = KubeNode['taints'][number];
+
+const tolerationOf = ({ tolerations }: Pod, { key, value, effect }: Taint) =>
+  tolerations.find(
     (one) =>
       [key, ''].includes(one.key) &&
       [effect, ''].includes(one.effect) &&
       (one.operator === 'Exists' || one.value === value),
   );
+
+export const tolerates = (pod: Pod, taint: Taint): boolean =>
+  taint.effect === 'PreferNoSchedule' || tolerationOf(pod, taint) !== undefined;
+
+/** Reports whether a taint deletes a running pod, at once or after its `tolerationSeconds`. */
+export function isEvictedBy(pod: Pod, taint: Taint): boolean {
+  const toleration = tolerationOf(pod, taint);
+  return taint.effect === 'NoExecute' && (toleration === undefined || toleration.tolerationSeconds !== undefined);
+}
 
 export const meets = (terms: NodeTerms, name: string, { labels }: KubeNode): boolean =>
   terms.length === 0 ||

@@ -44,6 +44,14 @@ export const Spread = z.object({
 });
 export type Spread = z.output<typeof Spread>;
 
+export const Toleration = z.object({
+  key: text,
+  operator: text,
+  value: text,
+  effect: text,
+  tolerationSeconds: z.number().optional(),
+});
+
 /** A pod that has not ended, or whose deletion has not. */
 export interface Pod {
   readonly namespace: string;
@@ -72,7 +80,7 @@ export interface Pod {
   readonly requests: Readonly<Record<string, number>>;
   readonly nodeSelector: Labels;
   readonly nodeTerms: NodeTerms;
-  readonly tolerations: readonly Readonly<Record<'key' | 'operator' | 'value' | 'effect', string>>[];
+  readonly tolerations: readonly Readonly<z.output<typeof Toleration>>[];
   /** Only the topology spread constraints with DoNotSchedule. */
   readonly spread: readonly Spread[];
   readonly affinity: readonly AffinityTerm[];

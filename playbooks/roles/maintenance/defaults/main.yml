@@ -10,5 +10,5 @@ maintenance_evicts: false
 maintenance_guarded: true
 # Whether the operation stops the node or its etcd. If so, another member of etcd leads meanwhile.
 maintenance_stops_etcd: true
-# For evict.yml and settle.yml: whether the drained node "returns", stays "cordoned" or is "removed".
+# For evict.yml and settle.yml: whether the drained node "returns", stays "cordoned", is "removed" or is "tainted".
 maintenance_afterwards: returns

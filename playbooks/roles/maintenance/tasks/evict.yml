@@ -22,6 +22,6 @@
       workloads:
         state: drained
         nodes: "{{ maintenance_batch }}"
-        announced: "{{ rollout_check_found.announced | default(omit) }}"
+        announced: "{{ maintenance_announced }}"
         afterwards: "{{ maintenance_afterwards }}"
       run_once: true

@@ -2,7 +2,7 @@
   workloads:
     state: settled
     nodes: "{{ maintenance_batch }}"
-    announced: "{{ rollout_check_found.announced | default(omit) }}"
+    announced: "{{ maintenance_announced }}"
     afterwards: "{{ maintenance_afterwards }}"
   delegate_to: "{{ maintenance_contact }}"
   run_once: true

@@ -99,4 +99,6 @@
 
     - name: Set the labels and taints of the inventory
       labels_and_taints:
+        # Kubernetes has deleted the pods together with the former Node.
+        drained: true
         node: "{{ hlb_node | combine({'allow': ['drift/labels']}) }}"

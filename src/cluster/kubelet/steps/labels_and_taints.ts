@@ -3,6 +3,7 @@ import {
   compareNode,
   describeChange,
   describeEdit,
+  evictsPods,
   linesThatKeep,
   type NodeComparison,
   type NodeDifference,
@@ -10,6 +11,7 @@ import {
 import { RuleCluster, RuleNode } from '../../judge/rule.ts';
 import type { Change } from '../../../host/change.ts';
 import type { Plan } from '../../../module/define.ts';
+import { bool, withDefault } from '../../../module/params.ts';
 import { plan, refuse } from '../../../module/plan.ts';
 import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
@@ -19,6 +21,11 @@ import { adminKubeconfig } from '../../../module/kubernetes.ts';
 import { allows } from '../../judge/finding-codes.ts';
 
 const params = z.strictObject({
+  drained: withDefault(
+    bool(),
+    false,
+    'Whether the pods that a new NoExecute taint would delete have left. Until then, such a Node gets only its labels',
+  ),
   cluster: clusterParam(RuleCluster.pick({ pods_on_control_planes: true })),
   node: nodeParam(RuleNode),
 });
@@ -46,6 +53,20 @@ function changesOf(p: Params, { changes, record }: NodeComparison): readonly Cha
   return [...settings, kubectl('label', record.map(wordOf), 'record the labels and taints that hlb manages')];
 }
 
+const needsDrain = (p: Params, { changes }: NodeComparison): boolean => !p.drained && changes.some(evictsPods);
+
+/** The other taints wait too, since the new one may replace one of them. */
+const onlyLabels = ({ changes, edits }: NodeComparison): NodeComparison => ({
+  changes: changes.filter(({ kind }) => kind === 'label'),
+  edits,
+  record: [],
+});
+
+function comparisonOf(p: Params, { metadata, spec }: NodeObject): NodeComparison {
+  const live = { labels: metadata.labels, taints: spec.taints };
+  return compareNode(p.cluster, p.node, live, { overwriteEdits: allows(p.node, 'drift/labels') });
+}
+
 function planFor(p: Params, comparison: NodeComparison): Plan {
   const { edits } = comparison;
   const found = `Node ${p.node.node_name} differs from the inventory: ${edits.map(describeEdit).join('; ')}`;
@@ -53,9 +74,11 @@ function planFor(p: Params, comparison: NodeComparison): Plan {
     `To erase the edits, add "--allow drift/labels". To keep them, give the host ${p.node.name} these variables:`,
     ...linesThatKeep(p.node, edits),
   ].join('\n  ');
-  const changes = changesOf(p, comparison);
+  const waits = needsDrain(p, comparison);
+  const changes = changesOf(p, waits ? onlyLabels(comparison) : comparison);
+  const why = waits ? 'configure.yml sets a NoExecute taint after a drain' : 'no label or taint is pending';
   return plan(changes, {
-    ...(changes.length === 0 ? { why: 'no label or taint is pending' } : {}),
+    ...(changes.length === 0 ? { why } : {}),
     warnings: edits.length === 0 ? [] : [`${found}. ${help}`],
   });
 }
@@ -66,6 +89,9 @@ export default defineStep({
   summary:
     'Gives a Node the labels and taints of the inventory, and removes those that hlb set and the inventory lacks',
   params,
+  returns: z.object({
+    needs_drain: z.boolean().meta({ description: 'Whether a NoExecute taint waits for a drain' }),
+  }),
   convergence: () => 'converges',
   observe: (p) => [nodeQuery(p)],
   plan: (p, seen, _inputs, { check }) => {
@@ -76,12 +102,13 @@ export default defineStep({
         help: 'Delegate this task to a control plane whose API server is ready',
       });
     }
-    if (live.value !== undefined) {
-      const found = { labels: live.value.metadata.labels, taints: live.value.spec.taints };
-      return planFor(p, compareNode(p.cluster, p.node, found, { overwriteEdits: allows(p.node, 'drift/labels') }));
-    }
+    if (live.value !== undefined) return planFor(p, comparisonOf(p, live.value));
     return check
       ? plan([], { unknown: 'the node has not joined yet' })
       : refuse(`The cluster has no node "${name}"`, { help: '"hlb plan" shows the playbook that joins it' });
+  },
+  result: (p, seen) => {
+    const live = kubectlObject(seen(nodeQuery(p)), NodeObject);
+    return { needs_drain: live.ok && live.value !== undefined && needsDrain(p, comparisonOf(p, live.value)) };
   },
 });

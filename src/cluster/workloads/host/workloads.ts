@@ -18,6 +18,7 @@ import {
   surgeLabel,
   text,
   titleOf,
+  Toleration,
   Volume,
   type WorkloadState,
 } from '../state.ts';
@@ -117,10 +118,7 @@ const Row = z.object({
     '.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms',
     json(NodeTerms),
   ),
-  tolerations: column(
-    '.spec.tolerations[*]',
-    several(z.object({ key: text, operator: text, value: text, effect: text })),
-  ),
+  tolerations: column('.spec.tolerations[*]', several(Toleration)),
   spread: column(
     '.spec.topologySpreadConstraints',
     json(z.array(Spread).default([])).transform((all) =>

@@ -12,7 +12,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 import { type Ask, admissionErrors, podsAt, queriesOf, readBatch, readWith } from '../host/workloads.ts';
 import * as changes from './workloads/changes.ts';
 
-const Node = NodeModel.pick({ name: true, node_name: true, allow: true, drain_timeout: true });
+const Node = NodeModel.pick({ name: true, node_name: true, allow: true, drain_timeout: true, node_taints: true });
 
 const params = z.strictObject({
   state: required(

@@ -41,6 +41,14 @@ describe('a drain', () => {
     );
   });
 
+  it('for a NoExecute taint keeps a replica ready, and leaves the pods that tolerate it', () => {
+    const taint = { key: 'dedicated', value: '', effect: 'NoExecute' } as const;
+    const db = pod({ name: 'db', owner: undefined, tolerations: [{ ...taint, operator: 'Exists' }] });
+    const view = { afterwards: 'tainted', nodes: [{ ...drained(1), node_taints: [taint] }] } as const;
+    expect(actionsOf({ ...view, pods: [db, pod(), pod({ name: 'web-2' })] })).toEqual(['evict web-1']);
+    expect(step({ ...view, pods: [db] }).waiting).toEqual([]);
+  });
+
   it('evicts the last replica only if that was announced and its replacement has no node', () => {
     const announced = Announced.parse({ keeps: { [web]: 0 } });
     expect(actionsOf({ progress, pods: [pod(), unschedulable] })).toEqual([]);

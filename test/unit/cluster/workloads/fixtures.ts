@@ -18,6 +18,7 @@ export const drained = (n: number, ...allow: string[]): DrainedNode => ({
   node_name: `n${n}`,
   allow,
   drain_timeout: 600,
+  node_taints: [],
 });
 
 export const deployment = (replicas: number, changes: Partial<Controller> = {}): Controller => ({

@@ -261,3 +261,42 @@ describe('a replica whose place depends on other pods', () => {
     expect(lineOf(own, three)).toContain(`hlb cannot predict whether a replacement finds a node, because ${reason}`);
   });
 });
+
+it('a removal lists the pods whose emptyDir it deletes, also those of a DaemonSet', () => {
+  const agent = pod({ name: 'agent', owner: { kind: 'DaemonSet', name: 'agent' }, hasEmptyDir: true });
+  const pods = [pod({ hasEmptyDir: true }), agent, pod({ name: 'far', node: 'n2', hasEmptyDir: true })];
+  const { obstacles, notices } = judged({ pods, afterwards: 'removed' });
+  expect(obstacles).toEqual([]);
+  expect(notices).toContain('The removal deletes the emptyDir data of these pods: shop/web-1 on w1, shop/agent on w1');
+});
+
+describe('a new NoExecute taint', () => {
+  const taint = { key: 'dedicated', value: 'db', effect: 'NoExecute' } as const;
+  const toleration = { ...taint, operator: 'Equal' };
+  const tainting = (view: Partial<DrainView>) => judged({ afterwards: 'tainted', ...view }, { node_taints: [taint] });
+
+  it.each([
+    ['does not tolerate it', [], 1],
+    ['tolerates another value', [{ ...toleration, value: 'web' }], 1],
+    ['tolerates it for a while', [{ ...toleration, tolerationSeconds: 60 }], 1],
+    ['tolerates it', [toleration], 0],
+  ])('judges the budget of a pod that %s', (_, tolerations, count) => {
+    expect(tainting({ pods: [pod({ tolerations })], budgets: [sick] }).obstacles).toHaveLength(count);
+  });
+
+  it('leaves a pod the other tainted nodes only if it tolerates their taints', () => {
+    const other = { ...taint, value: 'web' };
+    const both = [
+      { ...drained(1), node_taints: [taint] },
+      { ...drained(2), node_taints: [other] },
+    ];
+    const noticesOf = (tolerations: Pod['tolerations']) =>
+      tainting({
+        drained: both,
+        controllers: [deployment(2)],
+        pods: [pod({ tolerations }), pod({ name: 'web-2', tolerations })],
+      }).notices;
+    expect(noticesOf([])).toEqual(saying('Will be interrupted, because no other node matches'));
+    expect(noticesOf([{ ...other, operator: 'Equal' }])).toEqual(saying('Will move'));
+  });
+});
