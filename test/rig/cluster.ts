@@ -67,7 +67,7 @@ spec:
 /** Resets a host as if it was reinstalled: removes everything of the cluster there, without informing the other hosts. */
 export const reinstall = `systemctl stop kubelet
 ids=$(crictl pods -q); [ -z "$ids" ] || crictl rmp -f $ids
-rm -rf /etc/kubernetes /var/lib/etcd/* /run/haproxy-apiserver-lb
+rm -rf /etc/kubernetes /var/lib/etcd/* /run/haproxy-apiserver-lb /var/lib/hlb/removed
 find /var/lib/kubelet -xdev -type f -delete`;
 
 const dropIn = '/etc/systemd/system/kubelet.service.d/20-standalone.conf';

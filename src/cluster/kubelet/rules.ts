@@ -9,6 +9,7 @@ import {
   compareNode,
   describeChange,
   describeEdit,
+  evictsPods,
   linesThatKeep,
   type LiveNode,
   type NodeSettings,
@@ -141,10 +142,21 @@ export const nodeNotReady: Rule = (view) => {
   };
 };
 
+/** A removed host joins again only by name, since the inventory may list it by mistake. */
+export const staysRemoved = ({ node, state }: Pick<NodeView, 'node' | 'state'>): boolean =>
+  state.removed === true && !allows(node, 'node/removed');
+
 export const notJoined: Rule = ({ node, state, clusterExists }) => {
   if (!node.is_node || state.joined) return undefined;
   const joins = node.is_control_plane ? 'add-control-plane.yml' : 'add-worker.yml';
-  return { playbook: clusterExists ? joins : 'bootstrap.yml', reason: 'it does not belong to the cluster yet' };
+  const playbook = clusterExists ? joins : 'bootstrap.yml';
+  if (!staysRemoved({ node, state })) return { playbook, reason: 'it does not belong to the cluster yet' };
+  return {
+    kind: 'refused',
+    playbook,
+    allow: `node/removed=${node.name}`,
+    reason: 'it was removed from the cluster. Delete it from the inventory, or join it again with this command',
+  };
 };
 
 /** Within this time, a Node may be that of an interrupted join. */
@@ -175,14 +187,16 @@ interface View {
   readonly kubeNode: LiveNode | undefined;
 }
 
-const playbook = 'configure.yml';
-
 /** Lists the labels and taints that differ from the inventory. `hlb apply` erases no hand edit. */
 export const changedLabels = ({ cluster, node, kubeNode }: View): readonly Work[] => {
   if (kubeNode === undefined) return [];
+  const playbook = 'configure.yml';
   const { changes, edits, record } = compareNode(cluster, node, kubeNode);
-  const change = { of: node.is_control_plane ? 'control plane' : 'worker', effect: 'restarts nothing' } as const;
-  const due = changes.map((one): Work => ({ playbook, reason: describeChange(one), change }));
+  const of = node.is_control_plane ? 'control plane' : 'worker';
+  const due = changes.map((one): Work => {
+    const effect = evictsPods(one) ? 'drains the pods that do not tolerate it' : 'restarts nothing';
+    return { playbook, reason: describeChange(one), change: { of, effect } };
+  });
   // With an outdated record, the next change of the inventory would look like a hand edit.
   if (changes.length === 0 && record.length > 0)
     due.push({ playbook, reason: 'hlb has to record which labels and taints it manages there' });

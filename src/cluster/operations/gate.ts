@@ -2,6 +2,7 @@ import { type Fault, traitsOf } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from '../judge/finding.ts';
+import { staysRemoved } from '../kubelet/rules.ts';
 import { judgeMembership } from '../membership/rules.ts';
 import type { Judged } from '../judge/plan.ts';
 import type { RuleCluster } from '../judge/rule.ts';
@@ -130,6 +131,14 @@ export function unmetNeed(
   const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
   if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
     return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
+  const removed = asked.find(
+    ({ node, state }) =>
+      takesPart(node) &&
+      staysRemoved({ node, state }) &&
+      ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins),
+  )?.node.name;
+  if (removed !== undefined)
+    return `${removed} was removed from the cluster. Delete it from the inventory. To join it again, add "--allow node/removed=${removed}"`;
   const claiming = reinstalled.find((host) => limit?.has(host) !== false);
   if (claiming === undefined || joins === 'control_plane') return undefined;
   return `${claiming} claims not to have joined, but its Node exists. If you have reinstalled it, add "--allow node/reinstalled=${claiming}". Otherwise it may be compromised: switch it off, and remove it`;

@@ -38,7 +38,7 @@ async function restart(cluster: Cluster): Promise<void> {
 
 async function joinSpare(cluster: Cluster): Promise<void> {
   await listHosts(cluster.lab, withSpare);
-  await play('add-worker.yml');
+  await play('add-worker.yml', '--allow', `node/removed=${spare}`);
   await waitFor(60, () => expectWorking(cluster));
   await smokeTest();
 }

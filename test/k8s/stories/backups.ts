@@ -143,6 +143,8 @@ const restoreCluster: Story = {
 
     await listHosts(cluster.lab, { ...standard, control: [...standard.control, 'cp4'] });
     await changes('replace-control-plane.yml', '--limit', 'cp4');
+    // Later stories use cp4 as a new machine.
+    await cluster.ok('cp4', 'rm /var/lib/hlb/removed');
   },
 };
 

@@ -2,10 +2,11 @@ import { expect, vi } from 'vitest';
 import { type Cluster, reinstall } from '../../rig/cluster.ts';
 import type { Hosts } from '../../rig/inventory-of.ts';
 import { selection } from '../../rig/selection.ts';
+import { deploy } from '../applications.ts';
 import { namesOf } from '../final-state.ts';
 import { leaderElection } from '../losses.ts';
-import { containersOf, nodesOf } from '../objects.ts';
-import { changes, changesNothing, listHosts, succeeds } from '../operator.ts';
+import { containersOf, kubectl, nodesOf } from '../objects.ts';
+import { changes, changesNothing, exits, hlb, listHosts, refuses, succeeds } from '../operator.ts';
 import { type Story, standard } from '../story.ts';
 import { upgrade } from './essentials.ts';
 
@@ -38,9 +39,19 @@ const removeWorker: Story = {
   isLong: true,
   from: withTwoWorkers,
   run: async ({ cluster, measured }) => {
+    const pod = { volumes: [{ name: 'data', emptyDir: {} }] };
+    await deploy(cluster, 'cp1', [{ name: 'scratch', replicas: 1, startSeconds: 1, pod }], 'w2');
+    const unconfirmed = await hlb(['remove', 'w2']);
+    expect(unconfirmed.stdout + unconfirmed.stderr).toMatch(/emptyDir data[^]*default\/scratch[^]*a confirmation/);
+    await kubectl(cluster, 'cp1', 'delete deployment,service scratch --cascade=foreground');
     await measured(() => changes('remove-worker.yml', '--limit', 'w2'), namesOf(standard));
     await expectReset(cluster, 'w2');
     await changesNothing('remove-worker.yml', '--limit', 'w2');
+    expect(await exits(3, 'apply')).toMatch(/Delete it from the inventory[^]*--allow node\/removed=w2/);
+    await refuses('--allow node/removed=w2', 'add-worker.yml');
+    await expectReset(cluster, 'w2');
+    // A kept lab uses w2 as a new machine.
+    await cluster.ok('w2', 'rm /var/lib/hlb/removed');
   },
 };
 
@@ -68,7 +79,8 @@ const addControlPlane: Story = {
       Promise.all(withoutFirst.control.map((host) => containersOf(cluster, host, ['etcd', 'kube-apiserver'])));
     const before = await running();
     await listHosts(cluster.lab, standard);
-    await measured(() => changes('add-control-plane.yml'));
+    await measured(() => changes('add-control-plane.yml', '--allow', 'node/removed=cp1'));
+    await cluster.ok('cp1', 'test ! -e /var/lib/hlb/removed');
     expect(await running()).toEqual(before);
     await changesNothing('add-control-plane.yml');
   },

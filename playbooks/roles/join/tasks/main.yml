@@ -1,3 +1,8 @@
+- name: Forget an earlier removal of the host
+  file:
+    path: /var/lib/hlb/removed
+    state: absent
+
 - name: Resolve the name of the shared address
   import_role:
     name: kube_vip

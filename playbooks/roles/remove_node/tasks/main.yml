@@ -46,6 +46,14 @@
   delegate_to: "{{ hlb_survey.contact }}"
   when: hlb_node.is_control_plane
 
+# Before the reset, after which "hlb apply" would take the host for a new one.
+- name: Record the removal on the host
+  copy:
+    dest: /var/lib/hlb/removed
+    content: "{{ hlb_cluster.cluster_name }}\n"
+    mode: "0600"
+  when: not remove_node_is_gone
+
 - name: Reset the host
   include_tasks: reset.yml
   when: not remove_node_is_gone
@@ -58,5 +66,5 @@
 
 - name: Show the next step
   debug:
-    msg: "{{ inventory_hostname }} has left the cluster. While the inventory lists it, hlb apply would join it again"
+    msg: "{{ inventory_hostname }} has left the cluster. Delete it from the inventory"
   when: not ansible_check_mode

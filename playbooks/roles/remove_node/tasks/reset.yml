@@ -39,3 +39,9 @@
     - /etc/haproxy-apiserver-lb
     - /etc/kubernetes/haproxy
     - /etc/tmpfiles.d/haproxy-apiserver-lb.conf
+
+- name: Forget an earlier removal, so that the host can join a new cluster
+  file:
+    path: /var/lib/hlb/removed
+    state: absent
+  when: "'leaving' not in group_names"

@@ -41,6 +41,7 @@ import {
   versionsOf,
 } from '../host/node-state.ts';
 import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts';
+import { textOf, textQuery } from '../../../modules/lib/probe.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { healthQueries, nodeHealth } from './node_info/health.ts';
 import type { HealthSubject } from './node_info/subject.ts';
@@ -64,6 +65,8 @@ type Params = z.output<typeof params>;
 const joined = file(kubeletKubeconfig);
 const joining = file(bootstrapKubeconfig);
 const apiManifest = file(`${manifestsDirectory}/kube-apiserver.yaml`);
+/** The role `remove_node` writes the name of the cluster into it, and the role `join` deletes it. */
+const removalMark = textQuery('/var/lib/hlb/removed');
 const etcdData = file('/var/lib/etcd/member');
 /**
  * Files that exist only on nodes of a cluster. The CA is not among them, because it may be installed before `kubeadm
@@ -167,6 +170,7 @@ export default defineStep({
     ...(mayHaveService(p, seen) ? packagedQueries : []),
     file(standIn.socket),
     restoreMarkQuery,
+    removalMark,
     kubeVipManifest,
     file(moveFile),
     file(newCaFile),
@@ -192,6 +196,7 @@ export default defineStep({
       belongs: traces.some((one) => seen(one).exists),
       joined: isJoined,
       unfinished: unfinishedOf(seen.maybe),
+      ...(!isJoined && textOf(seen, removalMark).trim() === p.cluster.cluster_name && { removed: true }),
       control_plane: isControlPlane,
       api_ready: ready.met,
       problem: ready.met ? '' : ready.last,

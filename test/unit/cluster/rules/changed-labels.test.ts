@@ -27,3 +27,12 @@ it('a hand edit is only listed, with the line that keeps it and the option that 
 it('a hand edit that the inventory has adopted is recorded', () => {
   expect(work('c', 'c', 'a')).toEqual([{ playbook: 'configure.yml', reason: expect.stringContaining('record') }]);
 });
+
+it.each([
+  ['NoExecute', 'drains the pods that do not tolerate it'],
+  ['NoSchedule', 'restarts nothing'],
+] as const)('a new taint with %s %s', (effect, says) => {
+  const node = { is_control_plane: false, node_labels: {}, node_taints: [{ key: 'gpu', value: '', effect }] };
+  const view = { cluster: { pods_on_control_planes: false }, node, kubeNode: { labels: {}, taints: [] } };
+  expect(changedLabels(view)).toMatchObject([{ change: { effect: says } }]);
+});

@@ -1,4 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { Judged } from '../../../../src/cluster/judge/plan.ts';
+import { answered } from '../../../../src/cluster/survey/state.ts';
 import { unmetNeed } from '../../../../src/cluster/operations/gate.ts';
 import type { Operation } from '../../../../src/cluster/operations/operation.ts';
 import { type Case, everywhere, judged } from './judged.ts';
@@ -56,4 +58,36 @@ it.each([
     hosts: undefined,
   } as const;
   expect(unmetNeed(request, cluster, hosts.map(node), survey) ?? 'admitted').toContain(verdict);
+});
+
+describe('a host that was removed', () => {
+  const states = (name: string) => ({ [name]: { ...fresh(name), removed: true } });
+  const left = async (name: string, allow: readonly string[]): Promise<Judged> => {
+    const { api } = await judged({});
+    const staying = Object.entries(api.nodes.answered ? api.nodes.value : {}).filter(([one]) => one !== name);
+    return judged({ vars: { allow }, states: states(name), api: { nodes: answered(Object.fromEntries(staying)) } });
+  };
+
+  it.each([
+    ['w1', 'add-worker.yml'],
+    ['cp3', 'add-control-plane.yml'],
+  ])('blocks "hlb apply" with both remedies, until %s is named', async (host, playbook) => {
+    const allow = `node/removed=${host}`;
+    const reason = expect.stringContaining('Delete it from the inventory');
+    expect((await left(host, [])).findings).toEqual([{ host, kind: 'refused', playbook, allow, reason }]);
+    expect((await left(host, [allow])).findings).toMatchObject([{ host, kind: 'due', playbook }]);
+  });
+
+  it.each([
+    ['w1', 'workers', [], '--allow node/removed=w1'],
+    ['w1', 'all', [], '--allow node/removed=w1'],
+    ['cp3', 'control_plane', [], '--allow node/removed=cp3'],
+    ['cp3', 'workers', [], 'admitted'],
+    ['w1', 'control_plane', [], 'admitted'],
+    ['w1', 'workers', ['node/removed=w1'], 'admitted'],
+  ] as const)('such as %s is judged in a join of %s that allows %j', async (host, joins, allow, verdict) => {
+    const { cluster, node } = await inventory({ allow });
+    const request = { operation: { ...operation, joins }, hosts: undefined };
+    expect(unmetNeed(request, cluster, hosts.map(node), await left(host, allow)) ?? 'admitted').toContain(verdict);
+  });
 });
