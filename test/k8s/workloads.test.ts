@@ -1,5 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import type { Cluster } from '../rig/cluster.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
@@ -138,6 +138,38 @@ const cases: Readonly<Record<string, readonly [string, (context: TestContext) =>
       const allow = '--allow drain/downtime --allow drain/disruption-budget:default/budgeted';
       const tallies = await requestsDuring(cluster, 'cp1', () => exits(0, `reboot workers -e worker_batch=2 ${allow}`));
       expect(losers(tallies)).toEqual(expect.arrayContaining(['packed', 'surging', 'budgeted']));
+    },
+  ],
+
+  taint: [
+    'a NoExecute taint moves the pods that do not tolerate it without a loss, and leaves the others',
+    async () => {
+      const pod = { tolerations: [{ key: 'dedicated', operator: 'Exists' }] };
+      await deploy(cluster, 'cp1', [packed, surging, { name: 'tolerant', replicas: 1, pod }], 'w1');
+      const podsOnNode = () => k('get pods --field-selector=spec.nodeName=w1 --output=name');
+      const tolerant = await k('get pods --selector=app=tolerant --output=name');
+      const file = join(projectFolder, 'host_vars/w1.yml');
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, 'node_taints: [{key: dedicated, effect: NoExecute}]\n');
+      try {
+        expect(await exits(0, 'plan')).toMatch(/Will move while other replicas serve:.*default\/packed/);
+        expect(losers(await requestsDuring(cluster, 'cp1', () => exits(0, 'apply')))).toEqual([]);
+        expect(await k('get node w1 --output=jsonpath={.spec.taints}')).toContain('NoExecute');
+        expect(await podsOnNode()).toBe(tolerant);
+        await expectNoMarks();
+      } finally {
+        rmSync(file);
+        await exits(0, 'apply');
+      }
+    },
+  ],
+
+  own: [
+    "an operator's own operation that stops nodes interrupts only what it has announced",
+    async (context) => {
+      const play = { hosts: 'workers', rolling: { batch: [1, 2] }, tasks: [{ reboot: {} }] };
+      writeFileSync(join(projectFolder, 'own.yml'), JSON.stringify([{ operation: { stops: 'node' } }, play]));
+      await expectOnlyAnnounced(context, 'play own.yml -e worker_batch=2');
     },
   ],
 

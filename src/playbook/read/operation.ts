@@ -15,6 +15,7 @@ import { parseYaml } from '../../yaml/parse.ts';
 import type { Loading } from '../loading.ts';
 import type { DeclaredOperation, Entry, Play, Rolling } from '../tree.ts';
 import { readVarsSchema } from './arguments/argument-spec.ts';
+import { withDrains } from './drains.ts';
 import { checkNames, fieldsOf } from './fields.ts';
 import { readGuards } from './rolling.ts';
 import { namesOf, operationKeys } from './structures.ts';
@@ -38,7 +39,7 @@ export function withOperation(
   const ofSteps = [own.danger, ...plays.filter(isStep).map((play) => play.operation?.danger)];
   const danger = dangers.findLast((one) => ofSteps.includes(one)) ?? own.danger;
   const operation = { ...own, danger, inputs, needsStackedEtcd };
-  return plays.map((play) => {
+  return (own.stops === 'node' ? withDrains(loading, plays) : plays).map((play) => {
     const varsSchema = { at: item.at, options: new Map([...inputs, ...(play.varsSchema?.options ?? [])]) };
     // The survey has read the hosts. The plays of an imported file keep their own default.
     const isOwn = play.at.source === item.at.source;
