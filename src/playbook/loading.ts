@@ -40,6 +40,8 @@ export interface LoadOptions extends Files {
   readonly decrypt?: Decrypt | undefined;
   /** Folders searched for roles, after `roles/` beside the playbook. */
   readonly rolesPaths: readonly string[];
+  /** The folder of hlb's own playbooks, whose roles drain the nodes of an operation. */
+  readonly shippedFolder?: string;
   /** Folders searched for collections, after `collections/` beside the playbook. */
   readonly collectionsPaths?: readonly string[];
   /** The guards that `rolling.guard` can name. If absent, the names are not checked. */

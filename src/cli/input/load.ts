@@ -21,7 +21,7 @@ import type { InputOptions, InventoryInput } from '../option-values.ts';
 import { loadOwnModules } from '../../own-modules/load.ts';
 import { collectionsPaths, rolesPaths } from './roles-paths.ts';
 import { runProgram } from '../../system/run-program.ts';
-import { shippedPlaybooks, localOrShipped } from '../shipped-playbooks.ts';
+import { shippedFolder, shippedPlaybooks, localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { createDecrypt } from '../vault/passwords.ts';
 import { openedFiles } from '../../vault/opened-files.ts';
@@ -105,6 +105,7 @@ export async function loadInput(
     extraVarNames: [...extra.variables.keys()],
     extraVars: extra.variables,
     rolesPaths: rolesPaths(place),
+    shippedFolder,
     collectionsPaths: collectionsPaths(place),
     // If the inventory has errors, parts of it are missing. Checking playbooks against it would report false errors.
     ...(sources.length === 0 || hasErrors(loaded.diagnostics) ? {} : { inventory: loaded.inventory }),

@@ -162,6 +162,7 @@ export const NodeState = z.object({
   belongs: flag('Whether the host has files of a cluster, of an interrupted join too'),
   joined: flag('Whether its kubelet has joined a cluster, and kubeadm has finished'),
   unfinished,
+  removed: optionalFlag('True if hlb has removed the host from this cluster, and it has not joined since'),
   control_plane: flag('Whether it has the manifest of an API server'),
   api_ready: flag("Whether its API server answers 200 to /readyz, with a certificate of the cluster's CA"),
   problem: text('Reason why the API server is not ready; empty if it is ready'),

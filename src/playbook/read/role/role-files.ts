@@ -23,6 +23,10 @@ export function findRole(
   return firstThatExists(options, [
     ...roleFolders(loading, baseDir, beside).map((folder) => resolvePath(folder, name)),
     resolvePath('.', name),
+    // Of hlb's own roles, only this one is meant for other playbooks.
+    ...(name === 'maintenance' && options.shippedFolder
+      ? [resolvePath(options.shippedFolder, 'roles/maintenance')]
+      : []),
   ]);
 }
 
