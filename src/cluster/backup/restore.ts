@@ -7,7 +7,7 @@ import { flag, type RestoreMark, text } from '../survey/state.ts';
 import { addressesRefusal, settingsRefusal } from '../membership/running-settings.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
 import type { Finding } from '../judge/finding.ts';
-import { nodeNamesRefusal } from '../kubelet/rules.ts';
+import { nodeNamesRefusal, removedRefusal } from '../kubelet/rules.ts';
 import { type NodeView, RuleCluster } from '../judge/rule.ts';
 
 /** When restore-cluster.yml may build new control planes from a backup. */
@@ -67,6 +67,7 @@ export function judgeRestore(
     });
   const refusal =
     (marked?.state.joined === true ? undefined : livingRefusal(cluster, hosts, marked)) ??
+    removedRefusal(hosts) ??
     addressesRefusal(cluster) ??
     nodeNamesRefusal(hosts) ??
     settingsRefusal(cluster, new Map(hosts.map(({ node, state }) => [node.name, state])));

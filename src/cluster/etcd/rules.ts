@@ -69,7 +69,7 @@ export function replacingMember({ node, contact }: NodeView, reason: string): Wo
     kind: 'broken',
     playbook: 'remove-control-plane.yml',
     limit: node.name,
-    reason: `${reason}. The other members have all data, so you can take the host out of the cluster; add-control-plane.yml joins it again`,
+    reason: `${reason}. The other members have all data, so you can take the host out of the cluster; "hlb plan" then shows how it joins again`,
   };
 }
 
@@ -165,7 +165,7 @@ export const leftEtcd: Rule = ({ cluster, node, state, api: { etcd } }) => {
     playbook: 'remove-control-plane.yml',
     limit: node.name,
     reason:
-      'its member has left etcd, so somebody has begun to take it out of the cluster. Finish that; add-control-plane.yml joins it again',
+      'its member has left etcd, so somebody has begun to take it out of the cluster. Finish that; "hlb plan" then shows how it joins again',
   };
 };
 

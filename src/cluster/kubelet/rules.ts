@@ -143,8 +143,17 @@ export const nodeNotReady: Rule = (view) => {
 };
 
 /** A removed host joins again only by name, since the inventory may list it by mistake. */
-export const staysRemoved = ({ node, state }: Pick<NodeView, 'node' | 'state'>): boolean =>
+const staysRemoved = ({ node, state }: Pick<NodeView, 'node' | 'state'>): boolean =>
   state.removed === true && !allows(node, 'node/removed');
+
+export function removedRefusal(hosts: readonly Pick<NodeView, 'node' | 'state'>[]): Refusal | undefined {
+  const name = hosts.find(staysRemoved)?.node.name;
+  if (name === undefined) return undefined;
+  return {
+    message: `${name} was removed from the cluster`,
+    help: `Delete it from the inventory. To join it again, add "--allow node/removed=${name}"`,
+  };
+}
 
 export const notJoined: Rule = ({ node, state, clusterExists }) => {
   if (!node.is_node || state.joined) return undefined;

@@ -2,7 +2,7 @@ import { type Fault, traitsOf } from '../judge/finding-codes.ts';
 import type { NodeModel } from '../settings/model.ts';
 import type { Operation } from './operation.ts';
 import type { Finding } from '../judge/finding.ts';
-import { staysRemoved } from '../kubelet/rules.ts';
+import { removedRefusal } from '../kubelet/rules.ts';
 import { judgeMembership } from '../membership/rules.ts';
 import type { Judged } from '../judge/plan.ts';
 import type { RuleCluster } from '../judge/rule.ts';
@@ -124,6 +124,17 @@ export function unmetNeed(
   const silent = nodes.find((node) => takesPart(node) && hosts[node.name]?.unreachable);
   if (silent !== undefined)
     return `${silent.name} does not answer: ${hosts[silent.name]?.msg}. Bring it back, or remove it first`;
+  const membership = judgeMembership(cluster, asked);
+  if (membership.kind === 'refused') return `${membership.message}\n${membership.help}`;
+  if (membership.kind === 'new' && joins !== 'all')
+    return 'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml';
+  const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
+  if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
+    return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
+  const removed = removedRefusal(
+    asked.filter(({ node }) => takesPart(node) && ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins)),
+  );
+  if (removed !== undefined) return `${removed.message}. ${removed.help}`;
   const membership = judgeMembership(cluster, asked);
   if (membership.kind === 'refused') return `${membership.message}\n${membership.help}`;
   if (membership.kind === 'new' && joins !== 'all')

@@ -190,6 +190,15 @@ function effectOf({ kind, keeps, workload }: Fate): string {
   return keeps === 0 ? 'Will be interrupted' : `Will have ${keeps} of ${workload.replicas} replicas without its nodes`;
 }
 
+const servesDns = ({ kind, workload: { pods } }: Fate): boolean =>
+  kind !== 'interrupted' && kind !== 'unavailable' && pods.some(({ labels }) => labels['k8s-app'] === 'kube-dns');
+
+/**
+ * A query that reuses a recent source port follows its conntrack entry to the old pod, and kube-proxy clears that entry only
+ * after the pod has exited: https://github.com/kubernetes/kubernetes/issues/129617
+ */
+const lostQueries = 'Will lose a few DNS queries over UDP in the seconds after a pod of CoreDNS exits; resolvers repeat them';
+
 /** Names every interrupted workload, however many there are, since the operator confirms them. */
 export function impactLines({ fates }: Impact): readonly string[] {
   const byReason = new Map<string, string[]>();
@@ -209,6 +218,7 @@ export function impactLines({ fates }: Impact): readonly string[] {
     ...(avoidable === undefined ? [] : [`To start the replacement first: ${surgeCommand(avoidable.workload)}`]),
     ...line('Will move after its replacement is ready', 'surges'),
     ...line('Will move while other replicas serve', 'moves'),
+    ...(fates.some(servesDns) ? [lostQueries] : []),
     ...line('Unavailable already, and not waited for', 'unavailable'),
   ];
 }

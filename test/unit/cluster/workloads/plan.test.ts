@@ -253,6 +253,13 @@ describe('a replica whose place depends on other pods', () => {
     expect(lineOf(...view)).toBe('Will move while other replicas serve: shop/web');
   });
 
+  it('announces lost queries only if it serves DNS', () => {
+    const noticesOf = (labels: Pod['labels']) =>
+      judged({ nodes: three, controllers: [deployment(2)], pods: [pod({ labels }), pod({ labels, name: 'web-2', node: 'n2' })] }).notices.join();
+    expect(noticesOf({ app: 'web', 'k8s-app': 'kube-dns' })).toContain('Will lose a few DNS queries');
+    expect(noticesOf({ app: 'web' })).not.toContain('DNS');
+  });
+
   it.each<[string, Partial<Pod>]>([
     ['it has its own scheduler', { scheduler: 'volcano' }],
     ['it claims devices', { hasDeviceClaims: true }],
