@@ -30,10 +30,9 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some((diagnostic) => diagnostic.severity === 'error');
 }
 
-/** Makes errors of the mistakes that Ansible runs with a wrong result. Work on a cluster does not start with them. */
+/** Makes an error of a duplicate key, which Ansible runs with a wrong result. Work on a cluster does not start with one. */
 export function strictly(diagnostic: Diagnostic): Diagnostic {
-  const isMistake = diagnostic.code === 'yaml/duplicate-key' || diagnostic.code === 'args/decimal-mode';
-  return isMistake ? { ...diagnostic, severity: 'error' } : diagnostic;
+  return diagnostic.code === 'yaml/duplicate-key' ? { ...diagnostic, severity: 'error' } : diagnostic;
 }
 
 /** Returns an error as the warning that it is while no host certainly gets there. */

@@ -2,8 +2,7 @@ import { applySymbolic } from '../host/symbolic-mode.ts';
 
 /** Permission bits as written in a playbook. */
 export type ModeSpec =
-  /** `isDecimal`: the digits of an octal mode were probably given as a decimal number. */
-  | { readonly kind: 'octal'; readonly bits: number; readonly isDecimal?: true }
+  | { readonly kind: 'octal'; readonly bits: number }
   | { readonly kind: 'symbolic'; readonly text: string }
   /** The mode of the source file. */
   | { readonly kind: 'preserve' };
@@ -15,7 +14,8 @@ const symbolic = new RegExp(`^${clause}(,${clause})*$`);
 /** Returns the reason why a value is not a valid mode; undefined if it is valid. */
 export function modeProblem(value: string | number, preserve: boolean): string | undefined {
   if (typeof value === 'number') {
-    if (Number.isInteger(value) && value >= 0 && value <= 0o7777) return undefined;
+    if (Number.isInteger(value) && value >= 0 && value <= 0o7777)
+      return isLikelyMode(value) ? undefined : decimalProblem(value);
     const meant = octal.test(String(value)) ? `write "0${value}" in quotes` : 'write it in quotes, with digits up to 7';
     return `A mode is octal text such as "0644"; the bare number ${value} is decimal, ${meant}`;
   }
@@ -39,28 +39,18 @@ function isLikelyMode(bits: number): boolean {
 
 /** Parses a mode that `modeProblem` has accepted. */
 export function parseMode(value: string | number): ModeSpec {
-  if (typeof value === 'number')
-    return { kind: 'octal', bits: value, ...(!isLikelyMode(value) && { isDecimal: true }) };
+  if (typeof value === 'number') return { kind: 'octal', bits: value };
   if (value === 'preserve') return { kind: 'preserve' };
   return octal.test(value)
     ? { kind: 'octal', bits: Number.parseInt(value.replace('o', ''), 8) }
     : { kind: 'symbolic', text: value };
 }
 
-/** Returns a warning for each decimal mode among parsed parameters. As in Ansible, the file gets the bits of the number. */
-export function modeWarnings(params: unknown): readonly string[] {
-  if (typeof params !== 'object' || params === null) return [];
-  const modes = ['mode' in params && params.mode, 'directory_mode' in params && params.directory_mode];
-  return modes.filter(isDecimal).map(({ bits }) => {
-    const letters = 'rwxrwxrwx'.replace(/./g, (letter, at: number) => (bits & (0o400 >> at) ? letter : '-'));
-    const risk = bits & 0o2 ? ', which lets everyone write' : '';
-    const meant = octal.test(String(bits)) ? `"${String(bits).padStart(4, '0')}"` : 'octal digits';
-    return `The decimal number ${bits} gives the mode ${modeText(bits)} (${letters})${risk}; write ${meant} in quotes`;
-  });
-}
-
-function isDecimal(mode: unknown): mode is Extract<ModeSpec, { kind: 'octal' }> {
-  return typeof mode === 'object' && mode !== null && 'isDecimal' in mode && 'bits' in mode;
+function decimalProblem(bits: number): string {
+  const letters = 'rwxrwxrwx'.replace(/./g, (letter, at: number) => (bits & (0o400 >> at) ? letter : '-'));
+  const risk = bits & 0o2 ? ', which lets everyone write' : '';
+  const meant = octal.test(String(bits)) ? `"${String(bits).padStart(4, '0')}"` : 'octal digits';
+  return `The decimal number ${bits} would give the mode ${modeText(bits)} (${letters})${risk}; write ${meant} in quotes`;
 }
 
 /** Formats permission bits with at least four octal digits, as Ansible does. */

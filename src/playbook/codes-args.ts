@@ -15,11 +15,6 @@ export const argsCodes = {
     explanation:
       'Some parameters have several names, such as `dest` and `path`. Both are given, and only one can apply. Keep one.',
   },
-  'args/decimal-mode': {
-    title: 'A mode is a decimal number',
-    explanation:
-      'Without quotes or a leading zero, 755 is a decimal number, whose bits are 1363. The file gets these bits, as in Ansible. Write "0755". A play that works on the cluster is refused.',
-  },
   'args/bad-value': {
     title: 'A value that the module does not accept',
     explanation:

@@ -16,10 +16,14 @@ describe('A tree that was written for Ansible', () => {
     expect(code).toBe(0);
   });
 
-  it('gets a warning for a decimal mode that only the run computes', async () => {
-    const rig = await setupHlb({ 'site.yml': play('{copy: {content: a, dest: ~/a, mode: "{{ 666 }}"}}') });
-    const { stdout, stderr } = await rig.hlb(['play', 'site.yml', '-i', 'other,']);
-    expect(stdout + stderr).toContain('666 gives the mode 1232 (-w--wx-w-), which lets everyone write');
+  it('fails a task whose computed mode is decimal, unless it is a usual mode', async () => {
+    const copy = (name: string, mode: number) => `{copy: {content: a, dest: ~/${name}, mode: "{{ ${mode} }}"}}`;
+    const rig = await setupHlb({ 'site.yml': play(`${copy('usual', 420)}, ${copy('mistaken', 666)}`) });
+    const { code, stdout, stderr } = await rig.hlb(['play', 'site.yml', '-i', 'other,']);
+    expect(stdout + stderr).toContain('666 would give the mode 1232 (-w--wx-w-), which lets everyone write');
+    expect(code).toBe(2);
+    expect(await rig.read('usual')).toBe('a');
+    await expect(rig.read('mistaken')).rejects.toThrow('ENOENT');
   });
 
   it('may have a play for the former name of a group, if it puts those hosts into the present one', async () => {

@@ -5,7 +5,6 @@ import type { Change, ChangeOutcome } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
 import type { Plan } from '../../module/define.ts';
 import type { Effect } from '../../module/effect.ts';
-import { modeWarnings } from '../../module/mode.ts';
 import { seenIn } from '../../module/seen.ts';
 import { withReported } from './bridged-result.ts';
 import { type Call, type CallResult, nothingDone } from './call.ts';
@@ -48,7 +47,6 @@ function resultOf(planned: Planned, applied: Applied, diffs: readonly Diff[]): C
   const warnings = [
     ...(isDataList(own['warnings']) ? own['warnings'] : []),
     ...plan.warnings,
-    ...modeWarnings(call.params),
     ...(applied.warnings ?? []),
   ];
   const warned = warnings.length === 0 ? {} : { warnings };

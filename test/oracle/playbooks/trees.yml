@@ -228,6 +228,10 @@
             register: stats
           - debug: { var: stats.ansible_stats }
 - name: a decimal mode gives the bits of the number
+  differs:
+    why: "a decimal mode, such as `mode: 666`"
+    exit: refused
+    says: write "0777" in quotes
   files:
     site.yml: |
       - hosts: h1

@@ -113,6 +113,13 @@ describe('modes', () => {
     expect(modeProblem(written, false)).toContain('Expected octal text');
   });
 
+  it('are no decimal numbers, except those of usual modes', () => {
+    const mistaken = [400, 440, 444, 500, 550, 555, 600, 640, 644, 660, 664, 666, 700, 750, 755, 770, 775, 777, 1777];
+    for (const mode of mistaken) expect(modeProblem(mode, false)).toContain(`"${String(mode).padStart(4, '0')}"`);
+    for (const mode of [0, 0o400, 0o600, 0o640, 0o644, 0o755, 0o1777, 0o2775])
+      expect(modeProblem(mode, false)).toBeUndefined();
+  });
+
   it('are what chmod makes of them', () => {
     const who = constantFrom('u', 'g', 'o', 'a', 'ug', 'go');
     const clause = tuple(

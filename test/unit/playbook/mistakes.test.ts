@@ -72,7 +72,7 @@ describe('A playbook with many mistakes', () => {
       'site.yml:10:7 playbook/unknown-role: There is no role "balancr" (Did you mean "balancer"?)',
       'site.yml:13:7 playbook/unknown-module: Unknown module "aptt" (Did you mean "apt"?)',
       'site.yml:17:14 playbook/file-not-found: There is no file "haproxy.cfg.j3" in templates/ or beside the playbook (Did you mean "haproxy.cfg.j2"?)',
-      'site.yml:19:15 warning args/decimal-mode: The decimal number 644 gives the mode 1204 (-w----r--); write "0644" in quotes',
+      'site.yml:19:15 args/bad-value: "mode" of "template": the decimal number 644 would give the mode 1204 (-w----r--); write "0644" in quotes',
       'site.yml:20:9 args/unknown-parameter: "template" has no parameter "owners" (Did you mean "owner"?)',
       'site.yml:21:15 playbook/unknown-handler: No handler is named "Reload haproxi" or listens to it (Did you mean "Reload haproxy"?)',
       'site.yml:26:7 playbook/unknown-keyword: Unknown keyword "retry" of a task (Did you mean "retries"?)',

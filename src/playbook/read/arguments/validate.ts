@@ -3,7 +3,6 @@ import type { Location } from '../../../core/source.ts';
 import { didYouMean } from '../../../core/suggest.ts';
 import { fromData, type Json } from '../../../core/value.ts';
 import type { Parameterized } from '../../../module/arguments.ts';
-import { modeWarnings } from '../../../module/mode.ts';
 import { str } from '../../../python/repr.ts';
 import type { YamlNode } from '../../../yaml/node.ts';
 import type { Loading } from '../../loading.ts';
@@ -34,8 +33,6 @@ export function fieldProblems(loading: Loading, field: Field, action: string): b
   const read = z.safeParse(field.schema, field.literal);
   if (read.success) {
     warnOfStructure(loading, field, read.data, action);
-    for (const message of modeWarnings({ [field.name]: read.data }))
-      loading.report.warning('args/decimal-mode', field.node.at, message);
     return false;
   }
   for (const issue of deepest(read.error.issues)) {

@@ -1,5 +1,0 @@
-- name: Demo
-  hosts: web
-  tasks:
-    - name: Folder
-      file: { path: /srv/www, state: directory, mode: 755 }
