@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -14,6 +14,10 @@ const inventory = 'control_plane: {hosts: {cp1: , cp2: }, vars: {ansible_host: 1
 describe('hlb kubeconfig', () => {
   it.each([
     ['--group system:masters', 'cannot be revoked'],
+    ['--group viewers --group kubeadm:cluster-admins', 'cannot be revoked'],
+    ['--group system:serviceaccounts:kube-system', 'cannot be revoked'],
+    ['--group hlb:admin:alice', 'cannot be revoked'],
+    ['--name kube-apiserver-kubelet-client', 'cli/user-name'],
     ['--name system:kube-scheduler', 'cli/user-name'],
     ['--valid-for 9m', 'from 10m to 365d'],
     ['--valid-for 8', 'from 10m to 365d'],
@@ -79,5 +83,55 @@ esac`;
     const { code, stderr } = await kubeconfig((port) => ['--tunnel', String(port)]);
     expect(stderr).toMatch(/cli\/tunnel-port.*EADDRINUSE/);
     expect(code).toBe(5);
+  });
+});
+
+describe('the group that hlb kubeconfig asks a certificate for', () => {
+  /** Makes this machine a control plane whose kubectl keeps the binding and the request in files, and signs nothing. */
+  async function cluster() {
+    const tls = selfSigned();
+    const server = createServer(tls, (_, response) => void response.end('ok'));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+    const { port } = z.object({ port: z.int() }).parse(server.address());
+    const vars = { ansible_connection: 'local', node_address: '127.0.0.1', api_port: port };
+    const rig = await setupHlb({ 'hosts.yml': JSON.stringify({ control_plane: { hosts: { cp1: vars } } }) });
+    const kubectl = `#!/bin/sh
+cd ${rig.dir}
+case $* in
+  *'config view'*) printf 'https://127.0.0.1:${port} ${tls.cert.toString('base64')}' ;;
+  *readyz*) ;;
+  *'get clusterrolebinding hlb:admin:alice'*) sed 's/.*"kind":"Group","name":"\\([^"]*\\).*/\\1/' binding ;;
+  *create*) cat >new; if grep -q SigningRequest new; then mv new request; exit 1; fi; [ ! -e binding ] && mv new binding ;;
+  *) exit 1 ;;
+esac`;
+    await rig.write('bin/kubectl', kubectl, 0o755);
+    const requested = async (): Promise<string | undefined> => {
+      rmSync(join(rig.dir, 'request'), { force: true });
+      const env = { PATH: `${join(rig.dir, 'bin')}:${process.env['PATH']}` };
+      await rig.hlb(['kubeconfig', '-i', 'hosts.yml', '--name', 'alice'], env);
+      const pem = atob(JSON.parse(readFileSync(join(rig.dir, 'request'), 'utf8')).spec.request);
+      return /hlb:admin:alice(:[\da-f]{16})?/.exec(atob(pem.replaceAll(/-----.*|\n/g, '')))?.[0];
+    };
+    return { ...rig, requested, revoke: () => rmSync(join(rig.dir, 'binding')) };
+  }
+
+  it('stays while its binding exists, and is never bound again after a revocation', async () => {
+    const { requested, revoke, read } = await cluster();
+    const bound = async (): Promise<unknown> => JSON.parse(await read('binding')).subjects[0].name;
+    const first = await requested();
+    expect([await bound(), await requested()]).toEqual([first, first]);
+    revoke();
+    const second = await requested();
+    expect(second).not.toBe(first);
+    expect(await bound()).toBe(second);
+  });
+
+  it('may be the name of its binding, until that is revoked', async () => {
+    const { requested, revoke, write } = await cluster();
+    await write('binding', JSON.stringify({ subjects: [{ kind: 'Group', name: 'hlb:admin:alice' }] }));
+    expect(await requested()).toBe('hlb:admin:alice');
+    revoke();
+    expect(await requested()).toMatch(/^hlb:admin:alice:/);
   });
 });

@@ -56,7 +56,9 @@ async function expectDirectAccess(lab: TestLab): Promise<void> {
   const merged = await hlb('--name', 'alice', '--merge');
   expect(merged, merged.stderr).toMatchObject({ code: 0, stdout: '' });
   expect(statSync(join(home, '.kube/config')).mode & 0o777).toBe(0o600);
-  expect((await kubectl('auth whoami')).stdout).toMatch(/Username +alice\n.*\[hlb:admin:alice system:authenticated\]/s);
+  expect((await kubectl('auth whoami')).stdout).toMatch(
+    /Username +alice\n.*\[hlb:admin:alice:\w+ system:authenticated\]/s,
+  );
   expect((await kubectl('get nodes --output=name')).stdout).toContain('node/cp1');
 
   // kubectl rewrites the file here, and hlb must still know its own entries.
@@ -75,6 +77,12 @@ async function expectDirectAccess(lab: TestLab): Promise<void> {
 
   expect((await kubectl('delete clusterrolebinding hlb:admin:alice --wait=false')).code).toBe(0);
   await expect.poll(async () => (await kubectl('get nodes')).stderr, { timeout: 10_000 }).toContain('Forbidden');
+
+  // A new kubeconfig of that name works, and the revoked one stays without rights.
+  expect((await hlb('--name', 'alice', '--output', 'new.conf')).code).toBe(0);
+  expect((await kubectl('--kubeconfig=new.conf get nodes --output=name')).stdout).toContain('node/cp1');
+  expect((await kubectl('get nodes')).stderr).toContain('Forbidden');
+  expect((await kubectl('--kubeconfig=new.conf delete clusterrolebinding hlb:admin:alice --wait=false')).code).toBe(0);
 }
 
 async function expectAccessThroughJumpHost(lab: TestLab): Promise<void> {

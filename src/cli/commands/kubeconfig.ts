@@ -15,7 +15,7 @@ export function addKubeconfig(program: Command, system: System, end: End): void 
     .addOption(
       new Option('--group <name>', 'a group of the user; may be repeated')
         .argParser(addGroup)
-        .default(undefined, 'hlb:admin:NAME, which hlb binds to cluster-admin'),
+        .default(undefined, 'one that the ClusterRoleBinding hlb:admin:NAME makes cluster-admin'),
     )
     .addOption(
       new Option('--valid-for <time>', 'when it expires, from 10m to 365d').argParser(seconds).default(8 * 3600, '8h'),
@@ -62,9 +62,14 @@ export function addKubeconfig(program: Command, system: System, end: End): void 
     });
 }
 
+/** Kubernetes, kubeadm and hlb grant rights to these groups, and restore them or need them. system:monitoring only reads. */
+const reservedGroup = /^(system:(?!monitoring$)|kubeadm:|hlb:)/;
+
 function addGroup(group: string, before: readonly string[] | undefined): readonly string[] {
-  if (group === '' || group === 'system:masters')
-    throw new InvalidArgumentError('Expected a group other than system:masters, whose rights cannot be revoked.');
+  if (group === '' || reservedGroup.test(group))
+    throw new InvalidArgumentError(
+      'Expected a group of your own. The rights of system:, kubeadm: and hlb: groups cannot be revoked for one certificate. For admin rights, leave out --group.',
+    );
   return [...(before ?? []), group];
 }
 

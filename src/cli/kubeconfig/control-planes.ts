@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { endpointText } from '../../core/address.ts';
 import { lastLines } from '../../core/last-lines.ts';
 import { err, ok, type Result } from '../../core/result.ts';
@@ -59,6 +60,7 @@ export async function controlPlanesOf(run: RunContext, play: Play): Promise<Resu
 }
 
 const kubectl = `NO_PROXY='*' ${quoteAll(kubectlWords('/etc/kubernetes/admin.conf', []))}`;
+const piped = (object: object): string => `printf %s ${quote(JSON.stringify(object))} | ${kubectl}`;
 
 /** Asks all control planes at once, so that a dead one costs no time. */
 export function findContact(controlPlanes: readonly ControlPlane[]): Promise<Result<Contact, readonly string[]>> {
@@ -81,8 +83,6 @@ export interface CertificateSpec {
   /** The signing request as PEM. It holds no secret. */
   readonly request: string;
   readonly seconds: number;
-  /** A group to bind to the role cluster-admin, under its own name. */
-  readonly adminGroup: string | undefined;
 }
 
 /**
@@ -91,7 +91,7 @@ export interface CertificateSpec {
  */
 export async function issueCertificate(
   contact: ControlPlane,
-  { request, seconds, adminGroup }: CertificateSpec,
+  { request, seconds }: CertificateSpec,
 ): Promise<Result<string, string>> {
   const signingRequest = {
     apiVersion: 'certificates.k8s.io/v1',
@@ -104,9 +104,7 @@ export async function issueCertificate(
       usages: ['digital signature', 'client auth'],
     },
   };
-  const piped = (object: object): string => `printf %s ${quote(JSON.stringify(object))} | ${kubectl}`;
   const printed = await runOn(contact, [
-    ...(adminGroup === undefined ? [] : [`${piped(adminBinding(adminGroup))} apply --filename=- >/dev/null`]),
     `request=$(${piped(signingRequest)} create --filename=- --output=name)`,
     `${kubectl} certificate approve "$request" >/dev/null`,
     `${kubectl} wait "$request" --for='jsonpath={.status.certificate}' --timeout=60s >/dev/null`,
@@ -115,12 +113,29 @@ export async function issueCertificate(
   return printed.ok ? ok(Buffer.from(printed.value, 'base64').toString()) : printed;
 }
 
-function adminBinding(group: string): object {
+/**
+ * Returns the group that a binding makes cluster-admin, and creates the binding if it is missing. Each new binding gets a
+ * random group, so the certificates of a deleted one never regain their rights.
+ */
+export async function adminGroup(contact: ControlPlane, binding: string): Promise<Result<string, string>> {
+  const fresh = adminBinding(binding, `${binding}:${randomBytes(8).toString('hex')}`);
+  const get = `${kubectl} get clusterrolebinding ${quote(binding)}`;
+  const printed = await runOn(contact, [
+    `{ ${piped(fresh)} create --filename=- >/dev/null || ${get} >/dev/null 2>&1; }`,
+    `${get} --output='jsonpath={.subjects[?(@.kind=="Group")].name}'`,
+  ]);
+  if (!printed.ok) return printed;
+  // The group of a binding from an earlier hlb has no random part.
+  const group = printed.value.split(/\s/).find((name) => name === binding || name.startsWith(`${binding}:`));
+  return group === undefined ? err(`${contact.name}: ${binding} binds no group of hlb`) : ok(group);
+}
+
+function adminBinding(name: string, group: string): object {
   const apiGroup = 'rbac.authorization.k8s.io';
   return {
     apiVersion: `${apiGroup}/v1`,
     kind: 'ClusterRoleBinding',
-    metadata: { name: group, labels: { 'app.kubernetes.io/managed-by': 'hlb' } },
+    metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'hlb' } },
     roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ apiGroup, kind: 'Group', name: group }],
   };

@@ -10,6 +10,7 @@ import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
 import { clusterId, emptyConfig, withContext } from './config-text.ts';
 import {
+  adminGroup,
   type Contact,
   type ControlPlane,
   controlPlanesOf,
@@ -49,11 +50,7 @@ const exitCodeOf: Readonly<Record<string, number>> = {
 export async function kubeconfig(options: KubeconfigOptions, system: System): Promise<number> {
   const input = withOwnPlay(await loadInput([], options, system), 'hlb kubeconfig', controlPlanesPlay);
   const user = options.name ?? userName();
-  // Without a colon, nobody gets the name of a component, such as system:kube-scheduler.
-  const expected = `Expected a user name of letters, digits and "@._+-", found "${user}"`;
-  const diagnostics = /^[\p{L}\d@._+-]+$/u.test(user)
-    ? []
-    : [problem('cli/user-name', expected, 'Give one with --name')];
+  const diagnostics = nameProblems(user);
   const say = (line: string): void => system.err.write(input.redactor.text(`${line}\n`));
   const setting = { input, diagnostics, options: { ...options, forks: 1 }, system };
   return readOnlyRun(setting, async ({ run, signal, refuse }) => {
@@ -68,6 +65,15 @@ export async function kubeconfig(options: KubeconfigOptions, system: System): Pr
     const badInput = refuse([failure]);
     return exitCodeOf[failure.code] ?? badInput;
   });
+}
+
+function nameProblems(user: string): readonly Diagnostic[] {
+  const refusal = (expected: string) => [
+    problem('cli/user-name', `Expected ${expected}, found "${user}"`, 'Give one with --name'),
+  ];
+  // Without a colon, nobody gets the name of a component, such as system:kube-scheduler.
+  if (!/^[\p{L}\d@._+-]+$/u.test(user)) return refusal('a user name of letters, digits and "@._+-"');
+  return user === 'kube-apiserver-kubelet-client' ? refusal('a name other than that of the API server') : [];
 }
 
 /** Checks the file and the server first, so that the cluster signs nothing in vain. Returns why it failed. */
@@ -87,7 +93,9 @@ async function provide(controlPlanes: readonly ControlPlane[], setting: Setting)
   const requests = { ca, timeoutMs: options.timeout * 1000, signal };
   const server = await chooseServer(contact.value, controlPlanes, requests, setting);
   if (!server.ok) return server.error;
-  const credentials = await newCredentials(contact.value, server.value, requests, setting);
+  const groups = await groupsOf(contact.value, setting);
+  if (!groups.ok) return groups.error;
+  const credentials = await newCredentials(contact.value, server.value, requests, { ...setting, groups: groups.value });
   if (!credentials.ok) return credentials.error;
 
   const context = { name: name.value, ca, server: server.value, credentials: credentials.value };
@@ -99,7 +107,8 @@ async function provide(controlPlanes: readonly ControlPlane[], setting: Setting)
   }
   const expires = new Date(new X509Certificate(credentials.value.cert).validTo);
   const until = `${expires.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-  say(`${server.value.url} accepts "${user}" of ${groupsOf(setting).join(', ')} until ${until}.`);
+  say(`${server.value.url} accepts "${user}" of ${groups.value.join(', ')} until ${until}.`);
+  if (options.group === undefined) say(`To revoke it, run: kubectl delete clusterrolebinding ${bindingOf(user)}`);
   if (options.tunnel === undefined) return undefined;
   say('The tunnel is open until then, or until Ctrl-C. Use kubectl in another terminal.');
   // A timer counts no time in which a laptop sleeps, and cannot wait for months.
@@ -143,13 +152,10 @@ async function newCredentials(
   contact: Contact,
   server: Server,
   requests: RequestOptions,
-  setting: Setting,
+  { user, groups, options }: Setting & { readonly groups: readonly string[] },
 ): Promise<Result<Credentials, Diagnostic>> {
-  const { user, options } = setting;
-  const groups = groupsOf(setting);
   const { key, request } = newSigningRequest(user, groups);
-  const adminGroup = options.group === undefined ? groups[0] : undefined;
-  const cert = await issueCertificate(contact, { request, seconds: options.validFor, adminGroup });
+  const cert = await issueCertificate(contact, { request, seconds: options.validFor });
   if (!cert.ok) {
     const help = 'kube-controller-manager signs it: check that it runs, and that it has the key of the CA';
     return err(problem('cli/no-certificate', listed('The cluster issued no certificate', [cert.error]), help));
@@ -161,9 +167,15 @@ async function newCredentials(
   return err(problem('cli/no-certificate', `${server.url} does not accept the new certificate: ${why}`, help));
 }
 
-/** A certificate cannot be revoked, but a binding can. With a group for each person, that affects nobody else. */
-function groupsOf({ user, options }: Setting): readonly string[] {
-  return options.group ?? [`hlb:admin:${user}`];
+/** A certificate cannot be revoked, but a binding can. With a binding for each person, that affects nobody else. */
+const bindingOf = (user: string): string => `hlb:admin:${user}`;
+
+async function groupsOf(contact: Contact, { user, options }: Setting): Promise<Result<readonly string[], Diagnostic>> {
+  if (options.group !== undefined) return ok(options.group);
+  const group = await adminGroup(contact, bindingOf(user));
+  if (group.ok) return ok([group.value]);
+  const help = `Inspect it with "kubectl get clusterrolebinding ${bindingOf(user)}". If you delete it, hlb creates a new one`;
+  return err(problem('cli/no-certificate', listed(`Cannot make "${user}" an admin`, [group.error]), help));
 }
 
 function listed(title: string, reasons: readonly string[]): string {
