@@ -104,10 +104,10 @@ describe('hlb collect', skipFor(reason), () => {
   });
 
   it('collects rpm packages, and the releases of containerd and runc with their published checksums', async () => {
-    const { folder, collect, contents } = await project({ containerd_version: '2.1.9', runc_version: '1.4.3' });
+    const { folder, collect, contents } = await project({ containerd_version: '2.1.9', runc_version: '1.3.0' });
     const [archive, runc] = [
       'containerd/containerd/releases/download/v2.1.9/containerd-static-2.1.9-linux-amd64.tar.gz',
-      'opencontainers/runc/releases/download/v1.4.3/runc',
+      'opencontainers/runc/releases/download/v1.3.0/runc',
     ];
     put(net.www, archive, 'containerd');
     put(net.www, `${archive}.sha256sum`, `${hash('sha256', 'containerd')}  ${basename(archive)}\n`);

@@ -77,10 +77,13 @@ export async function serveContainerd(lab: TestLab) {
   });
   const projects = { containerd: 'containerd/containerd', runc: 'opencontainers/runc' };
   const files = Object.entries(projects).flatMap(([program, project]) =>
-    readdirSync(join(releases, program), { recursive: true, encoding: 'utf8' }).map((path) => [
-      `github.com/${project}/releases/download/${path}`,
-      { path: join(releases, program, path), headers: {} },
-    ]),
+    readdirSync(join(releases, program), { recursive: true, encoding: 'utf8' }).map(
+      (path) =>
+        [
+          `github.com/${project}/releases/download/${path}`,
+          { path: join(releases, program, path), headers: {} },
+        ] as const,
+    ),
   );
   const server = await serveToLab(lab, 'github.com', 443, serveFiles(Object.fromEntries(files)));
   for (const { name } of lab.hosts)
@@ -93,8 +96,14 @@ export async function serveContainerd(lab: TestLab) {
     readdirSync(join(releases, program))
       .find((one) => one !== `v${brokenRelease}`)
       ?.slice(1) ?? '';
+  // These files are not the official ones, whose checksums hlb may know.
+  const checksums = files.flatMap(([, { path }]) => (path.endsWith('.sha256sum') ? readFileSync(path, 'utf8') : []));
   return {
     close: server.close,
-    settings: { containerd_version: versionOf('containerd'), runc_version: versionOf('runc') },
+    settings: {
+      containerd_version: versionOf('containerd'),
+      runc_version: versionOf('runc'),
+      containerd_checksums: Object.fromEntries(checksums.map((line) => line.trim().split(/ +/).toReversed())),
+    },
   };
 }

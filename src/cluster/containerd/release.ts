@@ -3,6 +3,22 @@ import type { ContainerdNode } from './inputs.ts';
 /** The version for new projects, and for systems whose distribution has no containerd: the series with long-term support. */
 export const defaultRelease = '2.3.4';
 
+/** The SHA-256 of the default downloads, by version and name. A checksum from the site of a download proves no origin. */
+const knownChecksums = new Map([
+  ['2.3.4/containerd-2.3.4-linux-amd64.tar.gz', '9d68969855fbf676cdb8ed758e420fb048d61f984f61de3e53eddfebe484d168'],
+  ['2.3.4/containerd-2.3.4-linux-arm64.tar.gz', 'a985fbb7e18fc0362d31a055338f5d7b0e087a3e27f14c70d1c5965399a29f95'],
+  [
+    '2.3.4/containerd-static-2.3.4-linux-amd64.tar.gz',
+    '1d0eccd52471ab75e8d4645b538f73dc635f905cd2be776366eb1036a0089595',
+  ],
+  [
+    '2.3.4/containerd-static-2.3.4-linux-arm64.tar.gz',
+    'ad21f456a69bca9c183a8bde892a7576d5d09ae88b3e376a47bde4a886037ab3',
+  ],
+  ['1.4.3/runc.amd64', 'f6ae8efc0fa40079e1475e97cbe9d1bd3f106a28d6af78a11d9f1bd565515e60'],
+  ['1.4.3/runc.arm64', '633301e2e32f8a5ad54031aab4901eb00308bec677dd15faa2751e8f9dab5ca4'],
+]);
+
 /** The package of Debian and Ubuntu. It depends on runc. */
 export const distributionPackage = 'containerd';
 
@@ -39,7 +55,7 @@ export function containerdDownloads(
     const folder = `https://github.com/${project}/releases/download/v${of}`;
     // If only the usual archive is pinned, the download fails instead of trusting the release.
     const pinned = node.containerd_checksums[name] ?? node.containerd_checksums[name.replace('-static', '')];
-    const checksum = pinned ?? `${folder}/${list}`;
+    const checksum = pinned ?? knownChecksums.get(`${of}/${name}`) ?? `${folder}/${list}`;
     return { program, version: of, url: `${folder}/${name}`, checksum };
   };
   // The usual archive needs glibc 2.35, and RHEL 9 has 2.34: https://github.com/containerd/containerd/releases/tag/v2.1.0

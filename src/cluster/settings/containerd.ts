@@ -40,7 +40,7 @@ export const containerd = {
       z.record(z.string(), textLike(/^[\da-fA-F]{64}$/, 'a SHA-256 of 64 hexadecimal digits')).default({}),
       {
         description:
-          'SHA-256 by the name of a download, such as containerd-2.3.4-linux-amd64.tar.gz or runc.amd64. Other downloads are compared with the checksums of their release.',
+          'SHA-256 by the name of a download, such as containerd-2.3.4-linux-amd64.tar.gz or runc.amd64. hlb knows those of its default versions; other downloads are compared with the checksums of their release.',
         change: nextRun,
       },
     ),

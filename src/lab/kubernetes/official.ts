@@ -58,11 +58,24 @@ export async function downloadCrictl(version: string, to: string, io: LabIo): Pr
   rmSync(archive);
 }
 
-/** Downloads a file and compares it with the checksum that is published beside it. curl follows the user's proxy settings. */
+/** The SHA-256 of the downloads of the lab's default version, by the end of their URL. */
+const knownChecksums = {
+  '/v1.34.3/bin/linux/amd64/kubeadm': 'f9ce265434d306e59d800b26f3049b8430ba71f815947f4bacdcdc33359417fb',
+  '/v1.34.3/bin/linux/amd64/kubectl': 'ab60ca5f0fd60c1eb81b52909e67060e3ba0bd27e55a8ac147cbc2172ff14212',
+  '/v1.34.3/bin/linux/amd64/kubelet': '0e759f40bbc717c05227ae3994b77786f58f59ffa0137a34958c6b26fa5bcbbd',
+  '/v1.34.3/bin/linux/arm64/kubeadm': '697cf3aa54f1a5740b883a3b18a5d051b4032fd68ba89af626781a43ec9bccc3',
+  '/v1.34.3/bin/linux/arm64/kubectl': '46913a7aa0327f6cc2e1cc2775d53c4a2af5e52f7fd8dacbfbfd098e757f19e9',
+  '/v1.34.3/bin/linux/arm64/kubelet': '765b740e3ad9c590852652a2623424ec60e2dddce2c6280d7f042f56c8c98619',
+  '/crictl-v1.34.0-linux-amd64.tar.gz': 'a8ff2a3edb37a98daf3aba7c3b284fe0aa5bff24166d896ab9ef64c8913c9f51',
+  '/crictl-v1.34.0-linux-arm64.tar.gz': 'c31d252e203df5f4cf37f314bd3092eb79087e791631c1e607087c74b6d0423f',
+};
+
+/** Downloads a file and compares it with the known checksum, or else the one beside it. curl follows the user's proxy settings. */
 async function download(url: string, path: string, { env }: LabIo): Promise<void> {
   // Gives up on a server that sends less than 1 kB a second for 30 s.
   const curl = ['-fsSL', '--connect-timeout', '10', '--speed-limit', '1000', '--speed-time', '30'];
-  const [published = ''] = (await must('curl', [...curl, `${url}.sha256`], { env })).trim().split(/\s/);
+  const [, known] = Object.entries(knownChecksums).find(([end]) => url.endsWith(end)) ?? [];
+  const [published = ''] = (known ?? (await must('curl', [...curl, `${url}.sha256`], { env }))).trim().split(/\s/);
   await must('curl', [...curl, '-o', path, url], { env });
   const found = await sha256(path);
   if (found === published) return;

@@ -4,7 +4,7 @@ import { parse } from 'smol-toml';
 import { describe, expect, it } from 'vitest';
 import { type ContainerdHost, type Decision, decideContainerd } from '../../../src/cluster/containerd/decide.ts';
 import { effectiveOf } from '../../../src/cluster/containerd/effective.ts';
-import { containerdDownloads } from '../../../src/cluster/containerd/release.ts';
+import { containerdDownloads, defaultRelease } from '../../../src/cluster/containerd/release.ts';
 import { containerdWork } from '../../../src/cluster/containerd/rules.ts';
 import { authorityProblems } from '../../../src/cluster/settings/files.ts';
 import { inventory } from './rules/states.ts';
@@ -271,10 +271,18 @@ describe('the programs of containerd', () => {
     expect(containerdDownloads(node, 'amd64', true)[0]?.checksum).toBe('ab');
   });
 
-  it('have the checksum of the inventory, or that of their release', () => {
-    const node = { ...vars, runc_version: '1.4.3', containerd_checksums: { 'runc.amd64': 'ab' } };
+  it.each(['x86_64', 'aarch64'])('have checksums that hlb knows in their default versions, on %s', async (machine) => {
+    for (const hasApt of [true, false]) {
+      const { downloads } = await decided({ ...none, vars: { containerd_version: defaultRelease }, hasApt, machine });
+      const sha256 = expect.stringMatching(/^[\da-f]{64}$/);
+      expect(downloads.map(({ checksum }) => checksum)).toEqual([sha256, sha256]);
+    }
+  });
+
+  it('have the checksum of the inventory, or in other versions that of their release', () => {
+    const node = { containerd_version: '2.1.9', runc_version: '1.4.3', containerd_checksums: { 'runc.amd64': 'ab' } };
     expect(containerdDownloads(node, 'amd64', false).map(({ checksum }) => checksum)).toEqual([
-      'https://github.com/containerd/containerd/releases/download/v2.3.4/containerd-2.3.4-linux-amd64.tar.gz.sha256sum',
+      'https://github.com/containerd/containerd/releases/download/v2.1.9/containerd-2.1.9-linux-amd64.tar.gz.sha256sum',
       'ab',
     ]);
   });

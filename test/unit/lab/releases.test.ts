@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { put } from '../../../src/lab/files.ts';
-import { findRelease, givenRelease, withCrictl } from '../../../src/lab/kubernetes/release.ts';
+import { defaultVersion, findRelease, givenRelease, withCrictl } from '../../../src/lab/kubernetes/release.ts';
 import { mirrorAuthority, mirrorCertificate } from '../../../src/lab/mirror/certificates.ts';
 import { registryFiles } from '../../../src/lab/mirror/registry.ts';
 import { serveFiles } from '../../../src/lab/mirror/serve.ts';
@@ -106,6 +106,17 @@ describe('Kubernetes from the official downloads', needs(missing.join(', '), mis
     put(dir, 'site/kubelet', 'something else');
     await expect(findRelease(version, io)).rejects.toMatchObject({ diagnostic: { code: 'lab/bad-checksum' } });
     expect(readdirSync(join(dir, 'cache'))).toEqual([]);
+  });
+
+  it('refuses other files in the default version, although the site has their checksums', async () => {
+    const { io, files } = await officialSites();
+    const release = await findRelease(version, io);
+    const inDefault = (url: string): string =>
+      url.replace(version, defaultVersion).replaceAll('v1.99.0', defaultVersion.replace(/\d+$/, '0'));
+    for (const [url, file] of Object.entries(files)) files[inDefault(url)] = file;
+    const refusal = { diagnostic: { code: 'lab/bad-checksum' } };
+    await expect(findRelease(defaultVersion, io)).rejects.toMatchObject(refusal);
+    await expect(withCrictl({ ...release, version: defaultVersion }, io)).rejects.toMatchObject(refusal);
   });
 
   it('refuses a layer that does not have its digest', async () => {
