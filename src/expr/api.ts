@@ -82,6 +82,8 @@ export interface Deferred {
   readonly keys: () => readonly Value[] | undefined;
   /** Returns the whole value if reading any part would evaluate all of it anyway, and otherwise `undefined`. */
   readonly atOnce?: () => Value | undefined;
+  /** Returns the encrypted form if this is a `!vault` value, which `to_yaml` writes instead of its text. */
+  readonly ciphertext?: () => string | undefined;
   /** True if the value is known to be a mapping without evaluating anything. */
   readonly isMapping?: true;
   readonly versions?: Versions;

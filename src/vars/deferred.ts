@@ -1,3 +1,4 @@
+import { perObject } from '../core/memo.ts';
 import { unreachable } from '../core/result.ts';
 import { isList, isMapping, type Value } from '../core/value.ts';
 import { type Deferred, type Expression, isDeferred, OMIT, type Outcome, type Template } from '../expr/api.ts';
@@ -24,11 +25,12 @@ export interface Reader {
  * value that evaluates only the parts that are read.
  */
 export function lazily(term: Term, name: () => string, reader: Reader): Value | Deferred {
-  const known = constantOf(term);
+  // A plain value cannot say that it comes from a vault.
+  const known = hasVault(term) ? undefined : constantOf(term);
   if (known !== undefined) return known;
   switch (term.kind) {
     case 'constant':
-      return term.value;
+      return lazyVault(term);
     case 'template':
       return lazyFormula(term.template, name, reader);
     case 'expression':
@@ -42,6 +44,24 @@ export function lazily(term: Term, name: () => string, reader: Reader): Value | 
     default:
       return unreachable(term);
   }
+}
+
+const hasVault: (term: Term) => boolean = perObject((term: Term) => {
+  if (term.kind === 'list') return term.items.some(hasVault);
+  if (term.kind === 'mapping') return term.entries.some(({ value }) => hasVault(value));
+  return term.kind === 'constant' && term.ciphertext !== undefined;
+});
+
+function lazyVault({ value, ciphertext }: Extract<Term, { kind: 'constant' }>): Deferred {
+  const none = (): undefined => undefined;
+  return {
+    kind: 'deferred',
+    force: () => value,
+    atOnce: () => value,
+    part: none,
+    keys: none,
+    ciphertext: () => ciphertext,
+  };
 }
 
 /**
@@ -67,6 +87,7 @@ function lazyFormula(formula: Template | Expression, name: () => string, reader:
     part: (key) => ask((target) => partOf(target, key)),
     keys: () => ask(keysOf),
     atOnce: () => ask((target) => (isDeferred(target) ? target.atOnce?.() : target)),
+    ciphertext: () => ask((target) => (isDeferred(target) ? target.ciphertext?.() : undefined)),
   };
 }
 

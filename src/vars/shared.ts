@@ -163,6 +163,7 @@ function record(env: Environment, made: Made): Recording {
           (found) => ({ kind: 'at-once', of, found }),
         ),
       ),
+      ciphertext: () => unrepeatable(value).ciphertext?.(),
       keys: once(() => read(value.keys, made.keys, (found) => ({ kind: 'keys', of, found }))),
       part: perKey((key) =>
         watch(

@@ -11,6 +11,8 @@ export type Term =
       readonly value: Value;
       readonly at: Location /** The text as written, for modes such as 0644. */;
       readonly text?: string;
+      /** The encrypted form of a `!vault` value. */
+      readonly ciphertext?: string;
     }
   | { readonly kind: 'template'; readonly template: Template; readonly at: Location }
   /** A bare expression, such as an item of `assert.that`. Its value is passed on together with its text. */

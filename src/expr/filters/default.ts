@@ -17,7 +17,9 @@ export const defaultFilters = [
     run(value, [fallback, boolean]) {
       const settled = settle(value);
       if (isUndefined(settled)) return or(fallback, () => '');
-      return asFlag(boolean) && !isTruthy(settled) ? or(fallback, () => '') : settled;
+      if (asFlag(boolean) && !isTruthy(settled)) return or(fallback, () => '');
+      // Only a text that is still deferred remains a `!vault` value.
+      return typeof settled === 'string' ? value : settled;
     },
   }),
   defineFilter({

@@ -6,7 +6,7 @@ import { capitalize } from '../methods/string-case.ts';
 import { center, replace, split, splitLines, strip } from '../methods/string-parts.ts';
 import { asCount, asCountOrNone, asFlag, asText, asTextOrNone } from '../runtime/coerce.ts';
 import { fail } from '../runtime/failure.ts';
-import { known } from '../runtime/force.ts';
+import { known, settle } from '../runtime/force.ts';
 import { lengthOf } from '../runtime/iterate.ts';
 import { percentFormat } from '../runtime/percent-format.ts';
 import { keywords, optional, required, rest } from '../runtime/signature.ts';
@@ -14,7 +14,12 @@ import { toText } from '../runtime/text.ts';
 import { isDict, isList, tuple } from '../runtime/value.ts';
 
 export const textFilters = [
-  defineFilter({ name: 'string', summary: 'Gives the value as text', run: (value) => toText(value) }),
+  defineFilter({
+    name: 'string',
+    summary: 'Gives the value as text',
+    // Only a text that is still deferred remains a `!vault` value.
+    run: (value) => (typeof settle(value) === 'string' ? value : toText(value)),
+  }),
   defineFilter({
     name: 'lower',
     summary: 'Puts the text into lower case',

@@ -43,6 +43,7 @@ export interface OwnCopy {
   readonly part: (key: Val) => Val | undefined;
   /** Returns the outermost layer, which is the same object at each call. */
   readonly open: () => Exclude<Val, Deferred | OwnCopy>;
+  readonly ciphertext?: Deferred['ciphertext'];
 }
 
 /** A function, method or macro. */

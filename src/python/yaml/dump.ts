@@ -20,35 +20,49 @@ export interface YamlStyle {
 /** A value, prepared for output. */
 type Node =
   | { readonly kind: 'scalar'; readonly chars: readonly string[]; readonly plain: boolean }
+  | { readonly kind: 'vault'; readonly ciphertext: string }
   | { readonly kind: 'list'; readonly items: readonly Node[]; readonly flow: boolean }
   | { readonly kind: 'map'; readonly entries: readonly (readonly [Node, Node])[]; readonly flow: boolean };
 
 /**
  * Formats a value like PyYAML's `dump` with libyaml, which `to_yaml` uses. Equal values are written out each time,
- * without anchors. `open` reads the levels of the value.
+ * without anchors. `open` reads the levels of the value. A part that has a ciphertext is written encrypted, as in Ansible.
  */
-export function dumpYaml<V>(value: V, style: YamlStyle, open: (value: V) => Level<V> | Moment): string {
-  const root = represent(value, style, open);
+export function dumpYaml<V>(
+  value: V,
+  style: YamlStyle,
+  open: (value: V) => Level<V> | Moment,
+  ciphertextOf: (value: V) => string | undefined,
+): string {
+  const root = represent(value, style, { open, ciphertextOf });
   const out = writer(style.width);
   if (style.explicitStart) {
     out.indicator('---', true, false, false);
-    if (root.kind !== 'scalar' && !isFlow(root, 0)) out.newLine(0);
+    if (!isFlow(root, 0)) out.newLine(0);
   }
   emit(root, { indent: -1, flow: 0, simpleKey: false, inMapping: false }, out, style);
   return `${out.text()}\n${style.explicitEnd ? '...\n' : ''}`;
 }
 
-function represent<V>(given: V, style: YamlStyle, open: (value: V) => Level<V> | Moment): Node {
+interface Reader<V> {
+  readonly open: (value: V) => Level<V> | Moment;
+  readonly ciphertextOf: (value: V) => string | undefined;
+}
+
+function represent<V>(given: V, style: YamlStyle, reader: Reader<V>): Node {
+  const { open, ciphertextOf } = reader;
   const level = open(given);
+  const ciphertext = typeof level === 'string' ? ciphertextOf(given) : undefined;
+  if (ciphertext !== undefined) return { kind: 'vault', ciphertext };
   if (level === null || typeof level !== 'object') return scalar(level);
   if ('kind' in level) return plain(momentText(level));
   if (isListLevel(level)) {
-    const items = level.map((item) => represent(item, style, open));
+    const items = level.map((item) => represent(item, style, reader));
     return { kind: 'list', items, flow: flowFor(items, style) };
   }
   const keyed = [...level].map(([key, item]) => ({ key, order: open(key), item }));
   const entries = sorted(keyed, style).map(
-    ({ key, item }) => [represent(key, style, open), represent(item, style, open)] as const,
+    ({ key, item }) => [represent(key, style, reader), represent(item, style, reader)] as const,
   );
   return { kind: 'map', entries, flow: flowFor(entries.flat(), style) };
 }
@@ -96,7 +110,7 @@ interface Around {
 }
 
 function isFlow(node: Node, flow: number): boolean {
-  if (node.kind === 'scalar') return true;
+  if (node.kind === 'scalar' || node.kind === 'vault') return true;
   return flow > 0 || node.flow || (node.kind === 'list' ? node.items.length === 0 : node.entries.length === 0);
 }
 
@@ -107,6 +121,7 @@ function deeper(around: Around, style: YamlStyle, flow: boolean, flush: boolean)
 
 function emit(node: Node, around: Around, out: Writer, style: YamlStyle): void {
   if (node.kind === 'scalar') return emitScalar(node, { ...around, indent: deeper(around, style, true, false) }, out);
+  if (node.kind === 'vault') return emitVault(node.ciphertext, around, deeper(around, style, true, false), out);
   if (isFlow(node, around.flow)) return emitFlow(node, around, out, style);
   return node.kind === 'list' ? emitList(node.items, around, out, style) : emitMap(node.entries, around, out, style);
 }
@@ -120,6 +135,13 @@ function emitScalar({ chars, plain }: Extract<Node, { kind: 'scalar' }>, around:
   if (!(around.simpleKey && multiline) && plain && fits && !empty) return out.plain(chars, indent, breaks);
   if (singleQuoted && !(around.simpleKey && multiline)) return out.single(chars, indent, breaks);
   return out.double(chars, indent, breaks);
+}
+
+/** Writes a literal block, or a quoted text inside brackets, where YAML has no blocks. */
+function emitVault(ciphertext: string, around: Around, indent: number, out: Writer): void {
+  out.indicator('!vault', true, false, false);
+  if (around.flow > 0) out.double(Array.from(ciphertext), indent, true);
+  else out.literal(ciphertext, indent);
 }
 
 function emitList(items: readonly Node[], around: Around, out: Writer, style: YamlStyle): void {
@@ -149,7 +171,7 @@ function emitMap(entries: readonly (readonly [Node, Node])[], around: Around, ou
   }
 }
 
-function emitFlow(node: Exclude<Node, { kind: 'scalar' }>, around: Around, out: Writer, style: YamlStyle): void {
+function emitFlow(node: Extract<Node, { kind: 'list' | 'map' }>, around: Around, out: Writer, style: YamlStyle): void {
   const indent = deeper(around, style, true, false);
   const inside = { indent, flow: around.flow + 1, simpleKey: false, inMapping: node.kind === 'map' };
   const [open, close] = node.kind === 'list' ? '[]' : '{}';
@@ -179,6 +201,7 @@ function emitFlow(node: Exclude<Node, { kind: 'scalar' }>, around: Around, out: 
 
 /** Returns true if a key is short and fits on one line. */
 function isSimpleKey(key: Node): boolean {
+  if (key.kind === 'vault') return false;
   if (key.kind !== 'scalar') return (key.kind === 'list' ? key.items : key.entries).length === 0;
   return !analyze(key.chars).multiline && Buffer.byteLength(key.chars.join(''), 'utf8') <= 128;
 }

@@ -11,6 +11,8 @@ export interface Writer {
   readonly plain: (chars: readonly string[], indent: number, breaks: boolean) => void;
   readonly single: (chars: readonly string[], indent: number, breaks: boolean) => void;
   readonly double: (chars: readonly string[], indent: number, breaks: boolean) => void;
+  /** Writes a block of lines that are neither empty nor indented. */
+  readonly literal: (text: string, indent: number) => void;
 }
 
 export function writer(width: number): Writer {
@@ -66,6 +68,16 @@ export function writer(width: number): Writer {
           indention = false;
           spaces = false;
         }
+      }
+      ended();
+    },
+    literal(text, indent) {
+      space();
+      put(text.endsWith('\n') ? '|' : '|-');
+      for (const line of text.trimEnd().split('\n')) {
+        ended();
+        newLine(indent);
+        put(line);
       }
       ended();
     },

@@ -91,3 +91,34 @@
               - "{{ lookup('ini', 'k', section='s', file='secret.ini') }}"
             loop_control: { index_var: at, label: "{{ at }}" }
             no_log: true
+- name: to_yaml keeps a value of a vault encrypted, and a text that only equals it stays plain
+  args: [--vault-password-file, DIR/one]
+  files:
+    one: "one\n"
+    group_vars/all.yml: |
+      word: !vault |
+        $ANSIBLE_VAULT;1.1;AES256
+        37313032336661623634623134626265303335623663346335653632666638653737336666323764
+        3536323839336633376263306566313033643233353161330a616334656638623637353265633932
+        65363734303366353839376461346538363164313933653166306136643634396134313962363631
+        6330313761313632360a343632356237353037663232336131613638626235353536383739623763
+        6562
+      alias: "{{ word }}"
+      conf: { same: "{{ alias }}", around: "x{{ word }}", equal: "geheim ü", list: ["{{ word }}", 1] }
+    site.yml: |
+      - hosts: h1
+        gather_facts: false
+        tasks:
+          - template: { src: dump.j2, dest: "{{ scratch }}/dump", mode: "0600" }
+          - copy:
+              content: "{% set _ = conf.update({'more': word}) %}{{ conf | to_nice_yaml }}"
+              dest: "{{ scratch }}/updated"
+              mode: "0600"
+    dump.j2: |
+      {{ word | to_yaml }}
+      {{ conf | to_yaml }}
+      {{ conf | to_nice_yaml(explicit_start=true, explicit_end=true) }}
+      {{ conf | to_yaml(default_flow_style=true) }}
+      {{ {'key': hostvars['h2'].word} | combine({'other': 1}) | to_yaml }}
+      {{ [alias | default(''), alias | string, alias | trim] | to_yaml }}
+      {{ conf | to_json | from_json | to_yaml }}
