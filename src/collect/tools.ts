@@ -1,7 +1,8 @@
-import { existsSync, mkdtempSync } from 'node:fs';
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { withoutLogin } from '../core/address.ts';
 import { lastLines } from '../core/last-lines.ts';
+import { curlOption } from '../host/curl.ts';
 import { runProgram } from '../system/run-program.ts';
 import { failure } from './problem.ts';
 import type { Folder } from './folder.ts';
@@ -47,8 +48,11 @@ export const isInstalled = (program: string, env: NodeJS.ProcessEnv): boolean =>
 /** curl uses the proxy and the certificate authorities of this machine. */
 export async function download(tools: Tools, url: string, to: string): Promise<void> {
   const limits = ['--retry', '3', '--connect-timeout', '30', '--speed-limit', '1', '--speed-time', '120'];
+  // The URL may have a password, and every user can read the arguments of a process.
+  const config = join(newDirectory(tools), 'curlrc');
+  writeFileSync(config, `${curlOption('url', url)}\n`);
   await must(tools, {
-    argv: ['curl', '--fail', '--silent', '--show-error', '--location', ...limits, '--output', to, '--url', url],
+    argv: ['curl', '--fail', '--silent', '--show-error', '--location', ...limits, '--output', to, '--config', config],
     failed: `Cannot download ${url}`,
     help: 'This machine needs the internet. Behind a proxy, set https_proxy in the environment',
   });

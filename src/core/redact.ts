@@ -1,3 +1,4 @@
+import { confidentialFields } from './redact-kubernetes.ts';
 import { createMatcher, type Span } from './redact-matcher.ts';
 import { needlesOf } from './redact-needles.ts';
 import { createPieces } from './redact-pieces.ts';
@@ -18,7 +19,7 @@ export interface Redactor {
   readonly text: (text: string) => string;
   /** Reports whether `text` would replace anything. */
   readonly finds: (text: string) => boolean;
-  /** Replaces secrets in strings and keys at any depth, and numbers that equal a secret. */
+  /** Replaces secrets in strings and keys at any depth, numbers that equal a secret, and the `confidentialFields`. */
   readonly json: (value: Json) => Json;
   /** Replaces each character of a secret by `*`, so that offsets into the text stay valid. */
   readonly cover: (text: string) => string;
@@ -42,7 +43,7 @@ export function createRedactor(): Redactor {
     merged([...matcher.spansIn(text), ...pieces.spansIn(text), ...urlPasswords(text)]);
 
   function text(whole: string): string {
-    return secrets.size === 0 && !hasUrl(whole) ? whole : replace(whole, spansIn(whole), () => placeholder);
+    return secrets.size === 0 && !urlStart.test(whole) ? whole : replace(whole, spansIn(whole), () => placeholder);
   }
 
   function json(value: Json): Json {
@@ -53,15 +54,17 @@ export function createRedactor(): Redactor {
       const hidden = pieces.itemsIn(value);
       return value.map((item, index) => (hidden.has(index) ? placeholder : json(item)));
     }
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [text(key), json(item)]));
+    const hidden = confidentialFields(value);
+    return Object.fromEntries(
+      Object.entries(value).map(([key, item]) => [text(key), json(hidden.includes(key) ? masked(item) : item)]),
+    );
   }
 
   return {
     register,
     text,
     finds: (whole) => text(whole) !== whole,
-    // Until a secret is registered, only URLs can contain one.
-    json: (value) => (secrets.size === 0 && !hasUrl(value) ? value : json(value)),
+    json: (value) => (secrets.size === 0 && !hasUnregistered(value) ? value : json(value)),
     cover: (whole) => replace(whole, spansIn(whole), ({ start, end }) => '*'.repeat(end - start)),
     version: () => secrets.size,
   };
@@ -79,10 +82,23 @@ const urlSecrets = [
 
 const urlStart = /:\/\/|%2F%2F/i;
 
-function hasUrl(value: Json): boolean {
+/** Returns whether a value may have a secret that needs no registration. */
+function hasUnregistered(value: Json): boolean {
   if (typeof value === 'string') return urlStart.test(value);
   if (value === null || typeof value !== 'object') return false;
-  return isJsonList(value) ? value.some(hasUrl) : Object.keys(value).some(hasUrl) || Object.values(value).some(hasUrl);
+  if (isJsonList(value)) return value.some(hasUnregistered);
+  return (
+    confidentialFields(value).length > 0 ||
+    Object.keys(value).some(hasUnregistered) ||
+    Object.values(value).some(hasUnregistered)
+  );
+}
+
+/** Replaces every value at any depth, and keeps the keys. */
+function masked(value: Json): Json {
+  if (value === null || typeof value !== 'object') return placeholder;
+  if (isJsonList(value)) return value.map(masked);
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, masked(item)]));
 }
 
 function urlPasswords(text: string): readonly Span[] {

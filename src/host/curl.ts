@@ -42,21 +42,23 @@ export function curl(config: readonly string[], flags: string): string {
 }
 
 /** Headers that every request has and that are never secret. */
-const plainHeader = /^(user-agent|if-modified-since|accept|content-type):/i;
+const isPlain = (header: string): boolean => /^(user-agent|if-modified-since|accept|content-type):/i.test(header);
 
-/** Reports whether others must not see the URL or one of the headers (`Name: value`). */
-export function holdsSecret(url: string, headers: readonly string[]): boolean {
-  return /^\w+:\/\/[^/?#]*@/.test(url) || headers.some((header) => !plainHeader.test(header));
+/** Reports whether the URL or one of the headers (`Name: value`) has a part that is made for credentials. */
+export function mayHoldSecret(url: string, headers: readonly string[]): boolean {
+  return /^\w+:\/\/[^/?#]*@|\?/.test(url) || !headers.every(isPlain);
 }
 
 /**
- * Returns a call of GNU wget that passes headers and URL in a file and on stdin instead of in its arguments. wget reads its
- * config only from a regular file, so the file has lost its name before wget opens it. The settings of the host, such as
- * a proxy, stay in force.
+ * Returns a call of GNU wget that passes the URL on stdin, and headers that may be secret in a file. wget reads its config
+ * only from a regular file, so the file has lost its name before wget opens it. The settings of the host, such as a proxy,
+ * stay in force.
  */
-export function secretWget(url: string, headers: readonly string[], flags: string): string {
+export function gnuWget(url: string, headers: readonly string[], flags: string): string {
+  const call = (options: string): string => `printf '%s\\n' ${quote(url)} | wget ${options} -i -`;
+  if (headers.every(isPlain)) return call([flags, ...headers.map((header) => quote(`--header=${header}`))].join(' '));
   const config = headers.map((header) => `header = ${header.replace(/[\r\n]+/g, ' ')}`).join('\n');
   return `{ f=\${TMPDIR:-/tmp}/.hlb-wget-$$
 ( umask 077; set -C; { cat /etc/wgetrc ~/.wgetrc 2>/dev/null; printf '\\n%s\\n' ${quote(config)}; } >"$f" ) && exec 7<"$f" && rm -f -- "$f" &&
-printf '%s\\n' ${quote(url)} | wget --config=/dev/fd/7 ${flags} -i -; }`;
+${call(`--config=/dev/fd/7 ${flags}`)}; }`;
 }

@@ -193,8 +193,15 @@ export interface ModuleDefinition<Params> {
   waitsFor?(params: Params, lastError: string): string | undefined;
   /** Returns the module that a computed action stands for. */
   chosen?(params: Params): Chosen;
-  /** Returns the texts that a program accepts only as arguments, and where a secret among them belongs instead. */
-  exposes?(params: Params): { readonly words: readonly (string | undefined)[]; readonly instead: string };
+  /** Returns the texts that a program accepts only as arguments. A secret among them fails the task, with `instead` as help. */
+  exposes?(params: Params): {
+    /** Those that are no URLs are ignored. */
+    readonly urls: readonly (string | undefined)[];
+    readonly values?: readonly string[];
+    readonly instead: string;
+  };
+  /** Set if the result may have the data of a Secret, or the values of a release of helm. */
+  readonly returnsConfidential?: true;
   /** Returns the interim state that the task begins or ends; undefined if it does neither. */
   interim?(params: Params): Interim | undefined;
   /** Lists what the plan disrupts. Default: `nothing`. */

@@ -136,27 +136,6 @@ describe('a vault that hlb ships to control planes', () => {
 });
 
 describe('hlb warns of a secret that others could read', () => {
-  it('in the arguments of helm and git, also in check mode, but not of one in the values', async () => {
-    const url = 'https://ci:{{ health_token }}@127.0.0.1:1';
-    const release = { name: 'a', namespace: 'a', chart_ref: 'a', binary_path: '/bin/false' };
-    const tasks = [
-      { helm: { ...release, set_values: [{ value: 'auth.password={{ health_token }}' }] } },
-      { helm: { ...release, chart_repo_url: url } },
-      { helm: { ...release, values: { password: '{{ health_token }}' }, set_values: [{ value: 'a=1' }] } },
-      { helm_repository: { name: 'a', url, binary_path: '/bin/false' } },
-      { git: { repo: url, dest: '/nowhere' } },
-    ];
-    const site = [{ hosts: 'w1', gather_facts: false, ignore_errors: true, vars_files: ['sec.yml'], tasks }];
-    const { stdout, stderr } = await (await vaulted({ 'site.yml': JSON.stringify(site, null, 1) })).play('--check');
-    expect(`${stdout}${stderr}`.match(/\w+(?=" passes a secret as an argument)/g)).toEqual([
-      'helm',
-      'helm',
-      'helm_repository',
-      'git',
-    ]);
-    expect(stdout + stderr).not.toMatch(leak);
-  });
-
   it('in a ConfigMap or a flag, and names kubeadm_patches', async () => {
     const value = '{{ health_token }}';
     const vars = {

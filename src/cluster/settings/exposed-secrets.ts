@@ -1,3 +1,4 @@
+import { hasCredential } from '../../core/url-secrets.ts';
 import type { ClusterModel, NodeModel } from './model.ts';
 import type { SettingPath, SettingProblem } from './problem.ts';
 
@@ -23,7 +24,7 @@ export function exposedSecrets(
         message: `"${path.join('.')}" has a secret, which will be in ${where}`,
         help: `${instead}. If the value is no secret, take it out of the vault`,
       }));
-  const { kubeadm_config, kube_proxy_config, kubernetes_repository, kubernetes_key_url } = cluster;
+  const { kubeadm_config, kube_proxy_config } = cluster;
   const kubelet_flags = Object.fromEntries(
     nodes.flatMap((node) => node.kubelet_flags.flatMap(({ name, value }) => (hasSecret(value) ? [[name, value]] : []))),
   );
@@ -38,10 +39,28 @@ export function exposedSecrets(
       'the process list',
       'Set the field of that flag in an encrypted file of "kubeadm_patches"',
     ),
+  ];
+}
+
+/** Finds the URLs with a credential that the package manager or helm would get as an argument. */
+export function exposedUrls(cluster: ClusterModel, hasSecret: (text: string) => boolean): readonly SettingProblem[] {
+  const { kubernetes_repository, kubernetes_key_url, network_plugin, network_plugin_repository } = cluster;
+  const found = (urls: Readonly<Record<string, string>>, instead: string): readonly SettingProblem[] =>
+    Object.entries(urls)
+      .filter(([, url]) => hasCredential(url, hasSecret))
+      .map(([name]) => ({
+        code: 'cluster/exposed-secret',
+        path: [name],
+        message: `"${name}" has a secret, which would be in the process list`,
+        help: `${instead}. If the value is no secret, take it out of the vault`,
+      }));
+  // Manifests and the archives of an offline folder are downloaded by curl, which gets the URL in private.
+  const isForHelm = network_plugin.startsWith('oci:') || (network_plugin.endsWith('.tgz') && !cluster.offline_folder);
+  return [
+    ...found({ kubernetes_repository, kubernetes_key_url }, 'Give the login to apt or dnf on the hosts'),
     ...found(
-      { kubernetes_repository, kubernetes_key_url },
-      'the process list',
-      'Give the login to apt or dnf on the hosts',
+      { network_plugin_repository, ...(isForHelm && { network_plugin }) },
+      'Download the chart with "helm pull", and name its file in "network_plugin"',
     ),
   ];
 }

@@ -1,7 +1,10 @@
-import { perObject } from '../../core/memo.ts';
+import type { Failure } from '../../core/failure.ts';
+import { confidentialFields } from '../../core/redact-kubernetes.ts';
 import { randomWordsOf } from '../../core/redact-needles.ts';
-import { type DataObject, type Json, jsonFields } from '../../core/value.ts';
+import { hasCredential } from '../../core/url-secrets.ts';
+import { type DataObject, isJsonObject, type Json, jsonFields } from '../../core/value.ts';
 import { secretFields } from '../../module/arguments.ts';
+import { refused } from '../failures.ts';
 import type { RunOptions } from '../options.ts';
 import type { Call } from './call.ts';
 
@@ -21,21 +24,40 @@ export function registerSecrets(
     const value = result[name];
     if (typeof value === 'string' && value !== '') onSecret(value);
   }
+  if (task.module.returnsConfidential === true && task.register !== undefined)
+    for (const secret of confidentialTexts(jsonFields(result))) onSecret(secret);
   if (!hidden) return;
   const fields = jsonFields(result);
   const texts = answers.flatMap((name) => textsIn(fields[name] ?? null));
   for (const word of texts.flatMap(randomWordsOf)) onSecret(word);
 }
 
-const warnedTasks = perObject((_run: RunOptions) => new Set<Call['task']>());
+/** In characters. The Secrets in which helm stores its releases are far longer, and would fill the redactor. */
+const longestRegistered = 8192;
 
-/** Warns once for each task whose module has to pass a secret as an argument of a program. */
-export function warnOfExposure(task: Call['task'], params: unknown, options: RunOptions): void {
+/** Returns what a later task could show of the `confidentialFields`: the base64 of a Secret, and all that looks random. */
+function confidentialTexts(value: Json): readonly string[] {
+  if (value === null || typeof value !== 'object') return [];
+  const inner = Object.values(value).flatMap(confidentialTexts);
+  if (!isJsonObject(value)) return inner;
+  const own = confidentialFields(value).flatMap((name) =>
+    textsIn(value[name] ?? null)
+      .filter((text) => text.length <= longestRegistered)
+      .flatMap((text) =>
+        name === 'data' ? [text, ...randomWordsOf(Buffer.from(text, 'base64').toString())] : randomWordsOf(text),
+      ),
+  );
+  return [...own, ...inner];
+}
+
+/** Refuses a task whose module would have to pass a secret as an argument of a program. */
+export function exposureFailure(task: Call['task'], params: unknown, { hasSecret }: RunOptions): Failure | undefined {
   const exposed = task.module.exposes?.(params);
-  if (exposed?.words.some((word = '') => options.hasSecret(word)) !== true || warnedTasks(options).has(task)) return;
-  warnedTasks(options).add(task);
-  const message = `"${task.action}" passes a secret as an argument, which every user of the host can read. ${exposed.instead}`;
-  options.emit({ type: 'warning', at: options.clock.now(), message, place: task.at });
+  if (exposed === undefined) return undefined;
+  const { urls, values = [], instead } = exposed;
+  if (!urls.some((url = '') => hasCredential(url, hasSecret)) && !values.some(hasSecret)) return undefined;
+  const message = `"${task.action}" would pass a secret as an argument, which every user of the host can read`;
+  return refused(message, task.at, `${instead}. If the value is no secret, take it out of the vault`);
 }
 
 function textsIn(value: Json): readonly string[] {

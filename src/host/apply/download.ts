@@ -1,5 +1,5 @@
 import type { Download } from '../change.ts';
-import { curl, curlOption, holdsSecret, secretWget, wgetLimit } from '../curl.ts';
+import { curl, curlOption, gnuWget, mayHoldSecret, wgetLimit } from '../curl.ts';
 import { quote } from '../quote.ts';
 import { sumOf } from '../sum.ts';
 import { atomicWrite, unlessSame } from './atomic.ts';
@@ -29,9 +29,11 @@ function fetched(change: Download): string {
   const byCurl = curl(config, `-sS -f -L ${verifyTls ? '' : '-k '}--connect-timeout ${limit} -y ${limit} -Y 1 -o "$t"`);
   const wgetHeaders = headers.map((header) => `--header ${quote(header)} `).join('');
   const flags = `-q $w ${verifyTls ? '' : '--no-check-certificate '}${change.direct ? '-Y off ' : ''}`;
-  const plain = `wget ${flags}${wgetHeaders}-O "$t" ${quote(url)}`;
-  const secret = `case $(wget --version 2>/dev/null) in *GNU*) ${secretWget(url, headers, `${flags}-O "$t"`)};; *) ${plain};; esac`;
-  const byWget = `${wgetLimit(limit)}; ${holdsSecret(url, headers) ? secret : plain}`;
+  // busybox's wget takes the URL and the headers only as arguments.
+  const byOther = mayHoldSecret(url, headers)
+    ? `drop 'The wget of this host would show a login, query or header to every user; install curl' 127`
+    : `wget ${flags}${wgetHeaders}-O "$t" ${quote(url)}`;
+  const byWget = `${wgetLimit(limit)}; case $(wget --version 2>/dev/null) in *GNU*) ${gnuWget(url, headers, `${flags}-O "$t"`)};; *) ${byOther};; esac`;
   const needsVerifying = url.startsWith('https:') && verifyTls;
   return `if command -v curl >/dev/null 2>&1; then ${byCurl} || drop "Cannot download "${quote(url)}
 elif ! command -v wget >/dev/null 2>&1; then drop 'Neither curl nor wget is installed on this host' 127

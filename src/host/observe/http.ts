@@ -1,7 +1,7 @@
 import { lastLines } from '../../core/last-lines.ts';
-import { curl, curlFiles, curlOption, holdsSecret, secretWget } from '../curl.ts';
+import { curl, curlFiles, curlOption, gnuWget } from '../curl.ts';
 import type { HttpFact, HttpQuery } from '../observation.ts';
-import { quote, quoteAll, quotePath } from '../quote.ts';
+import { quotePath } from '../quote.ts';
 import { type Answer, type Finished, type Part, asking, single, utf8, failed } from './part.ts';
 
 /** Exit code if the host has neither curl nor GNU wget. */
@@ -58,8 +58,7 @@ export function byWget(query: HttpQuery, output = '-'): string {
     ...(query.clientKeyFile === undefined ? [] : [`--private-key ${quotePath(query.clientKeyFile)}`]),
   ];
   const headers = Object.entries(query.headers).map(([name, value]) => `${name}: ${value}`);
-  if (holdsSecret(query.url, headers)) return secretWget(query.url, headers, flags.join(' '));
-  return `wget ${flags.join(' ')} ${quoteAll(headers.map((header) => `--header=${header}`))} -- ${quote(query.url)}`;
+  return gnuWget(query.url, headers, flags.join(' '));
 }
 
 const seconds = (query: HttpQuery): number => Math.max(1, Math.ceil(query.timeoutMs / 1000));

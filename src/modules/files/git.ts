@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { splitLogin } from '../../core/url-secrets.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { runShell } from '../../module/change.ts';
 import { defineModule } from '../../module/define.ts';
@@ -53,7 +54,8 @@ function specOf(p: Params): GitSpec {
   ];
   // git would clone a path with hard links, and would store another URL than the one given.
   const repo = p.repo.startsWith('/') ? `file://${p.repo}` : p.repo;
-  return { ...p, repo, ssh };
+  const login = splitLogin(repo);
+  return { ...p, repo: login?.url ?? repo, login, ssh };
 }
 
 export default defineModule({
@@ -69,7 +71,7 @@ export default defineModule({
     after: z.string().nullable().optional().meta({ description: 'The commit afterwards' }),
     remote_url_changed: z.boolean().optional().meta({ description: 'Whether the URL of the remote changed' }),
   }),
-  exposes: (p) => ({ words: [p.repo], instead: 'Use "key_file", or a credential helper of git' }),
+  exposes: (p) => ({ urls: [specOf(p).repo], instead: 'Write it as the password of the URL, or use "key_file"' }),
   convergence: () => 'converges',
   observe: (p) => gitQueries(specOf(p), p.update || p.clone),
   plan: (p, seen) => {
@@ -81,7 +83,9 @@ export default defineModule({
     if (wanted === undefined) return plan([], { why: 'neither "clone" nor "update" is asked for' });
     if (!state.cloned) {
       if (!p.clone) return plan([], { why: 'nothing is there, and "clone" is off' });
-      return plan([runShell(cloneScript(spec, wanted.kind), { ...options, summary: `git clone ${p.repo}` })]);
+      return plan([
+        runShell(cloneScript(spec, wanted.kind), { ...options, summary: `git clone ${spec.login?.url ?? p.repo}` }),
+      ]);
     }
     if (!p.update) return plan([], { why: 'it is there, and "update" is off' });
     if (state.modified && !p.force) {

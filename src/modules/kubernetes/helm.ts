@@ -3,11 +3,11 @@ import type { Run } from '../../host/change.ts';
 import { defineModule, type Stage } from '../../module/define.ts';
 import { plan, refuse, staged } from '../../module/plan.ts';
 import { helmFields, helmRepositories, helmReturns } from '../lib/helm.ts';
-import { helmAccess, helmAlone, scriptRun } from '../lib/kube-access.ts';
+import { helmAlone, scriptRun } from '../lib/kube-access.ts';
 import { askedBy } from '../lib/manifest-source.ts';
 import { type Params, params } from './helm/params.ts';
-import { aboutOf, helmLine, Listed, releaseOf, valuesOf, type Work, workOf } from './helm/release.ts';
-import { chartWords } from './helm/words.ts';
+import { aboutOf, chartCommand, Listed, releaseOf, valuesOf, type Work, workOf } from './helm/release.ts';
+import { setValuesOf } from './helm/set-values.ts';
 
 const repositoryUpdate = (p: Params): Run =>
   scriptRun(helmAlone(p), 'helm repo update', {
@@ -20,7 +20,8 @@ const repositoryUpdate = (p: Params): Run =>
 /** It has no time limit of its own: helm has one, and a helm that is killed leaves the release pending. */
 function change(p: Params, { words, diffs }: Work): Run {
   const chart = p.release_state === 'absent' ? [] : [p.chart_ref, p.chart_version];
-  return scriptRun(helmAccess(p), helmLine(words), {
+  const { access, line } = chartCommand(p, words);
+  return scriptRun(access, line, {
     summary: ['helm', words[0], p.release_name, ...chart].filter(Boolean).join(' '),
     touches: [aboutOf(p)],
     ...(p.release_state === 'absent' ? {} : { stdin: JSON.stringify(valuesOf(p)) }),
@@ -61,9 +62,13 @@ export default defineModule({
     ...helmReturns,
   }),
   exposes: (p) => ({
-    words: chartWords(p),
+    urls: [p.chart_ref, p.chart_repo_url, ...p.values_files],
+    values: setValuesOf(p).inArguments.flatMap(({ value, value_type: type }) =>
+      type === 'file' ? [] : value.slice(value.indexOf('=') + 1),
+    ),
     instead: 'Put a value into "release_values", and a login into "repo_password" of "helm_repository"',
   }),
+  returnsConfidential: true,
   convergence: () => 'converges',
   observe: (p, seen, _inputs, { diff }) => askedBy(seen, (ask) => workOf(p, ask, diff)),
   plan: (p, seen, _inputs, { check, diff }) => {

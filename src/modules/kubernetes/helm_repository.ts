@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { withoutLogin } from '../../core/address.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { splitLogin } from '../../core/url-secrets.ts';
 import { quoteAll } from '../../host/quote.ts';
 import { defineModule, type Seen } from '../../module/define.ts';
 import { bool, choice, depends, filledText, optional, required, text, withDefault } from '../../module/params.ts';
@@ -39,6 +41,13 @@ const Repositories = z.array(z.object({ name: z.string(), url: z.string() }));
 const listQuery = (p: Params) => scriptQuery(helmAlone(p), 'helm repo list --output=json', { about: helmRepositories });
 const trimmed = (url: string): string => url.replace(/\/+$/, '');
 
+/** Takes a login out of the URL, so that its password reaches helm like `repo_password`, which wins. */
+function sourceOf({ repo_url: given = '', repo_username: username, repo_password: password }: Params) {
+  const login = splitLogin(given);
+  if (!login?.password) return { url: trimmed(given), username, password };
+  return { url: trimmed(login.url), username: username ?? login.username, password: password ?? login.password };
+}
+
 /** Returns the arguments of helm; none if the list is as wanted. */
 function wordsOf(p: Params, seen: Seen): Result<readonly string[], string> {
   const fact = seen(listQuery(p));
@@ -46,9 +55,9 @@ function wordsOf(p: Params, seen: Seen): Result<readonly string[], string> {
   if (all === undefined) return err(`helm did not list its repositories: ${helmComplaint(fact)}`);
   const found = all.find((one) => one.name === p.repo_name);
   if (p.repo_state === 'absent') return ok(found === undefined ? [] : ['repo', 'remove', p.repo_name]);
-  const url = trimmed(p.repo_url ?? '');
+  const { url, username } = sourceOf(p);
   if (found !== undefined && !p.force_update)
-    return trimmed(found.url) === url
+    return withoutLogin(trimmed(found.url)) === withoutLogin(url)
       ? ok([])
       : err(`The repository "${p.repo_name}" has the URL ${found.url}. Set "force_update: true" to replace it`);
   return ok([
@@ -56,7 +65,7 @@ function wordsOf(p: Params, seen: Seen): Result<readonly string[], string> {
     'add',
     p.repo_name,
     url,
-    ...(p.repo_username === undefined ? [] : [`--username=${p.repo_username}`, '--password-stdin']),
+    ...(username === undefined ? [] : [`--username=${username}`, '--password-stdin']),
     ...(p.pass_credentials ? ['--pass-credentials'] : []),
     ...(p.force_update ? ['--force-update'] : []),
     ...(p.insecure_skip_tls_verify ? ['--insecure-skip-tls-verify'] : []),
@@ -77,19 +86,20 @@ export default defineModule({
     repo_url: z.string().nullable().meta({ description: 'URL of the repository' }),
     ...helmReturns,
   }),
-  exposes: (p) => ({ words: [p.repo_url], instead: 'Use "repo_username" and "repo_password"' }),
+  exposes: (p) => ({ urls: [sourceOf(p).url], instead: 'Use "repo_username" and "repo_password"' }),
   convergence: (p) => (p.force_update && p.repo_state === 'present' ? 'always' : 'converges'),
   observe: (p) => [listQuery(p)],
   plan: (p, seen) => {
     const words = wordsOf(p, seen);
     if (!words.ok) return refuse(words.error);
     if (words.value.length === 0) return plan([], { why: 'helm lists the repositories as wanted' });
+    const { password } = sourceOf(p);
     return plan([
       scriptRun(helmAlone(p), `helm ${quoteAll(words.value)}`, {
         summary: `helm ${words.value.slice(0, 3).join(' ')}`,
         touches: [helmRepositories],
         timeoutMs: 300_000,
-        ...(p.repo_password === undefined ? {} : { stdin: p.repo_password }),
+        ...(password === undefined ? {} : { stdin: password }),
       }),
     ]);
   },

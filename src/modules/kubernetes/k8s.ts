@@ -53,6 +53,7 @@ export default defineModule({
     duration: z.int().optional().meta({ description: 'Seconds of waiting for a single object' }),
     error: z.object({ msg: z.string() }).optional().meta({ description: 'Why a single object has failed, in `msg`' }),
   }),
+  returnsConfidential: true,
   convergence: (p) => (p.generate_name === undefined ? 'converges' : 'always'),
   needs: needsOf,
   observe: (p, seen, inputs, context) => askedBy(seen, (ask) => stepsOf(p, inputs, ask, context)),

@@ -87,6 +87,7 @@ export default defineModule({
     resources: z.array(z.looseObject({})).meta({ description: 'The objects; those of Secrets contain their data' }),
     api_found: z.boolean().meta({ description: 'Whether the cluster serves the kind' }),
   }),
+  returnsConfidential: true,
   convergence: () => 'reads',
   observe: (p, seen) => askedBy(seen, (ask) => objectsOf(p, ask)),
   plan: (p, seen) => {

@@ -65,12 +65,15 @@ function environmentOf(p: HelmAccess | KubectlAccess): Record<string, string> {
 /** sudo on RHEL leaves /usr/local/bin out of `PATH`. */
 export const programPath = 'PATH=$PATH:/usr/local/bin';
 
+/** Creates the folder `$d`, which only the user can read, and which is removed when the script ends. */
+export const privateFolder = `d=$(mktemp -d) || exit; trap 'rm -rf -- "$d"' EXIT; trap 'exit 1' HUP INT TERM`;
+
 const commonPrelude = `${programPath}
 k=\${K8S_AUTH_KUBECONFIG:-$KUBECONFIG} ca=$K8S_AUTH_SSL_CA_CERT insecure=
 case $k in [~]/*) k=$HOME/\${k#??};; esac
 case $ca in [~]/*) ca=$HOME/\${ca#??};; esac
 case $K8S_AUTH_VERIFY_SSL in [fFnN0]*|[oO][fF]*) insecure=true;; esac
-if [ -n "$HLB_KUBECONFIG$K8S_AUTH_API_KEY" ]; then d=$(mktemp -d) || exit; trap 'rm -rf -- "$d"' EXIT; trap 'exit 1' HUP INT TERM; fi
+if [ -n "$HLB_KUBECONFIG$K8S_AUTH_API_KEY" ]; then ${privateFolder}; fi
 if [ -n "$HLB_KUBECONFIG" ]; then k=$d/config; printf %s "$HLB_KUBECONFIG" >"$k"; chmod 600 "$k"; fi
 case $k in
 '') k=$HOME/.kube/config; [ -e "$k" ] || [ -n "$K8S_AUTH_HOST" ] || [ ! -r ${adminKubeconfig} ] || k=${adminKubeconfig};;

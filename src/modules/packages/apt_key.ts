@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { command } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
+import { curl, curlOption, gnuWget } from '../../host/curl.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
 import { runShell } from '../../module/change.ts';
@@ -70,14 +71,15 @@ function changeScript(p: Params): string {
   const apt = quoteAll(['apt-key', ...ring(p)]);
   const list = `${quoteAll(listWords(p))} 2>/dev/null | grep '^fpr:' | sort`;
   const insecure = p.validate_certs ? ['', ''] : ['-k ', '--no-check-certificate '];
-  const url = quote(p.url ?? '');
+  const url = p.url ?? '';
+  const byCurl = curl([curlOption('url', url)], `-fsSL ${insecure[0]}-o "$k"`);
   // As in Ansible, the first key of a file is the one to remove.
   const remove = (key: string): string =>
     `{ i=$(gpg --batch --with-colons --show-keys ${key} | sed -n 's/^fpr:*\\([0-9A-F]*\\):.*/\\1/p' | head -n 1)
 if [ -z "$i" ]; then echo 'Found no key there' >&2; false; else case $b in *"$i"*) ${apt} del "$i";; esac; fi; }`;
   const use = (key: string): string => (p.state === 'absent' ? remove(key) : `${apt} add ${key}`);
   const fetched = `k=$(mktemp) || exit
-if command -v curl >/dev/null 2>&1; then curl -q -fsSL ${insecure[0]}-o "$k" ${url}; else wget -q ${insecure[1]}-O "$k" ${url}; fi &&
+if command -v curl >/dev/null 2>&1; then ${byCurl}; else ${gnuWget(url, [], `-q ${insecure[1]}-O "$k"`)}; fi &&
 ${use('"$k"')}; c=$?; rm -f "$k"; [ $c -eq 0 ] || exit $c`;
   const change =
     p.url !== undefined
@@ -103,7 +105,6 @@ export default defineModule({
   ],
   params,
   returns: z.object({ id: z.string().nullable().meta({ description: 'The id that was given' }) }),
-  exposes: (p) => ({ words: [p.url], instead: 'Download the key with "get_url" first' }),
   convergence: (p) => (p.id === undefined ? 'always' : 'converges'),
   observe: (p) => [listQuery(p)],
   plan: (p, seen) => {

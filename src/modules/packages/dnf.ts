@@ -10,7 +10,7 @@ export default defineModule({
   examples: ['dnf:\n  name: [kubelet, kubeadm, kubectl]\n  disable_excludes: kubernetes'],
   params: dnfParams,
   returns: z.object(dnfReturns),
-  exposes: (p) => ({ words: p.name, instead: 'Download the package with "get_url" first' }),
+  exposes: (p) => ({ urls: p.name, instead: 'Download the package with "get_url" first' }),
   convergence: () => 'converges',
   observe: (p) => dnfQueries(specOf(p)),
   plan: (p, seen, _inputs, context) => planDnf(specOf(p), seen, context),

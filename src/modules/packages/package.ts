@@ -112,6 +112,7 @@ export default defineModule({
   examples: ['package:\n  name: socat\n  state: present'],
   params,
   returns: z.object({ ...aptReturns, ...dnfReturns }),
+  exposes: (p) => ({ urls: p.name, instead: 'Download the package with "get_url" first' }),
   convergence: () => 'converges',
   observe: (p, seen) => {
     const manager = managerOf(p, seen);

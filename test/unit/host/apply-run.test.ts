@@ -345,13 +345,21 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
       `#!/bin/sh\nprintf '%s\\n' "$@" >>'${wgetOnly}/arguments'\nexec /usr/bin/wget "$@"\n`,
     );
     chmodSync(join(wgetOnly, 'wget'), 0o755);
-    const ways = shell.name === 'busybox' ? [{}] : [{}, { path: wgetOnly }];
+    const isBusybox = shell.name === 'busybox';
+    const ways = isBusybox ? [{}] : [{}, { path: wgetOnly }];
     for (const options of ways) {
       rmSync(at('got'), { force: true });
-      expect(await one(download('/x', { headers: { 'X-Token': 'se"cret' }, mode: 0o600 }), options)).toMatchObject({
-        status: 'done',
-      });
-      expect([readFileSync(at('got'), 'utf8'), statSync(at('got')).mode & 0o777]).toEqual(['se"cret', 0o600]);
+      const withHeader = download('/x', { headers: { 'X-Token': 'se"cret' }, mode: 0o600 });
+      if (isBusybox)
+        for (const change of [withHeader, download('/x?token=secret')])
+          expect(await one(change)).toMatchObject({
+            status: 'failed',
+            stderr: expect.stringContaining('install curl'),
+          });
+      else {
+        expect(await one(withHeader, options)).toMatchObject({ status: 'done' });
+        expect([readFileSync(at('got'), 'utf8'), statSync(at('got')).mode & 0o777]).toEqual(['se"cret', 0o600]);
+      }
       const value = createHash('sha256').update('content').digest('hex');
       expect(
         await one(download('/x', { checksum: { hash: 'sha256', value: value.toUpperCase() } }), options),
@@ -369,8 +377,10 @@ describe.each(rig.shells)('commands run through $name', (shell) => {
       });
       expect([readFileSync(at('got'), 'utf8'), readdirSync(folder).sort()]).toEqual(['content', ['bin', 'got']]);
     }
+    if (isBusybox) return;
+    await one(download('/secret/x'), { path: wgetOnly });
     // Every user can read the arguments of a process.
-    if (ways.length > 1) expect(readFileSync(join(wgetOnly, 'arguments'), 'utf8')).not.toContain('cret');
+    expect(readFileSync(join(wgetOnly, 'arguments'), 'utf8')).not.toContain('cret');
   });
 
   it('unpacks archives by what they are, whatever they are called', requires('bzip2', 'xz'), async () => {

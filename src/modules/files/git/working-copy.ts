@@ -1,3 +1,4 @@
+import type { Login } from '../../../core/url-secrets.ts';
 import { command, file, silence } from '../../../host/ask.ts';
 import type { CommandAnswer, CommandQuery, FileQuery, Observation } from '../../../host/observation.ts';
 import { quote, quoteAll, quotePath } from '../../../host/quote.ts';
@@ -5,7 +6,9 @@ import type { Seen } from '../../../module/define.ts';
 
 /** The working copy that a `git` task requests. */
 export interface GitSpec {
+  /** The URL, without `login`. */
   readonly repo: string;
+  readonly login: Login | undefined;
   readonly dest: string;
   readonly version: string;
   readonly remote: string;
@@ -24,13 +27,23 @@ export interface GitSpec {
 
 export function gitEnvironment(spec: GitSpec): Readonly<Record<string, string>> {
   const ssh = spec.ssh.length === 0 ? {} : { GIT_SSH_COMMAND: quoteAll(['ssh', ...spec.ssh]) };
-  return { GIT_TERMINAL_PROMPT: '0', ...ssh };
+  const login = spec.login && { HLB_GIT_USERNAME: spec.login.username, HLB_GIT_PASSWORD: spec.login.password };
+  return { GIT_TERMINAL_PROMPT: '0', ...ssh, ...login };
+}
+
+/** Answers git from the environment: https://git-scm.com/docs/gitcredentials#_custom_helpers */
+const credentialHelper = String.raw`!f() { [ "$1" != get ] || printf 'username=%s\npassword=%s\n' "$HLB_GIT_USERNAME" "$HLB_GIT_PASSWORD"; }; f`;
+
+/** Returns git with the options for the login. The empty helper keeps those of the user from answering or storing it. */
+function gitWords({ executable, login }: GitSpec): readonly [string, ...string[]] {
+  const helpers = login === undefined ? [] : ['', credentialHelper];
+  return [executable, ...helpers.flatMap((helper) => ['-c', `credential.${login?.origin}.helper=${helper}`])];
 }
 
 const isHash = (version: string): boolean => /^[0-9a-f]{40}$/.test(version);
 
 function gitQuery(spec: GitSpec, words: readonly string[], answers: readonly CommandAnswer[]): CommandQuery {
-  return command([spec.executable, ...words], {
+  return command([...gitWords(spec), ...words], {
     env: gitEnvironment(spec),
     timeoutMs: 120_000,
     answers,
@@ -172,7 +185,7 @@ function prelude(spec: GitSpec): string {
 }
 
 function git(spec: GitSpec, words: readonly string[]): string {
-  return quoteAll([spec.executable, ...words]);
+  return quoteAll([...gitWords(spec), ...words]);
 }
 
 function fetch(spec: GitSpec): string {

@@ -5,10 +5,11 @@ import { err, ok, type Result } from '../../../core/result.ts';
 import { type JsonObject, jsonFields } from '../../../core/value.ts';
 import { quotePaths } from '../../../host/quote.ts';
 import { helmComplaint, helmRepositories } from '../../lib/helm.ts';
-import { helmAccess, scriptQuery } from '../../lib/kube-access.ts';
+import { type Access, helmAccess, scriptQuery } from '../../lib/kube-access.ts';
 import { documentsOf, itemsOf, objectDiff, ParsedObject, parseJson, titleOf } from '../../lib/kube-objects.ts';
 import type { Ask } from '../../lib/manifest-source.ts';
 import type { Params } from './params.ts';
+import { setFileOptions, setValuesOf, withSetFiles } from './set-values.ts';
 import { chartWords, deployWords, listWords, releaseWords, uninstallWords, upgradeWords } from './words.ts';
 
 /** Compares a release with the parameters. Functions return undefined while the host has not answered. */
@@ -42,7 +43,14 @@ type Rendered = z.output<typeof Rendered>;
 
 export const aboutOf = (p: Params): string => `helm:${p.release_namespace}/${p.release_name}`;
 export const valuesOf = (p: Params): JsonObject => jsonFields(p.release_values);
-export const helmLine = (words: readonly string[]): string => `helm ${quotePaths(words)}`;
+const helmLine = (words: readonly string[]): string => `helm ${quotePaths(words)}`;
+
+/** Completes a command that installs, renders or removes the chart with the `set_values` that are no arguments. */
+export function chartCommand(p: Params, words: readonly string[]): { readonly access: Access; readonly line: string } {
+  if (p.release_state === 'absent') return { access: helmAccess(p), line: helmLine(words) };
+  const values = setValuesOf(p);
+  return { access: withSetFiles(helmAccess(p), values), line: `${helmLine(words)}${setFileOptions(values)}` };
+}
 
 const releaseQuery = (p: Params, words: readonly string[]) =>
   scriptQuery(helmAccess(p), helmLine(words), { about: aboutOf(p) });
@@ -116,9 +124,10 @@ function isPinnedTo(p: Params, { listed, values }: Release): boolean {
 }
 
 function renderQuery(p: Params, words: readonly string[]) {
-  const script = `${p.update_repo_cache ? 'helm repo update </dev/null >&2 && ' : ''}${helmLine(words)}`;
+  const { access, line } = chartCommand(p, words);
+  const script = `${p.update_repo_cache ? 'helm repo update </dev/null >&2 && ' : ''}${line}`;
   const stdin = JSON.stringify(valuesOf(p));
-  return scriptQuery(helmAccess(p), script, { stdin, about: helmRepositories, timeoutMs: 600_000 });
+  return scriptQuery(access, script, { stdin, about: helmRepositories, timeoutMs: 600_000 });
 }
 
 function liveManifest({ p, ask }: Task): Result<string, string> | undefined {

@@ -1,4 +1,5 @@
 import type { Params } from './params.ts';
+import { setValuesOf } from './set-values.ts';
 
 /** The command lines of helm 3 and 4. */
 
@@ -24,7 +25,9 @@ export function chartWords(p: Params): readonly string[] {
       'take-ownership': p.take_ownership,
     }),
     ...[...p.values_files, '-'].flatMap((file) => ['--values', file]),
-    ...p.set_values.map(({ value, value_type: type }) => `--set${type === 'raw' ? '' : `-${type}`}=${value}`),
+    ...setValuesOf(p).inArguments.map(
+      ({ value, value_type: type }) => `--set${type === 'raw' ? '' : `-${type}`}=${value}`,
+    ),
   ];
 }
 
