@@ -130,7 +130,7 @@ function yaml11Warning(node: YamlScalar, value: YamlScalar['value']): Diagnostic
 function vault(node: YamlScalar, context: Context): Term {
   const text = typeof node.value === 'string' ? node.value : node.text;
   const opened = context.options.decrypt?.(text, node.at);
-  if (opened?.ok === true) return { kind: 'constant', value: opened.value, at: node.at };
+  if (opened?.ok === true) return { kind: 'constant', value: opened.value, at: node.at, ciphertext: text };
   context.report({
     code: 'vars/vault-locked',
     severity: 'error',

@@ -4,7 +4,7 @@ import { asCountOrNone, asFlag } from '../runtime/coerce.ts';
 import { known } from '../runtime/force.ts';
 import { yamlLevel } from '../runtime/level.ts';
 import { optional } from '../runtime/signature.ts';
-import type { Params, Val } from '../runtime/value.ts';
+import { isLazy, type Params, type Val } from '../runtime/value.ts';
 import { loadAllYaml, loadYaml } from './yaml-load.ts';
 
 const dumpParams = (indent: Val, flow: Val): Params => [
@@ -16,18 +16,20 @@ const dumpParams = (indent: Val, flow: Val): Params => [
   optional('explicit_end', false),
 ];
 
+const ciphertextOf = (value: Val): string | undefined => (isLazy(value) ? value.ciphertext?.() : undefined);
+
 export const yamlFilters: readonly Filter[] = [
   defineFilter({
     name: 'to_yaml',
     summary: 'Writes the value as YAML, inner lists and dicts of scalars in brackets',
     params: dumpParams(null, null),
-    run: (value, args) => dumpYaml(value, styleOf(args), yamlLevel),
+    run: (value, args) => dumpYaml(value, styleOf(args), yamlLevel, ciphertextOf),
   }),
   defineFilter({
     name: 'to_nice_yaml',
     summary: 'Writes the value as YAML, every item on a line of its own',
     params: dumpParams(4n, false),
-    run: (value, args) => dumpYaml(value, styleOf(args), yamlLevel),
+    run: (value, args) => dumpYaml(value, styleOf(args), yamlLevel, ciphertextOf),
   }),
   defineFilter({
     name: 'from_yaml',

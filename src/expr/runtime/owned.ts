@@ -32,6 +32,7 @@ function ownCopy(original: Deferred): OwnCopy {
   return {
     kind: 'copy',
     open,
+    ciphertext: original.ciphertext,
     part(key) {
       if (opened !== undefined || typeof key !== 'string') {
         const whole = open();

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { exposedSecrets } from '../../cluster/settings/exposed-secrets.ts';
+import { exposedSecrets, exposedUrls } from '../../cluster/settings/exposed-secrets.ts';
 import { missingHosts } from '../../cluster/settings/conflicts.ts';
 import { authorityProblems, fileProblems } from '../../cluster/settings/files.ts';
 import { foreignNames, meantSetting, misnamedGroups, removedSettings } from '../../cluster/settings/names.ts';
@@ -79,6 +79,7 @@ function checkValues(world: World, inventory: Inventory, extra: Variables, mayGr
     ...(isKnown ? missingHosts(model) : []),
     ...fileProblems(model, options),
     ...authorityProblems(model, nodes, options),
+    ...exposedUrls(model, options.hasSecret ?? (() => false)),
   ];
   report.add([...diagnostics, ...problems.map((problem) => diagnosticOf(problem, definitions))]);
   const exposed = options.hasSecret === undefined ? [] : exposedSecrets(model, nodes, options.hasSecret);
