@@ -50,10 +50,12 @@ export function addPlay(program: Command, system: System, end: End): void {
     .action(async (playbooks: string[], options: PlayOptions, own: Command) => {
       const { play } = await import('../play/play.ts');
       const { commandTextOf, sharedOptions } = await import('../play/command-text.ts');
+      const { offerSettings } = await import('../verbs/setting-edits.ts');
       end(
         await play(playbooks, options, system, {
           given: sharedOptions(own),
           command: (hides) => commandTextOf(own, hides),
+          afterwards: (input) => offerSettings(input, options, system),
         }),
       );
     });

@@ -10,6 +10,7 @@ import { problem } from '../problem.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
+import { offerSettings } from '../verbs/setting-edits.ts';
 import { blockingIn, duePath, duePlayText } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { doctorText, dueJson, dueText, type PreviewedWork, warningText } from './text.ts';
@@ -91,6 +92,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
     texts,
     given,
     passwords: found.passwords,
+    afterwards: (input) => offerSettings(input, options, system),
   });
   if (code !== exitCodes.ok) return code;
   const after = await findDue('due.yml', options, system, found.passwords);

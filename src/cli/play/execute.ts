@@ -34,7 +34,7 @@ export interface PlayExtras {
   /** The operator's options, for the commands of remedies. */
   readonly given?: string;
   /** Runs after a successful run, before its last line. It may return the command that this line advises. */
-  readonly afterwards?: () => Promise<string | undefined>;
+  readonly afterwards?: (input: Input) => Promise<string | undefined>;
   /** Passwords that the operator has given already. */
   readonly passwords?: Passwords;
   /** True if the first Ctrl-C also stops what runs on the hosts. */
@@ -129,7 +129,7 @@ export async function execute(
     events?.close();
     await view.end();
     if (hasSucceeded) {
-      const next = (await afterwards?.()) ?? conclusion?.next;
+      const next = (await afterwards?.(input)) ?? conclusion?.next;
       const lines = [conclusion?.state ?? [], next === undefined ? [] : `Next: ${nextCommand(next, given)}`].flat();
       if (phases) for (const line of lines) system.out.write(`${redactor.text(line)}\n`);
     }

@@ -10,7 +10,7 @@ import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 
 /** What the inventory must say after a verb, so that the next `hlb apply` undoes nothing. */
-interface Edit {
+export interface Edit {
   /** An imperative sentence without its full stop. */
   readonly task: string;
   readonly paths: readonly string[];
