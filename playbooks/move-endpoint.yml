@@ -4,8 +4,9 @@
 #
 #   hlb play move-endpoint.yml -i inventory
 #   hlb play move-endpoint.yml -i inventory -e keep_old_endpoint=true      leaves out step 5
+#   hlb play move-endpoint.yml -i inventory -e drop_old_names=true         lets "hlb apply" take old names out of the certificates
 #
-# 1. Every API server gets the new name into its certificate, and loads it without a restart.
+# 1. Every API server gets the new name into its certificate, and loads it without a restart. The old name stays.
 # 2. The new endpoint starts beside the old one, and every node must reach the API through it.
 # 3. The nodes switch in batches. kubelet restarts, and its containers keep running.
 # 4. kube-proxy, kubeadm's ConfigMaps and the network plugin switch.
@@ -21,6 +22,7 @@
     despite: [api, "!api/missing-objects", balancer, node/not-ready, pods, host/unreadable]
     inputs:
       keep_old_endpoint: { type: bool, description: Whether the old endpoint stays open and may stay in use }
+      drop_old_names: { type: bool, description: Whether the next configure.yml takes the names of old endpoints out of the certificates }
 
 - name: Check that the endpoint can move
   hosts: "{{ hlb_cluster.patterns.nodes_and_balancers }}"
@@ -57,16 +59,15 @@
 
     - name: Check that an old endpoint that stays keeps its name in the certificates
       assert:
-        that: move.unlisted_names | length == 0
-        fail_msg: >-
-          With "keep_old_endpoint", clients go on using {{ move.unlisted_names | join(', ') }}, which configure.yml would take out of the certificates.
-          Add it to "kubeadm_config.apiServer.certSANs"
+        that: not (keep_old_endpoint | default(false) | bool and drop_old_names | default(false) | bool)
+        fail_msg: Expected either "keep_old_endpoint" or "drop_old_names", found both. Clients of the old endpoint need its name
         quiet: true
-      when: keep_old_endpoint | default(false) | bool and 'moving' in group_names
+      run_once: true
 
     - name: Record the old endpoints
       set_fact:
         move_former: "{{ groups['moving'] | map('extract', hostvars, ['move', 'former']) | flatten | unique }}"
+        move_names: "{{ groups['moving'] | map('extract', hostvars, ['move', 'unlisted_names']) | flatten | unique }}"
       run_once: true
 
     - name: Check that the move reaches every Node
@@ -118,6 +119,14 @@
   tasks:
     - name: Add the name to the certificate
       apiserver_names: {}
+
+    - name: Keep the names of the old endpoints in the certificate
+      lineinfile:
+        path: /etc/kubernetes/hlb/former-names
+        line: "{{ item }}"
+        create: true
+        mode: "0644"
+      loop: "{{ move_names }}"
 
 # No node uses it yet, so this needs no guard.
 - name: Start the new endpoint
@@ -346,9 +355,16 @@
       run_once: true
       when: move_former | length > 0 and not ansible_check_mode
 
-    - name: Show how to keep the old name
+    - name: Show how to drop the old name
       debug:
         msg: >-
-          configure.yml will take {{ move.unlisted_names | join(', ') }} out of the certificates.
-          If a client still needs it, add it to "kubeadm_config.apiServer.certSANs" first
-      when: inventory_hostname == hlb_survey.contact and move.unlisted_names | length > 0
+          The certificates keep {{ move_names | join(', ') }}. When no client needs that any more,
+          run "hlb play move-endpoint.yml -e drop_old_names=true", and then "hlb apply"
+      run_once: true
+      when: move_names | length > 0 and not drop_old_names | default(false) | bool
+
+    - name: Let configure.yml take the names of old endpoints out of the certificates
+      file:
+        path: /etc/kubernetes/hlb/former-names
+        state: absent
+      when: drop_old_names | default(false) | bool

@@ -129,7 +129,7 @@ describe('the recipes of the guide', skipFor(reason), () => {
     for (const port of [10257, 10259]) expect((await get('https', port, '/metrics')).status).toBe(403);
   });
 
-  it('reserve resources on the worker, and not on the control plane', async () => {
+  it('replace the reserve of the worker, and not that of the control plane', async () => {
     const reserved = async (node: string) => {
       const { capacity, allocatable } = NodeObject.parse(
         JSON.parse(await asAdmin(`kubectl get node ${node} -o json`)),
@@ -140,7 +140,7 @@ describe('the recipes of the guide', skipFor(reason), () => {
       };
     };
     expect(await reserved('w1')).toEqual({ millicores: 300, mebibytes: 1268 });
-    expect(await reserved('cp1')).toMatchObject({ millicores: 0 });
+    expect(await reserved('cp1')).toMatchObject({ millicores: 150 });
     expect(await asAdmin('kubectl get --raw /api/v1/nodes/w1/proxy/configz')).toContain('"nodefs.available":"10%"');
   });
 

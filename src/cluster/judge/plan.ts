@@ -14,6 +14,9 @@ import * as objects from '../control-plane/kubeadm-objects.ts';
 import * as credentials from '../certificates/credential-rules.ts';
 import * as identity from '../kubelet/identity.ts';
 import * as services from '../network/service-rules.ts';
+import { changedFirewalld, offeredFirewalld } from '../network/firewalld-rules.ts';
+import { unenforcedPolicies } from '../network/policies.ts';
+import { offeredReserve } from '../kubeadm-config/reserve.ts';
 import { ofKubespray } from '../adoption/kubespray.ts';
 import { outOfService, SurveyedHost, surveyedHostsOf } from '../operations/out-of-service.ts';
 import { pendingUpgrade } from '../upgrade/rules.ts';
@@ -81,6 +84,7 @@ const dueRules: readonly Rule[] = [
   fault('host/unproven', machine.unprovenHost),
   fault('host/unreadable', etcd.etcdUpkeep),
   objects.bridgeWithoutNodes,
+  changedFirewalld,
   nodes.changedLabels,
   nodes.otherNodeAddress,
   balancer.foreignBalancer,
@@ -113,6 +117,8 @@ export const Judged = z.object({
   is_down: z.boolean(),
   /** The nodes whose kubelet would not work after a restart. */
   cannot_restart: z.array(z.string()),
+  /** The nodes whose firewalld must learn the address of a node that joins. */
+  firewalled: z.array(z.string()).default([]),
   /** The upgrade that can still be undone. */
   reversible: z.object({ from: z.string(), to: z.string() }).exactOptional(),
   /** The workers that claim to be new although their Node exists. No other finding hides them here. */
@@ -215,6 +221,9 @@ export function judgeCluster(
     has_api: ready.length > 0,
     is_down: common.clusterExists && ready.length === 0 && !mayServeUnseen,
     cannot_restart: findings.flatMap(({ host, code }) => (code === 'kubelet/cannot-restart' ? host : [])),
+    firewalled: reached.flatMap(({ node, state }) =>
+      node.is_node && !node.skipped && state.joined && state.health?.firewalld === 'cluster' ? node.name : [],
+    ),
     ...(reversible && { reversible }),
     contact,
     repairs: Object.fromEntries(repairs),
@@ -253,6 +262,9 @@ function judgeHosts(views: readonly NodeView[], lost: readonly machine.LostHost[
   const ofCluster = [
     fault('etcd/unknown-member', etcd.unknownEtcdMembers),
     fault('pods/webhook', controlPlane.deadWebhooks),
+    unenforcedPolicies,
+    offeredReserve(views),
+    offeredFirewalld(views),
   ];
   return {
     findings: [

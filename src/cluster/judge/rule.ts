@@ -5,6 +5,7 @@ import type { Work } from './finding.ts';
 
 /** The fields of `hlb_cluster` that rules read. Modules drop the others, so a case of a module need not list them. */
 export const RuleCluster = ClusterModel.pick({
+  accept_unenforced_policies: true,
   allowed: true,
   api_port: true,
   cgroup_driver: true,
@@ -12,12 +13,14 @@ export const RuleCluster = ClusterModel.pick({
   control_planes: true,
   endpoint: true,
   external_etcd: true,
+  firewalld_cluster_only: true,
   kube_proxy: true,
   kubeadm_config: true,
   kubeadm_skip_phases: true,
   kubernetes_version: true,
   lb_placement: true,
   network_plugin: true,
+  network_plugin_values: true,
   pod_subnet: true,
   pods_on_control_planes: true,
   renew_within: true,
@@ -30,6 +33,8 @@ export const RuleNode = NodeModel.pick({
   allow: true,
   is_control_plane: true,
   is_node: true,
+  kubelet_config: true,
+  kubelet_flags: true,
   name: true,
   node_address: true,
   node_ips: true,

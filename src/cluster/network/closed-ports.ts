@@ -192,6 +192,7 @@ export function closedPorts(
   cluster: PortCluster,
   hosts: readonly PortHost[],
   tested: readonly Tested[],
+  firewalled: readonly string[] = [],
 ): readonly MachineFinding[] {
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const ports = (which: 'listening' | 'silent') =>
@@ -207,7 +208,9 @@ export function closedPorts(
         outcome === 'rejected' ||
         (outcome === 'refused' && listening.has(`${to} ${port}`)) ||
         (outcome === 'sent' && silent.has(`${to} ${port}`));
-      return needed !== undefined && isClosed ? [{ source, target, needed }] : [];
+      // The role "system" is about to add the address of a new node.
+      const opensSoon = !source.joined && needed?.from === 'control_planes' && firewalled.includes(to);
+      return needed !== undefined && isClosed && !opensSoon ? [{ source, target, needed }] : [];
     }),
   );
   const isOutgoing = ({ source, target }: Closed): boolean =>

@@ -1,13 +1,30 @@
+import { isIP } from 'node:net';
+import { plainAddress } from '../../core/address.ts';
 import { contains, familyOf, type Firewalld, type Zone } from '../machine/state.ts';
 import type { MachineCluster, MachineNode } from '../machine/inputs.ts';
-import { neededPorts } from './ports.ts';
+import { type NeededPort, neededPorts } from './ports.ts';
 import { commaSeparated } from '../settings/types.ts';
 
-/** What hlb adds to firewalld. It removes nothing, and leaves the zones of other interfaces closed. */
+/** What hlb adds to firewalld. It removes nothing of the operator's, and leaves the zones of other interfaces closed. */
 
 export const firewalldService = 'hlb';
-export const serviceFile = `/etc/firewalld/services/${firewalldService}.xml`;
+const fileOf = (service: string): string => `/etc/firewalld/services/${service}.xml`;
+export const serviceFile = fileOf(firewalldService);
 export const policyFile = '/etc/firewalld/policies/hlb-to-pods.xml';
+
+/** The programs whose ports are open only to the cluster. Each has a service, which rich rules open to single addresses. */
+const innerPrograms = ['etcd', 'kubelet'];
+const serviceOf = (program: string): string => `${firewalldService}-${program}`;
+export const ownFirewalldFiles = [serviceFile, policyFile, ...innerPrograms.map(serviceOf).map(fileOf)];
+
+/** Reads from the text of `serviceFile` to whom the ports of etcd and kubelet are open. */
+export const scopeIn = (service: string): 'zone' | 'cluster' => (service.includes('port="10250"') ? 'zone' : 'cluster');
+
+/** Without the setting, a host keeps what it has, because a monitoring outside the cluster may use these ports. */
+function innerPorts(cluster: MachineCluster, node: MachineNode, { files }: Firewalld): readonly NeededPort[] {
+  const isClusterOnly = cluster.firewalld_cluster_only ?? scopeIn(files[serviceFile] ?? '') === 'cluster';
+  return neededPorts(cluster, node).filter(({ of }) => isClusterOnly && innerPrograms.includes(of));
+}
 
 export interface FirewalldWork {
   readonly files: readonly { readonly path: string; readonly text: string }[];
@@ -54,10 +71,18 @@ const policyText = (zones: readonly string[], subnets: readonly string[]): strin
     '</policy>',
   );
 
+const serviceText = (ports: readonly NeededPort[]): string =>
+  xml(
+    '<service>',
+    ports.map(({ port, protocol }) => `<port port="${port}" protocol="${protocol}"/>`),
+    '</service>',
+  );
+
 /** Compares firewalld with what the host needs. */
 export function firewalldWork(cluster: MachineCluster, node: MachineNode, state: Firewalld): FirewalldWork {
   const zones = zonesOfNodes(cluster, node, state);
-  const ports = neededPorts(cluster, node);
+  const inner = innerPorts(cluster, node, state);
+  const ports = neededPorts(cluster, node).filter(({ of }) => !inner.some((one) => one.of === of));
   const pods = node.is_node ? commaSeparated(cluster.pod_subnet) : [];
   const trusted = node.is_node ? [...pods, ...commaSeparated(cluster.service_subnet)] : [];
   const lacking = (known: readonly Zone[]): FirewalldWork['commands'] => [
@@ -69,9 +94,12 @@ export function firewalldWork(cluster: MachineCluster, node: MachineNode, state:
       .filter((subnet) => !known.some(({ sources }) => sources.includes(subnet)))
       .map((subnet) => ['--zone=trusted', `--add-source=${subnet}`]),
   ];
-  const service = ports.map(({ port, protocol }) => `<port port="${port}" protocol="${protocol}"/>`);
   const files = [
-    { path: serviceFile, text: xml('<service>', service, '</service>') },
+    ...[...new Set(inner.map(({ of }) => of))].map((program) => ({
+      path: fileOf(serviceOf(program)),
+      text: serviceText(inner.filter(({ of }) => of === program)),
+    })),
+    { path: serviceFile, text: serviceText(ports) },
     ...(pods.length === 0 ? [] : [{ path: policyFile, text: policyText(zones, pods) }]),
   ].filter(({ path, text }) => state.files[path] !== text);
   // An interface without a zone has the rules of the default zone, but firewalld applies no policy to it.
@@ -86,8 +114,47 @@ export function firewalldWork(cluster: MachineCluster, node: MachineNode, state:
   const isLoaded =
     !needsZone &&
     lacking(state.runtime).length === 0 &&
+    ports.length === state.open_ports.length &&
     ports.every(({ port, protocol }) => state.open_ports.includes(`${port}/${protocol}`));
   return { files, commands, reloads: state.running && (files.length + commands.length > 0 || !isLoaded) };
+}
+
+/** The addresses of the cluster by the name of the Node. */
+export interface Peers {
+  readonly addresses: readonly (readonly [node: string, address: string])[];
+  /** Whether the API has listed its Nodes. Otherwise an address that is missing here may still be in use. */
+  readonly isComplete: boolean;
+}
+
+const ownRule = /^rule family="ipv[46]" source address="[^"]+" service name="hlb-(etcd|kubelet)" accept$/;
+
+/**
+ * Returns the arguments that give `known` the rich rules for the addresses of the cluster. They need no reload. All nodes
+ * reach kubelet, because a pod such as metrics-server arrives with the address of its node.
+ */
+export function peerCommands(
+  { cluster, node }: { readonly cluster: MachineCluster; readonly node: MachineNode },
+  state: Firewalld,
+  known: readonly Zone[],
+  { addresses, isComplete }: Peers,
+): FirewalldWork['commands'] {
+  const ofInventory = cluster.control_planes.map(({ node_name: name, address }) => [name, address] as const);
+  const all = [...ofInventory, ...addresses].filter(([, address]) => isIP(address) !== 0 && !address.includes('%'));
+  const rules = innerPorts(cluster, node, state).flatMap(({ of }) =>
+    all
+      .filter(([name]) => of === 'kubelet' || ofInventory.some(([one]) => one === name))
+      .map(([, address]) => plainAddress(address))
+      .map((one) => `rule family="${familyOf(one)}" source address="${one}" service name="${serviceOf(of)}" accept`),
+  );
+  const wanted = new Set(rules);
+  return zonesOfNodes(cluster, node, state).flatMap((zone) => {
+    const present = new Set(known.find(({ name }) => name === zone)?.openings.filter((one) => ownRule.test(one)));
+    const added = [...wanted].filter((rule) => !present.has(rule)).map((rule) => `--add-rich-rule=${rule}`);
+    const removed = [...present]
+      .filter((rule) => isComplete && !wanted.has(rule))
+      .map((rule) => `--remove-rich-rule=${rule}`);
+    return [added, removed].filter(({ length }) => length > 0).map((words) => [`--zone=${zone}`, ...words]);
+  });
 }
 
 /** Returns what a reload would drop, since it is not in the permanent configuration. */

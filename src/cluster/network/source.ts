@@ -10,6 +10,7 @@ import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
 
 /** The fields of `hlb_cluster` that decide the pod network. */
 export const NetworkCluster = ClusterModel.pick({
+  accept_unenforced_policies: true,
   control_planes: true,
   endpoint: true,
   helm_archive: true,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from './types.ts';
+import { bool, passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from './types.ts';
 import { nextRun, onBootstrap, setting } from './setting.ts';
 
 const inUse = 'Running pods and services have addresses of the old range; another one needs a new cluster.';
@@ -35,6 +35,18 @@ export const network = {
         change: nextRun,
       },
     ),
+    accept_unenforced_policies: setting(bool.exactOptional(), {
+      description:
+        'Whether the API accepts a NetworkPolicy although the network plugin, bridge or flannel, does not enforce it. Set it to true for charts that ship policies, or if you run a policy controller of your own.',
+      computedDefault: '`false` for a new cluster; an existing cluster stays as it is',
+      change: onBootstrap,
+    }),
+    firewalld_cluster_only: setting(bool.exactOptional(), {
+      description:
+        "Whether firewalld opens the ports of etcd only to the control planes, and that of kubelet only to the nodes. With false, they are open to the whole zone of the cluster's network.",
+      computedDefault: '`true` for a new host; a host on which hlb has opened them to the zone stays as it is',
+      change: onBootstrap,
+    }),
     helm_archive: setting(
       z.strictObject({ url: filledText, sha256: textLike(/^[\da-f]{64}$/, 'a SHA-256 checksum') }).exactOptional(),
       {

@@ -117,6 +117,8 @@ const NodeHealth = z.object({
   addresses: z.array(z.string()).exactOptional(),
   /** Set if the node has hlb's pod network "bridge". */
   has_bridge: z.literal(true).exactOptional(),
+  /** To whom hlb has opened the ports of etcd and kubelet in firewalld; absent if it has not configured one. */
+  firewalld: z.enum(['zone', 'cluster']).exactOptional(),
   /** Set if containerd runs without its CRI plugin. */
   lacks_cri: z.literal(true).exactOptional(),
   /** The rule of the chain FORWARD that stops the traffic of pods. */
@@ -211,6 +213,8 @@ const KubeNode = z.object({
   /** Those of the type InternalIP. */
   addresses: z.array(z.string()).default([]),
   allocatable: z.record(z.string(), z.string()).exactOptional(),
+  /** Set if its pods may request all of its CPU. */
+  reserves_nothing: z.literal(true).exactOptional(),
   cordoned_by_hlb: z.boolean(),
   labels: z.record(z.string(), z.string()),
   annotations: z.record(z.string(), z.string()),
@@ -299,6 +303,8 @@ const ClusterServices = z.object({
   newest: z.object({ name: z.string(), created_at: z.number() }).nullable(),
   /** The pods of CoreDNS that do not know it. */
   stale_dns: z.array(z.string()),
+  /** The NetworkPolicies, as NAMESPACE/NAME. */
+  policies: z.array(z.string()).exactOptional(),
   /** One pod for each node that keeps failing to set up its network, with kubelet's message. */
   without_network: z.array(
     z.object({ node: z.string(), namespace: z.string(), name: z.string(), message: z.string() }),

@@ -40,6 +40,22 @@ const crictlFiles = {
   cp2: crictlEndpoints('/var/run/dockershim.sock'),
 };
 
+async function expectSafeDefaults(cluster: Cluster): Promise<void> {
+  const denyAll = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'deny-all' },
+    spec: { podSelector: {} },
+  };
+  const create = `echo '${JSON.stringify(denyAll)}' | kubectl --kubeconfig=/etc/kubernetes/admin.conf create -f - 2>&1`;
+  expect(await cluster.run('cp1', create)).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/"network_plugin".*accept_unenforced_policies/),
+  });
+  const cpus = await kubectl(cluster, 'cp1', "get nodes -o 'jsonpath={.items[*].status.allocatable.cpu}'");
+  expect(cpus.split(' ')).toEqual(namesOf(standard).map(() => expect.stringMatching(/^\d*850m$/)));
+}
+
 const bootstrap: Story = {
   playbook: 'bootstrap',
   does: 'makes a cluster of new hosts, with settings for all six components, an audit policy and a patch; the clients run during a second run, which changes nothing',
@@ -50,6 +66,7 @@ const bootstrap: Story = {
     // The checks of the stories call crictl as an operator does.
     for (const host of Object.keys(crictlFiles)) await cluster.ok(host, 'rm /etc/crictl.yaml');
     await deployWorkload(cluster.lab, io);
+    await expectSafeDefaults(cluster);
     await underClients(() => changesNothing('bootstrap.yml'));
     if (selection.tier === 'all') await succeeds('bootstrap.yml', '--check', '--exit-code');
     for (const host of namesOf(standard)) await cluster.ok(host, `test ! -e ${standaloneDropIn}`);
@@ -126,6 +143,7 @@ export const upgrade: Story = {
         for (const host of selection.tier === 'all' ? ['cp1', 'cp2'] : [])
           await killedAt(restartOf(host), 'upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
         const ran = await changes('upgrade.yml', '-e', `kubernetes_version=${versions.newer}`);
+        expect(ran.text).toContain('Save the -e value of kubernetes_version');
         set({ kubernetes_version: versions.newer });
         expect(lowestMargin(ran)).toBeGreaterThan(0);
       });

@@ -83,6 +83,10 @@ describe('move-endpoint.yml', skipFor(reason), () => {
   it('moves to a balancer on a host of its own, and removes kube-vip with its address', async () => {
     await movesTo(external, `${cluster.address('lb1')}:16443`);
     expect(await onNodes('ip -o address | grep -F .250/; crictl ps -q --name kube-vip')).toEqual(['', '', '']);
+    const removal = 'name api.example.test in the certificate apiserver: removed';
+    expect(await planned(external)).not.toContain(removal);
+    expect((await play('move-endpoint.yml', { ...external, drop_old_names: true })).code).toBe(0);
+    expect(await planned(external)).toContain(removal);
   });
 
   it('moves to an endpoint of the operator, once that answers', async () => {

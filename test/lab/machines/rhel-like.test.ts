@@ -59,6 +59,11 @@ describe('hosts of the RHEL family', skipFor(reason), () => {
     await cluster.ok('w1', 'systemctl restart firewalld && firewall-cmd --query-port=2222/tcp');
     expect(await cluster.status('cp1', `http://${address}:8080/`)).toBe(404);
     expect(await cluster.status('cp1', `https://${cluster.address('w1')}:10250/pods`)).toBe(401);
+    expect(await cluster.ok('w1', 'firewall-cmd --info-service=hlb')).not.toContain('10250');
+    expect(await cluster.status('w1', `https://${cluster.address('cp1')}:10250/pods`)).toBe(401);
+    expect(await cluster.run('w1', `timeout 5 bash -c '</dev/tcp/${cluster.address('cp1')}/2379'`)).toMatchObject({
+      code: 1,
+    });
     // kube-proxy listens there on all addresses.
     expect(await cluster.status('w1', `http://${cluster.address('w1')}:10256/healthz`)).toBe(200);
     expect(await cluster.status('cp1', `http://${cluster.address('w1')}:10256/healthz`)).toBe(0);

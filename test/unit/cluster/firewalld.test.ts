@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { firewalldWork, policyFile, runtimeOnly } from '../../../src/cluster/network/firewalld.ts';
+import {
+  firewalldWork,
+  peerCommands,
+  policyFile,
+  runtimeOnly,
+  serviceFile,
+} from '../../../src/cluster/network/firewalld.ts';
 import type { Firewalld, Zone } from '../../../src/cluster/machine/state.ts';
+import { found, having } from './rules/judged.ts';
 import { judged } from './rules/machine/machines.ts';
 import { inventory } from './rules/states.ts';
 
@@ -73,7 +80,7 @@ describe('firewalld', () => {
   });
 
   it('is configured but not started if it only starts at the next boot', async () => {
-    expect(await workOn({ running: false, runtime: [] })).toMatchObject({ files: { length: 2 }, reloads: false });
+    expect(await workOn({ running: false, runtime: [] })).toMatchObject({ files: { length: 3 }, reloads: false });
   });
 
   it('is not reloaded without permission if that would drop rules', async () => {
@@ -81,5 +88,59 @@ describe('firewalld', () => {
     expect(runtimeOnly(firewalld)).toEqual(['port 2222/tcp in the zone public']);
     expect(await judged({ w1: { firewalld } }, {}, 'join')).toMatchObject([{ host: 'w1', refuses: true }]);
     expect(await judged({ w1: { firewalld } }, { allow: ['change:firewalld.service'] }, 'join')).toEqual([]);
+  });
+});
+
+describe('The ports of etcd and kubelet in firewalld', () => {
+  const openToZone = { files: { [serviceFile]: '<service><port port="10250" protocol="tcp"/></service>' } };
+  const rule = (address: string, service: string) =>
+    `rule family="ipv4" source address="${address}" service name="hlb-${service}" accept`;
+
+  async function commandsOn(host: string, openings: string[], isComplete = true) {
+    const { cluster, node } = await inventory();
+    const addresses = [
+      ['w1', '192.0.2.11'],
+      ['w2', '0.0.0.0/0'],
+    ] as const;
+    return peerCommands({ cluster, node: node(host) }, fresh, [zone('public', { openings })], {
+      addresses,
+      isComplete,
+    });
+  }
+  const ofControlPlanes = (service: string) => [1, 2, 3].map((last) => rule(`192.0.2.${last}`, service));
+  const ofNodes = [...ofControlPlanes('kubelet'), rule('192.0.2.11', 'kubelet')];
+
+  it('are closed to the zone on a new host, and on an existing one only with the setting', async () => {
+    const opensToZone = async (...given: Parameters<typeof workOn>) =>
+      (await workOn(...given)).files.some(({ path, text }) => path === serviceFile && text.includes('10250'));
+    expect(await opensToZone({})).toBe(false);
+    expect(await opensToZone({}, { firewalld_cluster_only: false })).toBe(true);
+    expect(await opensToZone(openToZone)).toBe(true);
+    expect(await opensToZone(openToZone, { firewalld_cluster_only: true })).toBe(false);
+  });
+
+  it('open to the control planes and to the nodes, and never to a range that a node claims', async () => {
+    const added = [...ofControlPlanes('etcd'), ...ofNodes].map((one) => `--add-rich-rule=${one}`);
+    expect(await commandsOn('cp1', [])).toEqual([['--zone=public', ...added]]);
+  });
+
+  it("close to a former node only if the API has listed the Nodes, and keep the operator's rules", async () => {
+    const present = [...ofNodes, rule('192.0.2.99', 'kubelet'), rule('192.0.2.98', 'own')];
+    expect(await commandsOn('w1', present)).toEqual([
+      ['--zone=public', `--remove-rich-rule=${rule('192.0.2.99', 'kubelet')}`],
+    ]);
+    expect(await commandsOn('w1', present, false)).toEqual([]);
+  });
+
+  it('are one offer of "hlb plan" while they are open to the zone, and pending once the setting is given', async () => {
+    const states = {
+      cp2: having({ firewalld: 'zone' }),
+      w1: having({ firewalld: 'zone' }),
+      cp3: having({ firewalld: 'cluster' }),
+    };
+    expect(await found({ states })).toEqual([expect.stringMatching(/^optional cp1 -: firewalld .* on cp2, w1$/)]);
+    expect(await found({ states, vars: { firewalld_cluster_only: false } })).toEqual([
+      'due cp3 bootstrap.yml: firewalld_cluster_only: true -> false',
+    ]);
   });
 });

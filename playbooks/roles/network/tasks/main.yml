@@ -1,4 +1,7 @@
 # Gives the cluster the pod network that check.yml has chosen, and tests it.
+- name: Refuse or accept network policies
+  import_tasks: policies.yml
+
 - name: Prepare the node for the pod network
   import_tasks: node.yml
 

@@ -1,4 +1,8 @@
 # Installs or updates the plugin as "network_choice" says.
+- name: Refuse network policies before an early installation
+  import_tasks: policies.yml
+  when: network_is_early | default(false)
+
 - name: Install the network plugin
   delegate_to: "{{ hlb_survey.contact }}"
   run_once: true

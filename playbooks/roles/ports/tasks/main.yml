@@ -26,6 +26,7 @@
 - name: Find the closed ports
   port_findings:
     hosts: "{{ ansible_play_hosts | map('extract', hostvars, ['ports_listening', 'host']) | list }}"
+    firewalled: "{{ hlb_survey.firewalled | default([]) }}"
     tested: >-
       {{ ansible_play_hosts | map('extract', hostvars, ['ports_probed', 'tested']) | list
       + ansible_play_hosts | map('extract', hostvars, ['ports_closed', 'tested']) | list }}

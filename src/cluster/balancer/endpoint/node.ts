@@ -70,8 +70,7 @@ export const NodeMove = z.object({
   ),
   restarts: z.array(z.string()).meta({ description: 'The same for the static pods of a control plane' }),
   unlisted_names: z.array(z.string()).meta({
-    description:
-      'The names of former endpoints that configure.yml would take out of the certificate of this control plane',
+    description: 'The names of former endpoints that no setting keeps in the certificate of this control plane',
   }),
   installs_balancer: flag('Whether the host needs a balancer and none runs'),
   opens_port: flag('Whether its running balancer does not listen on the port of the inventory yet'),

@@ -13,6 +13,7 @@ import { defineStep } from '../../../modules/lib/step.ts';
 import { manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { kubeadmInput } from '../../kubeadm-config/documents.ts';
 import { components, hlbDirectory } from '../../kubeadm-config/files.ts';
+import { formerNamesQuery, withFormerNames } from '../../kubeadm-config/host/former-names.ts';
 import { kubeadmVersion, withKubeadmInput } from '../../kubeadm-config/host/kubeadm-render.ts';
 import { ClusterModel, NodeModel } from '../../settings/model.ts';
 import { configuredEndpoint } from '../../settings/topology.ts';
@@ -68,7 +69,10 @@ function reissuing(p: Params, seen: Seen, paths: readonly string[]): Change {
     files: [],
     hasEncryptionFile: false,
   };
-  const input = kubeadmInput(p.cluster, p.node, situation, { kubelet: 'common', patches: 'patches' });
+  const input = kubeadmInput(withFormerNames(p.cluster, seen), p.node, situation, {
+    kubelet: 'common',
+    patches: 'patches',
+  });
   // The other files are made from the CA.
   const ordered = paths.toSorted((one, other) => Number(other === clusterCa) - Number(one === clusterCa));
   const body = [prelude, ...new Set(ordered.map((path) => scriptFor(p, path)))].join('\n');
@@ -87,7 +91,7 @@ export default defineStep({
   convergence: () => 'converges',
   observe: ({ node }) => [
     credentialsQuery,
-    ...(node.is_control_plane ? [superAdminQuery] : []),
+    ...(node.is_control_plane ? [superAdminQuery, formerNamesQuery] : []),
     kubeadmVersion,
     ...components.flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]),
   ],

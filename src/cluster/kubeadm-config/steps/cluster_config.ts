@@ -51,6 +51,7 @@ import {
   sourcesOf,
   withKubeadmInput,
 } from '../host/kubeadm-render.ts';
+import { formerNames, formerNamesQuery, withFormerNames } from '../host/former-names.ts';
 import { kubeProxyQueries, readyProxyNodes } from '../../network/host/kube-proxy.ts';
 import { kubectlItems, kubectlObject, storeRecord } from '../../../modules/lib/kubectl.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
@@ -133,7 +134,7 @@ function inputOf(p: Params, sources: Sources, seen: Seen, { running }: Pick<Live
     files: sources.files,
     hasEncryptionFile: seen(file(p.cluster.encryption_file)).exists,
   };
-  return kubeadmInput(p.cluster, p.node, situation, { kubelet: 'common', patches: 'patches' });
+  return kubeadmInput(withFormerNames(p.cluster, seen), p.node, situation, { kubelet: 'common', patches: 'patches' });
 }
 
 function renderQueryOf(p: Params, sources: Sources, seen: Seen, live: Live) {
@@ -158,7 +159,7 @@ function renderingOf(p: Params, sources: Sources, seen: Seen): Rendering | undef
 }
 
 function completionQueries(p: Params, sources: Sources, seen: Seen): readonly Observation[] {
-  const first = [kubeadmVersion, file(p.cluster.encryption_file), ...apiServer];
+  const first = [kubeadmVersion, file(p.cluster.encryption_file), formerNamesQuery, ...apiServer];
   const rendering = first.every((one) => seen.maybe(one) !== undefined) ? renderingOf(p, sources, seen) : undefined;
   return rendering === undefined ? first : [...first, ...missingObjectQueries(rendering, seen)];
 }
@@ -169,6 +170,7 @@ export function queries(p: Params, sources: Sources, seen: Seen): readonly Obser
   const first = [
     kubeadmVersion,
     file(p.cluster.encryption_file),
+    formerNamesQuery,
     ...(p.before === undefined ? [] : apiServer),
     mapsQuery,
     ...addOnsOf(p.cluster).map(workloadOf),
@@ -355,6 +357,9 @@ export default defineStep({
     keys_problem: z.string().optional().meta({
       description: 'With `before: join`: why a new control plane would not read the encryption keys of this host',
     }),
+    former_names: z.array(z.string()).optional().meta({
+      description: 'With `before: join`: the names of old endpoints that a new control plane must keep too',
+    }),
     needed_files: z.array(z.string()).optional().meta({
       description:
         'With `before: join`: the paths that a new control plane needs, and that neither kubeadm nor hlb brings',
@@ -397,6 +402,7 @@ export default defineStep({
         findings: [...move, ...ofRecord, ...findingsFor(p, found)],
         ...offeredIn(found),
         ...(problem !== undefined && { keys_problem: problem }),
+        ...(p.before === 'join' && formerNames(seen).length > 0 && { former_names: formerNames(seen) }),
         ...(needed.length > 0 && { needed_files: needed }),
       };
     }

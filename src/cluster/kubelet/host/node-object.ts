@@ -21,6 +21,7 @@ export const NodeObject = z.looseObject({
     })
     .prefault({}),
   status: z.looseObject({
+    capacity: z.record(z.string(), z.string()).optional(),
     allocatable: z.record(z.string(), z.string()).optional(),
     addresses: z.array(z.looseObject({ type: z.string(), address: z.string() })).default([]),
     conditions: z

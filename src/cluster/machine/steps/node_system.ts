@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { firewalldWork } from '../../network/firewalld.ts';
+import { firewalldWork, type Peers, peerCommands } from '../../network/firewalld.ts';
 import type { Firewalld } from '../state.ts';
+import { answer, notAsked } from '../../survey/state.ts';
 import { MachineCluster, MachineNode } from '../inputs.ts';
 import { unmanagedInterfaces } from '../systems.ts';
 import { file } from '../../../host/ask.ts';
@@ -9,13 +10,26 @@ import { contentOf } from '../../../host/content.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { run, writeFile } from '../../../module/change.ts';
 import type { Seen } from '../../../module/define.ts';
+import { bool, withDefault } from '../../../module/params.ts';
 import { planOr, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { clusterParam, computed, nodeParam } from '../../../modules/lib/cluster-params.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
 import { firewalld } from './machine_info/firewalld.ts';
 import { outputOf, probe, succeeds } from '../../../modules/lib/probe.ts';
 
-const params = z.strictObject({ cluster: clusterParam(MachineCluster), node: nodeParam(MachineNode) });
+const Addressed = z.object({ addresses: z.array(z.string()) });
+
+const params = z.strictObject({
+  nodes: withDefault(
+    computed(answer(z.record(z.string(), Addressed), 'The Nodes by name')),
+    notAsked,
+    'The `nodes` of `cluster_info`',
+  ),
+  hosts: withDefault(computed(z.array(Addressed.extend({ node_name: z.string() }))), [], 'Results of `node_network`'),
+  only_addresses: withDefault(bool(), false, 'Whether only the addresses in firewalld change, which needs no reload'),
+  cluster: clusterParam(MachineCluster),
+  node: nodeParam(MachineNode),
+});
 type Params = z.output<typeof params>;
 
 const write = (path: string, text: string): Change => writeFile(path, contentOf(text), { mode: 0o644 });
@@ -46,14 +60,34 @@ function selinuxChanges({ cluster, node }: Params, seen: Seen): readonly Change[
   return [run(['setsebool', '-P', 'haproxy_connect_any', 'on'], { touches: ['selinux'] })];
 }
 
+function peersOf({ nodes, hosts }: Params): Peers {
+  const all = [
+    ...Object.entries(nodes.answered ? nodes.value : {}),
+    ...hosts.map((one) => [one.node_name, one] as const),
+  ];
+  return {
+    addresses: all.flatMap(([name, { addresses }]) => addresses.map((address) => [name, address] as const)),
+    isComplete: nodes.answered,
+  };
+}
+
 function firewalldChanges(p: Params, state: Firewalld): readonly Change[] {
-  const { files, commands, reloads } = firewalldWork(p.cluster, p.node, state);
+  // A changed setting needs both the addresses and a reload. Without either, the ports stay open to whom they are.
+  const { firewalld_cluster_only: _, ...withoutSetting } = p.cluster;
+  const appliesSetting = !p.only_addresses && (p.nodes.answered || p.hosts.length > 0);
+  const subject = { cluster: appliesSetting ? p.cluster : withoutSetting, node: p.node };
+  const { files, commands, reloads } = p.only_addresses
+    ? { files: [], commands: [], reloads: false }
+    : firewalldWork(subject.cluster, p.node, state);
+  const permanent = [...commands, ...peerCommands(subject, state, state.permanent, peersOf(p))];
+  const live = state.running ? peerCommands(subject, state, state.runtime, peersOf(p)) : [];
+  const runtime = reloads ? [['--reload']] : live;
   const options = { touches: ['firewalld'] };
   return [
     ...files.map(({ path, text }) => write(path, text)),
-    ...commands.map((words) => run(['firewall-offline-cmd', ...words], options)),
+    ...permanent.map((words) => run(['firewall-offline-cmd', ...words], options)),
     // A reload keeps the connections.
-    ...(reloads ? [run(['firewall-cmd', '--reload'], options)] : []),
+    ...runtime.map((words) => run(['firewall-cmd', ...words], options)),
   ];
 }
 
@@ -82,8 +116,7 @@ export default defineStep({
       return refuse('firewalld did not list its zones', { help: 'See "firewall-offline-cmd --check-config"' });
     const changes = [
       ...(state === null ? [] : firewalldChanges(p, state)),
-      ...networkManagerChanges(p, seen),
-      ...selinuxChanges(p, seen),
+      ...(p.only_addresses ? [] : [...networkManagerChanges(p, seen), ...selinuxChanges(p, seen)]),
     ];
     return planOr(changes, 'nothing of the system hinders the cluster');
   },

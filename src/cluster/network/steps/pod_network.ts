@@ -24,8 +24,9 @@ import { documentsOf, itemsOf } from '../../../modules/lib/kube-objects.ts';
 import { downloadedText, downloadQuery, inputText } from '../../../modules/lib/manifest-source.ts';
 import { type NodeNetwork, nodeNetwork } from '../host/node-network.ts';
 import { defineStep } from '../../../modules/lib/step.ts';
-import { decideBridge, type Refused, refused } from './pod_network/decide.ts';
+import { decideBridge, otherPlugin, type Refused, refused } from './pod_network/decide.ts';
 import { dueWork, hostProblem, type PluginSpec, rolloutsOf } from './pod_network/plugin.ts';
+import { refusalChange, refusalQueries, refusalWork } from './pod_network/policies.ts';
 import { clusterQueries, type RunningPlugin, runningPlugin } from './pod_network/running.ts';
 import { chartSteps, manifestSteps, noSteps, recordOf, stepReturns } from './pod_network/steps.ts';
 
@@ -81,24 +82,43 @@ interface Decided {
   readonly warning?: string;
 }
 
+const unshown = (error: string): Refused =>
+  refused(`kubectl did not show the network of the cluster: ${error}`, 'See "hlb status"');
+
+/** A run that was interrupted after "kubeadm init" leaves a cluster that has had no network yet. */
+function isNewNetwork({ before, cluster_exists: exists, hosts }: Params, running: RunningPlugin | undefined): boolean {
+  if (before !== 'install' || running === undefined) return before === 'install' && !exists;
+  const hasFiles = hosts.some(({ joined, cni_files: files }) => joined && files.length > 0);
+  return !hasFiles && !running.hasBridge && running.release === undefined && otherPlugin(hosts, running) === undefined;
+}
+
 function decisionOf(p: Params, seen: Seen, inputs: Inputs): Decided | Refused {
+  const running = asksCluster(p) ? runningPlugin(pluginSource(p.cluster), seen) : ok(undefined);
+  if (!running.ok) return unshown(running.error);
+  const network = decideNetwork(p, seen, inputs, running.value);
+  if (network.kind === 'refused') return network;
+  const change = refusalChange(p, seen, isNewNetwork(p, running.value));
+  if (!change.ok) return unshown(change.error);
+  if (change.value === undefined) return network;
+  const work = [...(network.work ?? []), ...(p.before === 'plan' ? [refusalWork(change.value)] : [])];
+  return { ...network, fields: { ...network.fields, policy_refusal: change.value }, work };
+}
+
+function decideNetwork(p: Params, seen: Seen, inputs: Inputs, running: RunningPlugin | undefined): Decided | Refused {
   const { hosts } = p;
   const { network_plugin: name, pod_subnet: podSubnet } = p.cluster;
-  const running = asksCluster(p) ? runningPlugin(pluginSource(p.cluster), seen) : ok(undefined);
-  if (!running.ok)
-    return refused(`kubectl did not show the network of the cluster: ${running.error}`, 'See "hlb status"');
-  const source = pluginSource(p.cluster, running.value?.release?.version);
+  const source = pluginSource(p.cluster, running?.release?.version);
   if (source.kind === 'chart' || source.kind === 'manifest') {
     const objects = source.kind === 'manifest' ? objectsOf(p, seen, inputs) : ok(undefined);
     if (!objects.ok)
       return refused(`The manifest of "network_plugin" cannot be read: ${objects.error}`, 'Correct "network_plugin"');
     const { need } = readsOf(p);
     const origin = need && !isUrl(source.location) ? `sha256:${inputs(need).content.sha256}` : source.location;
-    return decidePlugin(p, seen, { name, source, origin, objects: objects.value, podSubnet, hosts }, running.value);
+    return decidePlugin(p, seen, { name, source, origin, objects: objects.value, podSubnet, hosts }, running);
   }
   if (source.kind === 'none' || p.before === 'plan') return { kind: 'decided', fields: {} };
   const kubeProxy = clusterNetwork(p.cluster).proxyMode !== undefined;
-  const found = decideBridge({ podSubnet, kubeProxy, hosts }, running.value);
+  const found = decideBridge({ podSubnet, kubeProxy, hosts }, running);
   if (found.kind === 'refused') return found;
   if (found.kind === 'bridge') return { kind: 'decided', fields: { install: 'bridge', pod_subnet: found.podSubnet } };
   const warning = `The cluster keeps its network plugin (${found.evidence}) and does not get "bridge". Set "network_plugin: none" to confirm this`;
@@ -156,6 +176,9 @@ export default defineStep({
     annotations: z
       .record(z.string(), z.record(z.string(), z.string()))
       .meta({ description: 'The annotations that the plugin needs, by the name of the Node' }),
+    policy_refusal: z.enum(['present', 'absent']).optional().meta({
+      description: 'The state that the admission policy against unenforced NetworkPolicies must get, if it must change',
+    }),
     ...stepReturns,
     rollouts: z.array(z.string()).meta({ description: 'The DaemonSets to wait for, as NAMESPACE/NAME' }),
     findings: z.array(Finding).meta({ description: 'What `hlb plan` lists, for the module `due`' }),
@@ -165,6 +188,7 @@ export default defineStep({
     const { url } = readsOf(p);
     return [
       ...(asksCluster(p) ? clusterQueries(pluginSource(p.cluster)) : []),
+      ...refusalQueries(p),
       ...(asksPrograms(p) ? [programs] : []),
       ...(url === undefined ? [] : [downloadQuery(url)]),
     ];

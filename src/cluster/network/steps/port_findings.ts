@@ -9,6 +9,11 @@ import { defineStep } from '../../../modules/lib/step.ts';
 const params = z.strictObject({
   hosts: required(computed(z.array(PortHost)), 'The `host` that `port_check` has reported on each host'),
   tested: withDefault(computed(z.array(Tested)), [], 'The `tested` of `port_check`, from `probed` and from `closed`'),
+  firewalled: withDefault(
+    computed(z.array(z.string())),
+    [],
+    'The hosts whose firewalld hlb opens to a node that joins',
+  ),
   cluster: clusterParam(PortCluster),
 });
 
@@ -21,8 +26,8 @@ export default defineStep({
     probes: z.record(z.string(), z.array(Probe)).meta({ description: 'By host: the ports that it must test' }),
     findings: z.array(MachineFinding).meta({ description: 'The closed ports, for `machine_findings`' }),
   }),
-  result: ({ cluster, hosts, tested }) => ({
+  result: ({ cluster, hosts, tested, firewalled }) => ({
     probes: plannedProbes(cluster, hosts),
-    findings: closedPorts(cluster, hosts, tested),
+    findings: closedPorts(cluster, hosts, tested, firewalled),
   }),
 });

@@ -66,21 +66,26 @@ const addOnPods = (ask: Ask) =>
 /** CoreDNS remembers for 30 s that a name did not exist. */
 const cachedMs = 40_000;
 
-/** Returns the newest of the Services that kube-proxy and CoreDNS must both know by now. */
-function newestService(ask: Ask, now: number): ClusterServices['newest'] {
+/** One kubectl lists both kinds. Calico has another kind of the same name, so the group is part of the request. */
+function servicesAndPolicies(ask: Ask): readonly string[][] {
   const otherProxy = String.raw`.metadata.labels.service\.kubernetes\.io/service-proxy-name`;
   const columns = [
+    '.kind',
     '.metadata.name',
     '.metadata.namespace',
     '.metadata.creationTimestamp',
     '.spec.clusterIP',
     otherProxy,
   ];
-  const all = rows(ask, 'the Services', ['services', '--all-namespaces'], columns).flatMap(
-    ([name, namespace, created = '', address = '', proxy]) =>
-      isIP(address) !== 0 && proxy === '' && Date.parse(created) < now * 1000 - cachedMs
-        ? { name: `${name}.${namespace}`, created_at: Date.parse(created) }
-        : [],
+  return rows(ask, 'the Services', ['services,networkpolicies.networking.k8s.io', '--all-namespaces'], columns);
+}
+
+/** Returns the newest of the Services that kube-proxy and CoreDNS must both know by now. */
+function newestService(listed: readonly string[][], now: number): ClusterServices['newest'] {
+  const all = listed.flatMap(([, name, namespace, created = '', address = '', proxy]) =>
+    isIP(address) !== 0 && proxy === '' && Date.parse(created) < now * 1000 - cachedMs
+      ? { name: `${name}.${namespace}`, created_at: Date.parse(created) }
+      : [],
   );
   return all.toSorted((one, other) => other.created_at - one.created_at)[0] ?? null;
 }
@@ -125,7 +130,11 @@ function podsWithoutNetwork(ask: Ask, now: number): ClusterServices['without_net
 
 /** `now` is in seconds. */
 export function readServices(ask: Ask, now: number): ClusterServices {
-  const [pods, newest, domain] = [addOnPods(ask), newestService(ask, now), dnsDomainOf(ask)];
+  const [pods, listed, domain] = [addOnPods(ask), servicesAndPolicies(ask), dnsDomainOf(ask)];
+  const newest = newestService(listed, now);
+  const policies = listed.flatMap(([kind, name, namespace]) =>
+    kind === 'NetworkPolicy' ? `${namespace}/${name}` : [],
+  );
   const servers = pods.filter(({ app, ready, address }) => app === 'kube-dns' && ready && isIP(address) !== 0);
   const addresses = servers.map(({ address }) => address);
   const stale =
@@ -138,6 +147,7 @@ export function readServices(ask: Ask, now: number): ClusterServices {
     unavailable: unavailableGroups(ask),
     pods,
     newest,
+    ...(policies.length > 0 && { policies }),
     stale_dns: stale.map(({ name }) => name),
     without_network: podsWithoutNetwork(ask, now),
   };

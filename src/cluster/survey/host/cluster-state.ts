@@ -56,6 +56,7 @@ function stateOf(node: NodeObject): KubeNode {
     .filter((one) => one.status === 'True' && pressureTypes.includes(one.type))
     .map((one) => `${one.type} (${one.message})`);
   const { bootID } = node.status.nodeInfo;
+  const cpu = node.status.capacity?.['cpu'];
   return {
     ...(pressures.length > 0 && { pressures }),
     ...(bootID ? { boot_id: bootID } : {}),
@@ -66,6 +67,7 @@ function stateOf(node: NodeObject): KubeNode {
     addresses: internalAddresses(node),
     cordoned_by_hlb: labels[cordonMark] !== undefined,
     ...(node.status.allocatable && { allocatable: node.status.allocatable }),
+    ...(cpu !== undefined && cpu === node.status.allocatable?.['cpu'] && { reserves_nothing: true }),
     labels,
     annotations,
     taints: node.spec.taints.map(({ key, value, effect }) => ({ key, value, effect })),

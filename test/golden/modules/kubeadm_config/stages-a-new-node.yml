@@ -29,6 +29,24 @@ changes:
       }
     mode: "0600"
   - kind: make-directory
+    path: /etc/kubernetes/hlb/patches
+    parents: true
+    quiet: true
+  - kind: write-file
+    path: /etc/kubernetes/hlb/patches/kubeletconfiguration~hlb-reserve+merge.json
+    content: |
+      {
+        "kubeReserved": {
+          "cpu": "100m",
+          "memory": "256Mi"
+        },
+        "systemReserved": {
+          "cpu": "50m",
+          "memory": "64Mi"
+        }
+      }
+    mode: "0600"
+  - kind: make-directory
     path: /etc/kubernetes/hlb
     parents: true
     quiet: true

@@ -1,5 +1,6 @@
 rounds: 2
 params:
+  hosts: [{ node_name: w1, addresses: [192.0.2.21] }]
   cluster: { lb_placement: service, pod_subnet: 10.244.0.0/16, service_subnet: 10.96.0.0/12, endpoint: "127.0.0.1:16443", api_servers: [], control_planes: [], https_proxy: "", no_proxy: "", proxy_environment: {}, ipv6: false }
   node: { name: cp1, node_name: cp1, node_address: "192.0.2.11", is_node: true, is_control_plane: true, retiring: false, skipped: false, runs_balancer: true, balancer_address: "127.0.0.1" }
 host:
@@ -13,15 +14,31 @@ host:
   - { ask: { kind: command }, fact: { stdout: "" } }
 changes:
   - kind: write-file
+    path: /etc/firewalld/services/hlb-etcd.xml
+    content: |
+      <?xml version="1.0" encoding="utf-8"?>
+      <!-- Written by hlb. -->
+      <service>
+        <port port="2379" protocol="tcp"/>
+        <port port="2380" protocol="tcp"/>
+      </service>
+    mode: "0644"
+  - kind: write-file
+    path: /etc/firewalld/services/hlb-kubelet.xml
+    content: |
+      <?xml version="1.0" encoding="utf-8"?>
+      <!-- Written by hlb. -->
+      <service>
+        <port port="10250" protocol="tcp"/>
+      </service>
+    mode: "0644"
+  - kind: write-file
     path: /etc/firewalld/services/hlb.xml
     content: |
       <?xml version="1.0" encoding="utf-8"?>
       <!-- Written by hlb. -->
       <service>
         <port port="6443" protocol="tcp"/>
-        <port port="2379" protocol="tcp"/>
-        <port port="2380" protocol="tcp"/>
-        <port port="10250" protocol="tcp"/>
       </service>
     mode: "0644"
   - kind: write-file
@@ -54,6 +71,13 @@ changes:
       - firewall-offline-cmd
       - --zone=trusted
       - --add-source=10.96.0.0/12
+    touches:
+      - firewalld
+  - kind: run
+    argv:
+      - firewall-offline-cmd
+      - --zone=internal
+      - --add-rich-rule=rule family="ipv4" source address="192.0.2.21" service name="hlb-kubelet" accept
     touches:
       - firewalld
   - kind: run

@@ -28,7 +28,13 @@ const firewall = (name: Firewall['name'], place = '', direction: Firewall['direc
 });
 
 /** Every probe of `port` has this outcome, and all others succeed. */
-function judged(hosts: readonly PortHost[], port: number, outcome: Tested['probes'][number]['outcome'], own = {}) {
+function judged(
+  hosts: readonly PortHost[],
+  port: number,
+  outcome: Tested['probes'][number]['outcome'],
+  own = {},
+  firewalled: string[] = [],
+) {
   const tested = Object.entries(plannedProbes(cluster, hosts)).map(
     ([name, probes]): Tested => ({
       name,
@@ -38,7 +44,7 @@ function judged(hosts: readonly PortHost[], port: number, outcome: Tested['probe
       ...own,
     }),
   );
-  return closedPorts(cluster, hosts, tested);
+  return closedPorts(cluster, hosts, tested, firewalled);
 }
 
 describe('The test of ports', () => {
@@ -75,6 +81,14 @@ describe('The test of ports', () => {
     const firewalld = firewall('firewalld', 'public');
     expect(judged(pair(firewalld), 6443, 'rejected')).toMatchObject([{ kind: 'warning', refuses: false }]);
     expect(judged(pair({ ...firewalld, joined: true }), 6443, 'rejected')).toMatchObject([{ refuses: true }]);
+  });
+
+  it('lets a control plane join although the firewalld of hlb does not know its address yet', () => {
+    const hosts = [host('cp1', 0, { ...firewall('firewalld', 'public'), joined: true }), host('cp2', 1)];
+    const onFirst = (port: number, firewalled: string[]) =>
+      judged(hosts, port, 'rejected', {}, firewalled).filter((one) => one.host === 'cp1');
+    expect(onFirst(2380, ['cp1'])).toEqual([]);
+    expect([...onFirst(2380, []), ...onFirst(6443, ['cp1'])]).toMatchObject([{ refuses: true }, { refuses: true }]);
   });
 
   it('names the firewall of the host that connects, if the other has none', () => {

@@ -1,6 +1,7 @@
 import { keysFileOf } from '../../../backup/contents.ts';
 import { withAdopted } from '../../adopted.ts';
 import type { Comparison, NodeTarget } from '../../comparison.ts';
+import { formerNamesQuery, withFormerNames } from '../../host/former-names.ts';
 import { kubeadmInput, rejection, type Situation } from '../../documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../fields.ts';
 import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../files.ts';
@@ -19,6 +20,7 @@ import {
   wantedCertificateNames,
   wantedKubeletFlags,
 } from '../../node.ts';
+import { hasOwnReserve, reservePatch } from '../../reserve.ts';
 import type { Compared } from '../../rules.ts';
 import { configuredEndpoint } from '../../../settings/topology.ts';
 import { emulationFlag } from '../../../upgrade/reversible.ts';
@@ -79,6 +81,18 @@ export function fileQueries(p: SettingsParams, sources: Sources, seen: Seen): re
   return seen.maybe(record) === undefined ? first : [...first, ...shippedPaths(sources, seen).map(withHash)];
 }
 
+/** Adds hlb's reserve of CPU and memory to the patches of a new node, and of a node that got it when it joined. */
+export function withReserve({ node }: SettingsParams, sources: Sources, seen: Seen): Sources {
+  const record = seen.maybe(withText(recordPath('files')));
+  const reserves =
+    seen.maybe(joined)?.exists === false ||
+    seen.maybe(patchFiles)?.entries.some(({ path }) => path === reservePatch.name) === true ||
+    (record && fileText(record))?.includes(reservePatch.name) === true;
+  return reserves && !hasOwnReserve(node, sources.patches)
+    ? { ...sources, patches: [...sources.patches, reservePatch] }
+    : sources;
+}
+
 /** Leaves out the encryption keys, so that no playbook removes them because an earlier inventory has shipped them. */
 export function liveHashes(p: SettingsParams, sources: Sources, seen: Seen): Documents['hashes'] {
   const runs = p.node.is_control_plane && seen(joined).exists;
@@ -126,6 +140,7 @@ export function liveQueries(p: SettingsParams): readonly Observation[] {
     kubeletVersion,
     kubeletCommandLine,
     ...modeQueries(p),
+    ...(p.node.is_control_plane ? [formerNamesQuery] : []),
     ...componentsOf(p).flatMap((one) => [manifestQueryOf(one), stoppedQueryOf(one)]),
     ...[kubeletConfig, kubeletFlagsFile, ...certificates, ...targetsOf(p).map(recordPath)].map(withText),
   ];
@@ -198,7 +213,7 @@ export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
     ...(p.node.is_control_plane ? {} : { certificatesDir: noCertificates }),
     ...(hasEtcd && { etcd: { imageTag, flags: pod === undefined ? [] : flagsOfPod(pod).filter(isFlagOfJoin) } }),
   };
-  return kubeadmInput(p.cluster, p.node, situation, { kubelet: 'node', patches: 'patches' });
+  return kubeadmInput(withFormerNames(p.cluster, seen), p.node, situation, { kubelet: 'node', patches: 'patches' });
 }
 
 /** On a host that has not joined, kubeadm only validates, since the host may lack what its phases need. */
@@ -283,7 +298,7 @@ export function comparedNode(
     manifests: new Map(componentsOf(p).map((one) => [one, rendered(one)])),
     kubeletConfig: wantedKubeletConfig(p, sources, seen),
     kubeletFlags: wantedKubeletFlags(p.node, live.kubeletFlags, elsewhere),
-    certificateNames: wantedCertificateNames(p.cluster),
+    certificateNames: wantedCertificateNames(withFormerNames(p.cluster, seen)),
     hashes: new Map([...wantedFiles(sources)].map(([path, { sha256 }]) => [path, sha256])),
   };
   const subject = { cluster: p.cluster, node: p.node, files: sources.files };

@@ -1,4 +1,4 @@
-import { firewalldService, policyFile, serviceFile } from '../../../network/firewalld.ts';
+import { firewalldService, ownFirewalldFiles } from '../../../network/firewalld.ts';
 import type { Firewalld, Zone } from '../../state.ts';
 import { prepares } from '../../inputs.ts';
 import type { Seen } from '../../../../module/define.ts';
@@ -15,7 +15,7 @@ const runtime = probe('firewall-cmd', '--list-all-zones');
 const service = probe('firewall-cmd', `--info-service=${firewalldService}`);
 const addresses = probe('ip', '-o', 'address');
 const defaultRoute = probe('ip', 'route', 'show', 'default');
-const ownFiles = [serviceFile, policyFile].map((path) => ({ path, query: probe('cat', path) }));
+const ownFiles = ownFirewalldFiles.map((path) => ({ path, query: probe('cat', path) }));
 
 const wordsOf = (block: string, key: string): string[] =>
   new RegExp(`^ +${key}:(.*)$`, 'm').exec(block)?.[1]?.match(/\S+/g) ?? [];

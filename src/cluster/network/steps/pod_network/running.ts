@@ -19,7 +19,7 @@ export const recordName = 'hlb-network-plugin';
 
 /** The task may have a proxy for the download of a manifest. */
 const direct = (query: CommandQuery): CommandQuery => ({ ...query, env: { ...clusterEnvironment, NO_PROXY: '*' } });
-const get = (...words: readonly string[]) => direct(kubectlQuery(adminKubeconfig, ['get', ...words]));
+export const get = (...words: readonly string[]) => direct(kubectlQuery(adminKubeconfig, ['get', ...words]));
 
 const nodes = direct(nodesQuery(adminKubeconfig));
 const daemons = get('daemonsets', '--all-namespaces', '--output=json');

@@ -7,6 +7,7 @@ import { type Component, components } from '../../../kubeadm-config/files.ts';
 import { instanceConfigQueries, isInstanceConfigDamaged } from '../../../kubelet/host/instance-config.ts';
 import { dnsFlagOf } from '../../../kubelet/host/kubelet-process.ts';
 import { rivalManifests } from '../../../control-plane/rules.ts';
+import { scopeIn, serviceFile } from '../../../network/firewalld.ts';
 import type { NodeHealth } from '../../state.ts';
 import { isHaproxy } from '../../../settings/topology.ts';
 import { defaultPlace, socketOf } from '../../../../ha/balancer-place.ts';
@@ -43,6 +44,7 @@ function fullDiskOf(seen: Seen): NodeHealth['full_disk'] {
 }
 
 const kubeadmAges = probe('ps', '-C', 'kubeadm', '-o', 'etimes=');
+const firewalldService = textQuery(serviceFile);
 const containerd = attempt(unit('containerd'));
 const units = { containerd, kubelet: attempt(unit('kubelet')) };
 const balancerConfigs = [podLayout, serviceLayout].map(({ directory }) => file(`${directory}/${configName}`));
@@ -159,7 +161,7 @@ export function healthQueries(subject: HealthSubject, seen: Seen): readonly Obse
     port(subject.cluster.lb_port),
     kubeadmAges,
     ...(subject.mayHaveJoined
-      ? [disks, ...Object.values(units), allManifests, kubeletFile, ...instanceConfigQueries]
+      ? [disks, ...Object.values(units), allManifests, kubeletFile, firewalldService, ...instanceConfigQueries]
       : []),
     ...manifestFiles(seen).map(([, query]) => query),
     ...proofQueries(subject, seen),
@@ -194,6 +196,7 @@ export function nodeHealth(subject: HealthSubject, seen: Seen, now: number): Nod
     ...(subject.mayHaveJoined &&
       isInstanceConfigDamaged(seen, subject.kubeletVersion) && { instance_config_damaged: true }),
     ...(ages && { kubeadm_seconds: Math.max(...ages) }),
+    ...(textOf(seen, firewalldService) !== '' && { firewalld: scopeIn(textOf(seen, firewalldService)) }),
     ...(rivals.length > 0 && { rival_manifests: rivals }),
     ...runningBalancerOf(subject, seen),
     full_disk: subject.mayHaveJoined ? fullDiskOf(seen) : null,
