@@ -95,7 +95,7 @@ async function encryptsLater(): Promise<void> {
   const secret = await newSecret();
   const database = '/var/lib/etcd/member/snap/db';
   await expect.poll(() => onControlPlanes(secret.word, database), { timeout: 10_000 }).not.toBe('');
-  expect(await said(0, 'plan')).toMatch(/No pending changes.*warning: .*stores Secrets as plain text/);
+  expect(await said(0, 'plan')).toMatch(/No pending changes.*stores Secrets as plain text/);
   set({ encrypt_secrets: true });
   await killedAt(
     { task: 'Wait until the API server has loaded', once: /Make every API server write|(Write the encryption[^]*){2}/ },

@@ -14,6 +14,7 @@ import { shippedPlaybooks } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { limitProblems } from '../input/operation-hosts.ts';
 import { execute, type PlayExtras } from './execute.ts';
+import { needsBackupKey, withBackupKey } from './first-backup-key.ts';
 import { listing } from './listing.ts';
 import type { PlayOptions } from './options.ts';
 import { reportProblems } from './report-files.ts';
@@ -31,6 +32,10 @@ export async function play(
   const list = listing(input, options, hosts);
   if (list !== undefined) system.out.write(list);
   if (list !== undefined || options.syntaxCheck === true) return exitCodes.ok;
+  if (needsBackupKey(input, options, system)) {
+    const keyed = await withBackupKey(input, options, system);
+    return typeof keyed === 'number' ? keyed : play(paths, keyed, system, extras);
+  }
   return execute(input, hosts, limit === undefined ? options : { ...options, limit }, system, extras);
 }
 

@@ -19,6 +19,7 @@ import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
 import { noInventory, problem } from '../problem.ts';
 import { offerEdit, withoutHosts, withVersion } from './inventory-edits.ts';
+import { offerSettings } from './setting-edits.ts';
 import type { Verb } from './table.ts';
 
 const ways = ['reversible', 'undo', 'finish'] as const;
@@ -113,7 +114,9 @@ export async function runVerb(
     given: sharedOptions(command),
     command: (hides) => () => commandTextOf(command, hides)({}),
     ...(typeof found === 'object' && { passwords: found.passwords }),
-    afterwards: async () => {
+    afterwards: async (ran) => {
+      const extraVars = new Map([...ran.extraVars].filter(([name]) => name !== 'kubernetes_version'));
+      await offerSettings({ ...ran, extraVars }, options, system);
       if (way === 'reversible') return 'hlb upgrade --finish, or hlb upgrade --undo';
       if (input !== undefined) {
         const edit =

@@ -31,7 +31,7 @@ export const isOverdue = (hours: number, last: LastBackup | undefined): boolean 
 
 /** For a control plane without a timer, if the inventory does not say whether it wants one. */
 export const scheduleOffer: Work = {
-  kind: 'warning',
+  kind: 'optional',
   reason: 'it makes no scheduled backups',
   advice: 'set "backup_hours" to 6 and run "hlb apply", or to 0 to keep it so',
 };

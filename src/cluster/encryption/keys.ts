@@ -122,7 +122,7 @@ export function encryptionWork(providers: readonly ProviderSummary[], wanted: bo
     return wanted
       ? { playbook, reason: `"encrypt_secrets" is true, and ${reason}` }
       : {
-          kind: 'warning',
+          kind: 'optional',
           reason,
           advice: 'set "encrypt_secrets" to true and run "hlb apply", or to false to keep it so',
         };

@@ -120,7 +120,7 @@ it('a cluster that stores plain text is offered the encryption, and "encrypt_sec
   const work = (wanted: boolean | undefined, ...providers: readonly Provider[]) =>
     encryptionWork(providers.map(summaryOf), wanted);
   expect(work(undefined, identity)).toEqual({
-    kind: 'warning',
+    kind: 'optional',
     reason: expect.any(String),
     advice: expect.stringContaining('encrypt_secrets'),
   });
