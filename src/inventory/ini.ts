@@ -213,5 +213,5 @@ function valueOf(text: string, place: Place, reading: Reading): Term {
     literal === undefined ? place : undefined,
   );
   for (const diagnostic of diagnostics) reading.report(diagnostic);
-  return term;
+  return term.kind === 'constant' && typeof term.value !== 'string' ? { ...term, text } : term;
 }

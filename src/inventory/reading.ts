@@ -1,11 +1,12 @@
 import { dirname } from 'node:path';
 import type { Diagnostic } from '../core/diagnostic.ts';
-import type { Location } from '../core/source.ts';
+import { type Location, placeText } from '../core/source.ts';
 import { isVariableName } from '../vars/names.ts';
 import { textsIn } from '../vars/secrets.ts';
 import type { Level, Term, Variable, Variables } from '../vars/term.ts';
 import { nameDiagnostics } from '../vars/variables.ts';
 import type { Decrypt } from '../vars/vault.ts';
+import { written } from '../vars/written.ts';
 import type { InventoryCode } from './codes.ts';
 import { addChild, addGroup, addHost, type Draft, type DraftGroup } from './draft.ts';
 
@@ -70,15 +71,30 @@ function hostVariable(name: string, term: Term): Variable {
 
 export function setHostVariable(reading: Reading, host: string, name: string, term: Term): void {
   reportSecrets(reading, term);
-  reading.draft.hosts.get(host)?.vars.set(name, hostVariable(host, term));
+  const vars = reading.draft.hosts.get(host)?.vars;
+  const before = vars?.get(name);
+  if (before !== undefined && isOtherAddress(name, before.term, term)) {
+    const message = `The host "${host}" already has a different "${name}" at ${placeText(before.term.at)}`;
+    problem(reading, 'inventory/two-addresses', message, term.at, 'Give each machine its own name');
+  }
+  vars?.set(name, replacing(before, hostVariable(host, term)));
 }
+
+/** A later file may override an address on purpose. Within one file, two machines have got the same name. */
+const isOtherAddress = (name: string, before: Term, term: Term): boolean =>
+  ['ansible_host', 'ansible_ssh_host', 'node_address'].includes(name) &&
+  before.at.source.path === term.at.source.path &&
+  written(before) !== written(term);
+
+const replacing = (replaces: Variable | undefined, variable: Variable): Variable =>
+  replaces === undefined ? variable : { ...variable, replaces };
 
 /** Sets a variable of a group. `ansible_group_priority` sets the group's priority instead. */
 export function setGroupVariable(reading: Reading, group: DraftGroup, name: string, term: Term): void {
   reportSecrets(reading, term);
   if (name !== 'ansible_group_priority') {
     const level: Level = group.name === 'all' ? 'inventory-group-all' : 'inventory-group';
-    group.vars.set(name, { term, level, origin: `group ${group.name}` });
+    group.vars.set(name, replacing(group.vars.get(name), { term, level, origin: `group ${group.name}` }));
     return;
   }
   const value = term.kind === 'constant' ? term.value : undefined;

@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest';
 import { lines, setupHlb } from '../rig/hlb.ts';
 
-it('lets nodes reach the API at the ansible_host of the first balancer if it has no node_address', async () => {
+it('lets nodes reach the API at the ansible_host of the only balancer if it has no node_address', async () => {
   const { hlb } = await setupHlb({
     hosts: lines(
       '[control_plane]',
       'cp1 ansible_connection=local',
       '[balancers]',
       'lb1 ansible_host=192.0.2.31',
-      'lb2 ansible_host=192.0.2.32',
       '[all:vars]',
       'lb_placement=external',
     ),

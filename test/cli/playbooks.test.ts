@@ -78,7 +78,15 @@ describe('the playbooks that come with hlb', () => {
     const rig = await setupHlb({ inventory: here + inventory });
     const named = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_name=one']);
     expect(named.stderr).toContain('cp1, w1: these hosts would share the Node "one"');
-    const nowhere = await rig.hlb(['play', 'bootstrap.yml', '-i', 'inventory', '--check', '-e', 'node_address=cp1']);
+    const nowhere = await rig.hlb([
+      'play',
+      'bootstrap.yml',
+      '-i',
+      'inventory',
+      '--check',
+      '-e',
+      'node_address={{inventory_hostname}}',
+    ]);
     expect(nowhere.stdout).toContain('Set "node_address" of each control plane in the inventory');
   });
 

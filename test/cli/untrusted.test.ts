@@ -33,7 +33,7 @@ describe('hlb check --untrusted in an untrusted project', () => {
     });
     const { code, stdout } = await hlb(['check', '--untrusted', 'p.yml', '-i', 'hosts.yml']);
     expect([code, stdout]).toEqual([5, expect.stringMatching(/pign[^]*\n1 \w+.* 1 warning/)]);
-    expect(stdout).toContain('all settings of the cluster');
+    expect(stdout).toContain('leaves this unchecked');
   });
 });
 

@@ -15,7 +15,7 @@ export async function check(
   system: System,
 ): Promise<number> {
   const { out } = system;
-  const input = await loadInput(playbooks, options, system);
+  const input = await loadInput(playbooks, { ...options, isCheck: true }, system);
   const isNothing = playbooks.length === 0 && !input.hasInventory;
   const help = 'Name playbooks, or an inventory with -i';
   const diagnostics = [

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
+import { once } from '../../core/memo.ts';
 import { createRedactor, type Redactor } from '../../core/redact.ts';
 import { ok } from '../../core/result.ts';
 import { builtinGuards } from '../../guards/registry.ts';
-import { loadInventory } from '../../inventory/load.ts';
+import { type LoadedInventory, loadInventory } from '../../inventory/load.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { createGuardRegistry } from '../../module/guard.ts';
 import type { BridgedTask } from '../../playbook/check/bridged.ts';
@@ -19,6 +20,7 @@ import { localFiles } from '../../system/files.ts';
 import { createModules, openBridge } from './modules.ts';
 import type { InputOptions, InventoryInput } from '../option-values.ts';
 import { loadOwnModules } from '../../own-modules/load.ts';
+import { projectTexts } from './project-texts.ts';
 import { collectionsPaths, rolesPaths } from './roles-paths.ts';
 import { runProgram } from '../../system/run-program.ts';
 import { shippedPlaybooks, localOrShipped } from '../shipped-playbooks.ts';
@@ -52,7 +54,7 @@ export interface Input {
  */
 export async function loadInput(
   names: readonly string[],
-  options: InputOptions,
+  options: InputOptions & Pick<LoadOptions, 'isCheck'>,
   system: System,
   redactor: Redactor = createRedactor(),
   texts: ReadonlyMap<string, string> = new Map(),
@@ -106,8 +108,9 @@ export async function loadInput(
     extraVars: extra.variables,
     rolesPaths: rolesPaths(place),
     collectionsPaths: collectionsPaths(place),
-    // If the inventory has errors, parts of it are missing. Checking playbooks against it would report false errors.
-    ...(sources.length === 0 || hasErrors(loaded.diagnostics) ? {} : { inventory: loaded.inventory }),
+    isCheck: options.isCheck === true,
+    projectTexts: once(() => sources.flatMap((source) => projectTexts(source, system.cwd))),
+    ...(sources.length === 0 ? {} : checkedAgainst(loaded, isTrusted)),
   };
   const { playbooks, diagnostics, bridged } = loadPlaybooks(paths, loadOptions);
   const inventoryDiagnostics = [...(vault.ok ? [] : [vault.error]), ...loaded.diagnostics, ...extra.diagnostics];
@@ -128,13 +131,24 @@ export async function loadInput(
   };
 }
 
+/** If the inventory has errors, parts of it are missing. Checking playbooks against it would report false errors. */
+function checkedAgainst(
+  { inventory, diagnostics }: LoadedInventory,
+  isTrusted: boolean,
+): Pick<LoadOptions, 'inventory' | 'partialInventory'> {
+  if (hasErrors(isTrusted ? diagnostics : diagnostics.map(asUnchecked))) return {};
+  // An encrypted value hides no name.
+  const isComplete = !hasErrors(diagnostics.filter(({ code }) => code !== 'vars/vault-locked'));
+  return isComplete ? { inventory } : { partialInventory: inventory };
+}
+
 const notRun = (): Promise<never> => Promise.reject(new Error('--untrusted executes nothing of the project'));
 
 /** With `--untrusted`, these are no mistakes of the project. */
 function asUnchecked(one: Diagnostic): Diagnostic {
   const codes = ['inventory/program-failed', 'cli/module-unreadable', 'inventory/encrypted', 'vars/vault-locked'];
   const help =
-    '--untrusted leaves this unchecked, and all settings of the cluster if it is part of the inventory. Check without the option after you have reviewed the project';
+    '--untrusted leaves this unchecked, and what depends on it. Check without the option after you have reviewed the project';
   return codes.includes(one.code) ? { ...one, severity: 'warning', help } : one;
 }
 

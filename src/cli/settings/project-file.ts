@@ -2,6 +2,7 @@ import { dirname, join } from 'node:path';
 import { type Diagnostic, strictly } from '../../core/diagnostic.ts';
 import type { Location, Source } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
+import { truthOf } from '../../python/truth.ts';
 import type { YamlNode } from '../../yaml/node.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import type { CliCode } from '../codes.ts';
@@ -47,15 +48,16 @@ export function readProjectFile(source: Source, home: string): Found {
   let settings: Settings = {};
   for (const { key, value } of root.entries) {
     const name = keys.find((one) => one === key.text);
-    const scalar = value.kind === 'scalar' ? value.value : undefined;
+    const text = value.kind === 'scalar' ? value.text : '';
     if (name === undefined) {
       wrong(`Unknown setting "${key.text}"`, key.at, didYouMean(key.text, keys) ?? `Known: ${keys.join(', ')}`);
     } else if (name === 'become' || name === 'ansible_modules') {
-      if (typeof scalar === 'boolean')
-        settings = { ...settings, [name === 'become' ? name : 'ansibleModules']: scalar };
+      const isOn = truthOf(text);
+      if (isOn !== undefined) settings = { ...settings, [name === 'become' ? name : 'ansibleModules']: isOn };
       else wrong('Expected true or false', value.at);
     } else if (name === 'forks') {
-      if (typeof scalar === 'bigint' && scalar > 0n) settings = { ...settings, forks: Number(scalar) };
+      const forks = Number(text);
+      if (Number.isInteger(forks) && forks > 0) settings = { ...settings, forks };
       else wrong('Expected an integer from 1', value.at);
     } else {
       const read = paths(value);

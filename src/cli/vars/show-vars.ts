@@ -11,6 +11,7 @@ import { inventoryScope, type Surroundings } from '../../inventory/host-scope.ts
 import { hostLayers } from '../../inventory/layers.ts';
 import { isInternal } from '../../inventory/print.ts';
 import { type SetByRun, wouldBeFact } from '../../playbook/check/set-by-run.ts';
+import { answersBeforeRun } from '../../playbook/check/setting-lookups.ts';
 import { inOrder } from '../../playbook/precedence.ts';
 import type { System } from '../../system/system.ts';
 import type { Scope } from '../../vars/scope.ts';
@@ -66,7 +67,12 @@ export function inRunJson({ isFact, places }: KnownInRun): JsonObject {
  * Creates the scope of a host before any play: the inventory, variable files beside it and beside playbooks, and `-e`.
  * With a place in a playbook, adds the variables defined there. As in Ansible, `hostvars` contains only the former.
  */
-function hostScope({ inventory, extraVars: extra }: Input, host: string, system: System, at?: PlaySetting): Scope {
+function hostScope(
+  { inventory, extraVars: extra, loadOptions }: Input,
+  host: string,
+  system: System,
+  at?: PlaySetting,
+): Scope {
   const around: Surroundings = {
     extra,
     workingDirectory: resolve('.'),
@@ -76,6 +82,7 @@ function hostScope({ inventory, extraVars: extra }: Input, host: string, system:
   };
   const none: Variables = new Map();
   const model = createModelVariables(around);
+  const ofSettings = answersBeforeRun(loadOptions);
   return inventoryScope(inventory, host, around, {
     layers: inOrder({
       roles: at?.play.roles ?? [],
@@ -89,7 +96,8 @@ function hostScope({ inventory, extraVars: extra }: Input, host: string, system:
       setFacts: none,
       extra,
     }),
-    magic: (name) => model(name, { inventory, host, answer: around.answer }),
+    magic: (name) =>
+      model(name, { inventory, host, answer: (request) => ofSettings(request) ?? around.answer(request) }),
   });
 }
 

@@ -4,7 +4,7 @@ import type { ClusterModel, NodeModel } from '../settings/model.ts';
 import type { Flag } from '../settings/types.ts';
 import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
 import { gracefulShutdownFlags } from './graceful-shutdown.ts';
-import { withoutProfiling } from './hardening.ts';
+import { withNodeRestriction, withoutProfiling } from './hardening.ts';
 import { encryptionFlag } from './keys-path.ts';
 
 // kubeadm's configuration, as objects. Creating, joining, changing and upgrading a cluster all start from these.
@@ -25,6 +25,8 @@ export interface Situation {
   readonly hasEncryptionFile: boolean;
   /** Whether the API server goes without hlb's `--profiling=false`. */
   readonly keepsProfiling?: boolean;
+  /** The flags that the API server has now. Undefined for a new one. */
+  readonly apiServerFlags?: readonly Flag[] | undefined;
   /** Replaces /etc/kubernetes/pki. */
   readonly certificatesDir?: string;
   /** The values that only a running member of etcd knows. Without `imageTag`, kubeadm chooses the version. */
@@ -64,7 +66,10 @@ function withAdditions(cluster: ClusterModel, component: Component, { files }: S
 }
 
 function apiServer(cluster: ClusterModel, situation: Situation): object {
-  const given = sectionOf(cluster, 'kube-apiserver').extraArgs ?? [];
+  const given = withNodeRestriction(
+    sectionOf(cluster, 'kube-apiserver').extraArgs ?? [],
+    situation.apiServerFlags ?? [],
+  );
   const isGiven = (flag: string): boolean => given.some(({ name }) => name === flag);
   const encrypts = situation.hasEncryptionFile && !isGiven(encryptionFlag);
   const ofEncryption = [

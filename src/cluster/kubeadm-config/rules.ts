@@ -26,6 +26,8 @@ export interface Compared {
   readonly openFiles?: readonly Restricted[];
   /** True if turning off the profiling of the API server needs a downtime that the operator has not accepted. */
   readonly keepsProfiling?: boolean;
+  /** True if the API server runs without NodeRestriction, and would keep doing so. */
+  readonly staysUnrestricted?: boolean;
   readonly kubelet?: {
     /** What the inventory says, and what kubelet reports at /configz, if it has answered. */
     readonly given: JsonObject;
@@ -135,10 +137,12 @@ function changes(compared: Compared): readonly Work[] {
 }
 
 /** No upgrade waits for these. */
-function hardening({ of, openFiles = [], keepsProfiling }: Compared): readonly Work[] {
+function hardening({ of, openFiles = [], keepsProfiling, staysUnrestricted }: Compared): readonly Work[] {
   const change = { of, effect: 'added by hlb; restarts nothing' };
   const reason =
     'kube-apiserver serves profiles. Turning that off restarts the only API server: hlb play configure.yml --allow api/downtime';
+  const unrestricted =
+    'kube-apiserver runs without the admission plugin NodeRestriction, so each node can change all Nodes and pods. Add NodeRestriction to "enable-admission-plugins" in the inventory and run "hlb apply", which restarts the API servers one at a time';
   return [
     ...openFiles.map(({ path, mode }) => ({
       playbook,
@@ -146,6 +150,7 @@ function hardening({ of, openFiles = [], keepsProfiling }: Compared): readonly W
       change,
     })),
     ...(keepsProfiling === true ? [{ kind: 'optional', reason } as const] : []),
+    ...(staysUnrestricted === true ? [{ kind: 'optional', reason: unrestricted } as const] : []),
   ];
 }
 

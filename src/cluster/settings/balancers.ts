@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { defaultPlace } from '../../ha/balancer-place.ts';
 import { haproxyTag, kubeVipImage } from '../containerd/image-name.ts';
-import { bool, filledText, port, text, textLike } from './types.ts';
+import { address, addressOrEmpty, bool, endpointOrEmpty, filledText, port, text } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
 const movesEndpoint = 'move-endpoint.yml moves the nodes to the new endpoint while the old one still serves.';
@@ -29,32 +29,29 @@ export const balancers = {
       change: 'The API servers listen on the old port, and no balancer would find them.',
       refused: true,
     }),
-    control_plane_endpoint: setting(
-      textLike(/^(\S+:\d+)?$/, 'an address and a port, such as api.example.org:16443').default(''),
-      {
-        description:
-          'The address and port at which all nodes reach the API, such as a DNS name of several external balancers, or a balancer that hlb does not manage. If empty, it follows from "lb_placement".',
-        change: movesEndpoint,
-      },
-    ),
+    control_plane_endpoint: setting(endpointOrEmpty.default(''), {
+      description:
+        'The address and port at which all nodes reach the API, such as a DNS name of several external balancers, or a balancer that hlb does not manage. If empty, it follows from "lb_placement".',
+      change: movesEndpoint,
+    }),
     endpoint_fails_over: setting(bool.default(false), {
       description:
         'Whether an endpoint that hlb does not manage reaches every API server, although requests show only one. It has no effect on the address of an API server itself.',
       change: nextRun,
     }),
     lb_servers: setting(
-      z.array(z.strictObject({ name: filledText, address: filledText, port: port.default(6443) })).exactOptional(),
+      z.array(z.strictObject({ name: filledText, address, port: port.default(6443) })).exactOptional(),
       {
         description: 'The API servers that the balancers list, each with "name", "address" and "port".',
         computedDefault: 'the control planes that are not in the group "retiring"',
         change: 'update-backends.yml loads the list into the balancers, one at a time.',
       },
     ),
-    vip_address: setting(text.default(''), {
+    vip_address: setting(addressOrEmpty.default(''), {
       description: 'The address that the control planes share, if "lb_placement" is kube_vip.',
       change: movesEndpoint,
     }),
-    vip_name: setting(text.default(''), {
+    vip_name: setting(addressOrEmpty.default(''), {
       description: 'A name for "vip_address", which hlb writes to /etc/hosts.',
       change: movesEndpoint,
     }),

@@ -25,7 +25,7 @@ export const clusterCodes = {
   'cluster/missing-hosts': {
     title: 'The inventory lacks hosts that the cluster needs',
     explanation:
-      'hlb finds the API servers of a cluster in the group "control_plane". The other nodes are in "workers". With "lb_placement: external", the group "balancers" has the hosts that run the balancers.',
+      'hlb finds the API servers of a cluster in the group "control_plane". The other nodes are in "workers" or in its child groups. With "lb_placement: external", the group "balancers" has the hosts that run the balancers.',
   },
   'cluster/blind-health-checks': {
     title: 'A setting would refuse the health checks of the balancers',
@@ -45,7 +45,7 @@ export const clusterCodes = {
   'cluster/misspelled-setting': {
     title: 'A variable that nothing reads has nearly the name of a setting',
     explanation:
-      'hlb would use the default of the setting, so the value would have no effect. Correct the name. If the variable is your own, give it a name that differs by more than one letter. A name that may be a word of its own, such as "db_port" beside "lb_port", is only a warning.',
+      'hlb would use the default of the setting, so the value would have no effect. Correct the name. A variable that a playbook or template of the project reads is your own, and is accepted. Give any other a name that differs by more than one letter.',
   },
   'cluster/removed-setting': {
     title: 'A variable is no longer a setting',

@@ -61,28 +61,32 @@ export const misnamedGroups = (names: Iterable<string>): readonly { readonly nam
     return meant === undefined || meant === name ? [] : [{ name, meant }];
   });
 
-export interface Resemblance {
-  readonly setting: string;
-  /** False if the name may be a word of its own, as `db_port` is beside `lb_port`. */
-  readonly isSure: boolean;
-}
+/** Names of other tools for what is only a part of a setting here, and words that operators try for one. */
+const relatedNames = byName({
+  addon_overrides: ['addons', 'upstream_dns_servers', 'coredns_config', 'corefile'],
+  encrypt_secrets: ['kube_encrypt_secret_data'],
+  kube_proxy_config: ['kube_proxy_mode'],
+  kubeadm_config: ['supplementary_addresses_in_ssl_keys', 'kube_apiserver_enable_admission_plugins'],
+  kubelet_config: ['kubelet_max_pods', 'max_pods'],
+});
 
 /** Returns the setting that a variable seems to mean. `value` is undefined if it has a template. */
-export function meantSetting(name: string, value: Json | undefined): Resemblance | undefined {
+export function meantSetting(name: string, value: Json | undefined): string | undefined {
   const names = [...settings.keys()];
   const same = names.find((one) => letters(one) === letters(name));
-  if (same !== undefined) return same === name ? undefined : { setting: same, isSure: true };
+  if (same !== undefined) return same === name ? undefined : same;
   const setting = oneSlipAway(name, names);
-  if (setting === undefined || name.replace(/_?\d+$/, '') === setting) return undefined;
-  const fits = value === undefined || settings.get(setting)?.schema.safeParse(value).success === true;
-  // `kubernetes_versions: [a, b]` is the operator's own list, and `node_label: {a: b}` is not.
-  if (name === `${setting}s` || setting === `${name}s`)
-    return fits ? { setting, isSure: value !== undefined && typeof value === 'object' } : undefined;
+  if (setting === undefined) return relatedNames.get(name);
+  if (name.replace(/_?\d+$/, '') === setting) return undefined;
+  if (value === undefined || settings.get(setting)?.schema.safeParse(value).success === true) return setting;
+  // With a value that the setting cannot have, `kubernetes_versions: [a, b]` and `db_port: {a: 1}` are the operator's own.
   const words = name.split('_');
   const changed = setting.split('_').find((word, index) => word !== words[index]) ?? '';
-  const isSure = changed.length >= 4 || sorted(name) === sorted(setting);
-  return isSure || fits ? { setting, isSure } : undefined;
+  return name !== `${setting}s` && (changed.length >= 4 || sorted(name) === sorted(setting)) ? setting : undefined;
 }
+
+/** The settings that have a meaning only on a node. */
+export const settingsOfNodes = ['node_labels', 'node_taints', 'node_ips', 'kubelet_config', 'kubelet_flags'];
 
 const letters = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
 const sorted = (name: string): string => name.split('').sort().join('');

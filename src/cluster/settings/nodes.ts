@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { filledText, labels, taint, text, textLike, texts } from './types.ts';
+import { address, filledText, ipAddresses, labels, taint, text, texts } from './types.ts';
 import { onBootstrap, setting, throughApi } from './setting.ts';
 
 export const nodes = {
   ofHost: {
-    node_address: setting(filledText.exactOptional(), {
+    node_address: setting(address.exactOptional(), {
       description:
         'The address of the Node, at which the other nodes reach it. The host must have it, and a control plane needs an IP address.',
       computedDefault: '`ansible_host`, or the name of the host',
@@ -16,14 +16,11 @@ export const nodes = {
       change: 'A node keeps the name with which it joined: remove it, and add it again.',
       refused: true,
     }),
-    node_ips: setting(
-      textLike(/^([\da-fA-F.:]+(,[\da-fA-F.:]+)?)?$/, 'addresses such as 10.0.0.11,fd00::11').default(''),
-      {
-        description:
-          'The addresses of the Node; two with a comma for IPv4 and IPv6. If empty, "node_address" if the host has it, or else the address of the default route.',
-        change: 'configure.yml restarts kubelet with the addresses. With an empty value, a node keeps its own.',
-      },
-    ),
+    node_ips: setting(ipAddresses.default(''), {
+      description:
+        'The addresses of the Node; two with a comma for IPv4 and IPv6. If empty, "node_address" if the host has it, or else the address of the default route.',
+      change: 'configure.yml restarts kubelet with the addresses. With an empty value, a node keeps its own.',
+    }),
     node_labels: setting(labels.default({}), {
       description: 'Labels of the Node.',
       change: throughApi,

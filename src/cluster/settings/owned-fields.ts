@@ -1,3 +1,4 @@
+import { hasNodeRestriction } from '../kubeadm-config/hardening.ts';
 import type { SettingPath, SettingProblem } from './problem.ts';
 import type { Flag } from './types.ts';
 import type { ClusterSettings, HostSettings } from './all.ts';
@@ -60,6 +61,7 @@ export function ownedInCluster({ kubeadm_config: config, kube_proxy_config }: Cl
     ...fields([name, 'networking'], config.networking),
     ...fields([name, 'proxy'], config.proxy),
     ...flags([name, 'apiServer', 'extraArgs'], config.apiServer?.extraArgs),
+    ...disabledNodeRestriction(config.apiServer?.extraArgs ?? []),
     ...flags([name, 'controllerManager', 'extraArgs'], config.controllerManager?.extraArgs),
     ...flags([name, 'scheduler', 'extraArgs'], config.scheduler?.extraArgs),
     ...flags([name, 'etcd', 'local', 'extraArgs'], config.etcd?.local?.extraArgs),
@@ -70,6 +72,17 @@ export function ownedInCluster({ kubeadm_config: config, kube_proxy_config }: Cl
 /** Does the same for the settings of one host. */
 export function ownedOnHost({ kubelet_config, kubelet_flags }: HostSettings): SettingProblem[] {
   return [...fields(['kubelet_config'], kubelet_config), ...flags(['kubelet_flags'], kubelet_flags)];
+}
+
+function disabledNodeRestriction(given: readonly Flag[]): SettingProblem[] {
+  return given
+    .filter(({ name, value }) => name === 'disable-admission-plugins' && hasNodeRestriction(value))
+    .map(({ name }) => ({
+      code: 'cluster/owned-field',
+      path: ['kubeadm_config', 'apiServer', 'extraArgs', name],
+      message: 'The inventory must not disable the admission plugin NodeRestriction',
+      help: 'Take it out of the list. Without it, each node can change all Nodes and pods',
+    }));
 }
 
 function fields(path: SettingPath, value: object | undefined): SettingProblem[] {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Json } from '../../core/value.ts';
 import { truthOf } from '../../python/truth.ts';
+import { releases } from '../upgrade/versions.ts';
 
 // "-e name=value" and INI inventories give every value as text, and YAML reads some texts as numbers. These types convert
 // both ways. The text of a custom error completes "Expected ...".
@@ -30,6 +31,75 @@ export function integer(min: number, max?: number) {
 }
 
 export const port = integer(1, 65535);
+
+/** A factor of time limits. A fraction is rounded up, because modules and retries count in whole numbers. */
+export const factor = z.preprocess(
+  (value) => {
+    const number = typeof value === 'string' ? Number(value) : value;
+    return typeof number === 'number' && number >= 1 ? Math.ceil(number) : value;
+  },
+  z.int('a number of at least 1').min(1, 'a number of at least 1'),
+);
+
+const [ipv4, ipv6] = [z.ipv4(), z.ipv6()];
+const fits = (type: z.ZodType, value: string): boolean => type.safeParse(value).success;
+
+export const expectedNodeName = 'lower-case letters, digits, "-" and "." in the name of a Node';
+export const expectedAddress = 'an IP address or a host name';
+
+/** A name may be any alias of ~/.ssh/config, but must not be a damaged IP address. An IPv6 address may have a zone. */
+export const isAddress = (value: string): boolean =>
+  fits(ipv4, value) ||
+  fits(ipv6, value.replace(/%[\w.-]+$/, '')) ||
+  (/^[^\s:,[\]]+$/.test(value) && !/^[\d.]+(\/|$)/.test(value));
+
+const textThat = (isValid: (value: string) => boolean, expected: string) =>
+  z.preprocess(asText, z.string().refine(isValid, expected));
+
+export const address = textThat(isAddress, expectedAddress);
+
+export const addressOrEmpty = textThat((value) => value === '' || isAddress(value), expectedAddress);
+
+export const endpointOrEmpty = textThat((value) => {
+  const [, name, bracketed, number] = /^(?:([^:]+)|\[(.+)\]):(\d+)$/.exec(value) ?? [];
+  return value === '' || (isAddress(name ?? bracketed ?? '') && port.safeParse(number).success);
+}, 'an address and a port, such as api.example.org:16443,');
+
+/** At most one value of each IP family, with a comma between them. */
+function dualStack(families: readonly z.ZodType[], expected: string) {
+  const isValid = (value: string): boolean => {
+    const all = commaSeparated(value);
+    return families.filter((family) => all.some((one) => fits(family, one))).length === all.length;
+  };
+  return z.preprocess(
+    (value) => (typeof value === 'string' ? commaSeparated(value).join(',') : asText(value)),
+    z.string().refine(isValid, expected),
+  );
+}
+
+export const ipAddresses = dualStack([ipv4, ipv6], 'an IP address, or one of each family as in 10.0.0.11,fd00::11,');
+
+/** May be empty. */
+export const ipRanges = dualStack(
+  [z.cidrv4(), z.cidrv6()],
+  'a range such as 10.244.0.0/16, or one of each family with a comma between them,',
+);
+
+/** The revision of a package, as in 1.34.3-1.1, is no part of the version. */
+export const kubernetesVersion = z.preprocess(
+  asText,
+  z
+    .string()
+    .regex(/^v?\d+\.\d+\.\d+([-+].+)?$/, { error: ({ input }) => expectedVersion(String(input)) })
+    .overwrite((version) => version.replace(/^v?/, 'v').replace(/^(v[\d.]+)-[\d.]+$/, '$1')),
+);
+
+function expectedVersion(found: string): string {
+  const release = releases.find(({ minor }) => found.replace(/^v/, '') === `1.${minor}`);
+  return release === undefined
+    ? 'a version such as v1.35.1'
+    : `a version with its patch number, such as ${release.patch},`;
+}
 
 /** A password is limited to the characters with which the redactor recognizes it in a URL. */
 export const proxyUrl = textLike(

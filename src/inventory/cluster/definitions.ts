@@ -9,6 +9,8 @@ import type { Term } from '../../vars/term.ts';
 export interface Definition {
   readonly term: Term;
   readonly value: Value;
+  /** The parts that could not be evaluated. In `value`, each is an empty text. */
+  readonly unknown: readonly SettingPath[];
 }
 
 /** The definitions of each setting that a host has, weakest first. */

@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterModel, NodeModel } from '../../cluster/settings/model.ts';
 import { ownedInCluster, ownedOnHost } from '../../cluster/settings/owned-fields.ts';
@@ -13,19 +13,18 @@ import {
   nodeModel,
   nodeNameOf,
 } from '../../cluster/settings/topology.ts';
+import { factor } from '../../cluster/settings/types.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { addTo } from '../../core/lists-by-key.ts';
-import { once, perObject } from '../../core/memo.ts';
-import { isMapping } from '../../core/value.ts';
 import type { Request } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import { constantOf } from '../../vars/constant.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term, Variable, Variables } from '../../vars/term.ts';
-import { inventoryFile, inventoryScope, layersOutsidePlays, type Surroundings } from '../host-scope.ts';
+import type { Term, Variables } from '../../vars/term.ts';
+import { inventoryFile, layersOutsidePlays, type Surroundings } from '../host-scope.ts';
 import type { Inventory } from '../model.ts';
 import { groupNames, hostsOf } from '../relations.ts';
-import { type Definition, type Definitions, mergedValues, placeOf, placesOf } from './definitions.ts';
+import { isCertain, isUnknown } from './certainty.ts';
+import { type Definitions, mergedValues, placeOf, placesOf } from './definitions.ts';
+import { evaluator, type Findings, type Origin, settingsIn } from './evaluator.ts';
+import { unquotedTexts } from './unquoted.ts';
 
 /** A model with what is wrong or missing in it. A setting that could not be read has its default. */
 export interface Reading<Model> {
@@ -36,78 +35,89 @@ export interface Reading<Model> {
 }
 
 export interface ClusterReading extends Reading<ClusterModel> {
+  readonly origin: Origin;
   /** The definitions of the settings of the whole cluster. */
   readonly definitions: Definitions;
   /** Reads a host, which may be outside the cluster. */
   readonly node: (name: string, around: Surroundings) => Reading<NodeModel>;
 }
 
-interface Findings {
-  readonly diagnostics: Diagnostic[];
-  readonly requests: Request[];
-}
-
 /** Reads the settings from the inventory and `-e`, with one pass over the hosts of the cluster. */
-export function readCluster(inventory: Inventory, around: Surroundings): ClusterReading {
+export function readCluster(inventory: Inventory, around: Surroundings, isPartial = false): ClusterReading {
+  const { controlPlane, workers: ofWorkers, balancers: ofBalancers } = clusterGroups;
+  // Any name that is no host has the variables of the group "all".
+  const [first = 'all', ...others] = new Set(
+    [controlPlane, ofWorkers, ofBalancers].flatMap((name) => hostsOf(inventory, name)),
+  );
+  // The file that lists the first host, so that "-i FOLDER" and "-i FOLDER/hosts.yml" mean the same files and snapshots.
+  const file = resolve(
+    around.workingDirectory,
+    evaluator({ inventory, around, folder: '.', isPartial }, first).text('inventory_file') ??
+      inventoryFile(inventory, around.workingDirectory) ??
+      'inventory',
+  );
+  const origin: Origin = { inventory, around, folder: dirname(file), isPartial };
   const found: Findings = { diagnostics: [], requests: [] };
   const hosts = new Map<string, DescribedHost>();
   const group = (name: string): readonly DescribedHost[] =>
     hostsOf(inventory, name).map((one) => {
-      const host = hosts.get(one) ?? readHost(inventory, one, around, found);
+      const host = hosts.get(one) ?? readHost(origin, one, found);
       hosts.set(one, host);
       return host;
     });
-  const controlPlanes = group(clusterGroups.controlPlane);
-  const workers = group(clusterGroups.workers);
-  const balancers = group(clusterGroups.balancers);
-  // Any name that is no host has the variables of the group "all".
-  const [first = 'all', ...others] = hosts.keys();
-  const definitionsOn = (host: string) => evaluator(inventory, host, around, found).definitions(false);
+  const controlPlanes = group(controlPlane);
+  const workers = group(ofWorkers);
+  const balancers = group(ofBalancers);
+  const definitionsOn = (host: string) => evaluator(origin, host, found).definitions(false);
   const definitions = definitionsOn(first);
   const parsed = parseSettings(ClusterSettings, mergedValues(definitions));
   report(found, definitions, [...parsed.problems, ...ownedInCluster(parsed.value)]);
+  found.diagnostics.push(...unquotedTexts(definitions));
   const written = layersOutsidePlays(inventory, first, around.extra).flatMap(settingsIn);
   const terms = new Set(written.map(({ term }) => term));
   for (const [index, name] of others.entries()) {
     const other = { name, definitions: definitionsOn(name), isControlPlane: index + 1 < controlPlanes.length };
-    if (found.requests.length === 0) found.diagnostics.push(...differences({ name: first, definitions, terms }, other));
+    found.diagnostics.push(...differences({ name: first, definitions, terms }, other));
   }
   const model = clusterModel({
     settings: parsed.value,
     places: placesOf(definitions, ['kubeadm_config', 'kube_proxy_config']),
-    // The file that lists the first host, so that "-i FOLDER" and "-i FOLDER/hosts.yml" mean the same files and snapshots.
-    inventoryFile: resolve(
-      around.workingDirectory,
-      evaluator(inventory, first, around, found).text('inventory_file') ??
-        inventoryFile(inventory, around.workingDirectory) ??
-        'inventory',
-    ),
+    inventoryFile: file,
     controlPlanes,
     workers,
     balancers,
   });
-  // A setting that could not be read has its default, which may conflict with the others.
-  if (found.diagnostics.length === 0 && found.requests.length === 0)
-    report(found, definitions, [...settingConflicts(model), ...sharedNodes([...controlPlanes, ...workers])]);
+  const conflicts = [...settingConflicts(model), ...sharedNodes([...controlPlanes, ...workers])];
+  // A wrong setting has its default, which may conflict with the others.
+  if (found.diagnostics.every(isOfClosedVault))
+    report(
+      found,
+      definitions,
+      conflicts.filter((one) => isCertain(one, definitions, isPartial)),
+    );
   return {
     model,
+    origin,
     definitions,
     diagnostics: onePerPlace(found.diagnostics),
     requests: found.requests,
     node: (name, now) => {
       const own: Findings = { diagnostics: [], requests: [] };
-      return { model: nodeModel(model, hosts.get(name) ?? readHost(inventory, name, now, own)), ...own };
+      return { model: nodeModel(model, hosts.get(name) ?? readHost({ ...origin, around: now }, name, own)), ...own };
     },
   };
 }
+
+/** Reports whether a setting could not be evaluated only because it needs a vault that is not open. */
+export const isOfClosedVault = ({ code }: Diagnostic): boolean => code === 'vars/vault-locked';
 
 /** Reads `timeout_factor` before a run begins, when no lookup has an answer. `readCluster` reports a wrong value. */
 export function timeoutFactorOf(inventory: Inventory, extra: Variables): number {
   const [first] = hostsOf(inventory, clusterGroups.controlPlane);
   if (first === undefined) return 1;
   const around = { extra, workingDirectory: '.', answer: () => undefined, now: () => 0, random: () => 0 };
-  const text = evaluator(inventory, first, around, { diagnostics: [], requests: [] }).text('timeout_factor');
-  return Math.max(1, Number(text) || 1);
+  const text = evaluator({ inventory, around, folder: '.', isPartial: false }, first).text('timeout_factor');
+  return factor.safeParse(text).data ?? 1;
 }
 
 /** One of these hosts would get the certificate of the other's Node. */
@@ -126,11 +136,12 @@ function sharedNodes(hosts: readonly DescribedHost[]): readonly SettingProblem[]
 
 const Allow = HostSettings.pick({ allow: true });
 
-function readHost(inventory: Inventory, name: string, around: Surroundings, found: Findings): DescribedHost {
-  const evaluate = evaluator(inventory, name, around, found);
+function readHost(origin: Origin, name: string, found: Findings): DescribedHost {
+  const evaluate = evaluator(origin, name, found);
   const definitions = evaluate.definitions(true);
   const { value, problems } = parseSettings(HostSettings, mergedValues(definitions));
   report(found, definitions, [...problems, ...ownedOnHost(value)]);
+  found.diagnostics.push(...unquotedTexts(definitions));
   const allow = evaluate.every('allow').flatMap((definition) => {
     const alone = new Map([['allow', [definition]]]);
     const parsed = parseSettings(Allow, mergedValues(alone));
@@ -139,7 +150,7 @@ function readHost(inventory: Inventory, name: string, around: Surroundings, foun
   });
   return {
     name,
-    groups: groupNames(inventory, name),
+    groups: groupNames(origin.inventory, name),
     ansibleHost:
       value.node_address === undefined
         ? (evaluate.text('ansible_host') ?? evaluate.text('ansible_ssh_host'))
@@ -147,66 +158,6 @@ function readHost(inventory: Inventory, name: string, around: Surroundings, foun
     settings: { ...value, allow },
     places: placesOf(definitions, ['kubelet_config', 'kubelet_flags']),
   };
-}
-
-const termsOf = ({ term, replaces }: Variable): readonly Term[] => [...(replaces ? termsOf(replaces) : []), term];
-
-/** All hosts of a group share its layers, which may hold thousands of other variables. */
-const settingsIn = perObject((layer: Variables) =>
-  [...layer].flatMap(([name, variable]) => {
-    const setting = settings.get(name);
-    return setting === undefined ? [] : termsOf(variable).map((term) => ({ setting, term }));
-  }),
-);
-
-function evaluator(inventory: Inventory, host: string, around: Surroundings, found: Findings) {
-  const layers = layersOutsidePlays(inventory, host, around.extra);
-  const scope = once(() => inventoryScope(inventory, host, around));
-  const evaluate = (name: string, term: Term): Definition | undefined => {
-    const constant = constantOf(term);
-    if (constant !== undefined) return { term, value: constant };
-    const outcome = evaluateTerm(term, scope());
-    if (outcome.kind === 'value') return { term, value: outcome.value };
-    if (outcome.kind === 'needs') found.requests.push(...outcome.requests);
-    else
-      found.diagnostics.push({
-        code: 'cluster/bad-value',
-        severity: 'error',
-        message: `Cannot evaluate "${name}" of the host "${host}": ${outcome.error.message}`,
-        at: outcome.error.at,
-        help: 'A setting may use the inventory, -e and lookups, but no facts and no variables of plays',
-      });
-    return undefined;
-  };
-  return {
-    definitions: (perHost: boolean): Definitions => {
-      const terms = new Map<string, Term[]>();
-      for (const { setting, term } of layers.flatMap(settingsIn))
-        if (setting.perHost === perHost) addTo(terms, setting.name, term);
-      return new Map([...terms].map(([name, all]) => [name, effective(all, (term) => evaluate(name, term))]));
-    },
-    every: (name: string): readonly Definition[] =>
-      layers
-        .flatMap(settingsIn)
-        .flatMap(({ setting, term }) => (setting.name === name ? (evaluate(name, term) ?? []) : [])),
-    text: (name: string): string | undefined => {
-      const term = layers.findLast((layer) => layer.has(name))?.get(name)?.term;
-      const value = term === undefined ? undefined : evaluate(name, term)?.value;
-      return value === undefined || value === null ? undefined : toText(value);
-    },
-  };
-}
-
-/** Evaluates from the strongest definition down to the first that is no mapping, which hides all weaker ones. */
-function effective(terms: readonly Term[], evaluate: (term: Term) => Definition | undefined): readonly Definition[] {
-  const definitions: Definition[] = [];
-  for (const term of terms.toReversed()) {
-    const definition = evaluate(term);
-    if (definition === undefined) break;
-    definitions.unshift(definition);
-    if (!isMapping(definition.value)) break;
-  }
-  return definitions;
 }
 
 interface OnHost {
@@ -225,6 +176,7 @@ function differences(
 ): readonly Diagnostic[] {
   const names = new Set([...(other.isControlPlane ? first.definitions.keys() : []), ...other.definitions.keys()]);
   return [...names].flatMap((name): Diagnostic[] => {
+    if (isUnknown(first.definitions, [name]) || isUnknown(other.definitions, [name])) return [];
     const [ours = [], theirs = []] = [first.definitions.get(name), other.definitions.get(name)];
     const own = theirs.findLast(({ term, value }) => {
       const known = ours.find((one) => one.term === term);
@@ -251,7 +203,8 @@ function valueOn({ definitions }: OnHost, name: string): unknown {
 }
 
 function report(found: Findings, definitions: Definitions, problems: readonly SettingProblem[]): void {
-  found.diagnostics.push(...problems.map((problem) => diagnosticOf(problem, definitions)));
+  const known = problems.filter(({ path }) => !isUnknown(definitions, path));
+  found.diagnostics.push(...known.map((problem) => diagnosticOf(problem, definitions)));
 }
 
 /** Gives a problem its place in the inventory. */
@@ -263,7 +216,7 @@ export function diagnosticOf({ code, path, message, help }: SettingProblem, defi
 }
 
 /** A mistake in the variables of a group is found on each of its hosts. */
-function onePerPlace(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+export function onePerPlace(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const first = new Map<string, Diagnostic>();
   for (const one of diagnostics) {
     const key = one.at === undefined ? one.message : `${one.code} ${one.at.source.path} ${one.at.start}`;

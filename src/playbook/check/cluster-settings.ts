@@ -2,14 +2,26 @@ import { resolve } from 'node:path';
 import { exposedSecrets } from '../../cluster/settings/exposed-secrets.ts';
 import { missingHosts } from '../../cluster/settings/conflicts.ts';
 import { authorityProblems, fileProblems } from '../../cluster/settings/files.ts';
-import { foreignNames, meantSetting, misnamedGroups, removedSettings } from '../../cluster/settings/names.ts';
+import { missingFiles } from '../../cluster/settings/missing-files.ts';
+import {
+  foreignNames,
+  meantSetting,
+  misnamedGroups,
+  removedSettings,
+  settingsOfNodes,
+} from '../../cluster/settings/names.ts';
 import { settings } from '../../cluster/settings/all.ts';
 import { clusterGroups } from '../../cluster/settings/topology.ts';
+import type { Diagnostic } from '../../core/diagnostic.ts';
+import { perKey } from '../../core/memo.ts';
 import type { Location } from '../../core/source.ts';
 import { toJson } from '../../core/value.ts';
-import { diagnosticOf, readCluster } from '../../inventory/cluster/read-cluster.ts';
+import { isCertain } from '../../inventory/cluster/certainty.ts';
+import { hostProblems } from '../../inventory/cluster/host-addresses.ts';
+import { diagnosticOf, isOfClosedVault, onePerPlace, readCluster } from '../../inventory/cluster/read-cluster.ts';
 import type { Surroundings } from '../../inventory/host-scope.ts';
 import { layersOutsidePlays } from '../../inventory/host-scope.ts';
+import { hostLayers } from '../../inventory/layers.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { groupNames, hostsOf } from '../../inventory/relations.ts';
 import { constantOf } from '../../vars/constant.ts';
@@ -19,6 +31,7 @@ import { formulasOf, readsOfTask } from '../evaluated.ts';
 import { tasksOf } from '../load-include.ts';
 import type { Loading } from '../loading.ts';
 import { placeOfKey, placeOfRegister } from './name-place.ts';
+import { answersBeforeRun } from './setting-lookups.ts';
 import { everyLayer } from './sources.ts';
 import { createExpander, tasksBelow } from './walk.ts';
 import { type PlayScope, readsModel, type World } from './world.ts';
@@ -32,7 +45,7 @@ export function checkClusterSettings(
   scopes: readonly PlayScope[],
   texts: ReadonlyMap<string, string>,
 ): ReadonlySet<string> {
-  const { inventory, extraVars = new Map() } = world.loading.options;
+  const { partialInventory, inventory = partialInventory, extraVars = new Map() } = world.loading.options;
   const first = scopes.find(readsModel);
   if (inventory === undefined) return new Set();
   const groups = new Set([...inventory.groups.keys()].filter((name) => hostsOf(inventory, name).length > 0));
@@ -50,37 +63,42 @@ export function checkClusterSettings(
       help: `Rename the group to "${meant}". If its hosts are not nodes of this cluster, give it a different name`,
     })),
   );
-  checkValues(world, inventory, extraVars, first?.mayHaveMoreHosts === true);
+  checkValues(world, inventory, extraVars, first);
   return new Set([...settings.keys(), ...checkNames(world.loading, inventory, extraVars, scopes, texts)]);
 }
 
 const isOutside = (inventory: Inventory, host: string): boolean =>
   !Object.values(clusterGroups).some((group) => groupNames(inventory, host).includes(group));
 
-function checkValues(world: World, inventory: Inventory, extra: Variables, mayGrow: boolean): void {
+function checkValues(world: World, inventory: Inventory, extra: Variables, first: PlayScope | undefined): void {
   const { options, report } = world.loading;
-  // Other lookups may run commands, so the run checks the settings that use them.
   const around: Surroundings = {
     extra,
     workingDirectory: resolve('.'),
-    answer: (request) => {
-      const text = request.kind === 'env' ? options.env?.(request.name) : undefined;
-      return text === undefined ? undefined : { kind: 'text', text };
-    },
+    // An operation reads the settings before its first task could write a file.
+    answer: answersBeforeRun(options, world.writesHere && first?.play.operation === undefined),
     now: () => 0,
     random: () => 0,
   };
-  const { model, node, diagnostics, definitions, requests } = readCluster(inventory, around);
-  const nodes = [...model.control_planes.map(({ name }) => name), ...model.workers].map(
-    (name) => node(name, around).model,
-  );
-  const isKnown = !mayGrow && requests.length === 0 && diagnostics.length === 0;
+  const isPartial = inventory === options.partialInventory;
+  const { model, node, origin, diagnostics: all, definitions } = readCluster(inventory, around, isPartial);
+  // The inventory has reported each closed vault.
+  const diagnostics = all.filter((one) => !isOfClosedVault(one));
+  const modelsOf = (names: readonly string[]) => names.map((name) => node(name, around).model);
+  const nodes = modelsOf([...model.control_planes.map(({ name }) => name), ...model.workers]);
+  const hasAllHosts = first?.mayHaveMoreHosts !== true && !isPartial && diagnostics.length === 0;
   const problems = [
-    ...(isKnown ? missingHosts(model) : []),
+    ...(hasAllHosts ? missingHosts(model).filter((one) => isCertain(one, definitions, false)) : []),
     ...fileProblems(model, options),
     ...authorityProblems(model, nodes, options),
+    // A missing file must not stop an operation that does not read it, such as a restore.
+    ...(options.isCheck === true ? missingFiles(model, nodes, options.exists) : []),
   ];
-  report.add([...diagnostics, ...problems.map((problem) => diagnosticOf(problem, definitions))]);
+  report.add([
+    ...diagnostics,
+    ...onePerPlace(hostProblems(origin, [...nodes, ...modelsOf(model.balancer_hosts)])),
+    ...problems.map((problem) => diagnosticOf(problem, definitions)),
+  ]);
   const exposed = options.hasSecret === undefined ? [] : exposedSecrets(model, nodes, options.hasSecret);
   report.add(exposed.map((problem) => ({ ...diagnosticOf(problem, definitions), severity: 'warning' })));
   for (const path of new Set(nodes.flatMap((one) => [one.before_node, one.after_node])))
@@ -99,15 +117,19 @@ function checkHook({ loading, hookInclude }: World, path: string): void {
 
 /** Reports variables of the cluster's hosts that nothing reads and that look like settings. Returns their names. */
 function checkNames(
-  { report }: Loading,
+  { report, options }: Loading,
   inventory: Inventory,
   extra: Variables,
   scopes: readonly PlayScope[],
   texts: ReadonlyMap<string, string>,
 ): readonly string[] {
-  const hosts = Object.values(clusterGroups).flatMap((group) => hostsOf(inventory, group));
+  const hosts = ['all', ...Object.values(clusterGroups).flatMap((group) => hostsOf(inventory, group))];
   const layers = new Set(hosts.flatMap((host) => layersOutsidePlays(inventory, host, extra)));
   const terms = new Map([...layers].flatMap((layer) => [...layer].map(([name, { term }]) => [name, term] as const)));
+  const isReadInProject = perKey((name: string) =>
+    (options.projectTexts?.() ?? []).some((text) => readsName(text, name)),
+  );
+  report.add(onePerPlace(ignoredHosts(inventory, layers, isReadInProject)));
   const reported: string[] = [];
   for (const [name, term] of terms) {
     const value = constantOf(term);
@@ -123,14 +145,52 @@ function checkNames(
     else if (isForeign) {
       const help = `In hlb, this setting is "${foreign}". If other tools read "${name}", set both`;
       report.error('cluster/misspelled-setting', at, `hlb does not read "${name}"`, help);
-    } else if (meant !== undefined && ![...texts.values()].some((text) => hasWord(text, name))) {
-      const message = `Nothing reads the variable "${name}", and a setting has nearly the same name`;
-      const help = `Did you mean "${meant.setting}"? If the variable is your own, give it another name`;
-      report[meant.isSure ? 'error' : 'warning']('cluster/misspelled-setting', at, message, help);
+    } else if (
+      meant !== undefined &&
+      ![...texts.values()].some((text) => readsName(text, name)) &&
+      !isReadInProject(name)
+    ) {
+      const message = `Nothing reads the variable "${name}", which resembles a setting`;
+      const help = `Did you mean "${meant}"? If the variable is your own, give it another name`;
+      report.error('cluster/misspelled-setting', at, message, help);
     } else continue;
     reported.push(name);
   }
   return reported;
+}
+
+/** Reports whether a playbook or template has a name anywhere else than in a comment or in its own definition. */
+const readsName = (text: string, name: string): boolean =>
+  text.includes(name) &&
+  text
+    .replaceAll(/^[ \t]*#[^{\n]*$|\b\w+["']?(:(?!\S)|=(?!=))/gm, '')
+    .split(/\W+/)
+    .includes(name);
+
+/** Finds hosts outside the cluster with settings of a node that no host of the cluster shares. */
+function ignoredHosts(
+  inventory: Inventory,
+  ofCluster: ReadonlySet<Variables>,
+  isOwnVariable: (name: string) => boolean,
+): readonly Diagnostic[] {
+  const outside = [...inventory.hosts.keys()].filter((host) => isOutside(inventory, host));
+  return outside.flatMap((host) => {
+    const layers = hostLayers(inventory, host).filter((layer) => !ofCluster.has(layer));
+    const name = settingsOfNodes.find((one) => layers.some((layer) => layer.has(one)) && !isOwnVariable(one));
+    const at = layers.flatMap((layer) => layer.get(name ?? '')?.term.at ?? []).at(-1);
+    if (name === undefined || at === undefined) return [];
+    const { workers } = clusterGroups;
+    const group = inventory.hosts.get(host)?.groups.find((one) => one !== 'all' && one !== 'ungrouped');
+    const cause = group === undefined ? 'it is in no group' : `its group "${group}" is no child of "${workers}"`;
+    const remedy = group === undefined ? `the host in "${workers}"` : `"${group}" under the children of "${workers}"`;
+    return {
+      code: 'cluster/missing-hosts',
+      severity: 'error',
+      message: `The host "${host}" has "${name}", but ${cause}, so it would not become a node`,
+      at: placeOfName(name, at),
+      help: `List ${remedy}. If the host is no node of this cluster, remove "${name}"`,
+    } as const;
+  });
 }
 
 /** A template may also read a name through `hostvars`, so its text is searched. */

@@ -8,7 +8,11 @@ const balancers = ['w1', 'w2'];
 /** Two hosts balance for all; every client goes to the first of them. */
 export function onBalancerHosts(stage: Stage): void {
   beforeAll(async () => {
-    stage.rig.vary({ lb_placement: 'external' }, { balancers: { hosts: { w1: {}, w2: {} } } });
+    const first = stage.rig.lab.hosts.find((host) => host.name === 'w1')?.address ?? '';
+    stage.rig.vary(
+      { lb_placement: 'external', control_plane_endpoint: `${first}:16443` },
+      { balancers: { hosts: { w1: {}, w2: {} } } },
+    );
     const made = await stage.rig.play('external.yml', stage.inventory(stage.listed), {
       args: ['-e', 'balancer_min_up=0'],
     });

@@ -36,7 +36,6 @@ describe('The topology', () => {
 
   it.each([
     ['lb_placement: service, lb_port: 17443', '127.0.0.1:17443', ['CP1', 'cp2', 'w1', 'w2']],
-    ['lb_placement: external', '[fd00::31]:16443', ['lb1', 'lb2']],
     ['lb_placement: external, control_plane_endpoint: "api.example.org:443"', 'api.example.org:443', ['lb1', 'lb2']],
     ['lb_placement: kube_vip, vip_address: 192.0.2.10', '192.0.2.10:6443', []],
     ['lb_placement: kube_vip, vip_address: 192.0.2.10, vip_name: api', 'api:6443', []],
@@ -44,10 +43,35 @@ describe('The topology', () => {
     expect((await withSettings(settings, balancers)).cluster).toMatchObject({ endpoint, balancer_hosts });
   });
 
+  it('has the endpoint of the only external balancer', async () => {
+    const { cluster } = await withSettings('lb_placement: external', balancers.replace(', lb2: ', ''));
+    expect(cluster.endpoint).toBe('[fd00::31]:16443');
+  });
+
+  it.each([
+    ['kubernetes_version: 1.34.3-1.1', { kubernetes_version: 'v1.34.3' }],
+    ['kubernetes_version: v1.35.0-rc.1', { kubernetes_version: 'v1.35.0-rc.1' }],
+    ['pod_subnet: "10.244.0.0/16, fd00:10::/56"', { pod_subnet: '10.244.0.0/16,fd00:10::/56' }],
+    ['timeout_factor: 1.5', { timeout_factor: 2 }],
+  ])('understands %s', async (settings, expected) => {
+    expect((await withSettings(settings, '')).cluster).toMatchObject(expected);
+  });
+
+  it('adds up "allow" and merges mappings from several inventory files', async () => {
+    const file = (code: string, label: string): string =>
+      `control_plane: {vars: {allow: [${code}]}, hosts: {cp1: {node_labels: {${label}: a}}}}`;
+    const files = { 'a.yml': file('api/downtime', 'one'), 'b.yml': file('drift/settings', 'two') };
+    const { inventory } = await load(files, { sources: Object.keys(files) });
+    expect(readCluster(inventory, nothingAround).node('cp1', nothingAround).model).toMatchObject({
+      allow: ['api/downtime', 'drift/settings'],
+      node_labels: { one: 'a', two: 'a' },
+    });
+  });
+
   it('lets a balancer listen on the loopback address, unless it serves other hosts', async () => {
     const own = await withSettings('lb_placement: service', balancers);
     expect(own.node('w1').balancer_address).toBe('127.0.0.1');
-    const { node } = await withSettings('lb_placement: external', balancers);
+    const { node } = await withSettings('lb_placement: external, control_plane_endpoint: "api:443"', balancers);
     expect([node('lb1').balancer_address, node('lb2').balancer_address]).toEqual(['::', '0.0.0.0']);
   });
 

@@ -5,7 +5,7 @@ import { ranHere } from '../../rig/hlb-here.ts';
 const files = {
   'cluster.yml': `control_plane:
   hosts: {cp1: {ansible_host: 192.0.2.11}, cp2: {ansible_host: 192.0.2.12}, cp3: {ansible_host: 192.0.2.13}}
-workers: {hosts: {w1: {ansible_host: 192.0.2.21}}}`,
+workers: {hosts: {w1: {ansible_host: 192.0.2.29}}}`,
   // hlb checks the settings only for a playbook that reads them.
   'settings.yml': '[{hosts: all, tasks: [debug: {var: hlb_cluster}, debug: {var: hlb_node}]}]',
 };

@@ -45,7 +45,30 @@ const one = (text: string) => [expect.stringContaining(text)];
 describe('hlb check refuses', () => {
   it.each([
     ['lb_port: high', '1:10 error cluster/bad-value: Expected an integer from 1 to 65535 in "lb_port", found "high"'],
-    ['kubernetes_version: 1.35', 'Expected a version such as v1.35.1 in "kubernetes_version", found "1.35"'],
+    ['kubernetes_version: v1.36', 'such as v1.36.3, in "kubernetes_version", found "v1.36"'],
+    ['kubernetes_version: latest', 'Expected a version such as v1.35.1 in "kubernetes_version"'],
+    ['node_labels: {ver: 1.10}', '1:20 error cluster/bad-value: Expected a text in "node_labels.ver", found 1.10'],
+    ['kubelet_flags: {version: 2.0}', 'Write "2.0" in quotes'],
+    ['pod_subnet: 10.244.0.0/61', '1:13 error cluster/bad-value: Expected a range'],
+    ['pod_subnet: 10.244.0.0/16,10.245.0.0/16', 'Expected a range'],
+    ['service_subnet: 10.96.0/12', 'Expected a range'],
+    ['node_ips: 10.0.0.311', 'Expected an IP address'],
+    ['node_address: 192.0.2.11/24', 'Expected an IP address or a host name'],
+    ['vip_address: "192.0.2.10:6443"', 'Expected an IP address or a host name'],
+    ['control_plane_endpoint: https://api.example.org:6443', 'Expected an address and a port'],
+    ['control_plane_endpoint: api.example.org:66443', 'Expected an address and a port'],
+    ['timeout_factor: 0.5', 'Expected a number of at least 1'],
+    ['encrypt_secret: true', '1:1 error cluster/misspelled-setting'],
+    ['backup_recipient: me', '1:1 error cluster/misspelled-setting'],
+    ['addons: {}', 'Did you mean "addon_overrides"?'],
+    ['upstream_dns_servers: [192.0.2.53]', 'Did you mean "addon_overrides"?'],
+    [
+      'kubeadm_config: {apiServer: {extraArgs: {disable-admission-plugins: "PodSecurity,NodeRestriction"}}}',
+      '1:42 error cluster/owned-field: The inventory must not disable the admission plugin NodeRestriction',
+    ],
+    [`cluster_name: "{{ lookup('file', 'name') }}"`, 'Cannot find "name"'],
+    [`cluster_name: "{{ lookup('template', 'name.j2') }}"`, 'Cannot find "name.j2"'],
+    [`lb_placement: kube_vip\ncluster_name: "{{ lookup('pipe', 'false') }}"`, '"vip_address" is not set'],
     ['lb_placement: servce', 'found "servce". Did you mean "service"?'],
     ['kubelet_config: [a]', 'Expected a mapping in "kubelet_config", found ["a"]'],
     ['node_taints: [{key: a}]', '1:15 error cluster/bad-value: Expected one of "NoSchedule"'],
@@ -107,6 +130,29 @@ describe('hlb check refuses', () => {
     expect(await inAll(`control_plane_files: [pki/keys]\n${more}`, { 'pki/keys': text })).toEqual(
       one('Take it out of the list and out of git'),
     );
+  });
+
+  it.each([
+    ['cp1 ansible_host=192.0.2.11/24', '2:18 error cluster/bad-value: Expected an IP address or a host name'],
+    ['cp1 ansible_host="192.0.2.11 "', 'found "192.0.2.11 "'],
+    ['cp1 ansible_host=192.0.2.311 node_address=10.0.0.11', 'found "192.0.2.311"'],
+    ['cp1 ansible_host=192.0.2.11:2222', 'Set "ansible_host" to 192.0.2.11 and "ansible_port" to 2222'],
+    ['192.0.2.311', '2:1 error cluster/bad-value'],
+    ['cp1 ansible_host=192.0.2.11\ncp2 ansible_host=192.0.2.11', '3:18 error cluster/conflict: "cp1" and "cp2"'],
+    ['cp1 ansible_host=192.0.2.11\ncp2 node_address=192.0.2.11', '"cp1" and "cp2" have the same address'],
+    ['cp1 ansible_host=192.0.2.11\ncp1 ansible_host=192.0.2.12', '3:18 error inventory/two-addresses'],
+    ['cp_1', '2:1 error cluster/bad-value: Expected lower-case letters'],
+    ['cp1 cluster_name=1.10', 'Write "1.10" in quotes'],
+    ["cp1\n[gpu]\ng1 node_labels=\"{'a':'b'}\"", 'The host "g1" has "node_labels", but its group "gpu" is no child'],
+    ['cp1\n[balancers]\nlb1\nlb2\n[all:vars]\nlb_placement=external', 'the endpoint that the cluster has, lb1:16443'],
+  ])('the hosts %s', async (text, expected) => {
+    expect(await check({ hosts: `[control_plane]\n${text}\n` })).toEqual(one(expected));
+  });
+
+  it('a wrong value in a file that a setting looks up', async () => {
+    const files = { 'files/port': 'high', 'port.j2': '{{ nothing }}' };
+    expect(await inAll(`lb_port: "{{ lookup('file', 'port') }}"`, files)).toEqual(one('found "high"'));
+    expect(await inAll(`lb_port: "{{ lookup('template', 'port.j2') }}"`, files)).toEqual(one('nothing'));
   });
 
   it('a patch that kubeadm would skip', async () => {
@@ -191,7 +237,21 @@ describe('hlb check accepts', () => {
     const own = 'kubernetes_versions: [a]\nnode_ips2: a\nlb_prot: 1\nb: "{{ lb_prot }}"\ndb_port: {a: 1}\nnode_nme: a';
     const site = play('  vars: {api_port: 1}\n', '    - debug: {msg: "{{ node_nme }} {{ api_port }}"}\n');
     expect(await inAll(own, { 'site.yml': site })).toEqual([]);
-    expect(await inAll('db_port: 5432')).toEqual(one('warning cluster/misspelled-setting'));
+  });
+
+  it('numbers whose notation does not matter', async () => {
+    const text =
+      'timeout_factor: 1.50\nkubelet_config: {memoryThrottlingFactor: 0.90}\nkubelet_flags: {a: 1.5, b: True}';
+    expect(await inAll(text)).toEqual([]);
+  });
+
+  it('hosts behind one address with different ports, and settings that reach other hosts through a shared group', async () => {
+    const hosts = [
+      '[control_plane]\ncp_1 node_name=cp1 ansible_host=fe80::1%eth0 node_address=fd00::11',
+      '[workers]\nw1 ansible_host=gate.example.org ansible_port=2201\nw2 ansible_host=gate.example.org ansible_port=2202',
+      `[zone]\nw1\nbastion\n[zone:vars]\nnode_labels={'zone':'a'}`,
+    ];
+    expect(await check({ hosts: hosts.join('\n') })).toEqual([]);
   });
 
   it('a setting that only a run can look up', async () => {

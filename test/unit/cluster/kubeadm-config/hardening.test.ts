@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { withoutProfiling } from '../../../../src/cluster/kubeadm-config/hardening.ts';
+import { clusterConfiguration } from '../../../../src/cluster/kubeadm-config/documents.ts';
+import { modelOf } from '../described.ts';
+import { inventoryWith } from './inventories.ts';
 import { noFile, onNode, type Situation } from './recorded.ts';
 
 const on = (situation: Omit<Situation, 'version'>, params: object = { state: 'compared' }) =>
@@ -36,6 +39,36 @@ describe('Profiling', () => {
       expect(reasons.join().includes('optional: kube-apiserver serves profiles')).toBe(!accept_downtime);
     },
   );
+});
+
+describe('NodeRestriction', () => {
+  const name = 'enable-admission-plugins';
+  const enabling = (value: string) => ({ kubeadm_config: { apiServer: { extraArgs: { [name]: value } } } });
+
+  it.each([
+    ['is added to the list of a new cluster', 'Priority', undefined, 'NodeRestriction,Priority'],
+    ['is not added twice', 'Priority,NodeRestriction', undefined, 'Priority,NodeRestriction'],
+    ['stays when a list first replaces that of kubeadm', 'Priority', 'NodeRestriction', 'NodeRestriction,Priority'],
+    ['stays once hlb has added it', 'Priority', 'NodeRestriction,Priority', 'NodeRestriction,Priority'],
+    ['is no reason to restart an API server that lacks it', 'Priority', 'Priority', 'Priority'],
+    ['comes with the next change of the list', 'Priority', 'AlwaysPullImages', 'NodeRestriction,Priority'],
+  ])('%s', async (_, given, running, value) => {
+    const { cluster } = await modelOf(inventoryWith(enabling(given)));
+    const apiServerFlags = running === undefined ? undefined : [{ name, value: running }];
+    const situation = { version: 'v1.34.3', endpoint: undefined, files: [], hasEncryptionFile: false, apiServerFlags };
+    expect(clusterConfiguration(cluster, situation)).toMatchObject({
+      apiServer: { extraArgs: expect.arrayContaining([{ name, value }]) },
+    });
+  });
+
+  it.each([
+    ['Priority', true],
+    ['NodeRestriction,Priority', false],
+  ])('is offered to an API server that runs with %s: %s', async (running, isOffered) => {
+    const edit = ['kube-apiserver.yaml', `${name}=NodeRestriction`, `${name}=${running}`] as const;
+    const { reasons } = await on({ edit, vars: enabling('Priority') });
+    expect(reasons.join().includes('optional: kube-apiserver runs without the admission plugin')).toBe(isOffered);
+  });
 });
 
 describe('The unit of kubelet', () => {
