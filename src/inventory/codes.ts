@@ -74,6 +74,11 @@ export const inventoryCodes = {
     explanation:
       'Below [group] each line is a host and then variables as name=value. A value with spaces is in quotes, and "#" begins a comment anywhere outside of quotes. Below [group:vars] each line is one name=value, below [group:children] the name of a group.',
   },
+  'inventory/two-addresses': {
+    title: 'A file gives one host two different addresses',
+    explanation:
+      'Entries with the same name describe one host, so one of the two machines would be left out. Give each machine its own name. To list a host in several groups, give its address only once.',
+  },
   'inventory/name-clash': {
     title: 'A host and a group have the same name',
     explanation:

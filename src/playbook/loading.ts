@@ -24,6 +24,12 @@ export interface LoadOptions extends Files {
   readonly inventory?: Inventory;
   /** True if the hosts were named on the command line: an unknown name is an error then. */
   readonly needsHosts?: boolean;
+  /** With `--untrusted`: what is known of an inventory with encrypted files or programs. Only its settings are checked. */
+  readonly partialInventory?: Inventory;
+  /** Returns the texts of the project's playbooks and templates, also of those that this command does not read. */
+  readonly projectTexts?: () => readonly string[];
+  /** True for `hlb check`. */
+  readonly isCheck?: boolean;
   /** True for `hlb check` without a playbook. */
   readonly isInventoryCheck?: boolean;
   /** Returns the names of playbooks that are found from every folder, for suggestions. */

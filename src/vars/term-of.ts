@@ -138,7 +138,7 @@ function vault(node: YamlScalar, context: Context): Term {
     at: node.at,
     help: 'Give the password with --vault-password-file or --ask-vault-pass',
   });
-  return { kind: 'constant', value: '', at: node.at };
+  return { kind: 'unknown', because: 'A value is encrypted, and its vault is not open', at: node.at };
 }
 
 function constant(node: YamlScalar, value: YamlScalar['value']): Term {

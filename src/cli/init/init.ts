@@ -15,6 +15,7 @@ import { backupKey } from '../backup-key.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { projectFile } from '../settings/project-file.ts';
+import { hostProblems } from './host-problems.ts';
 import { firstPlaybook, gitignoreText, readHosts, settingsText } from './project-text.ts';
 
 /** Names of these groups in Kubespray and other collections of playbooks, the newest first. */
@@ -134,6 +135,8 @@ async function askForHosts(options: InitOptions, ask: Ask): Promise<NewProject |
   const others = readHosts(workers);
   if (typeof others === 'string') return badHost(others);
   if (controlPlanes.length === 0) return badHost('');
+  const diagnostics = hostProblems([...controlPlanes, ...others]);
+  if (diagnostics.length > 0) return { diagnostics };
   return { controlPlanes, workers: others, connection: loginAs(user.trim() === '' ? 'root' : user.trim()) };
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { officialFingerprint, officialRepository } from '../machine/package-repository.ts';
-import { bool, filledText, integer, text, textLike, texts } from './types.ts';
+import { bool, filledText, integer, kubernetesVersion, text, textLike, texts } from './types.ts';
 import { defaultVersion } from '../upgrade/versions.ts';
 import { defaultKeyFile } from '../backup/places.ts';
 import { nextRun, setting } from './setting.ts';
@@ -18,15 +18,10 @@ export const cluster = {
       computedDefault: 'the name of the inventory file, without its extension',
       change: 'New snapshots and kubeconfigs get the new name.',
     }),
-    kubernetes_version: setting(
-      textLike(/^v?\d+\.\d+\.\d+([-+].+)?$/, 'a version such as v1.35.1')
-        .overwrite((text) => text.replace(/^v?/, 'v'))
-        .default(defaultVersion),
-      {
-        description: 'The version of Kubernetes. "hlb init" writes a maintained one. The default never changes.',
-        change: 'upgrade.yml upgrades the control planes one at a time, then the workers in batches.',
-      },
-    ),
+    kubernetes_version: setting(kubernetesVersion.default(defaultVersion), {
+      description: 'The version of Kubernetes. "hlb init" writes a maintained one. The default never changes.',
+      change: 'upgrade.yml upgrades the control planes one at a time, then the workers in batches.',
+    }),
     kubernetes_packages: setting(bool.default(true), {
       description: 'Whether hlb installs the Kubernetes packages and their repository.',
       change: 'Upgrades and hosts that join later use it.',

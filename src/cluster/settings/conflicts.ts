@@ -44,6 +44,13 @@ export function settingConflicts(cluster: ClusterModel): readonly SettingProblem
       message: `"lb_placement" is "none" without "control_plane_endpoint", which allows one control plane, and the inventory has ${cluster.control_planes.length}`,
       help: 'Set "lb_placement" to static_pod and run move-endpoint.yml before you add control planes, or set "control_plane_endpoint" to the endpoint that the cluster has',
     });
+  if (cluster.lb_placement === 'external' && cluster.control_plane_endpoint === '' && cluster.balancer_hosts.length > 1)
+    problems.push({
+      code: 'cluster/conflict',
+      path: ['lb_placement'],
+      message: `"lb_placement" is "external" without "control_plane_endpoint", so the nodes would use only the first of ${cluster.balancer_hosts.length} balancers`,
+      help: `Set "control_plane_endpoint" to a DNS name or virtual IP address of all balancers, with the port ${cluster.lb_port}. If the cluster exists, first set it to the endpoint that the cluster has, ${cluster.endpoint}`,
+    });
   if (cluster.backup_hours > 0 && (cluster.backup_recipients.length === 0 || cluster.external_etcd !== null))
     problems.push({
       code: 'cluster/conflict',

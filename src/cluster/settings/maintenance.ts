@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { bool, filledText, integer, text, textLike } from './types.ts';
+import { bool, factor, filledText, integer, text, textLike } from './types.ts';
 import { nextRun, setting } from './setting.ts';
 
 const condition = z.strictObject({
@@ -34,9 +34,9 @@ export const maintenance = {
       description: 'Seconds until a node must be back in service.',
       change: nextRun,
     }),
-    timeout_factor: setting(integer(1).default(1), {
+    timeout_factor: setting(factor.default(1), {
       description:
-        'For slow machines: multiplies the time limits of waits, commands, guards, SSH, and "kubeadm init" and "join", and the number of retries.',
+        'For slow machines: multiplies the time limits of waits, commands, guards, SSH, and "kubeadm init" and "join", and the number of retries. A fraction is rounded up.',
       change: 'The next run uses it, and configure.yml adapts the startup probes of the control plane.',
     }),
     renew_within: setting(integer(0).default(90), {

@@ -1,10 +1,9 @@
 import { z } from 'zod';
-import { bool, passingThrough, filledText, integer, proxyUrl, text, textLike, texts } from './types.ts';
+import { bool, passingThrough, filledText, integer, ipRanges, proxyUrl, text, textLike, texts } from './types.ts';
 import { nextRun, onBootstrap, setting } from './setting.ts';
 
 const inUse = 'Running pods and services have addresses of the old range; another one needs a new cluster.';
 const newProxy = 'The next installation of packages uses it, and configure.yml gives it to containerd.';
-const ranges = String.raw`[\da-fA-F.:]+/\d+(,[\da-fA-F.:]+/\d+)?`;
 
 export const network = {
   ofCluster: {
@@ -59,24 +58,24 @@ export const network = {
       description: 'Images of the plugin as tar files beside the inventory, for nodes that reach no registry.',
       change: onBootstrap,
     }),
-    pod_subnet: setting(
-      textLike(new RegExp(`^(${ranges})?$`), 'a range such as 10.244.0.0/16, or an empty text').exactOptional(),
-      {
-        description:
-          'The addresses of pods; two ranges with a comma for IPv4 and IPv6. Empty if the network plugin has its own.',
-        computedDefault: '`10.244.0.0/16`, or `fd00:10:244::/56` if a control plane has an IPv6 address',
-        change: inUse,
-        refused: true,
-        example: '10.244.0.0/16',
-      },
-    ),
-    service_subnet: setting(textLike(new RegExp(`^${ranges}$`), 'a range such as 10.96.0.0/12').exactOptional(), {
-      description: 'The addresses of services; two ranges with a comma for IPv4 and IPv6.',
-      computedDefault: '`10.96.0.0/12`, or `fd00:10:96::/112` if a control plane has an IPv6 address',
+    pod_subnet: setting(ipRanges.exactOptional(), {
+      description:
+        'The addresses of pods; two ranges with a comma for IPv4 and IPv6. Empty if the network plugin has its own.',
+      computedDefault: '`10.244.0.0/16`, or `fd00:10:244::/56` if a control plane has an IPv6 address',
       change: inUse,
       refused: true,
-      example: '10.96.0.0/12',
+      example: '10.244.0.0/16',
     }),
+    service_subnet: setting(
+      ipRanges.refine((ranges) => ranges !== '', 'a range such as 10.96.0.0/12').exactOptional(),
+      {
+        description: 'The addresses of services; two ranges with a comma for IPv4 and IPv6.',
+        computedDefault: '`10.96.0.0/12`, or `fd00:10:96::/112` if a control plane has an IPv6 address',
+        change: inUse,
+        refused: true,
+        example: '10.96.0.0/12',
+      },
+    ),
     http_proxy: setting(proxyUrl.default(''), {
       description:
         "The proxy through which the nodes get packages and images. hlb's requests to the cluster never use it.",

@@ -7,6 +7,7 @@ import { addOnsOf, hasAddOn, kubeadmInput, rejection } from '../documents.ts';
 import { titleOf } from '../describe.ts';
 import { documentIn, recordIn, recordText } from '../fields.ts';
 import { keysPathOfManifest } from '../keys-path.ts';
+import { flags } from '../../settings/types.ts';
 import { filesOfOperator } from '../needed-files.ts';
 import {
   addOnOf,
@@ -75,7 +76,11 @@ const workloadOf = (addOn: 'kube-proxy' | 'coredns') =>
   systemObject(addOn === 'coredns' ? 'deployment' : 'daemonset', addOn);
 const apiServer = [manifestQueryOf('kube-apiserver'), stoppedQueryOf('kube-apiserver')];
 const usedKeys = (seen: Seen) => keysPathOfManifest(manifestText('kube-apiserver', seen));
-const Running = z.object({ kubernetesVersion: z.string(), controlPlaneEndpoint: z.string().default('') });
+const Running = z.object({
+  kubernetesVersion: z.string(),
+  controlPlaneEndpoint: z.string().default(''),
+  apiServer: z.object({ extraArgs: flags }).optional().catch(undefined),
+});
 
 interface Live extends ClusterRecord {
   readonly stored: Stored;
@@ -131,6 +136,7 @@ function inputOf(p: Params, sources: Sources, seen: Seen, { running }: Pick<Live
   const situation = {
     version: minorOf(kubeadm) === minorOf(running.kubernetesVersion) ? running.kubernetesVersion : kubeadm,
     endpoint: running.controlPlaneEndpoint,
+    apiServerFlags: running.apiServer?.extraArgs,
     files: sources.files,
     hasEncryptionFile: seen(file(p.cluster.encryption_file)).exists,
   };

@@ -6,7 +6,7 @@ import { kubeadmInput, rejection, type Situation } from '../../documents.ts';
 import { flagsOfPod, isFlagOfJoin, pathOf, podIn, recordIn } from '../../fields.ts';
 import { type Component, componentsIn, hlbDirectory, patchesDirectory } from '../../files.ts';
 import { kubeletOrderProblem } from '../../flag-order.ts';
-import { filesOfRoot, isProfiling } from '../../hardening.ts';
+import { filesOfRoot, isProfiling, staysUnrestricted } from '../../hardening.ts';
 import { keysPathOfManifest } from '../../keys-path.ts';
 import {
   compareNode,
@@ -134,6 +134,11 @@ function keepsProfiling({ cluster, node }: SettingsParams, seen: Seen): boolean 
   );
 }
 
+function apiServerFlags({ node }: SettingsParams, seen: Seen) {
+  const pod = node.is_control_plane ? podIn(manifestText('kube-apiserver', seen) ?? '') : undefined;
+  return pod === undefined ? [] : flagsOfPod(pod);
+}
+
 export function liveQueries(p: SettingsParams): readonly Observation[] {
   const certificates = p.node.is_control_plane ? namedCertificates.map(({ base }) => `${base}.crt`) : [];
   return [
@@ -210,6 +215,7 @@ export function inputOf(p: Rendering, sources: Sources, seen: Seen): string {
     version:
       p.state === 'upgraded' ? p.cluster.kubernetes_version : isBetweenVersions ? versions.kubeadm : versions.running,
     keepsProfiling: keepsProfiling(p, seen),
+    apiServerFlags: apiServerFlags(p, seen),
     ...(p.node.is_control_plane ? {} : { certificatesDir: noCertificates }),
     ...(hasEtcd && { etcd: { imageTag, flags: pod === undefined ? [] : flagsOfPod(pod).filter(isFlagOfJoin) } }),
   };
@@ -316,6 +322,7 @@ export function comparedNode(
     offered,
     openFiles: openFiles(p, seen),
     keepsProfiling: keepsProfiling(p, seen),
+    staysUnrestricted: staysUnrestricted(p.cluster.kubeadm_config.apiServer?.extraArgs ?? [], apiServerFlags(p, seen)),
     places: { ...p.cluster.places, ...p.node.places },
     ...versionsOf(p, seen),
     kubelet: {
