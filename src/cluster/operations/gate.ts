@@ -135,21 +135,6 @@ export function unmetNeed(
     asked.filter(({ node }) => takesPart(node) && ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins)),
   );
   if (removed !== undefined) return `${removed.message}. ${removed.help}`;
-  const membership = judgeMembership(cluster, asked);
-  if (membership.kind === 'refused') return `${membership.message}\n${membership.help}`;
-  if (membership.kind === 'new' && joins !== 'all')
-    return 'There is no cluster yet, or its "kubeadm init" has not finished: run bootstrap.yml';
-  const isNew = controlPlanes.some(({ node, state }) => !state.joined && limit?.has(node.name) !== false);
-  if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
-    return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
-  const removed = asked.find(
-    ({ node, state }) =>
-      takesPart(node) &&
-      staysRemoved({ node, state }) &&
-      ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins),
-  )?.node.name;
-  if (removed !== undefined)
-    return `${removed} was removed from the cluster. Delete it from the inventory. To join it again, add "--allow node/removed=${removed}"`;
   const claiming = reinstalled.find((host) => limit?.has(host) !== false);
   if (claiming === undefined || joins === 'control_plane') return undefined;
   return `${claiming} claims not to have joined, but its Node exists. If you have reinstalled it, add "--allow node/reinstalled=${claiming}". Otherwise it may be compromised: switch it off, and remove it`;
