@@ -37,6 +37,18 @@ export interface Step {
   readonly allowed?: readonly number[] | 'any';
   /** Of a longer stdout or stderr, only this many bytes from both ends are kept, around a line that says so. */
   readonly mostBytes?: number;
+  /** True if the step begins new work. After `stop` of its `run` call, it is skipped together with all later steps. */
+  readonly isStopPoint?: boolean;
+}
+
+export interface RunSignals {
+  /** Ends the running step. */
+  readonly signal?: AbortSignal;
+  /**
+   * Lets the steps run up to the next stop point. Costs nothing until it is aborted, and then applies to all later calls
+   * of the session too.
+   */
+  readonly stop?: AbortSignal;
 }
 
 export type StepResult =
@@ -53,7 +65,7 @@ export type StepResult =
       readonly stderr: Uint8Array;
       readonly durationMs: number;
     }
-  /** An earlier fatal step failed. */
+  /** An earlier fatal step failed, or the steps were stopped. */
   | { readonly status: 'skipped' };
 
 /** One shell on one host for one user, open for the whole run. */
@@ -63,10 +75,7 @@ export interface Session {
    * Sends all steps in one write and returns their results in order, in one round trip.
    * Returns an error only if the connection is lost or refused or the call is aborted, never for the result of a step.
    */
-  run(
-    steps: readonly Step[],
-    options?: { readonly signal?: AbortSignal },
-  ): Promise<Result<readonly StepResult[], Failure>>;
+  run(steps: readonly Step[], options?: RunSignals): Promise<Result<readonly StepResult[], Failure>>;
 }
 
 export interface Become {

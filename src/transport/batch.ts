@@ -2,7 +2,7 @@ import type { Clock } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import type { Result } from '../core/result.ts';
 import type { Step } from '../host/session.ts';
-import { endShellText, endStepText } from './ending-text.ts';
+import { endShellText, endStepText, stopText } from './ending-text.ts';
 import type { FramedShell, FrameOutcome } from './framed-shell.ts';
 import { frameOf, jobOf } from './step-frames.ts';
 
@@ -11,6 +11,8 @@ export interface BatchOptions {
   /** Runs a script in a separate shell as the same user. Ends by itself if the host does not answer. */
   readonly runApart: (text: string) => Promise<Result<void, Failure>>;
   readonly signal: AbortSignal | undefined;
+  /** Makes the host skip the steps from the next stop point on. */
+  readonly stop: AbortSignal | undefined;
   /** Shell text to send before the steps. */
   readonly text: string;
   /** The ids of detached steps that started over an earlier connection. */
@@ -39,7 +41,7 @@ export async function runBatch(
   steps: readonly Step[],
   options: BatchOptions,
 ): Promise<BatchOutcome> {
-  const { clock, runApart, signal } = options;
+  const { clock, runApart, signal, stop } = options;
   const { registration } = shell;
   /** The step that started last on the host. `group` is undefined if it runs in the shell's own process group. */
   let running: { readonly index: number; readonly group: number | undefined } | undefined;
@@ -104,13 +106,24 @@ export async function runBatch(
     aborted = true;
     ending ??= endShell();
   };
+  // The shell reads nothing while a step runs, so the request to stop takes a shell of its own.
+  let stopping: Promise<unknown> | undefined;
+  const onStop = (): void => {
+    const hasStopPoint = steps.slice((running?.index ?? 0) + 1).some((step) => step.isStopPoint === true);
+    if (hasStopPoint && signal?.aborted !== true)
+      stopping = shell.identity.then(
+        (identity) => identity && runApart(stopText(identity.directory, registration.key)),
+      );
+  };
   signal?.addEventListener('abort', onAbort, { once: true });
+  stop?.addEventListener('abort', onStop, { once: true });
   shell.send(
     frames.map((one) => one.frame),
     options.text,
   );
   const outcomes = await Promise.all(frames.map((one) => one.outcome));
   signal?.removeEventListener('abort', onAbort);
-  await ending;
+  stop?.removeEventListener('abort', onStop);
+  await Promise.all([ending, stopping]);
   return { outcomes, overrun, aborted: aborted && outcomes.some((one) => one.kind === 'lost') };
 }

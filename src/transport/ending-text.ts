@@ -32,3 +32,8 @@ export function endShellText(groups: readonly number[], note: string | undefined
   const job = jobFile === undefined ? '' : `read -r hlb_p hlb_x 2>/dev/null <${quote(jobFile)}; `;
   return `${endGroups}hlb_p=; ${forget}${job}hlb_end ${groups.join(' ')} $hlb_p\n`;
 }
+
+/** Makes a shell skip its steps from the next stop point on. `directory` is that of its state, if it has one. */
+export function stopText(directory: string | undefined, key: string): string {
+  return `set -C; : >${quote(`${directory ?? '/tmp'}/over.${key}.stop`)}\n`;
+}

@@ -39,7 +39,7 @@ export type FrameOutcome =
       readonly stderr: Buffer;
       readonly durationMs: number;
     }
-  /** An earlier frame stopped the run. */
+  /** An earlier frame stopped the run, or the host has stopped at this one. */
   | { readonly kind: 'skipped' }
   /** The shell was lost. `begun` is true if the step is known to have started. */
   | {
@@ -127,6 +127,10 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     }
     const one = currentOut();
     if (one === undefined || id !== String(one.frame.id)) return false;
+    if (type === 'Q') {
+      skipFrom(pending.indexOf(one));
+      return true;
+    }
     if (type === 'B' && one.begunAt === undefined) {
       begin(one);
       return true;
@@ -148,15 +152,14 @@ export function createFramedShell(pipe: Pipe, registration: Registration, clock:
     one.outEnded = true;
     one.code = Number(word);
     one.over = rest[1] === 'T';
-    if (one.frame.stops(one.code, one.over)) skipAfter(one);
+    if (one.frame.stops(one.code, one.over)) skipFrom(pending.indexOf(one) + 1);
     settle();
     const next = currentOut();
     if (next?.frame.follows === true) begin(next);
     return true;
   };
 
-  const skipAfter = (last: Pending): void => {
-    const at = pending.indexOf(last) + 1;
+  const skipFrom = (at: number): void => {
     const skipped = pending.slice(at);
     pending = pending.slice(0, at);
     for (const one of skipped) one.frame.onEnd({ kind: 'skipped' });

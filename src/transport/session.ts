@@ -1,7 +1,7 @@
 import type { Clock } from '../core/clock.ts';
 import type { Failure } from '../core/failure.ts';
 import { ok, type Result } from '../core/result.ts';
-import type { Session, Step, StepResult } from '../host/session.ts';
+import type { RunSignals, Session, Step, StepResult } from '../host/session.ts';
 import { runBatch } from './batch.ts';
 import { aborted, fail, isAborted } from './failures.ts';
 import type { FramedShell } from './framed-shell.ts';
@@ -73,12 +73,18 @@ export function createSession(support: SessionSupport): OwnedSession {
     return fail('connection-lost', what, { retry: 'transient', ...help });
   };
 
-  const runSteps = async (steps: readonly Step[], signal: AbortSignal | undefined): Promise<Results> => {
+  const runSteps = async (steps: readonly Step[], signals: RunSignals): Promise<Results> => {
+    const { signal, stop } = signals;
     const opened = await ready(signal);
     if (!opened.ok) return opened;
+    const stopsAt = isAborted(stop) ? steps.findIndex((step) => step.isStopPoint === true) : -1;
+    if (stopsAt >= 0) {
+      const before = await runSteps(steps.slice(0, stopsAt), signals);
+      return before.ok ? ok([...before.value, ...steps.slice(stopsAt).map(() => skipped)]) : before;
+    }
     const asked = new Set(steps.flatMap((step) => (step.detach === undefined ? [] : [jobOf(step.detach.id)])));
     const text = resyncText + forgetJobsText(arrived.filter((job) => !asked.has(job)));
-    const batch = await runBatch(opened.value, steps, { clock, runApart: support.runApart, signal, text, begun });
+    const batch = await runBatch(opened.value, steps, { clock, runApart: support.runApart, signal, stop, text, begun });
     const lost = steps.filter((_, index) => {
       const outcome = batch.outcomes[index];
       return outcome?.kind === 'lost' && outcome.begun;
@@ -99,7 +105,7 @@ export function createSession(support: SessionSupport): OwnedSession {
         const { stdout, stderr, durationMs } = outcome;
         results.push({ status: 'timed-out', stdout, stderr, durationMs });
         const rest = steps.slice(index + 1);
-        const more = steps[index]?.fatal === true ? ok(rest.map(() => skipped)) : await runParts(rest, signal);
+        const more = steps[index]?.fatal === true ? ok(rest.map(() => skipped)) : await runParts(rest, signals);
         return more.ok ? ok([...results, ...more.value]) : more;
       }
     }
@@ -109,10 +115,13 @@ export function createSession(support: SessionSupport): OwnedSession {
   /**
    * A lost connection does not interrupt a detached step, so the same step is requested again until the time is over.
    */
-  const runDetached = async (step: Step, id: string, signal: AbortSignal | undefined): Promise<Results> => {
+  const runDetached = async (step: Step, id: string, { stop, ...signals }: RunSignals): Promise<Results> => {
+    // Only the first request may be skipped: at a later one, the step may be running.
+    if (step.isStopPoint === true && isAborted(stop)) return ok([skipped]);
+    const { signal } = signals;
     const until = clock.monotonic() + support.reconnectMs;
     for (let wait = 250; ; wait = Math.min(wait * 2, 5000)) {
-      const result = await runSteps([step], signal);
+      const result = await runSteps([step], signals);
       if (result.ok) {
         arrived = [...arrived.filter((job) => job !== jobOf(id)), jobOf(id)];
         return result;
@@ -124,7 +133,7 @@ export function createSession(support: SessionSupport): OwnedSession {
     }
   };
 
-  const runParts = async (steps: readonly Step[], signal: AbortSignal | undefined): Promise<Results> => {
+  const runParts = async (steps: readonly Step[], signals: RunSignals): Promise<Results> => {
     const results: StepResult[] = [];
     for (const part of partsOf(steps)) {
       if (hasStopped(steps, results)) {
@@ -133,24 +142,26 @@ export function createSession(support: SessionSupport): OwnedSession {
       }
       const [first] = part;
       const got =
-        first?.detach === undefined ? await runSteps(part, signal) : await runDetached(first, first.detach.id, signal);
+        first?.detach === undefined
+          ? await runSteps(part, signals)
+          : await runDetached(first, first.detach.id, signals);
       if (!got.ok) return got;
       results.push(...got.value);
     }
     return ok(results);
   };
 
-  const runNow = async (steps: readonly Step[], signal: AbortSignal | undefined): Promise<Results> => {
-    if (isAborted(signal)) return aborted(host);
+  const runNow = async (steps: readonly Step[], signals: RunSignals): Promise<Results> => {
+    if (isAborted(signals.signal)) return aborted(host);
     if (steps.length === 0) return ok([]);
     support.countRoundTrip();
-    return runParts(steps, signal);
+    return runParts(steps, signals);
   };
 
   return {
     user,
-    run: async (steps, options) => {
-      const mine = queue.then(() => runNow(steps, options?.signal));
+    run: async (steps, signals = {}) => {
+      const mine = queue.then(() => runNow(steps, signals));
       queue = mine.catch(() => undefined);
       return mine;
     },

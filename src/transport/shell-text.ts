@@ -78,8 +78,11 @@ done; }`;
  *
  * `hlb_m` runs a step that follows another one of the same write. It has no begin frames, because sshd makes a packet of
  * each frame: the controller counts it as begun from the end frames of the step before it.
+ *
+ * `hlb_q MARKER ID` comes before a stop point. If the file `over.KEY.stop` exists, it stops the run and says so in a frame.
  */
 const plainSteps = `
+hlb_q() { [ -z "$hlb_F" ] && [ -e "\${hlb_D:-/tmp}/over.$hlb_K.stop" ] || return 0; hlb_F=1; printf '%s Q %s\\n' "$1" "$2" || exit 1; }
 hlb_b() { [ -e "$hlb_R" ] && printf '%s B %s\\n' "$1" "$2" && printf '%s B %s\\n' "$1" "$2" >&2 || exit 1; }
 hlb_e() { printf '%s E %s %s\\n' "$2" "$3" "$1" && printf '%s E %s\\n' "$2" "$3" >&2 || exit 1
 case " $4 " in *" \${1%% *} "*|' - '|' any ') ;; *) hlb_F=1;; esac; }
@@ -189,6 +192,8 @@ export interface StepText {
 function lineOf(call: string): string {
   return `{ ${call}; }\n`;
 }
+
+export const stopPointText = ({ marker, id }: StepText): string => lineOf(`hlb_q ${marker} ${id}`);
 
 /** `follows` is true if the step is sent in the same write as the one before it. */
 export function plainStepText({ marker, id, allowed, script }: StepText, follows: boolean): string {

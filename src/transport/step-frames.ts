@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Step, StepResult } from '../host/session.ts';
 import type { Frame, FramedShell, FrameOutcome } from './framed-shell.ts';
-import { detachedStepText, plainStepText, timedStepText } from './shell-text.ts';
+import { detachedStepText, plainStepText, stopPointText, timedStepText } from './shell-text.ts';
 
 /** Returns the name of a detached step's files on the host. */
 export function jobOf(id: string): string {
@@ -31,6 +31,12 @@ export function frameOf(
   const words = { marker: shell.marker, id, allowed, script: step.script };
   // `timeoutMs` must not count the time in which the text of the step arrives. `hangMs` is long enough for that.
   const follows = !isFirst && step.detach === undefined && step.timeoutMs === undefined;
+  const text =
+    step.detach !== undefined
+      ? detachedStepText(words, jobOf(step.detach.id), begun.includes(step.detach.id))
+      : step.timeoutMs === undefined
+        ? plainStepText(words, follows)
+        : timedStepText(words);
   return {
     id,
     follows,
@@ -38,12 +44,7 @@ export function frameOf(
     onBegin,
     onEnd,
     onWait: step.detach?.onWait,
-    text:
-      step.detach !== undefined
-        ? detachedStepText(words, jobOf(step.detach.id), begun.includes(step.detach.id))
-        : step.timeoutMs === undefined
-          ? plainStepText(words, follows)
-          : timedStepText(words),
+    text: step.isStopPoint === true && !isFirst ? stopPointText(words) + text : text,
     stops: (code, over) => stops(step, code, over),
   };
 }

@@ -32,6 +32,29 @@ describe('a session', skipFor(skip), () => {
     expect(brief((await runSteps(session, [step(`cmp /proc/$$/exe /usr/bin/${sh}`)]))[0])).toBe('0:|');
   });
 
+  it.each(installedShells)('runs up to the next stop point after a stop where /bin/sh is %s', async (sh) => {
+    await using sshd = await startSshd({ sh });
+    await using opened = await open(sshd.target());
+    const session = await sessionOf(opened.connection);
+    const [stop, begun] = [new AbortController(), `/tmp/hlb-stop-${sshd.port}`];
+    const running = session.run(
+      [
+        step(`: >${begun}; until [ -e "$hlb_D/over.$hlb_K.stop" ]; do sleep 0.1; done; rm ${begun}`, {
+          isStopPoint: true,
+        }),
+        step('echo same task'),
+        step('echo next task', { isStopPoint: true, timeoutMs: 10_000 }),
+        step('echo detached', { isStopPoint: true, detach: { id: 'x' } }),
+      ],
+      { stop: stop.signal },
+    );
+    await expect.poll(() => existsSync(begun), { timeout: 60_000 }).toBe(true);
+    stop.abort();
+    const results = await running;
+    expect(results.ok && results.value.map(({ status }) => status)).toEqual(['done', 'done', 'skipped', 'skipped']);
+    expect(brief((await runSteps(session, [step('echo cleanup')]))[0])).toBe('0:cleanup\n|');
+  });
+
   it.each(loginShells.filter((shell) => existsSync(shell)))('starts under the login shell %s', async (shell) => {
     await using sshd = await startSshd({ user: { shell, password: 'word', sudoers: 'ALL=(ALL) ALL' } });
     await using opened = await open(sshd.target());

@@ -17,7 +17,7 @@ export function createShell(
   reached: () => Promise<Result<Reach, Failure>>,
   worksOn: HostState,
   batch: BatchContext,
-  { intend, ...ofHost }: { readonly intend: Intend } & Pick<Shell, 'answers' | 'kept' | 'marks'>,
+  { intend, ...ofHost }: { readonly intend: Intend } & Pick<Shell, 'answers' | 'kept' | 'marks' | 'withdraw'>,
 ): Shell {
   const { pool, options } = batch.play.run;
   // In a real run, the host is now as this task leaves it, whatever tasks in check mode would have done before.
@@ -117,7 +117,8 @@ export function hostShell(host: HostState, batch: BatchContext, purpose?: string
     intend: async () => [],
     ...partsOfRun(host.name, batch),
     ...openerOf(pool, reached, purpose),
-    lock: lockOf(host.name, options.check, reached, batch),
+    // A run in check mode has no locks.
+    lock: lockOf(host.name, false, reached, batch),
   };
 }
 

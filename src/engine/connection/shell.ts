@@ -34,6 +34,9 @@ export interface Kept {
  */
 export type Intend = (changes: readonly Intention[], keywords: JsonObject) => Promise<readonly Mark[]>;
 
+/** Takes back the intent of calls that the host has not begun, so that a resumed run does not count them as interrupted. */
+export type Withdraw = (calls: readonly Call[]) => void;
+
 /** The connection of one user to one host, shared by the calls of a group. Opened at the first use. */
 export interface Shell {
   readonly clock: Clock;
@@ -75,6 +78,8 @@ export interface Shell {
    * notify.
    */
   readonly intend: (changes: readonly Intention[]) => Promise<readonly Mark[]>;
+  /** Absent if the shell makes no changes. */
+  readonly withdraw?: Withdraw;
   /** The handlers that are marked on the host as notified. Absent on the controller itself and on a delegate. */
   readonly marks?: HandlerMarks;
 }

@@ -26,7 +26,7 @@ export function createShells(
   host: HostState,
   batch: BatchContext,
   intend: Intend,
-  { changesNothing = false } = {},
+  { changesNothing = false, ...ofGroup }: { readonly changesNothing?: boolean } & Pick<Shell, 'withdraw'> = {},
 ): Shells {
   const made = new Map<string, Shell>();
   let last: { readonly call: Call; readonly reach: Promise<Result<Reach, Failure>> } | undefined;
@@ -42,6 +42,7 @@ export function createShells(
       const hasMarks = worksOn === host && reached.ok && reached.value.target.connection !== 'local';
       return createShell(call, () => reach, worksOn, batch, {
         intend,
+        ...ofGroup,
         ...(changesNothing ? { answers: new Map() } : {}),
         ...(host.kept === undefined ? {} : { kept: host.kept }),
         ...(hasMarks ? { marks: host.marks } : {}),

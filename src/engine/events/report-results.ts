@@ -66,6 +66,8 @@ export function createResultReporter(
   const idOf = (index: number): string => ids[index] ?? '';
   const earlierHosts = [host, ...sharing].map(({ name }) => name);
   const intended = new Set<Call>();
+  /** The calls with a second intent, from another stage or attempt. Their first one may have changed the host. */
+  const repeated = new Set<Call>();
   /** The calls that may have changed the host. After a lost connection, only their intent is known. */
   const begun = new Set<Call>();
   const finished = new Map<Call, CallResult['outcome']>();
@@ -93,6 +95,17 @@ export function createResultReporter(
       found[task.id] = (await mayNotify(task, own, host, batch)).map(handlerName);
     }
     return found;
+  };
+  /** Records that the host has not run these calls, and that their tasks, except `notifying`, notify no handler. */
+  const writeSkipped = (skipped: readonly Call[], notifying: ReadonlySet<string>): void => {
+    const at = clock.now();
+    const tasks = new Set(skipped.map((call) => call.task.id).filter((id) => !notifying.has(id)));
+    journal.write([
+      ...skipped.map(
+        (call): JournalRecord => ({ kind: 'result', at, host: host.name, task: keyOf(call), outcome: 'skipped' }),
+      ),
+      ...[...tasks].map((task): JournalRecord => ({ kind: 'notified', at, host: host.name, task, handlers: [] })),
+    ]);
   };
 
   return {
@@ -122,7 +135,7 @@ export function createResultReporter(
     },
     intend: async (changes, keywords) => {
       const calls = [...new Set(changes.map((one) => one.call))];
-      for (const call of calls) intended.add(call);
+      for (const call of calls) (intended.has(call) ? repeated : intended).add(call);
       for (const { call, quiet } of changes) if (!quiet && !declaresNoChange(call.task)) begun.add(call);
       const notified = await notifies(calls);
       const texts = changes.map((one) => (one.call.hidden ? hiddenText : one.summary));
@@ -149,6 +162,13 @@ export function createResultReporter(
         add(index, { type: 'intent', at: clock.now(), taskId: idOf(index), host: host.name, changes: own, quiet });
       }
       return Object.values(notified).flat();
+    },
+    withdraw: (calls) => {
+      const untouched = calls.filter((call) => !repeated.has(call));
+      for (const call of untouched) intended.delete(call);
+      // The earlier items of a loop may have notified the handlers of its task.
+      const begunTasks = new Set([...intended].map((call) => call.task.id));
+      writeSkipped(untouched, begunTasks);
     },
     done: (call, result) => {
       finished.set(call, result.outcome);
@@ -207,16 +227,8 @@ export function createResultReporter(
       add(index, event);
     },
     leave: () => {
-      if (!isCertain) return;
-      const at = clock.now();
       const skipped = [...intended].filter((call) => !finished.has(call));
-      const tasks = new Set(skipped.map((call) => call.task.id).filter((id) => !settled.has(id)));
-      journal.write([
-        ...skipped.map(
-          (call): JournalRecord => ({ kind: 'result', at, host: host.name, task: keyOf(call), outcome: 'skipped' }),
-        ),
-        ...[...tasks].map((task): JournalRecord => ({ kind: 'notified', at, host: host.name, task, handlers: [] })),
-      ]);
+      if (isCertain) writeSkipped(skipped, settled);
     },
   };
 }

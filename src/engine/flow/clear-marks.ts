@@ -3,7 +3,7 @@ import type { HostState } from '../host-state.ts';
 
 /** Removes the marks on hosts of handlers that have run, or that nothing has notified after all. */
 export async function clearMarks({ options, locks }: RunContext, hosts: readonly HostState[]): Promise<void> {
-  if (options.signal.aborted || locks === undefined) return;
+  if ((options.halt ?? options.signal).aborted || locks === undefined) return;
   const marked = hosts.filter(({ marks }) => marks.exist());
   if (marked.length === 0) return;
   const pending = options.journal.pending();

@@ -67,6 +67,7 @@ export async function runGroup(
             changesController ||= keywords['connection'] === 'local';
             return reporter.intend(changes, keywords);
           },
+          withdraw: reporter.withdraw,
           done: reporter.done,
           earlier: reporter.earlier,
           task: async (index, result) => {

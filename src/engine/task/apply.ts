@@ -29,6 +29,8 @@ export interface Work {
 interface Applying {
   readonly call: Call;
   readonly change: Change;
+  /** True for the first change of its call. */
+  readonly first: boolean;
   /** True for the last change of its call. */
   readonly last: boolean;
 }
@@ -46,6 +48,7 @@ export async function applyChanges(
       (change, index): Applying => ({
         call,
         change: scaledChange(change, shell.timeoutFactor),
+        first: index === 0,
         last: index === changes.length - 1,
       }),
     ),
@@ -64,6 +67,10 @@ export async function applyChanges(
   const marks = await shell.intend(
     all.map(({ call, change }) => ({ call, summary: describeChange(change), quiet: change.quiet === true })),
   );
+  if (shell.signal.aborted) {
+    shell.withdraw?.(all.filter((one) => one.first).map(({ call }) => call));
+    return err(stopped);
+  }
   const keptBefore = shell.kept?.length ?? 0;
   const changes = all.map(({ change }) => change);
   const saved = await keepWhatIsReplaced(changes, shell);
@@ -71,6 +78,7 @@ export async function applyChanges(
   const reboot = changes.find((change) => change.kind === 'reboot');
   if (reboot !== undefined) {
     const outcome = await rebootHost(reboot, shell);
+    if (outcome.ok && outcome.value.status === 'done') await renewLock(shell, entryName(first.call.task));
     return outcome.ok ? ok(work.map((one) => one.changes.map(() => outcome.value))) : outcome;
   }
   await reportPackageLock(changes, session.value, shell);
@@ -84,6 +92,10 @@ export async function applyChanges(
   if (uploads.size > 0) await removeUploads(uploads, outcomes, session.value);
   if (!outcomes.ok) return outcomes;
   noteOutcomes(shell, keptBefore, outcomes.value);
+  if (shell.signal.aborted)
+    shell.withdraw?.(
+      all.filter((one, index) => one.first && outcomes.value[index]?.status === 'skipped').map(({ call }) => call),
+    );
   let at = 0;
   return ok(
     work.map((one) => {
@@ -92,6 +104,16 @@ export async function applyChanges(
       return own;
     }),
   );
+}
+
+/** Moves the lock to the shell of the new boot. Otherwise it would lapse while the run works on other hosts. */
+async function renewLock(shell: Shell, task: string): Promise<void> {
+  const session = await shell.session();
+  const lock = session.ok ? await shell.lock(session.value, task) : undefined;
+  if (!session.ok || lock === undefined) return;
+  const results = await session.value.run([lock.confirm()], { signal: shell.halt });
+  // The next change reports a lock that was lost.
+  if (results.ok) lock.check(results.value[0]);
 }
 
 /** A change waits on the host and cannot report from there, so this asks beforehand what it will wait for. */
@@ -125,7 +147,7 @@ async function send(
       flatten(change).flatMap((one) => (one.kind === 'write-file' ? [[one.content.sha256, index] as const] : [])),
     ),
   );
-  const compiled = all.map(({ call, change, last }, index) => {
+  const compiled = all.map(({ call, change, first, last }, index) => {
     const one = compileChange(change, {
       env: call.environment,
       uploaded: (sha256) => uploads.get(sha256),
@@ -143,6 +165,7 @@ async function send(
     return withOutputLimit(one, call, {
       ...one.step,
       fatal,
+      isStopPoint: first,
       ...allowed,
       ...reporting,
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
@@ -154,7 +177,7 @@ async function send(
   shell.marks?.added(session, shell.session, marks);
   const results = await session.run(
     [...confirm, ...marking, ...compiled.map((one) => one.step), ...(flush === undefined ? [] : [flush])],
-    { signal: shell.halt },
+    { signal: shell.halt, stop: shell.signal },
   );
   if (!results.ok) return results;
   const confirmed = lock?.check(results.value[0]) ?? ok(undefined);

@@ -6,7 +6,7 @@ import { changeOfAsked } from '../../host/assume.ts';
 import { describeChange } from '../../host/describe.ts';
 import { seenIn } from '../../module/seen.ts';
 import type { Shell } from '../connection/shell.ts';
-import { sleepUnlessAborted, stopped } from '../connection/sleep.ts';
+import { notBegun, sleepUnlessAborted, stopped } from '../connection/sleep.ts';
 import { applyChanges, reportingWaits } from './apply.ts';
 import { anything, mayBring, onlyReads } from './assumptions.ts';
 import { settleJob } from './background.ts';
@@ -120,8 +120,13 @@ async function runSegment(
     return ok({ results: reported, known: nothingKnown, lost: applied.error });
   }
   const results: CallResult[] = [];
+  const lastBegun = applied.value.findLastIndex((outcomes) => outcomes.some(({ status }) => status !== 'skipped'));
   for (const [index, planned] of drawn.planned.entries()) {
     const outcomes = applied.value[index] ?? [];
+    if (shell.signal.aborted && index > lastBegun && (index > 0 || outcomes.length > 0)) {
+      const beginsTask = index > 0 && calls[index - 1]?.task !== planned.call.task;
+      return ok({ results, known: nothingKnown, lost: beginsTask ? notBegun : stopped });
+    }
     if (outcomes.some((outcome) => outcome.status === 'stale')) {
       const times = (replans.get(planned.call) ?? 0) + 1;
       replans.set(planned.call, times);

@@ -1,5 +1,6 @@
 import type { Task } from '../../playbook/tree.ts';
 import { createShells } from '../connection/shells.ts';
+import { notBegun } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import type { Call } from './call.ts';
@@ -22,9 +23,10 @@ export async function runGroupOnHost(
   listener: GroupListener,
   registerOn: readonly HostState[],
 ): Promise<void> {
-  const shells = createShells(host, batch, listener.intend);
+  const shells = createShells(host, batch, listener.intend, { withdraw: listener.withdraw });
   const { takeTurn, inputs, options } = batch.play.run;
   for (let from = 0; from < tasks.length; ) {
+    if (from > 0 && options.signal.aborted) return;
     if (from > 0) inputs.forget();
     const prepared: Prepared[] = [];
     let first: Call | undefined;
@@ -53,7 +55,7 @@ export async function runGroupOnHost(
       if (task === undefined) return;
       from += 1;
       const result = await finishTask(task, index, one, { host, batch, listener, shells, stream, registerOn });
-      if (!(await listener.task(index, result))) return;
+      if (result.failure === notBegun || !(await listener.task(index, result))) return;
       if (index % tasksPerTurn === 0) await takeTurn();
       // The stream of a lost connection returns nothing more. With "ignore_unreachable", the remaining tasks are sent
       // again.
