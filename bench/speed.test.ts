@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { median, plainEnv } from './measure.ts';
+import { median } from './measure.ts';
 import { measure, startBench, table } from './thirty-tasks.ts';
 import { noLabReason } from '../test/rig/lab.ts';
 import { skipFor } from '../test/rig/selection.ts';
@@ -11,13 +11,10 @@ describe('the 30-task play on 8 hosts', skipFor(reason), () => {
     await using bench = await startBench();
     const { near } = bench;
     const rounds = Number(process.env['HLB_BENCH_ROUNDS'] ?? 3);
-    // hlb cannot create a folder in /dev/null, and runs without a journal if it cannot write one.
-    const withoutJournal = { ...plainEnv, XDG_STATE_HOME: '/dev/null' };
     await bench.hlb(near);
     const tools = [
       { name: 'ssh host sh < script', run: () => bench.baseline(near) },
       { name: 'hlb', run: () => bench.hlb(near) },
-      { name: 'hlb without a journal', run: () => bench.hlb(near, withoutJournal) },
     ];
     const times = await measure(bench, tools, rounds);
     process.stderr.write(table(times));

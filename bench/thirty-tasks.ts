@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labFor } from '../test/rig/lab.ts';
-import { median, plainEnv, run } from './measure.ts';
+import { median, run } from './measure.ts';
 import { shellScript, writePlay } from './play.ts';
 
 /** The address of a host's sshd, or of a proxy for it. */
@@ -30,7 +30,7 @@ export interface Bench extends AsyncDisposable {
   readonly clean: () => Promise<unknown>;
   /** Runs `ssh host sh < script` for all hosts at once; the script does the play's work. */
   readonly baseline: (reach: Reach) => Promise<unknown>;
-  readonly hlb: (reach: Reach, env?: NodeJS.ProcessEnv) => Promise<unknown>;
+  readonly hlb: (reach: Reach) => Promise<unknown>;
   /** Returns the arguments with which `ssh` runs a command on a host. */
   readonly ssh: (reach: Reach, place: Place) => readonly string[];
 }
@@ -83,9 +83,9 @@ export async function startBench(): Promise<Bench> {
     clean: () =>
       Promise.all(lab.hosts.map(({ name }) => lab.sh(name, `rm -rf ${root.root}; userdel benchuser 2>/dev/null; :`))),
     baseline: (reach) => Promise.all(reach.places.map((place) => run([...ssh(reach, place), 'sh'], { input: script }))),
-    hlb: ({ inventory }, env = plainEnv) => {
+    hlb: ({ inventory }) => {
       const hlb = join(process.cwd(), 'bin/hlb.js');
-      return run([process.execPath, hlb, 'play', playbook, '-i', inventory, '--view', 'lines', '-f', '8'], { env });
+      return run([process.execPath, hlb, 'play', playbook, '-i', inventory, '--view', 'lines', '-f', '8']);
     },
     [Symbol.asyncDispose]: async () => {
       rmSync(dir, { recursive: true, force: true });

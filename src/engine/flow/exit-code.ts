@@ -1,6 +1,7 @@
 import type { Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { RunContext } from '../context.ts';
+import { JournalError } from '../journal/journal.ts';
 
 /** Determines the exit code of a run from its events and the final states of its hosts. */
 export interface ExitCode {
@@ -33,6 +34,12 @@ export function createExitCode(options: {
       else if (event.type === 'host-result') pending ||= event.outcome === 'changed' || event.outcome === 'unknown';
     },
     of: ({ halted, states }, problem) => {
+      if (options.signal.reason instanceof JournalError) {
+        const hasChanged = [...states.values()].some(
+          ({ counts, partialChanges }) => counts.changed + partialChanges > 0,
+        );
+        return hasChanged ? exitCodes.failed : exitCodes.refused;
+      }
       if (options.signal.aborted) return exitCodes.interrupted;
       if (problem === 'no-hosts') return exitCodes.badInput;
       const ends = new Set(

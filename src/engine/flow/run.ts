@@ -1,7 +1,9 @@
+import { setMaxListeners } from 'node:events';
 import type { Emit, HostCounts } from '../../core/events.ts';
 import type { Play } from '../../playbook/tree.ts';
 import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
+import { JournalError } from '../journal/journal.ts';
 import type { RunOptions } from '../options.ts';
 import { clearMarks } from './clear-marks.ts';
 import { endInterims, interimsText } from './end-interims.ts';
@@ -20,8 +22,12 @@ export interface RunOutcome {
 export type Gate = (run: RunContext, play: Play | undefined) => Promise<void>;
 
 /** Runs all plays of the playbooks, emits events and closes all connections. */
-export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome> {
-  const { clock, journal } = options;
+export async function run(given: RunOptions, gate?: Gate): Promise<RunOutcome> {
+  const { clock, journal } = given;
+  const signal = journal.failed === undefined ? given.signal : AbortSignal.any([given.signal, journal.failed]);
+  // Each host adds a listener, and Node warns about more than ten.
+  setMaxListeners(0, signal);
+  const options = { ...given, signal };
   const began = clock.monotonic();
   const isOperation = options.playbooks.every(({ plays }) => plays.every(({ operation }) => operation !== undefined));
   const decided = createExitCode({ isOperation, signal: options.signal, pending: options.pendingCode === true });
@@ -60,15 +66,17 @@ export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome>
       emit({ type: 'warning', severity: 'error', at: clock.now(), message, place });
       break;
     }
+    // The run keeps its locks until it has ended its interim states. If `halt` was aborted too, the next run ends them.
+    const { halt = new AbortController().signal } = options;
+    if (!halt.aborted) await endInterims(context, halt, (state) => signal.aborted || state.endsWithRun === true);
   } finally {
     for (const state of context.states.values()) state.counts.roundTrips = pool.roundTrips(state.name);
     await clearMarks(context, [...context.states.values()]);
     context.locks?.end();
     await pool.close();
   }
-  // If `halt` was aborted too, the next run ends the interim states.
-  const { signal, halt = new AbortController().signal } = options;
-  if (!halt.aborted) await endInterims(context, halt, (state) => signal.aborted || state.endsWithRun === true);
+  if (signal.reason instanceof JournalError)
+    emit({ type: 'warning', severity: 'error', at: clock.now(), message: noJournalMessage(signal.reason) });
   // No rescue runs on a host that cannot be reached.
   const isHostLost = [...context.states.values()].some((state) => state.stopped?.kind === 'unreachable');
   if (isHostLost && !signal.aborted && journal.interims().length > 0) {
@@ -110,6 +118,9 @@ export async function run(options: RunOptions, gate?: Gate): Promise<RunOutcome>
 function wasAborted({ stopped }: HostState): boolean {
   return stopped?.kind === 'failed' && stopped.failure.reason === 'aborted';
 }
+
+const noJournalMessage = ({ message }: JournalError): string =>
+  `Cannot write the journal: ${message}. hlb makes no change that it cannot record. Free some space, or set XDG_STATE_HOME to a folder that you can write, and repeat the command`;
 
 const noHostMessage =
   'Expected a host for at least one play, found none: nothing was done. Check "hosts", --limit and the inventory; "hlb play --allow-no-hosts" allows it';

@@ -2,7 +2,7 @@ import { closeSync, fdatasync, openSync, writeFileSync } from 'node:fs';
 import { nextTick } from 'node:process';
 import { promisify } from 'node:util';
 import { messageOf } from '../../core/result.ts';
-import type { Journal, JournalKey } from './journal.ts';
+import { type Journal, JournalError, type JournalKey } from './journal.ts';
 import { createInterims } from './interims.ts';
 import { toLine } from './lines.ts';
 import { createPendingHandlers } from './pending.ts';
@@ -19,7 +19,7 @@ export interface FileJournalOptions {
 
 /**
  * Opens a journal file with one record per line, readable only by its owner. If writing fails, for example on a full
- * disk, calls `onProblem` once and continues without a journal, since stopping in the middle would do more harm.
+ * disk, calls `onProblem` once, and the next commit aborts `failed`. It still tracks the interim states, to end them.
  */
 export function openFileJournal(path: string, { key, redact, onProblem }: FileJournalOptions): Journal {
   const file = openSync(path, 'a', 0o600);
@@ -27,11 +27,12 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
   const interims = createInterims();
   /** Lines that are not written yet: a task has several records, and a system call for each would cost more. */
   let waiting = '';
-  let broken = false;
+  const failing = new AbortController();
+  let problem: JournalError | undefined;
   let running: Promise<void> = Promise.resolve();
   let next: Promise<void> | undefined;
   const attempt = <T>(work: () => T): T | undefined => {
-    if (broken) return undefined;
+    if (problem !== undefined) return undefined;
     try {
       return work();
     } catch (error) {
@@ -40,8 +41,8 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
     }
   };
   const fail = (error: unknown): void => {
-    if (!broken) onProblem(messageOf(error));
-    broken = true;
+    if (problem === undefined) onProblem(messageOf(error));
+    problem ??= new JournalError(messageOf(error));
   };
   const flush = (): void => {
     const lines = Buffer.from(waiting);
@@ -59,6 +60,7 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
   };
   return {
     key,
+    failed: failing.signal,
     pending: pending.list,
     interims: interims.list,
     hasInterims: interims.exist,
@@ -69,8 +71,9 @@ export function openFileJournal(path: string, { key, redact, onProblem }: FileJo
       // A sync that is already running may have begun before these records were written. They share the next one.
       next ??= running.then(async () => {
         next = undefined;
-        if (!broken) running = sync(file).catch(fail);
+        if (problem === undefined) running = sync(file).catch(fail);
         await running;
+        if (problem !== undefined) failing.abort(problem);
       });
       return next;
     },

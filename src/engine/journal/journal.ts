@@ -17,7 +17,11 @@ export interface Journal {
   readonly hasInterims: () => boolean;
   readonly close: () => Promise<void>;
   readonly key: JournalKey;
+  /** Aborted with a `JournalError` when a commit has failed. The run then stops as after Ctrl-C, before that change. */
+  readonly failed?: AbortSignal;
 }
+
+export class JournalError extends Error {}
 
 /** Keeps secrets out of the journal, using a key in a file beside it. */
 export interface JournalKey {
@@ -38,3 +42,9 @@ export const noJournal: Journal = {
   close: async () => undefined,
   key: { digest: () => '', seal: () => '', open: () => undefined },
 };
+
+/** Returns the stand-in for a journal that cannot be opened. A run with it can read hosts, but change none. */
+export function unwritableJournal(why: string): Journal {
+  const failing = new AbortController();
+  return { ...noJournal, failed: failing.signal, commit: async () => failing.abort(new JournalError(why)) };
+}

@@ -153,11 +153,13 @@ describe('a journal in a file', () => {
     expect(seen).toBe(toLine(run));
   });
 
-  it('says once that a disk is full, and lets the run go on', async () => {
+  it('says once that a disk is full, and fails at the next commit', async () => {
     const problems: string[] = [];
     const journal = openFileJournal('/dev/full', { key, redact, onProblem: (message) => problems.push(message) });
     journal.write([run]);
+    expect(journal.failed?.aborted).toBe(false);
     await journal.commit([intent('h1', 't1')]);
+    expect(journal.failed?.aborted).toBe(true);
     await journal.close();
     expect(problems).toEqual([expect.stringContaining('ENOSPC')]);
   });
