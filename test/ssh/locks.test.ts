@@ -69,6 +69,22 @@ describe('the lock of a host', skipFor(noSshd), () => {
     expect(readFileSync(at, 'utf8')).toBe('one\ntwo\n');
   });
 
+  it('lasts after the connection was replaced for a reboot', async () => {
+    const { first, second } = await twoOperators(
+      lines(
+        '- hosts: all',
+        '  gather_facts: false',
+        '  tasks:',
+        '    - reboot: {reboot_command: /bin/true, boot_time_command: date +%s%N}',
+        '    - shell: cd {{ playbook_dir }}; touch back; while test -e back; do sleep 0.1; done',
+        '      delegate_to: localhost',
+      ),
+    );
+    first.start(args);
+    await expect.poll(() => existsSync(`${first.dir}/back`), { timeout: 60_000 }).toBe(true);
+    expect((await second.hlb(['lock', 'list', '-i', 'hosts'])).stdout).toMatch(/^the lock of w1: /);
+  });
+
   it('takes no extra round trip if a command follows the observations', async () => {
     const { first } = await twoOperators(
       lines(

@@ -2,7 +2,7 @@ import type { Clock } from '../../core/clock.ts';
 import { textOf } from '../../core/bytes.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { type LockAnswer, type LockHolder, lockAnswer, readJobCode, takeLock } from '../../host/lock.ts';
+import { type LockAnswer, type LockHolder, lockAnswer, readJobCode, readLock, takeLock } from '../../host/lock.ts';
 import type { Session, Step, StepResult } from '../../host/session.ts';
 import { sleepUnlessAborted, stopped } from './sleep.ts';
 
@@ -38,6 +38,10 @@ export interface HostLock {
 /** The locks of a run. A lock ends with the run's shell on the host. */
 export interface HostLocks {
   readonly of: (host: string, session: Session, task: string) => HostLock;
+  /** Waits until no other run has the lock of any of these hosts. Skips hosts that do not answer. */
+  readonly awaitFree: (hosts: ReadonlyMap<string, Session>) => Promise<Result<Taken, Failure>>;
+  /** The hosts whose locks last until the end of the run, also after their last task. */
+  readonly kept: Set<string>;
   /** Forgets the locks of a host whose connections are about to be closed. Another run may take them then. */
   readonly leave: (host: string) => void;
   readonly end: () => void;
@@ -57,6 +61,7 @@ const betweenTriesMs = 1000;
 const longestJobMs = 3_600_000;
 const betweenLooksMs = 1000;
 const betweenRenewalsMs = 60_000;
+const longestReadMs = 30_000;
 
 export function createHostLocks({ runId, who, timeoutMs, clock, signal, halt, warn }: Setting): HostLocks {
   const held = new Map<string, Held>();
@@ -82,7 +87,54 @@ export function createHostLocks({ runId, who, timeoutMs, clock, signal, halt, wa
     }
   };
 
+  /** Reports the result of a detached step of an interrupted run that this run has waited for. */
+  const reportEnd = async (host: string, session: Session, { job, holder }: Busy): Promise<void> => {
+    if (job === undefined) return;
+    const results = await session.run([readJobCode(job)], { signal: halt });
+    const [result] = results.ok ? results.value : [];
+    const code = result?.status === 'done' ? textOf(result.stdout).trim() : '';
+    warn(
+      `"${holder.task}" of the interrupted run has ended on ${host} ${code === '' ? 'without a result' : `with exit code ${code}`}`,
+    );
+  };
+
+  /** Creates the pause between two attempts at a lock. It fails when the run must give up. */
+  const createPause = (): ((host: string, busy: Busy) => Promise<Result<void, Failure>>) => {
+    const began = clock.monotonic();
+    let reported: string | undefined;
+    return async (host, busy) => {
+      const { holder, job } = busy;
+      // If two runs wait for each other's locks, the later one stops. Run ids begin with the start time.
+      const givesWay = job === undefined && held.size > 0 && holder.run < runId;
+      const limitMs = job === undefined ? timeoutMs : Math.max(timeoutMs, longestJobMs);
+      if (givesWay || clock.monotonic() - began >= limitMs) return err(lockedFailure(host, holder));
+      const waiting = waitingText(host, busy);
+      if (reported !== waiting) warn(waiting);
+      reported = waiting;
+      return (await sleepUnlessAborted(clock, betweenTriesMs, signal)) ? ok(undefined) : err(stopped);
+    };
+  };
+
   return {
+    kept: new Set(),
+    awaitFree: async (hosts) => {
+      const pause = createPause();
+      for (let awaited: (Busy & { readonly host: string; readonly session: Session }) | undefined; ; ) {
+        const answers = await Promise.all(
+          [...hosts].map(async ([host, session]) => {
+            const results = await session.run([{ ...readLock, hangMs: longestReadMs }], { signal: halt });
+            const answer = results.ok ? lockAnswer(results.value[0]) : undefined;
+            return answer?.kind === 'busy' && answer.holder.run !== runId ? [{ ...answer, host, session }] : [];
+          }),
+        );
+        const [busy] = answers.flat();
+        if (awaited !== undefined && awaited.job !== busy?.job) await reportEnd(awaited.host, awaited.session, awaited);
+        if (busy === undefined) return ok(awaited === undefined ? 'at-once' : 'waited');
+        awaited = busy;
+        const paused = await pause(busy.host, busy);
+        if (!paused.ok) return paused;
+      }
+    },
     end: () => ending.abort(),
     leave: (host) => {
       for (const [key, lock] of held) if (lock.host === host) held.delete(key);
@@ -101,42 +153,25 @@ export function createHostLocks({ runId, who, timeoutMs, clock, signal, halt, wa
         renewing ??= renew();
         return true;
       };
-      const reportEnd = async ({
-        job,
-        holder,
-      }: {
-        readonly job: string;
-        readonly holder: LockHolder;
-      }): Promise<void> => {
-        const results = await session.run([readJobCode(job)], { signal: halt });
-        const [result] = results.ok ? results.value : [];
-        const code = result?.status === 'done' ? textOf(result.stdout).trim() : '';
-        warn(
-          `"${holder.task}" of the interrupted run has ended on ${host} ${code === '' ? 'without a result' : `with exit code ${code}`}`,
-        );
-      };
       const take = async (): Promise<Result<Taken, Failure>> => {
-        const began = clock.monotonic();
-        let awaited: Parameters<typeof reportEnd>[0] | undefined;
-        for (let reported: string | undefined; ; ) {
+        const pause = createPause();
+        let awaited: Busy | undefined;
+        for (let hasWaited = false; ; hasWaited = true) {
           const results = await session.run([confirm()], { signal: halt });
           if (!results.ok) return results;
           const answer = lockAnswer(results.value[0]);
           if (note(answer)) {
-            if (awaited !== undefined) await reportEnd(awaited);
-            return ok(disturbed.delete(key) || reported !== undefined ? 'waited' : 'at-once');
+            if (awaited !== undefined) await reportEnd(host, session, awaited);
+            return ok(disturbed.delete(key) || hasWaited ? 'waited' : 'at-once');
           }
           if (answer?.kind !== 'busy') return err(lostFailure(host, answer));
-          const { holder, job } = answer;
-          // If two runs wait for each other's locks, the later one stops. Run ids begin with the start time.
-          const givesWay = job === undefined && held.size > 0 && holder.run < runId;
-          const limitMs = job === undefined ? timeoutMs : Math.max(timeoutMs, longestJobMs);
-          if (givesWay || clock.monotonic() - began >= limitMs) return err(lockedFailure(host, holder));
-          const waiting = waitingText(host, answer);
-          if (reported !== waiting) warn(waiting);
-          reported = waiting;
-          if (job !== undefined) awaited = { job, holder };
-          if (!(await sleepUnlessAborted(clock, betweenTriesMs, signal))) return err(stopped);
+          if (answer.job !== undefined) awaited = answer;
+          const paused = await pause(host, answer);
+          if (paused.ok) continue;
+          const { reason, message } = paused.error;
+          return reason === 'locked'
+            ? err({ ...paused.error, message: `Nothing was changed by this task. ${message}` })
+            : paused;
         }
       };
       return {
@@ -155,6 +190,8 @@ export function createHostLocks({ runId, who, timeoutMs, clock, signal, halt, wa
   };
 }
 
+type Busy = Extract<LockAnswer, { kind: 'busy' }>;
+
 interface Held {
   readonly host: string;
   /** Absent if the host cannot store state, so that it has no locks. */
@@ -165,7 +202,7 @@ interface Held {
   renewAt: number;
 }
 
-function waitingText(host: string, { holder, job }: Extract<LockAnswer, { kind: 'busy' }>): string {
+function waitingText(host: string, { holder, job }: Busy): string {
   return job === undefined
     ? `Waiting for ${holderText(host, holder)}`
     : `Waiting for "${holder.task}", which still runs on ${host} although its run has ended (${holder.who}, run ${holder.run})`;
@@ -185,7 +222,7 @@ function lostFailure(host: string, answer: LockAnswer | undefined): Failure {
 function lockedFailure(host: string, holder: LockHolder): Failure {
   return {
     reason: 'locked',
-    message: `Nothing was changed by this task. Another run has ${holderText(host, holder)}`,
+    message: `Another run has ${holderText(host, holder)}`,
     retry: 'transient',
     help: 'Repeat the command when that run has ended, or wait for it with --lock-timeout. If it hangs, see "hlb lock --help"',
   };

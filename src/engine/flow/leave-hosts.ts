@@ -37,7 +37,7 @@ export async function leaveHosts(hosts: readonly HostState[], run: RunContext): 
   const tooMany = pool.size() - options.forks;
   // After an interrupt, the run needs the locks until it has ended its interim states.
   if (tooMany <= 0 || options.signal.aborted) return;
-  const unfinished = new Set(options.journal.interims().map(({ host }) => host));
+  const unfinished = new Set([...options.journal.interims().map(({ host }) => host), ...(locks?.kept ?? [])]);
   const some = hosts.filter((host) => !awaitsHandlers(host) && !unfinished.has(host.name)).slice(0, tooMany);
   await clearMarks(run, some);
   await Promise.all(
