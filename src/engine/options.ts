@@ -112,6 +112,8 @@ export interface RunOptions {
   /** Receives every secret that is found while the play runs. */
   readonly onSecret: (secret: string) => void;
   readonly hasSecret: (text: string) => boolean;
+  /** Receives the paths of each search for a file of the controller, best first, so that a saved plan can bind them. */
+  readonly onSearch?: (paths: readonly string[]) => void;
   readonly journal: Journal;
   /** Returns plays that end interim states of hosts. Without it, the run does not end them. */
   readonly endingPlays?: (states: readonly InterimState[]) => readonly Play[];

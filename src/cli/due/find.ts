@@ -12,9 +12,11 @@ import type { Controller, RunOptions } from '../../engine/options.ts';
 import { previewRollouts } from '../../engine/rollout/preview-rollouts.ts';
 import { hashOf } from '../../host/content.ts';
 import { limitHosts } from '../../inventory/patterns.ts';
-import { type Input, loadInput } from '../input/load.ts';
+import type { Play } from '../../playbook/tree.ts';
+import { loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { Passwords } from '../play/passwords.ts';
+import { problem } from '../problem.ts';
 import type { ReachOptions } from '../reach-options.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { type ReadOnlyRun, readOnlyRun } from '../read-only/run.ts';
@@ -22,16 +24,24 @@ import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { blockingIn, createDueCollector, duePath, duePlayText, type DueWork } from './collect.ts';
 import { type Margin, marginIn } from './margins.ts';
+import { collectPlanInputs } from './plan-inputs.ts';
+import { type BoundInputs, bindInputs } from './saved-plan.ts';
 import type { PreviewedWork } from './text.ts';
 
-export type DueOptions = InputOptions & OutputOptions & ReachOptions & { readonly limit?: string };
+export interface DueOptions extends InputOptions, OutputOptions, ReachOptions {
+  readonly limit?: string;
+  /** Set for a plan that is saved, or compared with a saved one. */
+  readonly binds?: { readonly file: string; readonly saved?: BoundInputs };
+}
 
 export interface FoundDue {
   readonly work: readonly PreviewedWork[];
   /** Findings that need no action now. They change no exit code. */
   readonly warnings: readonly DueWork[];
-  /** Changes with the work, the files of the inventory's variables, `-e` and `--allow`. */
+  /** Changes with the pending work. */
   readonly id: string;
+  /** Set with `binds`, unless the cluster is broken. */
+  readonly inputs: BoundInputs | undefined;
   readonly survey: Judged | undefined;
   readonly passwords: Passwords;
   readonly redactor: Redactor;
@@ -54,57 +64,65 @@ export async function findDue(
   const limit = options.limit === undefined ? undefined : limitHosts(options.limit, input.inventory);
   const only = limit && new Set(limit.hosts);
   const setting = { input, diagnostics: limit?.diagnostics ?? [], options, passwords: known, system };
-  const code = await readOnlyRun(
-    setting,
-    async ({ run: { options: usual }, gate, addSurvey, lastSurvey, passwords, refuse }) => {
-      const runOptions = { ...usual, controller: { ...usual.controller, ...limits } };
-      const collector = createDueCollector(only);
-      const emit: RunOptions['emit'] = (event) => {
-        collector.emit(event);
-        runOptions.emit(event);
-      };
-      const { exitCode } = await run({ ...runOptions, emit }, gate);
-      const isBlocked = blockingIn(collector.work()).length > 0;
-      // In a broken cluster later questions may fail, which must not hide the cause.
-      if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;
-      const work: PreviewedWork[] = [];
-      const warnings = collector.work().filter(({ kind }) => kind === 'warning');
-      for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
-        // The operator types the command of a repair, so its variables may be settings, which an import cannot have.
-        if (one.playbook === undefined || one.kind === 'drift' || isBlocked) {
-          work.push(one);
-          continue;
-        }
-        const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
-        if (hasErrors(diagnostics)) return refuse(diagnostics);
-        const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
-        // The checks of a later playbook may fail only because an earlier one has not run yet.
-        const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
-        const own = { ...runOptions, playbooks, ...(only && { limit: only }) };
-        work.push(isEarly ? one : { ...one, margin: await preview(own, addSurvey, isNext) });
+  const code = await readOnlyRun(setting, async ({ run: context, gate, addSurvey, lastSurvey, passwords, refuse }) => {
+    const usual = { ...context.options, controller: { ...context.options.controller, ...limits } };
+    const reads = options.binds && collectPlanInputs(usual, input, options, options.binds.file);
+    const runOptions = reads?.options ?? usual;
+    const pending: Play[] = [];
+    const collector = createDueCollector(only);
+    const emit: RunOptions['emit'] = (event) => {
+      collector.emit(event);
+      runOptions.emit(event);
+    };
+    const { exitCode } = await run({ ...runOptions, emit }, gate);
+    const isBlocked = blockingIn(collector.work()).length > 0;
+    // In a broken cluster later questions may fail, which must not hide the cause.
+    if (exitCode !== exitCodes.ok && !(isBlocked && playbook === 'due.yml')) return exitCode;
+    const work: PreviewedWork[] = [];
+    const warnings = collector.work().filter(({ kind }) => kind === 'warning');
+    for (const one of collector.work().filter(({ kind }) => kind !== 'warning')) {
+      // The operator types the command of a repair, so its variables may be settings, which an import cannot have.
+      if (one.playbook === undefined || one.kind === 'drift' || isBlocked) {
+        work.push(one);
+        continue;
       }
-      found = { survey: lastSurvey(), work, warnings, id: idOf(work, input, options), passwords, redactor };
-      return exitCodes.ok;
-    },
-  );
+      const { playbooks, diagnostics } = withOwnPlay(input, duePath, duePlayText([one], localOrShipped));
+      if (hasErrors(diagnostics)) return refuse(diagnostics);
+      if (one.kind === 'due') pending.push(...playbooks.flatMap(({ plays }) => plays));
+      const isEarly = work.some(({ playbook: earlier }) => changesWhatGuardsCount(earlier));
+      // The checks of a later playbook may fail only because an earlier one has not run yet.
+      const isNext = one.kind === 'due' && !work.some(({ kind }) => kind === 'due');
+      // "hlb apply" runs only what is due, so a saved plan does not bind the inputs of the rest.
+      const own = { ...(one.kind === 'due' ? runOptions : usual), playbooks, ...(only && { limit: only }) };
+      work.push(isEarly ? one : { ...one, margin: await preview(own, addSurvey, isNext) });
+    }
+    const inputs =
+      reads && !isBlocked ? await bindInputs(await reads.complete(pending), context, options.binds?.saved) : undefined;
+    if (inputs?.ok === false) {
+      refuse([problem('cli/no-plan', inputs.error, 'Repair the host, and save a new plan')]);
+      return exitCodes.refused;
+    }
+    const id = idOf(work, redactor);
+    found = { survey: lastSurvey(), work, warnings, id, inputs: inputs?.value, passwords, redactor };
+    return exitCodes.ok;
+  });
   return found ?? code;
 }
 
-function idOf(work: readonly PreviewedWork[], { inventory, extraVars }: Input, { limit }: DueOptions): string {
-  const owners = [...inventory.groups.values(), ...inventory.hosts.values()];
-  const variables = [extraVars, ...owners.flatMap(({ vars }) => vars)].flatMap((layer) => [...layer.values()]);
-  const texts = new Set(variables.map(({ term }) => term.at.source.text));
+/** Hashes only what the plan shows, since a hash of a secret would let its reader test guesses. */
+function idOf(work: readonly PreviewedWork[], redactor: Redactor): string {
   // Hosts report in any order.
-  const due = work.flatMap(({ kind, playbook, hosts, margin }) =>
+  const due = work.flatMap(({ kind, playbook, vars, hosts, margin }) =>
     kind === 'due'
       ? [
           playbook,
+          vars,
           margin?.impact?.filter((line) => line.startsWith('Will be interrupted')),
           ...hosts.map(({ host, reason }) => `${host} ${reason}`).sort(),
         ]
       : [],
   );
-  return hashOf('sha256', JSON.stringify([due, [...texts], limit])).slice(0, 16);
+  return hashOf('sha256', redactor.text(JSON.stringify(due))).slice(0, 16);
 }
 
 const Drains = z.object({ impact: z.array(z.string()) });

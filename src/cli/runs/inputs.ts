@@ -9,7 +9,7 @@ import type { PlayOptions } from '../play/options.ts';
  */
 export function inputDigests(
   input: Pick<Input, 'inventory' | 'readTexts'>,
-  options: PlayOptions,
+  options: Pick<PlayOptions, 'extraVars' | 'limit' | 'tags' | 'skipTags' | 'startAtTask'>,
   cwd: string,
   digest: (text: string) => string,
 ): Record<string, string> {

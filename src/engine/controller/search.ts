@@ -8,7 +8,13 @@ import type { PlayContext } from '../context.ts';
  * then in the folder of the task, then in that of the playbook. In each of them, the subfolder for the kind of file
  * comes first.
  */
-export function candidates(
+export function candidates(...search: Parameters<typeof pathsToTry>): readonly string[] {
+  const paths = pathsToTry(...search);
+  search[0].run.options.onSearch?.(paths);
+  return paths;
+}
+
+function pathsToTry(
   { play, run }: Pick<PlayContext, 'play' | 'run'>,
   task: Pick<Task, 'role' | 'file'>,
   kind: 'files' | 'templates' | 'vars' | 'tasks' | undefined,

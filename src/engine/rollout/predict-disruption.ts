@@ -242,6 +242,13 @@ async function visitTask(written: Task, visit: Visit): Promise<void> {
   if (task.module.name === 'meta') return;
   const { host, batch } = visit;
   const prepared = await prepareTask(task, 0, host, batch);
+  const isOpen =
+    prepared.kind === 'calls' ? prepared.calls.some(({ kind }) => kind === 'unknown') : prepared.kind !== 'skipped';
+  // A saved plan must also bind the files and lookups of a task that may run.
+  if (isOpen && batch.play.run.options.onSearch !== undefined) {
+    const certain = { ...host, uncertain: undefined, maybeNotified: new Map() };
+    await prepareTask({ ...task, keywords: { ...keywords, when: [] } }, 0, certain, batch);
+  }
   const results: CallResult[] = [];
   if (prepared.kind === 'unknown') markUncertain(task, host, prepared.note);
   if (prepared.kind === 'unknown' || prepared.kind === 'failed') {
