@@ -1,5 +1,4 @@
 import { writeFileSync } from 'node:fs';
-import { z } from 'zod';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { localFiles } from '../../system/files.ts';
@@ -13,6 +12,7 @@ import type { System } from '../../system/system.ts';
 import { offerSettings } from '../verbs/setting-edits.ts';
 import { blockingIn, duePath, duePlayText } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
+import { changesSince, SavedPlan, savedText } from './saved-plan.ts';
 import { doctorText, dueJson, dueText, type PreviewedWork, warningText } from './text.ts';
 
 export interface ShowDueOptions extends DueOptions {
@@ -27,12 +27,13 @@ export interface ShowDueOptions extends DueOptions {
  * commands in the list.
  */
 export async function showDue(options: ShowDueOptions, given: string, system: System): Promise<number> {
-  const found = await findDue('due.yml', options, system);
+  const binds = options.out === undefined ? {} : { binds: { file: options.out } };
+  const found = await findDue('due.yml', { ...options, ...binds }, system);
   if (typeof found === 'number') return found;
   if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
   warn(found, given, options, system);
-  if (options.out !== undefined) writeFileSync(options.out, `${found.redactor.text(jsonOf('due', found, given))}\n`);
+  if (options.out !== undefined) writeFileSync(options.out, savedText(jsonOf('due', found, given), found));
   if (isBlocked(found) || dueIn(found)[0]?.margin?.refused !== undefined) return exitCodes.refused;
   return options.exitCode === true && found.work.some(({ kind }) => kind === 'due' || kind === 'drift')
     ? exitCodes.pending
@@ -52,24 +53,28 @@ export async function doctor(options: ShowDueOptions, given: string, system: Sys
 
 export type ApplyOptions = Omit<PlayOptions, 'fuse'> & { readonly plan?: string };
 
-const SavedPlan = z.object({ id: z.string() });
-
 /** Runs `hlb apply`: lists the playbooks that are pending, asks, runs them, and lists again. */
 export async function applyDue(options: ApplyOptions, given: string, system: System): Promise<number> {
   const report = (...words: Parameters<typeof problem>): void => printProblems([problem(...words)], system, options);
   const reviewed =
     options.plan === undefined ? undefined : documentIn(localFiles.readFile(options.plan) ?? '', SavedPlan);
   if (options.plan !== undefined && reviewed === undefined) {
-    report('cli/no-plan', `Expected a saved plan in "${options.plan}", found none`, '"hlb plan --out FILE" saves one');
+    report(
+      'cli/no-plan',
+      `Expected a saved plan in "${options.plan}", found none that this version can apply`,
+      '"hlb plan --out FILE" saves one',
+    );
     return exitCodes.badInput;
   }
-  const found = await findDue('due.yml', options, system);
+  const binds = reviewed && { binds: { file: options.plan ?? '', saved: reviewed.inputs } };
+  const found = await findDue('due.yml', { ...options, ...binds }, system);
   if (typeof found === 'number') return found;
   warn(found, given, options, system);
   print(found, given, options, system);
   if (isBlocked(found)) return exitCodes.refused;
-  if (reviewed !== undefined && reviewed.id !== found.id) {
-    const help = 'The cluster, the inventory or the options have changed. Save and review a new plan';
+  const changed = reviewed === undefined ? [] : changesSince(reviewed, found.id, found.inputs);
+  if (changed.length > 0) {
+    const help = `Changed since it was saved: ${changed.join(', ')}. Save and review a new plan`;
     report('cli/no-plan', `The plan is no longer the one in "${options.plan}". Nothing was changed`, help);
     return exitCodes.refused;
   }

@@ -17,6 +17,7 @@ import { advised } from '../../cluster/judge/advised.ts';
 import { findingTexts } from '../../cluster/machine/rules/judge.ts';
 import type { Judged } from '../../cluster/judge/plan.ts';
 import { fromData } from '../../core/value.ts';
+import { lockCluster } from '../../engine/connection/lock-cluster.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { isOut } from '../../engine/host-state.ts';
 import type { Gate } from '../../engine/flow/run.ts';
@@ -137,6 +138,20 @@ async function admit(run: RunContext, play: Play, failedRepairs: FailedRepairs):
     return refusal(name, `kubeadm is still at work on ${someOf(busy)}. Find it with "pgrep -a kubeadm", and end it`);
   // A recovery replaces the API servers, so it need not wait for one that is starting.
   const judged = await survey(surveyed, forks, covers(operation.repairs, 'api/unavailable') ? 1 : undefined);
+  const disrupts = !['read-only', 'safe'].includes(operation.danger) || (joins !== undefined && joins !== 'workers');
+  if (disrupts && run.locks !== undefined) {
+    const reached = surveyed.filter(
+      ({ node }) => node.is_control_plane && judged.hosts[node.name]?.unreachable === false,
+    );
+    const taken = await lockCluster(
+      run.locks,
+      reached.map(({ node, shell }) => ({ name: node.name, shell })),
+      name,
+    );
+    if (!taken.ok) return refusal(name, [taken.error.message, taken.error.help ?? []].flat().join('. '));
+    // The run that had the locks has changed the cluster since the survey.
+    if (taken.value === 'waited') return admit(run, play, failedRepairs);
+  }
   const findings = failedRepairs.mark(cluster, judged.findings);
   const request = { operation, hosts: run.options.limit };
   const blocking = operation.danger === 'read-only' ? [] : blockingFaults(request, findings);

@@ -22,13 +22,14 @@ import { projectStateOf } from './project-state.ts';
 
 /** Lists the hosts of the cluster regardless of `--limit`. They use the connections of the run, and log in as in the play. */
 export function surveyedHosts(run: RunContext, play: Play): Promise<Result<readonly DescribedHost[], string>> {
-  const { pool, inventory, modelVariables } = run;
+  const { pool, inventory, modelVariables, locks } = run;
   const { limit: _, ...options } = run.options;
   const own = {
     ...createRunContext({ ...options, check: true, emit: () => undefined }),
     pool,
     inventory,
     modelVariables,
+    ...(locks && { locks }),
   };
   const { controlPlane, workers, balancers } = clusterGroups;
   const groups = play.operation?.surveys === 'control_plane' ? [controlPlane] : [controlPlane, workers, balancers];

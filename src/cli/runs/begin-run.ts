@@ -3,7 +3,7 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { EarlierResults } from '../../engine/journal/earlier-results.ts';
 import { openFileJournal } from '../../engine/journal/file-journal.ts';
-import { type Journal, noJournal } from '../../engine/journal/journal.ts';
+import { type Journal, noJournal, unwritableJournal } from '../../engine/journal/journal.ts';
 import { createJournalKey } from '../../engine/journal/key.ts';
 import type { Progress } from '../../engine/journal/progress.ts';
 import type { JournalRecord, RunRecord } from '../../engine/journal/record.ts';
@@ -38,8 +38,8 @@ export interface BegunRun extends Earlier {
 const keptRuns = 100;
 
 /**
- * Opens the journal of a run and reads the state that the previous run left. If the journal cannot be opened, warns and
- * continues without it. A run in check mode reads the previous journal, but writes none. Returns an error if `--resume`
+ * Opens the journal of a run and reads the state that the previous run left. If the journal cannot be opened, the run stops
+ * before its first change. A run in check mode reads the previous journal, but writes none. Returns an error if `--resume`
  * is not possible.
  */
 export function beginRun(beginning: RunBeginning, system: System): Result<BegunRun, readonly Diagnostic[]> {
@@ -47,13 +47,11 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
   const isCheck = options.check === true;
   const resumes = options.resume === true || options.resumeAnyway === true;
   const directory = stateDirectory(system);
-  const lost = (why: string): void =>
-    warn(`Cannot write a journal: ${why}. If this run is interrupted, the next one cannot continue it`);
+  const lost = (why: string): void => warn(`The journal of this run is incomplete: ${why}`);
   if (directory === undefined) {
     const why = 'the user has no home, and XDG_STATE_HOME names no folder';
     if (resumes) return err([problem('cli/nothing-to-resume', `No journals are kept: ${why}`)]);
-    if (!isCheck) lost(why);
-    return ok({ ...nothing, journal: noJournal });
+    return ok({ ...nothing, journal: isCheck ? noJournal : unwritableJournal(why) });
   }
   const store = createRunStore(directory);
   const now = system.clock.now();
@@ -104,7 +102,7 @@ export function beginRun(beginning: RunBeginning, system: System): Result<BegunR
     // Without the results of the earlier run, this one would repeat finished commands.
     if (resumed !== undefined && results === undefined)
       return err([problem('cli/journal-damaged', `Run ${resumed.run.runId} cannot be continued: ${why}`)]);
-    lost(why);
+    if (!isCheck) journal = unwritableJournal(why);
   }
   return ok({ ...earlier, journal, events, earlier: results });
 }
