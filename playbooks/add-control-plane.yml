@@ -87,3 +87,12 @@
 
 - name: Add the new API servers to every balancer
   import_playbook: update-backends.yml
+
+- name: Schedule the backups of the new control planes
+  hosts: control_plane
+  tasks:
+    - name: Set the timer
+      import_role:
+        name: backup
+        tasks_from: first-schedule
+      when: hlb_survey.hosts[inventory_hostname].state.joined | default(true) is false and not hlb_node.retiring

@@ -184,11 +184,11 @@
   roles:
     - network
 
-- name: Schedule the backups of a new cluster
+- name: Schedule the backups of new control planes
   hosts: control_plane
   tasks:
     - name: Set the timer
       import_role:
         name: backup
         tasks_from: first-schedule
-      when: hlb_survey.joined | length == 0
+      when: inventory_hostname not in hlb_survey.joined

@@ -44,12 +44,19 @@
         name: backup
         tasks_from: check
 
+    - name: Check that the state of a working cluster can be saved first
+      assert:
+        that: hlb_survey.backup.obstacle == '' or hlb_survey.findings | selectattr('kind', 'eq', 'broken') | list | length > 0
+        fail_msg: "{{ hlb_survey.backup.obstacle }}"
+        quiet: true
+      run_once: true
+
 - name: Restore etcd
   hosts: control_plane
   any_errors_fatal: true
   vars:
     clients_of_etcd: [kube-apiserver, kube-controller-manager, kube-scheduler]
-    continues: "{{ hlb_survey.hosts.values() | selectattr('state.open_operation.kind', 'defined') | list | length > 0 }}"
+    continues: "{{ 'restore' in hlb_survey.hosts.values() | map(attribute='state.open_operation.kind', default='') | list }}"
   tasks:
     - name: Test and restore the backup
       block:
@@ -81,14 +88,14 @@
           etcd_data: {}
           register: member_data
 
-        # After an interruption, the members may have the restored data already.
+        # While an interrupted restore keeps the API down, the members may have a mix of both states.
         - name: Save the state that the restore replaces
           import_role:
             name: backup
             tasks_from: before-restore
           vars:
             backup_members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'member_data'))) }}"
-          when: not continues
+          when: hlb_survey.has_api or not continues
 
         - name: Choose a revision above all that clients have seen
           etcd_restore:
@@ -182,6 +189,12 @@
 
         - name: Start the controller managers and schedulers
           apiserver_restart: {component: "{{ clients_of_etcd }}", state: started}
+
+        # From here on the cluster gets new writes, which a repeated restore would discard.
+        - name: Record the restore as finished
+          import_role:
+            name: open_operation
+            tasks_from: end
       always:
         - name: Remove the copy from the hosts
           import_role:
@@ -239,7 +252,7 @@
       delay: 2
       when: [not ansible_check_mode, inventory_hostname == hlb_survey.contact, backup_tested.encrypts_with != '']
 
-- name: End the restore
+- name: Remove the plain text of Secrets that were encrypted just now
   hosts: control_plane
   tasks:
     # The database keeps the earlier revisions of the Secrets until both have run.
@@ -255,8 +268,3 @@
           etcd_defragment:
             state: defragmented
           throttle: 1
-
-    - name: Record the restore as finished
-      import_role:
-        name: open_operation
-        tasks_from: end

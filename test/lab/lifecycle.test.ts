@@ -47,7 +47,7 @@ describe('a running cluster', skipFor(reason), () => {
     await cluster.quicken(0.1);
     // kubeadm only upgrades control planes that are ready, for which they need a pod network.
     await giveNetwork(cluster);
-    const made = await playbook('bootstrap.yml');
+    const made = await playbook('bootstrap.yml', '-e', 'encrypt_secrets=false');
     expect(made, made.text).toMatchObject({ code: 0 });
   });
   afterAll(() => labGone(name));

@@ -36,6 +36,13 @@ export const scheduleOffer: Work = {
   advice: 'set "backup_hours" to 6 and run "hlb apply", or to 0 to keep it so',
 };
 
+/** For a timer whose key the inventory does not name. hlb can neither compare it, nor take that for the wish to remove it. */
+export const keylessTimer: Work = {
+  kind: 'optional',
+  reason: 'it has a timer for backups, and "backup_recipients" has no public key',
+  advice: 'add the key, or set "backup_hours" to 0 and run "hlb apply"',
+};
+
 export function scheduleWork(hours: number, differs: boolean, last: LastBackup | undefined): Work | undefined {
   const playbook = 'schedule-backups.yml';
   if (differs && hours === 0) return { playbook, reason: 'it has a timer for backups, and "backup_hours" is 0' };

@@ -1,4 +1,5 @@
 import { advised } from '../judge/advised.ts';
+import { allows } from '../judge/finding-codes.ts';
 import type { Finding, Work } from '../judge/finding.ts';
 import type { NodeView } from '../judge/rule.ts';
 import type { OpenOperation } from '../survey/state.ts';
@@ -14,7 +15,7 @@ function finishing(open: OpenOperation): Work {
         playbook: 'etcd-restore.yml',
         vars: { snapshot: open.file },
         ...(!open.file.endsWith('.age') && { allow: 'backup/unverified' }),
-        reason: `the restore of ${open.file} has not finished`,
+        reason: `the restore of ${open.file} has not finished. It needs every control plane, so delete a dead one from the inventory`,
       };
     case 'recovery':
       return {
@@ -45,7 +46,8 @@ export function withOpenOperations(
     record === undefined ? [] : { host: node.name, record },
   );
   const first = open.map(({ host, record }): Finding => ({ host, kind: 'broken', ...finishing(record) }));
-  if (!first.some(({ kind }) => kind === 'broken')) return [...first, ...findings];
+  const isAllowed = controlPlanes.every(({ node }) => allows(node, 'etcd/no-quorum'));
+  if (isAllowed || !first.some(({ kind }) => kind === 'broken')) return [...first, ...findings];
   const lost = open.flatMap(({ record }) => (record.kind === 'recovery' ? record.lost : []));
   return [...first, ...findings.filter((one) => !isLeftOpen(one, lost))];
 }

@@ -89,7 +89,7 @@ export const cluster = {
       {
         description: 'Hours between the backups that a timer makes on each control plane; 0 for no timer.',
         computedDefault:
-          '6 for a new cluster with `backup_recipients`; an existing one keeps its timers, or stays without',
+          '6 with `backup_recipients`; an existing control plane without a timer stays so',
         change: scheduled,
       },
     ),

@@ -1,4 +1,4 @@
-# For the control planes of a new or rebuilt cluster, which works without the timer. "hlb plan" reports a missing one.
+# For a new control plane, which works without the timer. "hlb plan" reports a missing one.
 - name: Schedule the backups
   when: hlb_cluster.backup_hours > 0 and not ansible_check_mode
   block:

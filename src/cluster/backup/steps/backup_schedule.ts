@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { Finding, findingsOf } from '../../judge/finding.ts';
-import { isOverdue, LastBackup, lastGoodBackup, scheduleOffer, scheduleWork } from '../schedule.ts';
+import { Finding, findingsOf, type Work } from '../../judge/finding.ts';
+import { isOverdue, keylessTimer, LastBackup, lastGoodBackup, scheduleOffer, scheduleWork } from '../schedule.ts';
 import { caText, clusterCaQuery } from '../../../ha/certificate.ts';
 import { file, unit } from '../../../host/ask.ts';
 import type { Change, Systemctl } from '../../../host/change.ts';
@@ -79,6 +79,13 @@ function lastOf(p: Params, seen: Seen, { now }: Context): LastBackup | undefined
   return lastGoodBackup(new TextDecoder().decode(record.content), caText(seen(clusterCaQuery)), now);
 }
 
+/** Without `backup_hours` in the inventory, a timer is neither added nor removed unasked. */
+function offerOf(p: Params, seen: Seen): Work | undefined {
+  const [wantsTimer, hasTimer] = [hoursOf(p) > 0, seen(unitFileQuery(timerFile)).exists];
+  if (!p.cluster.defaulted.includes('backup_hours') || wantsTimer === hasTimer) return undefined;
+  return wantsTimer ? scheduleOffer : keylessTimer;
+}
+
 /** The journal is not shown, since the hook may print a password. */
 const backingUp = runShell(
   `systemctl start ${service} || { echo 'The backup or its hook has failed. See "journalctl -u hlb-backup"' >&2; exit 1; }`,
@@ -115,10 +122,9 @@ export default defineStep({
   result: (p, seen, _plan, _done, _inputs, context) => {
     if (p.state !== 'compared') return {};
     const last = lastOf(p, seen, context);
-    const isOffer =
-      hoursOf(p) > 0 && p.cluster.defaulted.includes('backup_hours') && !seen(unitFileQuery(timerFile)).exists;
-    const work = isOffer ? scheduleOffer : scheduleWork(hoursOf(p), changesOf(p, seen)?.length !== 0, last);
+    const offer = offerOf(p, seen);
+    const work = offer ?? scheduleWork(hoursOf(p), changesOf(p, seen)?.length !== 0, last);
     const findings = [...findingsOf([() => work], [{ node: { name: context.host } }])];
-    return { findings, is_scheduled: hoursOf(p) > 0 && !isOffer, ...(last !== undefined && { last_good: last }) };
+    return { findings, is_scheduled: hoursOf(p) > 0 && offer === undefined, ...(last !== undefined && { last_good: last }) };
   },
 });
