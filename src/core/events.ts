@@ -8,12 +8,13 @@ const text = z.string();
 const texts = z.array(text).readonly();
 const json: z.ZodType<JsonObject> = z.record(text, z.json());
 const number = z.number();
+/** Milliseconds since the epoch, within the range of a `Date`. */
+const time = number.min(0).max(8.64e15);
 
 const RunStart = fields({
   type: z.literal('run-start'),
   runId: text,
-  /** Milliseconds since the epoch. */
-  at: number,
+  at: time,
   playbooks: texts,
   check: z.boolean(),
 });
@@ -21,7 +22,7 @@ export type RunStart = z.output<typeof RunStart>;
 
 const PlayStart = fields({
   type: z.literal('play-start'),
-  at: number,
+  at: time,
   /** Unique in the run; tasks refer to it. */
   playId: text,
   name: text,
@@ -40,7 +41,7 @@ export type PlayStart = z.output<typeof PlayStart>;
 
 const PlaySkipped = fields({
   type: z.literal('play-skipped'),
-  at: number,
+  at: time,
   name: text,
   reason: z.enum(['no-hosts-matched', 'no-hosts-left']),
   place,
@@ -48,7 +49,7 @@ const PlaySkipped = fields({
 
 const BatchStart = fields({
   type: z.literal('batch-start'),
-  at: number,
+  at: time,
   playId: text,
   kind: z.enum(['serial', 'rolling']),
   /** Counts from 1. */
@@ -62,7 +63,7 @@ export type BatchStart = z.output<typeof BatchStart>;
 
 const TaskStart = fields({
   type: z.literal('task-start'),
-  at: number,
+  at: time,
   playId: text,
   /** Unique in the run. */
   taskId: text,
@@ -79,7 +80,7 @@ export type TaskStart = z.output<typeof TaskStart>;
 /** The changes that a host is about to receive. The journal writes this to disk before the first frame is sent. */
 const Intent = fields({
   type: z.literal('intent'),
-  at: number,
+  at: time,
   taskId: text,
   host: text,
   /** One line per change, such as `write /etc/haproxy/haproxy.cfg (1,204 bytes, mode 0644)`. */
@@ -90,7 +91,7 @@ const Intent = fields({
 
 const HostRetry = fields({
   type: z.literal('host-retry'),
-  at: number,
+  at: time,
   taskId: text,
   host: text,
   attempt: number,
@@ -101,7 +102,7 @@ const HostRetry = fields({
 /** A long change is still running on a host. Repeated every 15 s, and as soon as it waits for something else. */
 const HostWait = fields({
   type: z.literal('host-wait'),
-  at: number,
+  at: time,
   host: text,
   /** Such as `drain of cp2: default/web is held by its budget`. */
   message: text,
@@ -123,7 +124,7 @@ const Diff = fields({
 export type Diff = z.output<typeof Diff>;
 
 const ResultFields = fields({
-  at: number,
+  at: time,
   taskId: text,
   host: text,
   outcome: Outcome,
@@ -160,7 +161,7 @@ export type HostResult = z.output<typeof HostResult>;
 
 const GuardVerdict = fields({
   type: z.literal('guard-verdict'),
-  at: number,
+  at: time,
   playId: text,
   guard: text,
   /** `wait` is a refusal that may still become a pass; it is sent once per reason. */
@@ -185,7 +186,7 @@ export type NodeBackends = z.output<typeof NodeBackends>;
  */
 const ApiBackends = fields({
   type: z.literal('api-backends'),
-  at: number,
+  at: time,
   playId: text,
   nodes: z.array(NodeBackends).readonly(),
 });
@@ -221,14 +222,14 @@ export type ApiFigures = z.output<typeof ApiFigures>;
 const ApiRequests = fields({
   ...ApiFigures.unwrap().shape,
   type: z.literal('api-requests'),
-  at: number,
+  at: time,
   playId: text,
 });
 
 /** A handler that was notified on these hosts but did not run before the play ended there. */
 const HandlerNotRun = fields({
   type: z.literal('handler-not-run'),
-  at: number,
+  at: time,
   playId: text,
   name: text,
   hosts: texts,
@@ -240,7 +241,7 @@ const Warning = fields({
   type: z.literal('warning'),
   /** Set if the problem ended the run or a rollout. */
   severity: z.literal('error').exactOptional(),
-  at: number,
+  at: time,
   message: text,
   place: place.exactOptional(),
 });
@@ -261,7 +262,7 @@ export type HostCounts = z.output<typeof HostCounts>;
 
 const RunEnd = fields({
   type: z.literal('run-end'),
-  at: number,
+  at: time,
   durationMs: number,
   hosts: z.record(text, HostCounts).readonly(),
   exitCode: number,

@@ -45,18 +45,39 @@ export class Exact {
 }
 
 export function toData(value: Value): Data {
+  return convertLevel(value, toData);
+}
+
+const sharedData = new WeakMap<object, Data>();
+const sharedValues = new WeakMap<object, Value>();
+
+/**
+ * Converts like `toData`, but each list and mapping only once, and `fromData` returns the original. So the versions of a
+ * list that grows in a loop share their items.
+ */
+export function toSharedData(value: Value): Data {
+  if (value === null || typeof value !== 'object') return toData(value);
+  const known = sharedData.get(value);
+  if (known !== undefined) return known;
+  const data = convertLevel(value, toSharedData);
+  sharedData.set(value, data);
+  if (data !== null && typeof data === 'object') sharedValues.set(data, value);
+  return data;
+}
+
+function convertLevel(value: Value, convertPart: (part: Value) => Data): Data {
   if (typeof value === 'bigint') {
     const number = Number(value);
     return Number.isSafeInteger(number) ? number : new Exact(value);
   }
   if (typeof value === 'number') return Number.isFinite(value) && !Number.isInteger(value) ? value : new Exact(value);
   if (value === null || typeof value !== 'object') return value;
-  if (!isMapping(value)) return value.map(toData);
+  if (!isMapping(value)) return value.map(convertPart);
   const entries: [string, Data][] = [];
   for (const [key, item] of value) {
     // JavaScript objects move keys that are integers to the front, which would change the order.
     if (typeof key !== 'string' || /^\d+$/.test(key)) return new Exact(value);
-    entries.push([key, toData(item)]);
+    entries.push([key, convertPart(item)]);
   }
   return Object.fromEntries(entries);
 }
@@ -66,6 +87,8 @@ export function fromData(data: Data): Value {
   if (typeof data === 'number') return Number.isInteger(data) ? BigInt(data) : data;
   if (data === null || typeof data !== 'object') return data;
   if (data instanceof Exact) return data.value;
+  const original = sharedValues.get(data);
+  if (original !== undefined) return original;
   if (isDataList(data)) return data.map(fromData);
   return new Map(Object.entries(data).map(([key, item]) => [key, fromData(item)]));
 }

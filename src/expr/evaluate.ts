@@ -3,6 +3,7 @@ import type { Value } from '../core/value.ts';
 import type { Environment, Expression, Outcome, Template } from './api.ts';
 import { printedText, resultOf } from './build/concat.ts';
 import { type Frame, isEval, isProgram } from './build/frame.ts';
+import { spendSteps, stepsOf, withBudget } from './runtime/budget.ts';
 import { EvaluationError, evaluationErrorOf, NeedsAnswer, NeedsCopies } from './runtime/failure.ts';
 import { finish } from './runtime/finish.ts';
 import type { Val } from './runtime/value.ts';
@@ -56,6 +57,20 @@ export function valueOf(outcome: Outcome): Value {
 }
 
 function attempt(whole: Template | Expression, env: Environment, run: (frame: Frame) => Val): Outcome {
+  return withBudget(() => {
+    try {
+      spendSteps(stepsOf.evaluation);
+      const outcome = attemptOnBudget(whole, env, run);
+      if (outcome.kind === 'needs') spendSteps(stepsOf.waiting);
+      else if (outcome.kind === 'failed' && outcome.error.reason !== 'fuel') spendSteps(stepsOf.failure);
+      return outcome;
+    } catch (error) {
+      return failed(error, whole);
+    }
+  });
+}
+
+function attemptOnBudget(whole: Template | Expression, env: Environment, run: (frame: Frame) => Val): Outcome {
   for (let copies = false; ; copies = true) {
     const session = begin(env, copies);
     const waiting = (): Outcome | undefined => {

@@ -1,5 +1,5 @@
+import { limits, limitText } from '../core/limits.ts';
 import { didYouMean } from '../core/suggest.ts';
-import { newBudget } from '../python/regex/machine.ts';
 import type { Environment, Request } from './api.ts';
 import { call } from './build/call.ts';
 import { resultOf } from './build/concat.ts';
@@ -8,9 +8,9 @@ import { filters } from './filters/registry.ts';
 import { globalNames, globalValue } from './globals.ts';
 import { runLookup } from './lookups/run.ts';
 import { attribute, item } from './runtime/access.ts';
+import { searchBudget, spendSize, spendSteps } from './runtime/budget.ts';
 import { fail, NeedsAnswer, NeedsCopies } from './runtime/failure.ts';
 import { known, recover, recoverPart } from './runtime/force.ts';
-import { limits } from './runtime/limits.ts';
 import { owned } from './runtime/owned.ts';
 import { bindValues } from './runtime/signature.ts';
 import { isUndefined, or, PENDING, type Runtime, type Val } from './runtime/value.ts';
@@ -30,8 +30,8 @@ export interface Session {
 export function begin(env: Environment, copies: boolean): Session {
   const requests = new Map<string, Request>();
   const values = new Map<string, Val>();
-  let steps: number = limits.steps;
-  let size: number = limits.size;
+  let steps: number = limits.templateSteps;
+  let size: number = limits.templateSize;
   let depth = 0;
 
   const note = (wanted: readonly Request[]): void => {
@@ -56,13 +56,16 @@ export function begin(env: Environment, copies: boolean): Session {
     env,
     spend(count) {
       steps -= count;
-      if (steps < 0) fail('fuel', `The template takes more than ${limits.steps} steps`, 'Look for a loop that grows');
+      if (steps < 0)
+        fail('fuel', `The template takes more than ${limitText('templateSteps')} steps`, 'Look for a loop that grows');
+      spendSteps(count);
     },
     reserve(wanted) {
       size -= wanted;
       if (!(size >= 0)) fail('fuel', 'The template makes more text and items than any file needs');
+      spendSize(wanted);
     },
-    searching: newBudget(),
+    searching: searchBudget(),
     ask(request) {
       const answer = env.answer(request);
       if (answer !== undefined) return answer;
@@ -104,7 +107,7 @@ export function begin(env: Environment, copies: boolean): Session {
   const engine: Engine = {
     copies,
     nested(run) {
-      if (depth >= limits.depth) fail('fuel', `Macros and includes go more than ${limits.depth} levels deep`);
+      if (depth >= limits.macroDepth) fail('fuel', `Macros and includes go more than ${limits.macroDepth} levels deep`);
       depth++;
       try {
         return run();

@@ -1,4 +1,5 @@
 import type { CodeTable } from '../core/diagnostic.ts';
+import { limits, limitText } from '../core/limits.ts';
 
 /** Diagnostic codes for inventories and host patterns. */
 export const inventoryCodes = {
@@ -49,6 +50,10 @@ export const inventoryCodes = {
     title: 'An invalid range of hosts',
     explanation:
       'A range is [begin:end] or [begin:end:step] with two numbers or two letters, both ends included. Zeros in front keep their width and must be there at both ends: [01:10]. A range that ends before it begins stands for no hosts in Ansible and is an error here.',
+  },
+  'inventory/too-large': {
+    title: 'An inventory is too large, or nested too deep',
+    explanation: `All sources together have at most ${limitText('hosts')} hosts, and ${limitText('hostEntries')} entries that list a host in a group or set a variable on it. Groups nest at most ${limits.groupDepth} levels deep, and values ${limits.nesting}. "hlb inventory" prints at most ${limitText('graphLines')} lines of a graph and ${limitText('printedCharacters')} characters of variables.`,
   },
   'inventory/section': {
     title: 'A line in brackets that is not a section',

@@ -58,8 +58,8 @@ export function addHost(draft: Draft, name: string, group: string, first: Variab
 export function addChild(draft: Draft, parent: string, child: string): boolean {
   const above = addGroup(draft, parent);
   const below = addGroup(draft, child);
-  if (above.children.includes(child)) return true;
-  if (parent === child || ancestorsOf(draft, parent).has(child)) return false;
+  if (below.parents.includes(parent)) return true;
+  if (parent === child || (below.children.length > 0 && ancestorsOf(draft, parent).has(child))) return false;
   above.children.push(child);
   below.parents.push(parent);
   return true;
@@ -83,17 +83,16 @@ export function settleGroups(draft: Draft): void {
   for (const group of draft.groups.values()) {
     if (group.name !== 'all' && group.parents.length === 0) addChild(draft, 'all', group.name);
   }
+  const left = new Set<string>();
   for (const host of draft.hosts.values()) {
     const grouped = host.groups.some((name) => name !== 'all' && name !== 'ungrouped');
-    if (grouped) leaveUngrouped(draft, host);
-    else addHost(draft, host.name, 'ungrouped', new Map());
+    const at = host.groups.indexOf('ungrouped');
+    if (!grouped) addHost(draft, host.name, 'ungrouped', new Map());
+    else if (at !== -1) {
+      host.groups.splice(at, 1);
+      left.add(host.name);
+    }
   }
-}
-
-function leaveUngrouped(draft: Draft, host: DraftHost): void {
-  const at = host.groups.indexOf('ungrouped');
-  if (at === -1) return;
-  host.groups.splice(at, 1);
-  const { hosts } = addGroup(draft, 'ungrouped');
-  hosts.splice(hosts.indexOf(host.name), 1);
+  const ungrouped = addGroup(draft, 'ungrouped');
+  draft.groups.set('ungrouped', { ...ungrouped, hosts: ungrouped.hosts.filter((name) => !left.has(name)) });
 }

@@ -2,6 +2,7 @@ import type { Location } from '../core/source.ts';
 import { parseAddress } from './address.ts';
 import { expandRanges } from './ranges.ts';
 import { problem, type Reading } from './reading.ts';
+import { isPastLimit } from './size.ts';
 
 export interface HostNames {
   readonly names: readonly string[];
@@ -13,6 +14,7 @@ export interface HostNames {
  * name unchanged.
  */
 export function hostNames(reading: Reading, text: string, at: Location): HostNames {
+  if (isPastLimit(reading)) return { names: [], port: undefined };
   const address = parseAddress(text);
   const pattern = address?.host ?? text;
   const names = expandRanges(pattern);

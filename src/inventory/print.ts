@@ -1,3 +1,4 @@
+import { perKey, perObject } from '../core/memo.ts';
 import { type Json, type JsonObject, toJson } from '../core/value.ts';
 import type { Variables } from '../vars/term.ts';
 import { byKey, written } from '../vars/written.ts';
@@ -74,6 +75,40 @@ function branch(inventory: Inventory, name: string, depth: number, vars: boolean
     ]),
     ...show(group.vars, depth + 1),
   ];
+}
+
+/** How much is printed. `characters` counts only variables, including those that a stronger one replaces. */
+export interface PrintedSize {
+  readonly lines: number;
+  readonly characters: number;
+}
+
+const nothing: PrintedSize = { lines: 0, characters: 0 };
+
+const sumOf = (sizes: readonly PrintedSize[]): PrintedSize =>
+  sizes.reduce((a, b) => ({ lines: a.lines + b.lines, characters: a.characters + b.characters }), nothing);
+
+const layerSize = perObject((layer: Variables): PrintedSize => {
+  const variables = variablesJson([layer]);
+  return { lines: Object.keys(variables).length, characters: JSON.stringify(variables).length };
+});
+
+/** Returns the size of the variables in `inventoryJson`, which repeats those of a group for each of its hosts. */
+export function listedSize(inventory: Inventory): PrintedSize {
+  return sumOf([...inventory.hosts.keys()].map((host) => sumOf(hostLayers(inventory, host).map(layerSize))));
+}
+
+/** Returns the size of `inventoryGraph` without building it: the graph repeats a group below each of its parents. */
+export function graphSize(inventory: Inventory, top: string, vars: boolean): PrintedSize {
+  const line = (layers: () => readonly Variables[]): PrintedSize =>
+    sumOf([{ lines: 1, characters: 0 }, ...(vars ? layers().map(layerSize) : [])]);
+  const sizeOf: (name: string) => PrintedSize = perKey((name) => {
+    const group = inventory.groups.get(name);
+    if (group === undefined) return nothing;
+    const hosts = (name === 'all' ? [] : group.hosts).map((host) => line(() => hostLayers(inventory, host)));
+    return sumOf([line(() => group.vars), ...group.children.map(sizeOf), ...hosts]);
+  });
+  return sizeOf(top);
 }
 
 function twig(text: string, depth: number): string {

@@ -1,13 +1,13 @@
+import { limits, limitText } from '../core/limits.ts';
 import { err, ok, type Result } from '../core/result.ts';
-
-/** The maximum number of hosts from one line. More than this is a typo. */
-const most = 100_000;
 
 /**
  * Returns all names for a pattern such as `db[01:10:3]-[a:c]`, in order. A text without brackets returns itself. The
  * error is one sentence.
  */
 export function expandRanges(text: string): Result<readonly string[], string> {
+  if (text.includes('[') && text.length > limits.rangeCharacters)
+    return err(`Expected a name with ranges of at most ${limits.rangeCharacters} characters, found ${text.length}`);
   let names: readonly string[] = [''];
   let rest = text;
   for (let open = rest.indexOf('['); open !== -1; open = rest.indexOf('[')) {
@@ -15,7 +15,8 @@ export function expandRanges(text: string): Result<readonly string[], string> {
     if (close === -1) return err(`"${text}" has a "[" without its "]"`);
     const parts = expandOne(rest.slice(open + 1, close));
     if (!parts.ok) return parts;
-    if (names.length * parts.value.length > most) return err(`"${text}" stands for more than ${most} hosts`);
+    if (names.length * parts.value.length > limits.hosts)
+      return err(`"${text}" stands for more than ${limitText('hosts')} hosts`);
     const head = rest.slice(0, open);
     names = names.flatMap((name) => parts.value.map((part) => name + head + part));
     rest = rest.slice(close + 1);
@@ -59,7 +60,9 @@ function numberRange(first: string, last: string, step: number, range: string): 
   const from = Number(first);
   const to = Number(last);
   if (from > to) return err(`The range "[${range}]" ends before it begins`);
-  if ((to - from) / step >= most) return err(`The range "[${range}]" stands for more than ${most} hosts`);
+  if (!Number.isSafeInteger(to)) return err(`The end of the range "[${range}]" is too large to count to`);
+  if ((to - from) / step >= limits.hosts)
+    return err(`The range "[${range}]" stands for more than ${limitText('hosts')} hosts`);
   const numbers: string[] = [];
   for (let number = from; number <= to; number += step) numbers.push(String(number).padStart(width, '0'));
   return ok(numbers);

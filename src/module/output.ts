@@ -25,13 +25,17 @@ export function outcomeFields(outcome: ChangeOutcome | undefined, strip = true):
 }
 
 function stripEnd(written: string): string {
-  return written.replace(/[\r\n]+$/, '');
+  // A pattern that ends in `$` would take quadratic time on many empty lines.
+  let end = written.length;
+  while (written[end - 1] === '\n' || written[end - 1] === '\r') end -= 1;
+  return written.slice(0, end);
 }
 
 /** Splits lines as Python's `splitlines` does: the end of the last line does not start an empty one. */
 export function linesOf(written: string): string[] {
   const lines = written.split(/\r\n|[\n\r\v\f\x1c-\x1e\x85\u2028\u2029]/);
-  return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
+  if (lines.at(-1) === '') lines.pop();
+  return lines;
 }
 
 /** Formats a time as Ansible prints it, in UTC: `2024-01-31 12:00:00.000000`. */

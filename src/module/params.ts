@@ -50,7 +50,7 @@ function isData(value: unknown): value is Data {
   if (value === undefined || typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint')
     return false;
   if (value === null || typeof value !== 'object' || value instanceof Exact) return true;
-  return Object.values(value).every(isData);
+  return (Array.isArray(value) ? value : Object.values(value)).every(isData);
 }
 
 function isScalar(value: Data): boolean {

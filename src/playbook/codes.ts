@@ -1,4 +1,5 @@
 import type { CodeTable } from '../core/diagnostic.ts';
+import { limits, limitText } from '../core/limits.ts';
 import { argsCodes } from './codes-args.ts';
 import { checkCodes } from './codes-check.ts';
 
@@ -104,6 +105,10 @@ export const playbookCodes = {
     title: 'A file that is not there',
     explanation:
       'Files are searched as Ansible does: in the folder of their kind (`files/`, `templates/`, `vars/`, `tasks/`) of the role, beside the file that names them, and beside the playbook. Only files that are named literally are checked beforehand.',
+  },
+  'playbook/too-large': {
+    title: 'A playbook expands to too many tasks, or is nested too deep',
+    explanation: `The playbooks of one command have at most ${limitText('playbookEntries')} plays, roles, blocks and tasks, and a file counts each time it is imported or included. Imports, roles and blocks nest at most ${limits.importDepth} levels deep, and includes ${limits.includeDepth}.`,
   },
   'playbook/import-cycle': {
     title: 'A file imports itself',

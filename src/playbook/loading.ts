@@ -1,4 +1,5 @@
 import { hasErrors, ifReached } from '../core/diagnostic.ts';
+import { perKey } from '../core/memo.ts';
 import type { Source } from '../core/source.ts';
 import type { Compiled, Template } from '../expr/api.ts';
 import type { Inventory } from '../inventory/model.ts';
@@ -10,6 +11,7 @@ import type { YamlNode } from '../yaml/node.ts';
 import { type ParsedYaml, parseYaml } from '../yaml/parse.ts';
 import type { Files } from './files.ts';
 import { changingErrors, createReport, type Report } from './read/report.ts';
+import { createSize, type Size } from './size.ts';
 
 /** The modules that a playbook can use. */
 export type Modules = Registry;
@@ -67,6 +69,7 @@ export interface Loading {
   readonly excusedHandlers: Set<string>;
   /** Missing files and roles. Any undefined name could have been defined in them. */
   readonly gaps: Set<string>;
+  readonly size: Size;
   /** Returns a reading for files that a run may never open. Their errors are reported as warnings. */
   readonly ifRead: () => Loading;
 }
@@ -77,7 +80,14 @@ export interface YamlFile {
   readonly root: YamlNode | undefined;
 }
 
-export function createLoading(options: LoadOptions, report = createReport()): Loading {
+export function createLoading(given: LoadOptions, report = createReport(), size = createSize(report)): Loading {
+  // Each use of a role looks for a dozen files, and a role may be used thousands of times.
+  const options = {
+    ...given,
+    readFile: perKey(given.readFile),
+    exists: perKey(given.exists),
+    list: perKey(given.list),
+  };
   const parsed = new Map<string, YamlFile | undefined>();
   const gaps = new Set<string>();
   let ifRead: Loading | undefined;
@@ -113,6 +123,7 @@ export function createLoading(options: LoadOptions, report = createReport()): Lo
     excused: new Set(),
     excusedHandlers: new Set(),
     gaps,
-    ifRead: () => (ifRead ??= createLoading(options, changingErrors(report, ifReached))),
+    size,
+    ifRead: () => (ifRead ??= createLoading(options, changingErrors(report, ifReached), size)),
   };
 }

@@ -1,15 +1,25 @@
+import { limits } from '../core/limits.ts';
 import type { Value } from '../core/value.ts';
-import { type Cursor, match, space, take } from './cursor.ts';
+import { type Cursor as TextCursor, match, space, take } from './cursor.ts';
 import { pythonString } from './literal-string.ts';
+
+interface Cursor extends TextCursor {
+  /** The brackets that are open. */
+  depth: number;
+}
+
+/** The result for a literal with more levels of brackets than `limits.nesting`. */
+export const tooDeep = Symbol('too deep');
 
 /**
  * Parses a text like Python's `ast.literal_eval`, which Ansible uses for values in INI inventories. Returns `undefined`
  * if Python refuses the text; Ansible then keeps it as a string. Tuples and sets become lists, and bytes become
  * strings. Complex numbers are not supported.
  */
-export function pythonLiteral(text: string): Value | undefined {
-  const cursor: Cursor = { text: text.replace(/^[ \t]+/, ''), at: 0 };
+export function pythonLiteral(text: string): Value | typeof tooDeep | undefined {
+  const cursor: Cursor = { text: text.replace(/^[ \t]+/, ''), at: 0, depth: 0 };
   const value = items(cursor);
+  if (cursor.depth > limits.nesting) return tooDeep;
   space(cursor);
   const ended = cursor.at === cursor.text.length || cursor.text[cursor.at] === '#';
   return ended ? value : undefined;
@@ -33,17 +43,25 @@ function expression(cursor: Cursor): Value | undefined {
   space(cursor);
   switch (cursor.text[cursor.at] ?? '') {
     case '[':
-      return list(cursor);
+      return nested(cursor, list);
     case '(':
-      return parenthesized(cursor);
+      return nested(cursor, parenthesized);
     case '{':
-      return braces(cursor);
+      return nested(cursor, braces);
     case '-':
     case '+':
       return signed(cursor);
     default:
       return pythonString(cursor) ?? number(cursor) ?? word(cursor);
   }
+}
+
+/** Reads a value in brackets. After a failure the depth stays as it is, since nothing more is read. */
+function nested(cursor: Cursor, read: (cursor: Cursor) => Value | undefined): Value | undefined {
+  cursor.depth += 1;
+  const value = cursor.depth > limits.nesting ? undefined : read(cursor);
+  if (value !== undefined) cursor.depth -= 1;
+  return value;
 }
 
 function list(cursor: Cursor): Value | undefined {

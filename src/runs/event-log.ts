@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { constants, gzipSync } from 'node:zlib';
 import type { Event, HostResult, ItemResult } from '../core/events.ts';
+import { limits } from '../core/limits.ts';
 import { type PlaceJson, placeJson } from '../core/place-json.ts';
 import { type Location, lineText } from '../core/source.ts';
 import type { JsonObject } from '../core/value.ts';
@@ -16,14 +17,12 @@ export interface EventLog {
 const delayMs = 200;
 /** Longer text is written without waiting for this time. */
 const mostInMemory = 1_000_000;
-/** The length of all text to keep of a run: the results of 500 hosts in 500 tasks. Compressed, it is about a tenth. */
-const mostKept = 64_000_000;
 
 /**
  * Opens the event log of a run: compressed lines of JSON, readable only by their owner. Expects redacted events. If
  * writing fails, the log ends there; the journal in the same folder warns about the disk.
  */
-export function openEventLog(path: string, most: number = mostKept): EventLog {
+export function openEventLog(path: string, most: number = limits.eventLogCharacters): EventLog {
   /** The ids of `debug` tasks. */
   const debugs = new Set<string>();
   let lines = '';

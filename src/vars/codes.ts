@@ -1,4 +1,5 @@
 import type { CodeTable } from '../core/diagnostic.ts';
+import { limits } from '../core/limits.ts';
 
 /** Diagnostic codes for variables. */
 export const varsCodes: CodeTable = {
@@ -36,6 +37,10 @@ export const varsCodes: CodeTable = {
     title: 'Variables that are not a mapping',
     explanation:
       'A file or a "vars" keyword holds variables as "name: value", one below the other. Something else was found.',
+  },
+  'vars/too-deep': {
+    title: 'A chain of variables is too long',
+    explanation: `A variable may read another one, which reads a third, and so on for at most ${limits.variableDepth} variables. Give one of them a value of its own.`,
   },
   'vars/vault-locked': {
     title: 'A vault that cannot be opened',

@@ -1,6 +1,7 @@
 import type { Value } from '../core/value.ts';
 import type { Environment, Expression, Outcome, Request, Template } from '../expr/api.ts';
 import { evaluateExpression, evaluateTemplate } from '../expr/evaluate.ts';
+import { withBudget } from '../expr/runtime/budget.ts';
 import { constantOf } from './constant.ts';
 import { shared } from './shared.ts';
 import type { Term } from './term.ts';
@@ -13,7 +14,7 @@ export type Evaluate = (formula: Template | Expression) => Outcome;
  * that have it. Pending questions of all parts are returned together; the first failure ends the evaluation.
  */
 export function evaluateTerm(term: Term, env: Environment): Outcome {
-  return evaluateParts(term, (formula) => evaluateFormula(formula, env));
+  return withBudget(() => evaluateParts(term, (formula) => evaluateFormula(formula, env)));
 }
 
 /** Evaluates a template or expression. A template that is a single `{{ }}` keeps the type of its value. */

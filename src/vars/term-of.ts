@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
+import { getOrAdd } from '../core/memo.ts';
 import { compileTemplate, hasTemplate } from '../expr/compile.ts';
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../yaml/node.ts';
 import type { Term } from './term.ts';
@@ -35,7 +36,8 @@ export function termOf(node: YamlNode, options: TermOptions = {}): CompiledTerm 
 
 function compileTree(node: YamlNode, options: TermOptions): CompiledTerm {
   const diagnostics: Diagnostic[] = [];
-  const term = compile(node, { options, unsafe: false, report: (diagnostic) => diagnostics.push(diagnostic) });
+  const report = (diagnostic: Diagnostic): void => void diagnostics.push(diagnostic);
+  const term = compile(node, { options, unsafe: false, report, compiled: new Map() });
   return { term, diagnostics };
 }
 
@@ -44,9 +46,15 @@ interface Context {
   /** True below an `!unsafe` tag, where no string is a template. */
   readonly unsafe: boolean;
   readonly report: (diagnostic: Diagnostic) => void;
+  /** All aliases of a node share its term. */
+  readonly compiled: Map<YamlNode, Term>;
 }
 
 function compile(node: YamlNode, context: Context): Term {
+  return getOrAdd(context.compiled, node, () => compileNode(node, context));
+}
+
+function compileNode(node: YamlNode, context: Context): Term {
   if (node.kind === 'scalar') return scalar(node, context);
   if (context.options.json === true && node.kind === 'mapping' && node.entries.length === 1) {
     const marked = markedInJson(node.entries[0], context);
@@ -72,7 +80,7 @@ function markedInJson(entry: YamlEntry | undefined, context: Context): Term | un
 }
 
 function within(node: YamlSequence | YamlMapping, context: Context): Context {
-  return node.tag === '!unsafe' ? { ...context, unsafe: true } : context;
+  return node.tag === '!unsafe' && !context.unsafe ? { ...context, unsafe: true, compiled: new Map() } : context;
 }
 
 function scalar(node: YamlScalar, context: Context): Term {

@@ -1,3 +1,4 @@
+import { limits } from '../core/limits.ts';
 import type { Expression, Outcome, Template } from '../expr/api.ts';
 import { valueOf } from '../expr/evaluate.ts';
 
@@ -21,9 +22,6 @@ export function createTrail(): Trail {
   return { steps: [] };
 }
 
-/** The limit for variables that read other variables. A deeper chain is a mistake and would end in a stack overflow. */
-const deepest = 100;
-
 /**
  * Runs `work` for one template of a variable. Calls `refused` instead if that template is already being evaluated or
  * the chain is too deep.
@@ -31,7 +29,7 @@ const deepest = 100;
 export function alongTrail<T>(trail: Trail, step: Step, work: () => T, refused: (failure: Failed) => T): T {
   const first = trail.steps.findIndex((other) => other.formula === step.formula && other.scope === step.scope);
   if (first !== -1) return refused(circle([...trail.steps.slice(first), step], step));
-  if (trail.steps.length >= deepest) return refused(tooDeep([...trail.steps, step], step));
+  if (trail.steps.length >= limits.variableDepth) return refused(tooDeep([...trail.steps, step], step));
   trail.steps.push(step);
   try {
     return work();
@@ -47,7 +45,7 @@ function circle(steps: readonly Step[], last: Step): Failed {
 
 function tooDeep(steps: readonly Step[], last: Step): Failed {
   const names = steps.slice(-8).map((step) => step.name);
-  return failed(last, `Variables are nested more than ${deepest} deep: … → ${names.join(' → ')}`);
+  return failed(last, `Variables are nested more than ${limits.variableDepth} deep: … → ${names.join(' → ')}`);
 }
 
 function failed({ formula: { place, text } }: Step, message: string): Failed {

@@ -1,4 +1,5 @@
 import type { CodeTable } from '../core/diagnostic.ts';
+import { limits } from '../core/limits.ts';
 
 /** Diagnostic codes of the YAML parser. */
 export const yamlCodes = {
@@ -114,7 +115,7 @@ export const yamlCodes = {
   },
   'yaml/too-deep': {
     title: 'Values are nested too deep',
-    explanation: 'More than 200 levels of nesting are refused.',
+    explanation: `More than ${limits.nesting} levels of nesting are refused.`,
   },
   'yaml/syntax': {
     title: 'The text is not YAML',

@@ -10,6 +10,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
+import { limits, limitText } from '../core/limits.ts';
 import type { Location, Source } from '../core/source.ts';
 import { didYouMean } from '../core/suggest.ts';
 import type { YamlCode } from './codes.ts';
@@ -20,13 +21,8 @@ import { mergeEntries } from './merge-keys.ts';
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from './node.ts';
 import { quotedEnd } from './quoted.ts';
 import { foldedText, placeIn } from './scalar-place.ts';
+import { sizeOf } from './size.ts';
 import { allTags, fitsTag, shortTag } from './tags.ts';
-
-/**
- * The maximum number of nodes from aliases. Without a limit, a few lines of aliases could expand to billions of nodes.
- */
-const maxAliasedNodes = 100_000;
-const maxDepth = 200;
 
 export interface Converted {
   readonly root: YamlNode | undefined;
@@ -46,8 +42,7 @@ export function convertDocument(
 ): Converted {
   const findings: Finding[] = [];
   const anchors = new Map<string, YamlNode | 'open'>();
-  const sizes = new Map<YamlNode, number>();
-  let aliased = 0;
+  const aliased = { values: 0, characters: 0, isRefused: false };
 
   const location = (start: number, end: number): Location => ({ source, start, end });
   const rangeOf = (node: Node): Location => location(node.range?.[0] ?? 0, node.range?.[1] ?? 0);
@@ -65,11 +60,8 @@ export function convertDocument(
   };
 
   function convert(node: Node, depth: number, inFlow: boolean): YamlNode {
-    if (isAlias(node)) return resolveAlias(node);
-    if (depth > maxDepth) {
-      report('yaml/too-deep', `Values are nested deeper than ${maxDepth} levels`, rangeOf(node));
-      return emptyAt(rangeOf(node));
-    }
+    if (isAlias(node)) return resolveAlias(node, depth);
+    if (depth > limits.nesting) return tooDeep(rangeOf(node));
     const anchor = node.anchor;
     if (anchor !== undefined) anchors.set(anchor, 'open');
     const made = isScalar(node)
@@ -81,18 +73,12 @@ export function convertDocument(
     return made;
   }
 
-  /** Returns the number of nodes in a node, with aliases expanded. */
-  function sizeOf(node: YamlNode): number {
-    if (node.kind === 'scalar') return 1;
-    const known = sizes.get(node);
-    if (known !== undefined) return known;
-    const children = node.kind === 'sequence' ? node.items : node.entries.map(({ value }) => value);
-    const size = children.reduce((sum, child) => sum + sizeOf(child), 1);
-    sizes.set(node, size);
-    return size;
+  function tooDeep(at: Location): YamlNode {
+    report('yaml/too-deep', `Values are nested deeper than ${limits.nesting} levels`, at);
+    return emptyAt(at);
   }
 
-  function resolveAlias(node: Alias): YamlNode {
+  function resolveAlias(node: Alias, depth: number): YamlNode {
     const at = rangeOf(node);
     const target = anchors.get(node.source);
     if (target === undefined) {
@@ -105,12 +91,18 @@ export function convertDocument(
       report('yaml/recursive-alias', `Alias "*${node.source}" is inside the value it refers to`, at);
       return emptyAt(at);
     }
-    const before = aliased;
-    aliased += sizeOf(target);
-    if (aliased <= maxAliasedNodes) return target;
-    if (before <= maxAliasedNodes) {
-      report('yaml/alias-bomb', `Aliases unfold to more than ${maxAliasedNodes.toLocaleString('en')} values`, at);
-    }
+    if (aliased.isRefused) return emptyAt(at);
+    const { values, characters, levels } = sizeOf(target);
+    if (depth + levels > limits.nesting) return tooDeep(at);
+    aliased.values += values;
+    aliased.characters += characters;
+    if (aliased.values <= limits.aliasedValues && aliased.characters <= limits.aliasedCharacters) return target;
+    aliased.isRefused = true;
+    const limit =
+      aliased.values > limits.aliasedValues
+        ? `${limitText('aliasedValues')} values`
+        : `${limitText('aliasedCharacters')} characters`;
+    report('yaml/alias-bomb', `Aliases unfold to more than ${limit}`, at);
     return emptyAt(at);
   }
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../src/core/value.ts';
-import { pythonLiteral } from '../../src/python/literal.ts';
+import { pythonLiteral, tooDeep } from '../../src/python/literal.ts';
 import { debianPython } from '../rig/python.ts';
 
 /** One after the other, a broken bar between them. */
@@ -62,6 +62,6 @@ describe('a value of an INI inventory', () => {
 
   it.each(texts.map((text, index) => ({ text, index })))('is what Python makes of $text', ({ text, index }) => {
     const value = pythonLiteral(text);
-    expect(value === undefined ? [] : [plain(value)]).toEqual(answers[index]);
+    expect(value === undefined || value === tooDeep ? [] : [plain(value)]).toEqual(answers[index]);
   });
 });

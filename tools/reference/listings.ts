@@ -12,6 +12,7 @@ import { guardPage, modulePage } from '../../src/reference/module-page.ts';
 import type { Page } from '../../src/reference/page.ts';
 import { type Described, definitionRow, keywordRow } from '../../src/reference/pages.ts';
 import { settingsPage } from '../../src/reference/settings-page.ts';
+import { limitsPage } from './limits-page.ts';
 
 /** Returns every page of the reference, by its path below docs/reference without the extension. */
 export function referencePages(explanations: ReadonlyMap<string, CodeEntry>): ReadonlyMap<string, Page> {
@@ -29,6 +30,7 @@ export function referencePages(explanations: ReadonlyMap<string, CodeEntry>): Re
     ['diagnostics', diagnosticsPage(explanations)],
     ['findings', findingsPage()],
     ['exit-codes', exitCodesPage()],
+    ['limits', limitsPage()],
   ]);
 }
 

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
+import { limits } from '../../core/limits.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { EarlierResults } from '../../engine/journal/earlier-results.ts';
 import { openFileJournal } from '../../engine/journal/file-journal.ts';
@@ -33,9 +34,6 @@ export interface BegunRun extends Earlier {
   readonly events?: EventLog | undefined;
   readonly earlier?: EarlierResults | undefined;
 }
-
-/** The number of journals to keep. */
-const keptRuns = 100;
 
 /**
  * Opens the journal of a run and reads the state that the previous run left. If the journal cannot be opened, warns and
@@ -119,7 +117,7 @@ function resumedFrom(progress: Progress): Earlier {
 
 function removeOldest(store: RunStore): void {
   try {
-    for (const id of obsoleteRuns(store, store.list().slice(keptRuns))) store.remove(id);
+    for (const id of obsoleteRuns(store, store.list().slice(limits.keptRuns))) store.remove(id);
   } catch {
     // The later journals stay too, or the next run would take this one for the last of its work.
   }

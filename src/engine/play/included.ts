@@ -1,4 +1,5 @@
 import type { Failure } from '../../core/failure.ts';
+import { limits } from '../../core/limits.ts';
 import type { Value } from '../../core/value.ts';
 import type { Environment } from '../../expr/api.ts';
 import { toText } from '../../expr/runtime/text.ts';
@@ -82,17 +83,14 @@ export async function wantedBy(include: Include, host: HostState, batch: BatchCo
   return wanted.length === 0 ? { kind: 'skipped', note: 'No items left' } : { kind: 'wanted', wanted, uncertain };
 }
 
-/** Without this limit, a file that always includes itself would fill the memory. */
-const mostIncludes = 200;
-
 async function want(
   include: Include,
   env: Environment,
   answers: Answers,
   vars: Value | undefined,
 ): Promise<{ readonly kind: 'want'; readonly want: Want } | { readonly kind: 'failed'; readonly failure: Failure }> {
-  if (include.depth >= mostIncludes) {
-    const message = `Expected at most ${mostIncludes} includes inside each other: a file or role includes itself without end`;
+  if (include.depth >= limits.includeDepth) {
+    const message = `Expected at most ${limits.includeDepth} includes inside each other: a file or role includes itself without end`;
     return { kind: 'failed', failure: refused(message, include.at, 'Give the include a condition that becomes false') };
   }
   const read = async (term: Term | undefined): Promise<string | undefined | Failure> => {

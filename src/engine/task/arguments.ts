@@ -5,10 +5,10 @@ import {
   type Data,
   type DataObject,
   fromData,
-  isList,
   isMapping,
   type Mapping,
   toData,
+  toSharedData,
   type Value,
 } from '../../core/value.ts';
 import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
@@ -74,7 +74,7 @@ function parseArguments(task: Task, mappings: readonly Mapping[], named: Readonl
     for (const [key, value] of mapping) if (value !== OMIT) args[toText(key)] = toData(value);
   for (const [name, value] of named) {
     if (value === OMIT) delete args[name];
-    else args[name] = typeof value === 'object' && value !== null ? sharedData(value).data : toData(value);
+    else args[name] = toSharedData(withoutOmitted(value));
   }
   const canonical = canonicalArguments(task.module, args);
   const parsed = task.module.params.safeParse(canonical);
@@ -96,9 +96,6 @@ function parseArguments(task: Task, mappings: readonly Mapping[], named: Readonl
     hash: digestOf(JSON.stringify(Object.entries(canonical).map(([name, data]) => [name, shortened(data)]))),
   });
 }
-
-/** All hosts pass the same `hlb_cluster`, which lists all hosts: converting it for each would take quadratic time. */
-const sharedData = perObject((value: Mapping | readonly Value[]) => ({ data: toData(withoutOmitted(value)) }));
 
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
 const sharedDigest = perObject((data: object) => [digestOf(JSON.stringify(data))]);
@@ -145,9 +142,13 @@ export async function evaluateArgument(
 
 /** Removes `omit` from mappings and lists at any depth, as Ansible does. */
 function withoutOmitted(value: Value): Value {
-  if (isMapping(value)) {
-    return new Map([...value].filter(([, item]) => item !== OMIT).map(([key, item]) => [key, withoutOmitted(item)]));
-  }
-  if (isList(value)) return value.filter((item) => item !== OMIT).map(withoutOmitted);
-  return value;
+  return typeof value === 'object' && value !== null ? collectionWithoutOmitted(value) : value;
 }
+
+/** All hosts pass the same `hlb_cluster`, which lists all hosts: searching it for each would take quadratic time. */
+const collectionWithoutOmitted = perObject((value: Mapping | readonly Value[]): Mapping | readonly Value[] => {
+  const items = isMapping(value) ? [...value.values()] : value;
+  if (items.every((item) => item !== OMIT && Object.is(withoutOmitted(item), item))) return value;
+  if (!isMapping(value)) return value.filter((item) => item !== OMIT).map(withoutOmitted);
+  return new Map([...value].filter(([, item]) => item !== OMIT).map(([key, item]) => [key, withoutOmitted(item)]));
+});

@@ -83,7 +83,8 @@ function unfinished(task: Task, prepared: Calls, why: Lost | NotCarriedOut): Tas
 async function finishLoop(task: Task, index: number, prepared: Calls, around: Surroundings): Promise<TaskResult> {
   const results: CallResult[] = [];
   const add = (result: CallResult): void => {
-    results.push(result);
+    // The effects were carried out, and may hold large variables.
+    results.push({ ...result, effects: [] });
     if (result.item !== undefined) around.listener.item(index, result, result.item, prepared.hidden);
   };
   for (let at = 0; ; at += 1) {

@@ -1,3 +1,4 @@
+import { limits, limitText } from '../../core/limits.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isList, type Value } from '../../core/value.ts';
 import type { Environment, ExprError, Request } from '../../expr/api.ts';
@@ -10,9 +11,29 @@ import type { Term } from '../../vars/term.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 import { type Evaluated, optional } from './keyword.ts';
 
+interface Looping {
+  readonly loop: Loop;
+  readonly action: string;
+}
+
 /** Evaluates the items of a loop. As in Ansible, `with_x` calls the lookup `x`. */
 export async function loopItems(
-  { loop, action }: { readonly loop: Loop; readonly action: string },
+  looping: Looping,
+  env: Environment,
+  answers: Answers,
+): Promise<Result<readonly Value[], ExprError>> {
+  const items = await allItems(looping, env, answers);
+  if (!items.ok || items.value.length <= limits.loopItems) return items;
+  return err({
+    reason: 'fuel',
+    message: `Expected a loop of at most ${limitText('loopItems')} items, found ${items.value.length.toLocaleString('en')}`,
+    at: looping.loop.at,
+    help: 'Pass the whole list to one task, or split it with the filter "batch"',
+  });
+}
+
+async function allItems(
+  { loop, action }: Looping,
   env: Environment,
   answers: Answers,
 ): Promise<Result<readonly Value[], ExprError>> {

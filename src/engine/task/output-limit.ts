@@ -1,11 +1,7 @@
+import { limitInMebibytes, limits, limitText } from '../../core/limits.ts';
 import type { CompiledChange } from '../../host/apply.ts';
 import type { Step } from '../../host/session.ts';
 import type { Call } from './call.ts';
-
-const mebibyte = 1024 * 1024;
-/** A variable takes several times its size: the bytes, the text, its lines, and the copies in events. */
-const mostRegistered = 128;
-const mostShown = 4;
 
 /** The modules whose output is the operator's. The others parse theirs. */
 const commands = new Set(['command', 'raw', 'script', 'shell']);
@@ -20,15 +16,26 @@ export function withOutputLimit(
   step: Step,
 ): CompiledChange {
   if (!commands.has(task.module.name)) return { step, decode };
-  if (task.register === undefined) return { step: { ...step, mostBytes: mostShown * mebibyte }, decode };
-  const mostBytes = mostRegistered * mebibyte;
+  if (task.register === undefined) return { step: { ...step, mostBytes: limits.shownBytes }, decode };
   return {
-    step: { ...step, mostBytes },
+    step: { ...step, mostBytes: limits.registeredBytes },
     decode: (result) => {
-      if (result.status !== 'done' || Math.max(result.stdout.length, result.stderr.length) <= mostBytes)
-        return decode(result);
-      const stderr = `hlb: the command ran, but "register" holds at most ${mostRegistered} MiB of output; write it to a file, and use fetch`;
+      const limit =
+        result.status === 'done' ? (limitPassedBy(result.stdout) ?? limitPassedBy(result.stderr)) : undefined;
+      if (result.status !== 'done' || limit === undefined) return decode(result);
+      const stderr = `hlb: the command ran, but "register" holds at most ${limit} of output; write it to a file, and use fetch`;
       return { status: 'failed', code: 1, stdout: '', stderr, durationMs: result.durationMs, reason: 'exit-code' };
     },
   };
 }
+
+/** Returns the limit that an output is past, as the message names it. Each line of a variable takes memory of its own. */
+function limitPassedBy(output: Uint8Array): string | undefined {
+  if (output.length > limits.registeredBytes) return limitInMebibytes('registeredBytes');
+  if (output.length <= limits.registeredLines) return undefined;
+  let lines = 0;
+  for (let at = 0; at < output.length; at++) if (output[at] === lineFeed) lines += 1;
+  return lines > limits.registeredLines ? `${limitText('registeredLines')} lines` : undefined;
+}
+
+const lineFeed = 0x0a;

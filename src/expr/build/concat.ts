@@ -1,4 +1,5 @@
 import { OMIT } from '../api.ts';
+import { spendSize, visited } from '../runtime/budget.ts';
 import { known, settle } from '../runtime/force.ts';
 import { toText } from '../runtime/text.ts';
 import { isDict, isList, isSpecial, Tuple, type Val } from '../runtime/value.ts';
@@ -12,7 +13,10 @@ export function concat(nodes: readonly Val[]): Val {
   const printed = nodes.filter((node) => node !== null);
   const [only] = printed;
   if (only === undefined) return null;
-  return printed.length === 1 ? only : printed.map(printedText).join('');
+  if (printed.length === 1) return only;
+  const texts = printed.map(printedText);
+  spendSize(texts.reduce((sum, text) => sum + text.length, 0));
+  return texts.join('');
 }
 
 /** Returns the result of a whole template. If it is a string, it ends with the same line breaks as the source. */
@@ -38,7 +42,7 @@ export function printedText(node: Val): string {
 
 /** Converts tuples to lists and removes omitted items, at all levels. */
 function listed(given: Val): Val {
-  const value = settle(given);
+  const value = visited(settle(given));
   // Ansible does not know the named tuples of "groupby", and prints them as they are.
   if (value instanceof Tuple && value.names.length > 0) return value;
   if (isList(value)) return value.filter((item) => item !== OMIT).map(listed);

@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/result.ts';
 import { defineFilter } from '../define.ts';
 import { pairs } from '../methods/dict.ts';
-import { listSize } from '../runtime/limits.ts';
+import { listSize, spendSteps } from '../runtime/budget.ts';
 import { folded } from '../runtime/attribute-path.ts';
 import { asDict, asFlag, asItems, asText } from '../runtime/coerce.ts';
 import { equal, order } from '../runtime/compare.ts';
@@ -145,6 +145,7 @@ type ListMerge = 'replace' | 'keep' | 'append' | 'prepend' | 'append_rp' | 'prep
 
 function merge(low: Dict, high: Dict, recursive: boolean, lists: ListMerge): Dict {
   if (low.size === 0) return high;
+  spendSteps(high.size);
   const merged = new Map(low);
   for (const [key, item] of high) merged.set(keyIn(merged, key), mergeItem(dictGet(low, key), item, recursive, lists));
   return merged;

@@ -1,6 +1,6 @@
 import { characters } from '../../python/characters.ts';
 import { defineFilter } from '../define.ts';
-import { listSize } from '../runtime/limits.ts';
+import { listSize, visited } from '../runtime/budget.ts';
 import { undefinedBecause } from '../runtime/access.ts';
 import { binary } from '../runtime/arithmetic.ts';
 import { folded, pathGetter } from '../runtime/attribute-path.ts';
@@ -213,12 +213,17 @@ function extreme(name: string, summary: string, better: (sign: number) => boolea
 }
 
 export function flatten(items: List, levels: number | undefined, skipNulls: boolean): Val[] {
-  return items.flatMap((given): Val[] => {
-    const item = known(given);
-    if (skipNulls && (item === null || item === 'None' || item === 'null')) return [];
-    if (!isList(item) || (levels !== undefined && levels < 1)) return [item];
-    return flatten(item, levels === undefined ? undefined : levels - 1, skipNulls);
-  });
+  const flat: Val[] = [];
+  const add = (list: List, left: number): void => {
+    for (const given of visited(list)) {
+      const item = known(given);
+      if (skipNulls && (item === null || item === 'None' || item === 'null')) continue;
+      if (isList(item) && left >= 1) add(item, left - 1);
+      else flat.push(item);
+    }
+  };
+  add(items, levels ?? Infinity);
+  return flat;
 }
 
 function zip(lists: List, rt: Runtime, filling: Val | undefined): Val[] {

@@ -1,6 +1,6 @@
 import { defineFilter } from '../define.ts';
 import { combineSets, type Entry, type Operation } from '../../python/integer-set.ts';
-import { listSize } from '../runtime/limits.ts';
+import { listSize } from '../runtime/budget.ts';
 import { asCount, asCountOrNone, asItems } from '../runtime/coerce.ts';
 import { equal } from '../runtime/compare.ts';
 import { dictOf } from '../runtime/dict.ts';

@@ -1,4 +1,5 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, type Pair, parseAllDocuments } from 'yaml';
+import { limits, limitText } from '../../core/limits.ts';
 import { scalarKind, yamlBool, yamlFloat, yamlInteger } from '../../python/yaml/scalar.ts';
 import { timestamp } from '../../python/yaml/time.ts';
 import { dictGet, keyIn } from '../runtime/dict.ts';
@@ -29,9 +30,6 @@ export function loadAllYaml(text: string): readonly Val[] {
   });
 }
 
-/** The maximum number of values from aliases. A few lines of them could expand to billions. */
-const maxAliased = 100_000;
-
 interface Reading {
   readonly document: Document;
   /** The collections that are being read. */
@@ -43,8 +41,8 @@ interface Reading {
 
 function valueOf(node: unknown, reading: Reading): Val {
   const { document, open, isAliased } = reading;
-  if (isAliased && ++reading.aliased > maxAliased)
-    fail('fuel', `The aliases of the YAML text unfold to more than ${maxAliased.toLocaleString('en')} values`);
+  if (isAliased && ++reading.aliased > limits.aliasedValues)
+    fail('fuel', `The aliases of the YAML text unfold to more than ${limitText('aliasedValues')} values`);
   if (isAlias(node)) {
     const target = node.resolve(document);
     if (target === undefined || open.has(target))

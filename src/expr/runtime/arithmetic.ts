@@ -10,7 +10,7 @@ import {
   toFloat,
 } from '../../python/numbers.ts';
 import type { BinaryOperator } from '../syntax/ast.ts';
-import { listSize } from './limits.ts';
+import { listSize } from './budget.ts';
 import { fail } from './failure.ts';
 import { type Known, known } from './force.ts';
 import { momentArithmetic } from './moment-arithmetic.ts';

@@ -1,5 +1,6 @@
 import { compareText } from '../../python/characters.ts';
 import { compareNumbers } from '../../python/numbers.ts';
+import { spendSteps } from './budget.ts';
 import { dictGet } from './dict.ts';
 import { fail } from './failure.ts';
 import { known } from './force.ts';
@@ -27,7 +28,7 @@ function equalLists(a: List, b: List): boolean {
   return (
     a instanceof Tuple === b instanceof Tuple &&
     a.length === b.length &&
-    a.every((item, at) => equal(item, b[at] ?? null))
+    a.every((item, at) => equalParts(item, b[at] ?? null))
   );
 }
 
@@ -35,9 +36,15 @@ function equalDicts(a: ReadonlyMap<Val, Val>, b: ReadonlyMap<Val, Val>): boolean
   if (a.size !== b.size) return false;
   for (const [key, item] of a) {
     const other = dictGet(b, key);
-    if (other === undefined || !equal(item, other)) return false;
+    if (other === undefined || !equalParts(item, other)) return false;
   }
   return true;
+}
+
+/** Compares the items of two collections. Each pair is a step, since a collection may contain the same one many times. */
+function equalParts(a: Val, b: Val): boolean {
+  spendSteps(1);
+  return equal(a, b);
 }
 
 function equalSpecials(a: object, b: object): boolean {
@@ -112,9 +119,10 @@ export function contains(container: Val, item: Val): boolean {
   if (typeof inside === 'object' && inside !== null && inside.kind === 'range') {
     const wanted = known(item);
     if (!isNumber(wanted)) return false;
-    for (let at = 0n, value = inside.start; at < BigInt(inside.length); at++, value += inside.step)
-      if (compareNumbers(value, wanted) === 0) return true;
-    return false;
+    if (typeof wanted === 'number' && !Number.isInteger(wanted)) return false;
+    const offset = BigInt(wanted) - inside.start;
+    const index = offset / inside.step;
+    return offset % inside.step === 0n && index >= 0n && index < inside.length;
   }
   return fail('type', `"in" needs a list, dict or string on its right, not ${typeName(inside)}`);
 }

@@ -1,3 +1,4 @@
+import { visited } from './budget.ts';
 import { fail } from './failure.ts';
 import { known } from './force.ts';
 import { typeName } from './type-name.ts';
@@ -35,7 +36,9 @@ function sameNumber(key: bigint | number | boolean): readonly (bigint | number |
 
 /** Returns a text that is the same for equal tuples. */
 function tupleId(items: Tuple): string {
-  return items.map((item) => partId(known(item))).join(',');
+  return visited(items)
+    .map((item) => partId(known(item)))
+    .join(',');
 }
 
 function partId(value: Val): string {

@@ -1,6 +1,8 @@
+import { limits } from '../../core/limits.ts';
 import type { Value } from '../../core/value.ts';
 import { momentText, spanText } from '../../python/datetime.ts';
 import { OMIT } from '../api.ts';
+import { visited } from './budget.ts';
 import { fail } from './failure.ts';
 import { type Known, known } from './force.ts';
 import { typeName } from './type-name.ts';
@@ -10,26 +12,42 @@ import { isDict, isList, Tuple, type Val } from './value.ts';
  * Converts a result to a plain `Value`: tuples become lists, omitted items are removed, and deferred parts are
  * evaluated.
  */
-export function finish(given: Val): Value {
-  if (isPlain(given)) return given;
+export function finish(given: Val, depth = 0): Value {
+  if (isPlain(given, depth)) return given;
   const value = known(given);
+  checkDepth(depth);
   if (value === OMIT) return OMIT;
   if (value === null || typeof value !== 'object') return value;
-  if (isList(value)) return value.filter((item) => item !== OMIT).map(finish);
+  const inner = (part: Val): Value => finish(part, depth + 1);
+  if (isList(value))
+    return visited(value)
+      .filter((item) => item !== OMIT)
+      .map(inner);
   if (isDict(value)) {
-    const entries = [...value].filter(([, item]) => item !== OMIT);
-    return new Map(entries.map(([key, item]) => [finish(key), finish(item)]));
+    const entries = [...visited(value)].filter(([, item]) => item !== OMIT);
+    return new Map(entries.map(([key, item]) => [inner(key), inner(item)]));
   }
   return finishSpecial(value);
 }
 
 /** Returns true if a value needs no conversion, which is the usual case. */
-function isPlain(value: Val): value is Value {
+function isPlain(value: Val, depth: number): value is Value {
   if (value === null || typeof value !== 'object') return true;
-  if (isList(value)) return !(value instanceof Tuple) && value.every((item) => item !== OMIT && isPlain(item));
+  checkDepth(depth);
+  const isPlainPart = (part: Val): boolean => part !== OMIT && isPlain(part, depth + 1);
+  if (isList(value)) return !(value instanceof Tuple) && visited(value).every(isPlainPart);
   if (!isDict(value)) return false;
-  for (const [key, item] of value) if (item === OMIT || !isPlain(key) || !isPlain(item)) return false;
+  for (const [key, item] of visited(value)) if (!isPlainPart(key) || !isPlainPart(item)) return false;
   return true;
+}
+
+function checkDepth(depth: number): void {
+  if (depth > limits.nesting)
+    fail(
+      'fuel',
+      `The value is nested more than ${limits.nesting} levels deep`,
+      'Look for a value that contains itself',
+    );
 }
 
 function finishSpecial(value: Known): Value {

@@ -1,4 +1,5 @@
 import type { Deferred } from '../api.ts';
+import { spendSteps, stepsOf } from './budget.ts';
 import { EvaluationError, NeedsAnswer } from './failure.ts';
 import { isLazy, isSpecial, type OwnCopy, type Pending, type Special, type Undefined, type Val } from './value.ts';
 
@@ -29,9 +30,11 @@ function open(value: Deferred | OwnCopy): Settled {
     const whole = value.atOnce?.();
     if (whole !== undefined) return whole;
     const keys = value.keys();
+    spendSteps(stepsOf.opening + stepsOf.part * (keys?.length ?? 0));
     if (keys !== undefined) return new Map<Val, Val>(keys.map((key) => [key, recover(() => value.part(key) ?? null)]));
     const items: Val[] = [];
     for (;;) {
+      spendSteps(stepsOf.part);
       const item = recoverPart(() => value.part(BigInt(items.length)));
       if (item === undefined) break;
       items.push(item);

@@ -1,6 +1,7 @@
 import { type Moment, momentText } from '../../python/datetime.ts';
 import type { Level } from '../../python/level.ts';
 import { OMIT } from '../api.ts';
+import { visited } from './budget.ts';
 import { fail } from './failure.ts';
 import { known } from './force.ts';
 import { typeName } from './type-name.ts';
@@ -18,7 +19,7 @@ export function yamlLevel(given: Val): Level<Val> | Moment {
 }
 
 function levelFor(given: Val, format: string): Level<Val> | Moment {
-  const value = known(given);
+  const value = visited(known(given));
   if (isList(value)) return value.filter((item) => item !== OMIT);
   if (isDict(value)) return new Map([...value].filter(([, item]) => item !== OMIT));
   if (!isSpecial(value) || value.kind === 'moment') return value;

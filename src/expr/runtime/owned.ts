@@ -1,12 +1,14 @@
 import { type Deferred, OMIT } from '../api.ts';
+import { visited } from './budget.ts';
 import { dictGet } from './dict.ts';
 import { recoverPart, type Settled, settle } from './force.ts';
 import { isDict, isLazy, isList, type OwnCopy, or, type Val } from './value.ts';
 
 /** Returns a copy that can be changed in place, so that the host's own variables do not change. */
 export function owned(value: Val): Val {
-  if (isList(value)) return value.map(owned);
-  if (isDict(value)) return value === OMIT ? value : new Map([...value].map(([key, item]) => [key, owned(item)]));
+  if (isList(value)) return visited(value).map(owned);
+  if (isDict(value))
+    return value === OMIT ? value : new Map([...visited(value)].map(([key, item]) => [key, owned(item)]));
   if (!isLazy(value)) return value;
   return value.kind === 'copy' ? owned(value.open()) : ownCopy(value);
 }

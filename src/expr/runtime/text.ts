@@ -3,6 +3,7 @@ import { momentText, spanText } from '../../python/datetime.ts';
 import type { Level } from '../../python/level.ts';
 import { reprOf, type Written } from '../../python/repr.ts';
 import { OMIT } from '../api.ts';
+import { visited } from './budget.ts';
 import { known } from './force.ts';
 import { isSpecial, type Special, Tuple, type Val } from './value.ts';
 
@@ -19,7 +20,7 @@ export function repr(given: Val): string {
 }
 
 function open(given: Val): Level<Val> | Written {
-  const value = known(given);
+  const value = visited(known(given));
   if (value === OMIT) return { written: '<Omit>' };
   if (isSpecial(value)) return { written: specialRepr(value) };
   if (!(value instanceof Tuple)) return value;

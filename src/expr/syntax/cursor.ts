@@ -1,3 +1,4 @@
+import { limits } from '../../core/limits.ts';
 import { unreachable } from '../../core/result.ts';
 import type { Span } from './ast.ts';
 import type { SyntaxProblem, Token } from './token.ts';
@@ -29,9 +30,6 @@ export interface Cursor {
   /** Runs a function one level deeper and enforces the depth limit. */
   nested<T>(run: () => T): T;
 }
-
-/** The maximum depth of an expression. Without a limit, deep nesting would overflow the JavaScript stack. */
-const DEPTH = 200;
 
 export function cursor(tokens: readonly Token[], textLength: number): Cursor {
   let index = 0;
@@ -70,10 +68,10 @@ export function cursor(tokens: readonly Token[], textLength: number): Cursor {
     },
     end: () => end,
     nested(run) {
-      if (depth >= DEPTH)
+      if (depth >= limits.nesting)
         throw new SyntaxBreak({
           code: 'expr/too-deep',
-          message: `This is nested more than ${DEPTH} levels deep`,
+          message: `This is nested more than ${limits.nesting} levels deep`,
           from: peek().from,
           to: peek().to,
           help: 'Give the inner parts names with {% set %}',

@@ -43,6 +43,7 @@ export default defineModule({
       ],
       why: 'a variable of the controller changes nothing on the host',
     }),
-  result: (p) => ({ ansible_facts: factsOf(p) }),
+  // A loop keeps the results of all its items, which would be every version of a list that grows in it.
+  result: (p, _seen, _plan, _outcomes, _inputs, { unread }) => ({ ansible_facts: unread === true ? {} : factsOf(p) }),
   fuses: true,
 });

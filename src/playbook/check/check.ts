@@ -40,6 +40,8 @@ export function checkPlaybooks(
   /** The texts of all files that were read, by path. */
   texts: ReadonlyMap<string, string>,
 ): readonly BridgedTask[] {
+  // Of a playbook past a limit only a part was read, so every other finding could be a consequence.
+  if (loading.size.isPastLimit()) return [];
   const world = createWorld(loading);
   const tools = createTools(loading);
   const scopes = playbooks.flatMap(({ plays }) => plays.map((play) => checkPlay(world, tools, play)));

@@ -1,3 +1,4 @@
+import { limits } from '../../core/limits.ts';
 import { type Type, type TypeOfName, typeOfValue, unionOf, unknown } from '../../expr/types/type.ts';
 import { declaredValue } from '../declared-types.ts';
 import { typeOf } from './loop-type.ts';
@@ -31,8 +32,8 @@ export function typeNames(view: View, layers: readonly Sources[]): TypeOfName {
   const ofName = (name: string): Type => {
     const before = known.get(name);
     if (before !== undefined) return before;
-    // A variable that refers to itself has no type.
-    if (open.has(name)) return unknown;
+    // A variable that refers to itself has no type, nor has the end of a chain that is too long to be evaluated.
+    if (open.has(name) || open.size > limits.variableDepth) return unknown;
     open.add(name);
     const sources = sourcesOf(view, layers, name);
     // A task that could not be read may set the variable too.

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { limits } from '../../core/limits.ts';
 import { perObject } from '../../core/memo.ts';
 import { oneSlipAway } from '../../core/near.ts';
 import { closest, editDistance, fold } from '../../core/suggest.ts';
@@ -91,7 +92,18 @@ export function checkReads(reader: Reader, reads: readonly Read[], self = (): So
   for (const { formula, moment } of reads) {
     const { layers, ofName } =
       moment === 'before-loop' ? outsideLoop : moment === 'after' ? (after ??= within(view, inLoop, self())) : inLoop;
-    const context: Context = { view, entry, own, layers, ofName, formula, moment, conditional: false, visited };
+    const context: Context = {
+      view,
+      entry,
+      own,
+      layers,
+      ofName,
+      formula,
+      moment,
+      conditional: false,
+      visited,
+      depth: 0,
+    };
     checkNames(context, formula.names, undefined);
     checkTypes(context, formula, undefined);
     checkCalls(context, formula);
@@ -108,6 +120,8 @@ interface Context extends Reader {
   readonly conditional: boolean;
   readonly moment: Moment;
   readonly visited: Set<FreeNames>;
+  /** The number of variables between the formula and this point. */
+  readonly depth: number;
 }
 
 /** Checks the names in a formula. `through` is the use of the variable that contains the formula, if any. */
@@ -161,13 +175,19 @@ function checkSource(context: Context, { term }: Source, use: Use, conditional: 
   const part = partOf(term, use.path);
   // The parts of a list or mapping are evaluated only if they are read.
   const isLazy = (part?.kind === 'list' || part?.kind === 'mapping') && !readsModel(context.view.scope);
-  const inner = conditional && !context.conditional ? { ...context, conditional: true } : context;
+  const inner = { ...context, conditional: conditional || context.conditional, depth: context.depth + 1 };
   for (const formula of formulasOf(part)) {
+    if (inner.depth > limits.variableDepth) return reportAsReached(inner, tooDeep(use), false);
     if (!context.visited.has(formula.names)) checkTypes(inner, formula, use);
     checkCalls(inner, formula);
     checkGathered(inner, formula);
     checkNames(isLazy ? { ...inner, conditional: true } : inner, formula.names, use);
   }
+}
+
+function tooDeep({ name, at }: Use): Diagnostic {
+  const message = `Variables are nested more than ${limits.variableDepth} deep at "${name}"`;
+  return { code: 'vars/too-deep', severity: 'error', message, at, help: 'Give one of them a value of its own' };
 }
 
 /** Reports the calls that a formula cannot make. Reading it has only warned of them. */

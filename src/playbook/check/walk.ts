@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
+import { limits } from '../../core/limits.ts';
 import { perKey } from '../../core/memo.ts';
 import type { Term } from '../../vars/term.ts';
 import { type IncludedRole, type IncludedTasks, roleOf, tasksOf } from '../load-include.ts';
@@ -71,7 +72,7 @@ function readOne(loading: Loading, include: Include, target: string): Contents |
 
 /**
  * Visits tasks and includes in the order they run, and the contents of literal includes in their place. An include that
- * contains itself is visited but not entered.
+ * contains itself, or lies so deep in blocks that the stack could overflow, is visited but not entered.
  */
 export function walk(
   entries: readonly Entry[],
@@ -83,15 +84,16 @@ export function walk(
   for (const entry of entries) {
     if (entry.kind === 'task') visitor.task(entry, inside);
     else if (entry.kind === 'block') {
+      const inBlock = [...trail, 'block'];
       walk(
         entry.entries,
         visitor,
         expander,
         entry.rescue.length === 0 ? inside : { ...inside, isRescued: true },
-        trail,
+        inBlock,
       );
-      walk(entry.rescue, visitor, expander, { ...inside, isLedTo: () => 'perhaps' }, trail);
-      walk(entry.always, visitor, expander, inside, trail);
+      walk(entry.rescue, visitor, expander, { ...inside, isLedTo: () => 'perhaps' }, inBlock);
+      walk(entry.always, visitor, expander, inside, inBlock);
     } else enter(entry, visitor, expander, inside, trail);
   }
 }
@@ -100,8 +102,8 @@ function enter(include: Include, visitor: Visitor, expander: Expander, inside: I
   const targets = visitor.targets(include, inside);
   const names = targets?.map((target) => target.name).join(' ');
   const key = `${include.what} ${names} ${literalOfTerm(include.tasksFrom)} ${include.role?.path} ${include.file}`;
-  const isInside = trail.includes(key);
-  const brought = isInside ? [] : targets === undefined ? undefined : expander.read(include, targets);
+  const isLeftToRun = trail.includes(key) || trail.length > limits.includeDepth + limits.importDepth;
+  const brought = isLeftToRun ? [] : targets === undefined ? undefined : expander.read(include, targets);
   const inner = visitor.include(include, inside, brought);
   if (contentsOf(brought) === undefined) return;
   for (const { target, contents } of brought ?? [])

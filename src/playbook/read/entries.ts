@@ -18,7 +18,10 @@ export function readEntries(where: Where, node: YamlNode | undefined, what: stri
     wrongType(where.loading, node, what, 'a list of tasks', 'Begin each task with "- "');
     return [];
   }
-  return node.items.flatMap((item, index) => readEntry({ ...where, id: `${where.id}/${index}` }, item));
+  return node.items.flatMap((item, index) => {
+    const inside = { ...where, id: `${where.id}/${index}` };
+    return where.loading.size.read(item.at, where.depth, () => readEntry(inside, item)) ?? [];
+  });
 }
 
 export const readers: Readers = {

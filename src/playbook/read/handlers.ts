@@ -25,8 +25,9 @@ export function readHandlers(
   return node.items.flatMap((item, index) => {
     const inside = { ...where, id: `${where.id}/${index}` };
     const isBlock = item.kind === 'mapping' && item.entries.some(({ key }) => key.text === 'block');
-    if (isBlock && !inBlock) return readBlockOfHandlers(inside, fieldsOf(item), read);
-    return readHandler(inside, item, read);
+    const readItem = (): readonly Handler[] =>
+      isBlock && !inBlock ? readBlockOfHandlers(inside, fieldsOf(item), read) : readHandler(inside, item, read);
+    return where.loading.size.read(item.at, where.depth, readItem) ?? [];
   });
 }
 

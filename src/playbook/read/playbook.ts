@@ -51,7 +51,10 @@ function readPlays(loading: Loading, path: string, id: string, setting: PlaySett
   const header = first?.kind === 'mapping' && isHeader(first) ? first : undefined;
   const items = root.items.filter((item) => item !== header);
   if (items.length === 0) loading.report.error('playbook/empty-playbook', root.at, 'This playbook has no plays');
-  const plays = items.flatMap((item, index) => readItem(loading, item, path, `${id}#${index}`, setting));
+  const plays = items.flatMap(
+    (item, index) =>
+      loading.size.read(item.at, 0, () => readItem(loading, item, path, `${id}#${index}`, setting)) ?? [],
+  );
   return header === undefined ? plays : withOperation(loading, header, path, plays);
 }
 

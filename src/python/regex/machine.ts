@@ -1,3 +1,4 @@
+import { limits } from '../../core/limits.ts';
 import { unreachable } from '../../core/result.ts';
 import { fail } from '../error.ts';
 import { foldCase } from './classes.ts';
@@ -8,17 +9,15 @@ export interface Budget {
   left: number;
 }
 
-/** The default budget, which is about half a second of computing. */
-const STEPS = 20_000_000;
-
 /** Free steps per character, so that a pattern with little backtracking works on texts of any length. */
 const FREE_PER_CHARACTER = 16;
 
 /** The maximum size of the backtracking stack, which limits its memory to about 200 MB. */
 const MOST_KEPT = 25_000_000;
 
+/** Returns the default budget, which is about half a second of computing. */
 export function newBudget(): Budget {
-  return { left: STEPS };
+  return { left: limits.regexSteps };
 }
 
 /** Kinds of alternatives on the backtracking stack. */

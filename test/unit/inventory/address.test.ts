@@ -47,8 +47,8 @@ describe('a range of hosts', () => {
   });
 
   it.each([
-    ['n[1:1000000]', 'The range "[1:1000000]" stands for more than 100000 hosts'],
-    ['n[1:1000]-[1:1000]', '"n[1:1000]-[1:1000]" stands for more than 100000 hosts'],
+    ['n[1:1000000]', 'The range "[1:1000000]" stands for more than 100,000 hosts'],
+    ['n[1:1000]-[1:1000]', '"n[1:1000]-[1:1000]" stands for more than 100,000 hosts'],
     ['n[1:9:0]', 'The step of the range "[1:9:0]" is not a number above 0'],
     ['n[1:a]', 'Expected two numbers or two letters in the range "[1:a]"'],
     ['n[1]', 'Expected a range as [begin:end] or [begin:end:step], found "[1]"'],

@@ -153,7 +153,9 @@ export function readUsedRole(where: Where, use: RoleUse, handlers: Handler[], re
   };
   const before = where.parts.included.get(use.key);
   const own: Handler[] = [];
-  const found = readRole({ ...where, inherited }, { use, from: {}, handlers: own }, read);
+  const found = where.loading.size.read(use.at, where.depth, () =>
+    readRole({ ...where, inherited }, { use, from: {}, handlers: own }, read),
+  );
   if (found === undefined) return undefined;
   if (before !== undefined && !found.role.allowDuplicates && coversAll(before, inherited)) {
     return { role: found.role, entries: [] };
