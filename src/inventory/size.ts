@@ -1,8 +1,14 @@
+import type { Diagnostic } from '../core/diagnostic.ts';
 import { limits, limitText } from '../core/limits.ts';
 import { perObject } from '../core/memo.ts';
 import type { Location } from '../core/source.ts';
 import type { Draft } from './draft.ts';
-import type { Reading } from './reading.ts';
+
+/** The parts of a reading that its limits need. */
+interface Reading {
+  readonly draft: Draft;
+  readonly report: (diagnostic: Diagnostic) => void;
+}
 
 /** What all sources of an inventory have added to its draft so far. */
 interface Size {
