@@ -1,3 +1,4 @@
+import { limits } from '../core/limits.ts';
 import type { Source } from '../core/source.ts';
 import { didYouMean } from '../core/suggest.ts';
 import type { Place } from '../expr/api.ts';
@@ -6,7 +7,7 @@ import { termOfValue } from '../vars/value-term.ts';
 import type { DraftGroup } from './draft.ts';
 import { hostNames } from './host-names.ts';
 import { type Line, linesOf } from './ini-lines.ts';
-import { pythonLiteral } from '../python/literal.ts';
+import { pythonLiteral, tooDeep } from '../python/literal.ts';
 import {
   declareChild,
   declareGroup,
@@ -207,6 +208,11 @@ function readVariable(line: Line, group: DraftGroup, reading: Reading): void {
 function valueOf(text: string, place: Place, reading: Reading): Term {
   const literal = pythonLiteral(text);
   const at = place(0, text.length);
+  if (literal === tooDeep) {
+    const message = `The value is nested more than ${limits.nesting} levels deep`;
+    problem(reading, 'inventory/too-large', message, at, 'If it is a text, write it as "\'text\'"');
+    return { kind: 'constant', value: text, at };
+  }
   const { term, diagnostics } = termOfValue(
     literal === undefined ? text : literal,
     at,

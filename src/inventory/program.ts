@@ -21,13 +21,13 @@ const json = { json: true };
 export async function readProgram(path: string, run: RunProgram, reading: Reading): Promise<void> {
   const list = await ask(path, ['--list'], run, reading);
   if (list === undefined) return;
-  const hosts: string[] = [];
+  const hosts: (readonly string[])[] = [];
   let known: ReadonlyMap<string, YamlNode> | undefined;
   for (const entry of list.entries) {
-    if (entry.key.text !== '_meta') hosts.push(...readGroup(entry, reading));
+    if (entry.key.text !== '_meta') hosts.push(readGroup(entry, reading));
     else if (entry.value.kind === 'mapping') known = hostVariables(entry.value, reading) ?? known;
   }
-  for (const host of new Set(hosts)) {
+  for (const host of new Set(hosts.flat())) {
     const variables = known === undefined ? await ask(path, ['--host', host], run, reading) : known.get(host);
     if (variables?.kind === 'mapping') setHostVariables(reading, [host], variables.entries, json);
     else if (variables !== undefined)

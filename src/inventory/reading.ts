@@ -9,6 +9,7 @@ import type { Decrypt } from '../vars/vault.ts';
 import { written } from '../vars/written.ts';
 import type { InventoryCode } from './codes.ts';
 import { addChild, addGroup, addHost, type Draft, type DraftGroup } from './draft.ts';
+import { admitsEntry, checkDepth, isPastLimit } from './size.ts';
 
 /** Shared by all inventory readers: the draft that they extend, and the function that reports problems. */
 export interface Reading {
@@ -51,6 +52,7 @@ export function declareHosts(
   at: Location,
 ): void {
   for (const name of names) {
+    if (!admitsEntry(reading, name, at)) return;
     if (!reading.places.has(name)) reading.places.set(name, at);
     addHost(reading.draft, name, group, firstVariables(reading, name, port, at));
   }
@@ -70,6 +72,7 @@ function hostVariable(name: string, term: Term): Variable {
 }
 
 export function setHostVariable(reading: Reading, host: string, name: string, term: Term): void {
+  if (!admitsEntry(reading, host, term.at)) return;
   reportSecrets(reading, term);
   const vars = reading.draft.hosts.get(host)?.vars;
   const before = vars?.get(name);
@@ -108,7 +111,8 @@ export function reportName(reading: Reading, name: string, at: Location): void {
 }
 
 export function declareChild(reading: Reading, parent: string, child: string, at: Location): void {
-  if (addChild(reading.draft, parent, child)) return;
+  if (isPastLimit(reading)) return;
+  if (addChild(reading.draft, parent, child)) return checkDepth(reading, parent, child, at);
   const message =
     parent === child
       ? `The group "${parent}" cannot be its own child`

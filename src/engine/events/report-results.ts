@@ -70,7 +70,7 @@ export function createResultReporter(
   const repeated = new Set<Call>();
   /** The calls that may have changed the host. After a lost connection, only their intent is known. */
   const begun = new Set<Call>();
-  const finished = new Map<Call, CallResult['outcome']>();
+  const finished = new WeakMap<Call, CallResult['outcome']>();
   /** The ids of tasks whose notified handlers are already in the journal. */
   const settled = new Set<string>();
   let isCertain = true;
