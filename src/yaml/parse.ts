@@ -6,6 +6,7 @@ import { explainErrors } from './explain-error.ts';
 import { type Finding, problem } from './finding.ts';
 import { looseTexts } from './loose.ts';
 import { applyFixes, type Fix } from './fix.ts';
+import { noBreakSpaces } from './no-break-space.ts';
 import type { YamlNode } from './node.ts';
 
 export interface ParsedYaml {
@@ -37,11 +38,13 @@ function parseAndFix(source: Source): ParsedYaml {
   const fixed: Finding[] = [];
   let text = source.text;
   for (let round = 1; ; ) {
-    const { converted, errors } = readOnce(source, text, fixed);
+    const { converted, errors, spaces } = readOnce(source, text, fixed);
     const found = converted.flatMap(({ findings }) => findings);
     // After an unclosed quote, the parser reports an error on every line.
     const loose = found.some(isOpenQuote) ? looseTexts(source, text) : [];
-    const findings = loose.length > 0 ? loose : [...found, ...explainErrors(errors, source, text)];
+    // Other findings may only follow from a no-break space, so they wait until it is fixed.
+    const others = spaces.some(isFixable) ? [] : [...found, ...explainErrors(errors, source, text)];
+    const findings = loose.length > 0 ? loose : [...spaces, ...others];
     const next = loose.length > 0 ? loose : fixable(source, findings);
     if (next.length === 0 || round === maxRounds) {
       const documents = converted.flatMap(({ root }) => (root === undefined ? [] : [root]));
@@ -62,7 +65,11 @@ function readOnce(
   source: Source,
   text: string,
   fixed: readonly Finding[],
-): { readonly converted: readonly Converted[]; readonly errors: readonly YAMLParseError[] } {
+): {
+  readonly converted: readonly Converted[];
+  readonly errors: readonly YAMLParseError[];
+  readonly spaces: readonly Finding[];
+} {
   const fixedAs = (as: Fix['as']): ReadonlySet<number> =>
     new Set(fixed.flatMap(({ fix }) => (fix?.as === as ? [fix.from] : [])));
   const begun = { plain: fixedAs('plain'), joined: fixedAs('joined') };
@@ -70,6 +77,7 @@ function readOnce(
   return {
     converted: parsed.map(({ contents }) => convertDocument(contents, source, text, begun)),
     errors: parsed.flatMap(({ errors }) => errors),
+    spaces: noBreakSpaces(parsed, source, text),
   };
 }
 
