@@ -36,6 +36,16 @@ export const cliCodes = {
     title: 'A file that an option names cannot be read',
     explanation: 'The message says which file and why.',
   },
+  'cli/not-utf8': {
+    title: 'A text file is not UTF-8',
+    explanation:
+      'hlb reads text files as UTF-8, with or without a byte order mark, and guesses no other encoding. Convert the file with your editor or with iconv. In Windows PowerShell, ">" writes UTF-16; use "Set-Content -Encoding utf8". The module copy sends a file as it is. A vault password may be in any encoding, but opens a vault only in the encoding that has encrypted it. If an earlier hlb has encrypted the vault with a password that is not UTF-8, see the changelog.',
+  },
+  'cli/misnamed-file': {
+    title: 'A file is ignored because of its name',
+    explanation:
+      'The name is close to one that hlb reads, such as all.yml.txt, which Notepad makes of all.yml. Rename the file, or move it away.',
+  },
   'cli/unwritable-file': {
     title: 'A file cannot be written',
     explanation:

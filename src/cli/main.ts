@@ -2,17 +2,18 @@ import { CommanderError } from 'commander';
 import { exitCodes } from '../core/exit-codes.ts';
 import { createProgram } from './program.ts';
 import { createSystem, type ImportFile } from '../system/system.ts';
-import { bugText, unexpected } from './unexpected.ts';
+import { bugText, reasonOf, unexpected } from './unexpected.ts';
 
 /** Runs the command line and ends the process with its exit code. */
 export async function main(process: NodeJS.Process, importFile: ImportFile): Promise<void> {
   const system = createSystem(process, importFile);
-  let isLost = false;
-  const onLost = outputIsLost(process);
-  for (const stream of [process.stdout, process.stderr]) {
-    stream.on('error', (error) => {
-      isLost = true;
-      onLost(error);
+  let lost: NodeJS.ErrnoException | undefined;
+  for (const name of ['stdout', 'stderr'] as const) {
+    process[name].on('error', (error: NodeJS.ErrnoException) => {
+      if (lost !== undefined) return;
+      lost = error;
+      if (error.code !== 'EPIPE') system.err.write(`error: Cannot write to ${name}: ${reasonOf(error)}\n`);
+      endWithoutOutput(process, error);
     });
   }
   // If the event loop becomes empty while a promise is pending, Node exits silently with code 0. Report this as a bug.
@@ -37,7 +38,7 @@ export async function main(process: NodeJS.Process, importFile: ImportFile): Pro
     }
   }
   // A stream that has failed may never report that a later text is written.
-  if (isLost) process.exit(code);
+  if (lost !== undefined) process.exit(code === exitCodes.ok ? codeOfLoss(lost) : code);
   // Sockets of lost connections may still be open, so exit explicitly after all output is written.
   process.stdout.write('', () => process.stderr.write('', () => process.exit(code)));
 }
@@ -46,15 +47,12 @@ export async function main(process: NodeJS.Process, importFile: ImportFile): Pro
  * Handles output that nobody gets any more: of a closed pipe, as in `hlb … | head`, of a closed terminal, or on a full
  * disk. Ends a run by SIGTERM, so that it cleans up on the hosts. Other commands exit immediately.
  */
-function outputIsLost(process: NodeJS.Process): (error: NodeJS.ErrnoException) => void {
-  let isKnown = false;
-  return (error) => {
-    const isRun = process.listenerCount('SIGTERM') > 0;
-    if (!isRun && error.code === 'EPIPE') process.exit(exitCodes.ok);
-    if (!isRun) throw error;
-    // A terminal that closes sends SIGHUP as well. A second signal would stop the commands on the hosts.
-    if (isKnown || error.code === 'EIO') return;
-    isKnown = true;
-    process.kill(process.pid, 'SIGTERM');
-  };
+function endWithoutOutput(process: NodeJS.Process, error: NodeJS.ErrnoException): void {
+  const isRun = process.listenerCount('SIGTERM') > 0;
+  if (!isRun) process.exit(codeOfLoss(error));
+  // A terminal that closes sends SIGHUP as well. A second signal would stop the commands on the hosts.
+  if (error.code !== 'EIO') process.kill(process.pid, 'SIGTERM');
 }
+
+/** A reader that closes its pipe has all that it wants. */
+const codeOfLoss = ({ code }: NodeJS.ErrnoException): number => (code === 'EPIPE' ? exitCodes.ok : exitCodes.failed);

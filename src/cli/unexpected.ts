@@ -1,10 +1,13 @@
 import { exitCodes } from '../core/exit-codes.ts';
+import { messageOf } from '../core/result.ts';
 
 /** The reasons for which the system refuses a file. Others, such as a file that has vanished, are for hlb to expect. */
 const reasons: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EDQUOT: 'your quota is used up',
   EEXIST: 'something else has this name',
+  EFBIG: 'the file is too large',
+  EIO: 'the device reports an input/output error',
   EISDIR: 'this is a folder',
   ELOOP: 'a link leads to itself',
   ENAMETOOLONG: 'the name is too long',
@@ -14,9 +17,23 @@ const reasons: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
 };
 
+const isSystemError = (error: unknown): error is NodeJS.ErrnoException => error instanceof Error && 'syscall' in error;
+
+function plainReason({ code = '', syscall }: NodeJS.ErrnoException): string | undefined {
+  // The recursive mkdir of Node reports a read-only file system as ENOENT.
+  return code === 'ENOENT' && syscall === 'mkdir' ? 'no folder can be made there' : reasons[code];
+}
+
+/** Returns why a file cannot be written, in plain words if there are any. */
+export function reasonOf(error: unknown): string {
+  if (!isSystemError(error)) return messageOf(error);
+  return plainReason(error) ?? (error.code === 'ENOENT' ? 'a folder of this path is missing' : error.message);
+}
+
 const actions: Readonly<Record<string, string>> = {
   lstat: 'look at',
   mkdir: 'make the folder',
+  mkdtemp: 'make the folder',
   scandir: 'list the folder',
   stat: 'look at',
 };
@@ -33,10 +50,16 @@ export function unexpected(error: unknown, codeOfFile: number): { readonly text:
 }
 
 function refusedFile(error: unknown): string | undefined {
-  if (!(error instanceof Error) || !('code' in error) || !('path' in error) || !('syscall' in error)) return undefined;
-  const reason = reasons[String(error.code)];
-  const action = actions[String(error.syscall)] ?? 'open';
-  return reason === undefined ? undefined : `Cannot ${action} "${String(error.path)}": ${reason}`;
+  // The name is compared, since the commands are bundled with another copy of the class.
+  if (error instanceof Error && error.name === 'NotUtf8') return error.message;
+  if (!isSystemError(error)) return undefined;
+  const { syscall = '', path } = error;
+  const reason = plainReason(error);
+  if (reason === undefined) return undefined;
+  // An error of a file that is already open has no path.
+  return path === undefined
+    ? `Cannot ${syscall} a file: ${reason}`
+    : `Cannot ${actions[syscall] ?? 'open'} "${path}": ${reason}`;
 }
 
 /** Formats an unexpected error, with a request to report it. */

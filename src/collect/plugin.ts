@@ -5,6 +5,7 @@ import { fullImageName, isImageName } from '../cluster/containerd/image-name.ts'
 import type { ClusterModel } from '../cluster/settings/model.ts';
 import { type Chart, chartReference, helmDownload, isUrl, pluginSource } from '../cluster/network/source.ts';
 import { chartArchive, pulledCharts } from '../cluster/offline/plugin.ts';
+import { decodeText } from '../core/text-file.ts';
 import { documentsOf } from '../modules/lib/kube-objects.ts';
 import { collectDownload } from './downloads.ts';
 import { failure } from './problem.ts';
@@ -80,7 +81,8 @@ export async function pluginImages(tools: Tools, cluster: ClusterModel): Promise
   if (!('location' in source)) return [];
   const { location } = source;
   const given = isUrl(location) ? await collectDownload(tools, { source: location }) : location;
-  const text = source.kind === 'manifest' ? readFileSync(given, 'utf8') : await rendered(tools, cluster, source, given);
+  const text =
+    source.kind === 'manifest' ? decodeText(given, readFileSync(given)) : await rendered(tools, cluster, source, given);
   // helm has checked its own output, and its parser accepts more than this one.
   const read = source.kind === 'manifest' ? documentsOf(text) : undefined;
   if (read?.ok === false)

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { hostOf } from '../core/address.ts';
 import { err, ok, type Result } from '../core/result.ts';
+import { decodeText } from '../core/text-file.ts';
 import type { UrlRequest } from '../expr/api.ts';
 import type { System } from '../system/system.ts';
 import { netrcLogin } from './netrc.ts';
@@ -159,7 +160,7 @@ function authorization(url: URL, settings: Settings, { env, home }: Machine): Re
  * Without any, Node's own apply.
  */
 function trusted(caPath: string | undefined, env: NodeJS.ProcessEnv): { readonly ca?: string[] } {
-  if (caPath !== undefined) return { ca: [readFileSync(caPath, 'utf8')] };
+  if (caPath !== undefined) return { ca: [decodeText(caPath, readFileSync(caPath))] };
   const ofMachine = [env['SSL_CERT_FILE'] ?? '', ...bundles].find((path) => path !== '' && existsSync(path));
   if (ofMachine === undefined) return {};
   const further = env['NODE_EXTRA_CA_CERTS'] ?? '';

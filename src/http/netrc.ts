@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { tried } from '../core/result.ts';
+import { decodeText } from '../core/text-file.ts';
 
 /** Returns `user:password` for a host from a netrc file; undefined if there is neither an entry nor the file. */
 export function netrcLogin(path: string, host: string): string | undefined {
@@ -23,5 +24,5 @@ export function netrcLogin(path: string, host: string): string | undefined {
 }
 
 function textAt(path: string): string {
-  return tried(() => readFileSync(path, 'utf8')) ?? '';
+  return decodeText(path, tried(() => readFileSync(path)) ?? Buffer.alloc(0));
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { messageOf, ok, type Result } from '../core/result.ts';
 import { closest } from '../core/suggest.ts';
+import { decodeText } from '../core/text-file.ts';
 import { attempt, type PythonError } from '../python/error.ts';
 import { globTest } from '../python/glob.ts';
 import { regexOf } from '../python/regex.ts';
@@ -41,10 +42,13 @@ export function withFiles(
   return parts.flatMap((part) => {
     if (!part.startsWith('@')) return [part];
     try {
-      return readFileSync(part.slice(1), 'utf8')
-        .split('\n')
+      const lines = decodeText(part.slice(1), readFileSync(part.slice(1)))
+        .split(/[\r\n]/)
         .map((line) => line.trim())
         .filter((line) => line !== '');
+      // Without any part, the pattern would stand for all hosts.
+      if (lines.length === 0) fail(part, `Expected hosts in "${part.slice(1)}", found none`, 'Write one on each line');
+      return lines;
     } catch (error) {
       const path = part.slice(1);
       if (kindOf(path) === undefined) {

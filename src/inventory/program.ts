@@ -4,7 +4,7 @@ import { entryOf, type YamlEntry, type YamlMapping, type YamlNode } from '../yam
 import { parseYaml } from '../yaml/parse.ts';
 import { setGroupVariables, setHostVariables } from './node-variables.ts';
 import { declareChild, declareGroup, declareHosts, problem, type Reading } from './reading.ts';
-import { shownPath, startOf } from './text.ts';
+import { lineEndHelp, shownPath, startOf } from './text.ts';
 
 /** Runs an inventory program on the controller. Rejects if it cannot be started. */
 export type RunProgram = (
@@ -51,8 +51,8 @@ async function ask(
   reading: Reading,
 ): Promise<YamlMapping | undefined> {
   const call = [shownPath(path), ...args].join(' ');
-  const fail = (message: string, help?: string): undefined => {
-    problem(reading, 'inventory/program-failed', message, startOf(path), help);
+  const fail = (message: string): undefined => {
+    problem(reading, 'inventory/program-failed', message, startOf(path), lineEndHelp(path));
   };
   const result = await run(path, args).catch((error: unknown) => {
     return fail(`"${call}" could not be started: ${messageOf(error)}`);

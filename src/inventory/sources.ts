@@ -1,6 +1,7 @@
 import { accessSync, constants, readdirSync } from 'node:fs';
-import { extname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Diagnostic } from '../core/diagnostic.ts';
+import { extensionOf, hasAddedTxt, misnamed, withLowerExtension } from '../core/file-names.ts';
 import { messageOf } from '../core/result.ts';
 import { beginningOf, kindOf, meantPath, shownPath, startOf } from './text.ts';
 
@@ -43,8 +44,9 @@ const ignored =
 
 function inFolder(path: string, report: (diagnostic: Diagnostic) => void): readonly InventorySource[] {
   return listFolder(path, report).flatMap((name) => {
-    if (ignored.test(name)) return [];
     const below = join(path, name);
+    if (hasAddedTxt(name)) report(misnamed(shownPath(below)));
+    if (ignored.test(withLowerExtension(name))) return [];
     if (kindOf(below) === 'folder') return inFolder(below, report);
     const source = fileSource(below);
     // Settings such as "kube_vip_manifest" name documents of Kubernetes beside the inventory.
@@ -84,5 +86,5 @@ export function isExecutable(path: string): boolean {
 
 /** Returns true if a file can be YAML by its name. As in Ansible, a file without an extension can be YAML. */
 export function mayBeYaml(path: string): boolean {
-  return ['', '.yml', '.yaml', '.json'].includes(extname(path));
+  return ['', '.yml', '.yaml', '.json'].includes(extensionOf(path));
 }

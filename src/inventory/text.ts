@@ -1,9 +1,11 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { bytesOf } from '../core/bytes.ts';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { messageOf } from '../core/result.ts';
 import type { Location, Source } from '../core/source.ts';
 import { closestFile } from '../core/suggest.ts';
+import { decodeText, readingText } from '../core/text-file.ts';
 import { type Decrypt, isVaultText } from '../vars/vault.ts';
 import type { InventoryCode } from './codes.ts';
 
@@ -33,15 +35,22 @@ export function readText(
   const fail = (code: InventoryCode, message: string, help?: string): undefined => {
     report({ code, severity: 'error', message, at: startOf(path), ...(help !== undefined && { help }) });
   };
-  let text: string;
+  let bytes: Buffer;
   try {
-    text = readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+    bytes = readFileSync(path);
   } catch (error) {
     return fail('inventory/unreadable', `Cannot read "${shownPath(path)}": ${messageOf(error)}`);
   }
-  if (!isVaultText(text)) return { source: { path: shownPath(path), text }, isSecret: false };
-  const opened = decrypt?.(text, startOf(path));
-  if (opened?.ok === true) return { source: { path: shownPath(path), text: opened.value }, isSecret: true };
+  const decoded = (content: Uint8Array, from: 'file' | 'vault'): FileText | undefined => {
+    const text = readingText(() => decodeText(shownPath(path), content, from));
+    if (text.ok) return { source: { path: shownPath(path), text: text.value }, isSecret: from === 'vault' };
+    report({ ...text.error.diagnostic, at: startOf(path) });
+    return undefined;
+  };
+  const file = decoded(bytes, 'file');
+  if (file === undefined || !isVaultText(file.source.text)) return file;
+  const opened = decrypt?.(file.source.text, startOf(path));
+  if (opened?.ok === true) return decoded(bytesOf(opened.value), 'vault');
   const why = opened === undefined ? 'no vault password was given' : opened.error;
   return fail(
     'inventory/encrypted',
@@ -82,4 +91,11 @@ export function beginningOf(path: string, bytes: number): Buffer {
   } catch {
     return Buffer.alloc(0);
   }
+}
+
+/** Returns the advice for a script with CRLF. The system takes the CR for a part of the interpreter's name. */
+export function lineEndHelp(path: string): string | undefined {
+  return /^#![^\n]*\r\n/.test(beginningOf(path, 512).toString('latin1'))
+    ? `Its lines end with CRLF, as on Windows. Save it with LF, or run "dos2unix ${shownPath(path)}"`
+    : undefined;
 }

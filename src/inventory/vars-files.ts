@@ -1,5 +1,6 @@
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Diagnostic } from '../core/diagnostic.ts';
+import { extensionOf, hasAddedTxt, misnamed, withLowerExtension } from '../core/file-names.ts';
 import { didYouMean } from '../core/suggest.ts';
 import { textsIn } from '../vars/secrets.ts';
 import type { Level, Variables } from '../vars/term.ts';
@@ -70,7 +71,7 @@ function readVarsFile(path: string, level: Level, origin: string, { decrypt, onS
   const file = readText(path, decrypt, report);
   if (file === undefined) return new Map();
   const { root, documents, diagnostics } = parseYaml(file.source);
-  const read = variablesOfNode(root, level, origin, { decrypt, json: extname(path) === '.json' });
+  const read = variablesOfNode(root, level, origin, { decrypt, json: extensionOf(path) === '.json' });
   for (const diagnostic of [...diagnostics, ...read.diagnostics]) report(diagnostic);
   const second = documents[1];
   if (second !== undefined) {
@@ -100,18 +101,28 @@ function filesByName(
     const message = `"${shownPath(path)}" is not a folder, and is ignored`;
     report({ code: 'inventory/vars-folder', severity: 'warning', message, at: startOf(path) });
   }
-  const rest = new Set(kind === 'folder' ? listFolder(path, report) : []);
+  const names = kind === 'folder' ? namesIn(path, report) : [];
+  // Of all.YML and all.yml, the second is later in the list and wins.
+  const rest = new Map(names.map((name) => [known.has(name) ? name : withLowerExtension(name), name]));
   const files = new Map<string, readonly string[]>();
   const take = (name: string): void => {
-    const found = extensions.map((extension) => name + extension).filter((entry) => rest.delete(entry));
-    if (found[0] !== undefined) files.set(name, filesAt(join(path, found[0]), report));
+    const [found] = extensions.flatMap((extension) => rest.get(name + extension) ?? []);
+    for (const extension of extensions) rest.delete(name + extension);
+    if (found !== undefined) files.set(name, filesAt(join(path, found), report));
   };
   for (const name of known) take(name);
-  for (const entry of rest) {
-    const extension = extname(entry);
+  for (const entry of rest.values()) {
+    const extension = extensionOf(entry);
     if (isPlain(entry) && extensions.includes(extension)) take(entry.slice(0, entry.length - extension.length));
   }
   return files;
+}
+
+/** Lists a folder of variables, and warns of names such as all.yml.txt. */
+function namesIn(path: string, report: (diagnostic: Diagnostic) => void): readonly string[] {
+  const names = listFolder(path, report);
+  for (const name of names.filter(hasAddedTxt)) report(misnamed(shownPath(join(path, name))));
+  return names;
 }
 
 function filesAt(path: string, report: (diagnostic: Diagnostic) => void): readonly string[] {
@@ -128,10 +139,10 @@ function isPlain(name: string): boolean {
  * other extensions are left out.
  */
 function filesBelow(path: string, report: (diagnostic: Diagnostic) => void): readonly string[] {
-  return listFolder(path, report).flatMap((name) => {
+  return namesIn(path, report).flatMap((name) => {
     if (!isPlain(name)) return [];
     const full = join(path, name);
-    const extension = extname(name);
+    const extension = extensionOf(name);
     if (kindOf(full) === 'folder') return extension === '' ? filesBelow(full, report) : [];
     return extensions.includes(extension) ? [full] : [];
   });

@@ -14,7 +14,7 @@ export type Need =
       readonly src: string;
       /** Set to false to keep an Ansible Vault file encrypted. By default it is decrypted. */
       readonly decrypt?: false;
-      /** Set if the module reads the content. Otherwise a large file is only a handle for the upload. */
+      /** Set if the module reads the content as text, which must be UTF-8. Otherwise a large file is only a handle for the upload. */
       readonly inMemory?: true;
     }
   /** A file, or a directory with everything below it. */

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { LoadHook, ResolveHook } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { transform } from 'sucrase';
+import { decodeText } from '../core/text-file.ts';
 
 /** Node module hooks for loading the modules beside a playbook. They run in Node's separate hooks thread. */
 
@@ -21,7 +22,7 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
 export const load: LoadHook = async (url, context, next) => {
   if (!/^file:.*\.m?ts$/.test(url)) return next(url, context);
   const filePath = fileURLToPath(url);
-  const { code } = transform(await readFile(filePath, 'utf8'), {
+  const { code } = transform(decodeText(filePath, await readFile(filePath)), {
     transforms: ['typescript'],
     disableESTransforms: true,
     keepUnusedImports: true,

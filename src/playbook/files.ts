@@ -6,9 +6,12 @@ import { dirname, join, normalize } from 'node:path';
 export interface Files {
   /** The folder that `~` stands for. */
   readonly home?: string;
-  /** Returns the text of a file, or `undefined` if it does not exist. */
+  /** Returns the text of a file, or `undefined` if it does not exist. Throws `NotUtf8`. */
   readonly readFile: (path: string) => string | undefined;
-  /** Reads a file whose values no output shows, so that those of a vault need not be hidden. `readFile` serves without it. */
+  /**
+   * Reads a file that is only copied, so that the values of a vault need not be hidden. A binary file has no text.
+   * `readFile` serves without it.
+   */
   readonly readUnshown?: Files['readFile'];
   /** Returns true for an existing file or folder. */
   readonly exists: (path: string) => boolean;

@@ -1,4 +1,5 @@
 import { dirname, normalize } from 'node:path';
+import { readingText } from '../core/text-file.ts';
 import { parseYaml } from '../yaml/parse.ts';
 import { type Files, folderOf, resolvePath } from './files.ts';
 import { scalarText } from './read/values.ts';
@@ -13,7 +14,9 @@ export function playbookFolders(paths: readonly string[], { readFile }: Pick<Fil
     const known = normalize(path);
     if (seen.has(known)) return;
     seen.add(known);
-    const text = readFile(path);
+    // A file that is not UTF-8 is reported when the playbook is loaded.
+    const read = readingText(() => readFile(path));
+    const text = read.ok ? read.value : undefined;
     if (text?.includes('import_playbook') !== true) return;
     const { root } = parseYaml({ path, text });
     for (const play of root?.kind === 'sequence' ? root.items : []) {

@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors } from '../core/diagnostic.ts';
+import { readingText } from '../core/text-file.ts';
 import type { Variables } from '../vars/term.ts';
 import { readers } from './read/entries.ts';
 import { openFile, openTasks } from './read/import-tasks.ts';
@@ -33,7 +34,7 @@ export interface IncludedRole extends IncludedTasks {
  */
 export function loadTasksFile(path: string, include: Include, options: LoadOptions): Included<IncludedTasks> {
   const loading = createLoading(options);
-  return finished(loading, tasksOf(loading, path, include));
+  return finished(loading, () => tasksOf(loading, path, include));
 }
 
 /** Loads the role of an include_role and applies the inherited keywords. `name` and `from` are already evaluated. */
@@ -44,10 +45,13 @@ export function loadRole(
   from: FromNames = {},
 ): Included<IncludedRole> {
   const loading = createLoading(options);
-  return finished(loading, roleOf(loading, name, include, from));
+  return finished(loading, () => roleOf(loading, name, include, from));
 }
 
-function finished<T>(loading: Loading, value: T | undefined): Included<T> {
+function finished<T>(loading: Loading, load: () => T | undefined): Included<T> {
+  const loaded = readingText(load);
+  if (!loaded.ok) return { ok: false, diagnostics: [loaded.error.diagnostic] };
+  const { value } = loaded;
   const diagnostics = loading.report.all();
   return value === undefined || hasErrors(diagnostics)
     ? { ok: false, diagnostics }

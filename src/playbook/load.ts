@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts';
+import { readingText } from '../core/text-file.ts';
 import type { BridgedTask } from './check/bridged.ts';
 import { checkPlaybooks } from './check/check.ts';
 import { createLoading, type LoadOptions } from './loading.ts';
@@ -14,7 +15,8 @@ export interface LoadedPlaybooks {
 
 /** Reads playbooks and everything they import, and runs all checks that are possible before a run. */
 export function loadPlaybooks(paths: readonly string[], options: LoadOptions): LoadedPlaybooks {
-  return options.bridge?.together(() => load(paths, options)) ?? load(paths, options);
+  const loaded = readingText(() => options.bridge?.together(() => load(paths, options)) ?? load(paths, options));
+  return loaded.ok ? loaded.value : { playbooks: [], diagnostics: [loaded.error.diagnostic], bridged: [] };
 }
 
 function load(paths: readonly string[], options: LoadOptions): LoadedPlaybooks {

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { textOf } from '../core/bytes.ts';
 
 /**
  * Runs a program that may use the terminal, such as an editor or a script that asks for a password. Captures its stdout
@@ -14,6 +15,6 @@ export function runOnTerminal(
     const chunks: Buffer[] = [];
     child.stdout?.on('data', (chunk: Buffer) => chunks.push(chunk));
     child.on('error', reject);
-    child.on('close', (code) => resolve({ code: code ?? 128, stdout: Buffer.concat(chunks).toString() }));
+    child.on('close', (code) => resolve({ code: code ?? 128, stdout: textOf(Buffer.concat(chunks)) }));
   });
 }

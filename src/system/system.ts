@@ -1,4 +1,5 @@
 import { randomBytes, randomInt } from 'node:crypto';
+import { fstatSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isatty } from 'node:tty';
 import type { Clock, Random } from '../core/clock.ts';
@@ -76,15 +77,34 @@ export function createSystem(process: NodeJS.Process, importFile: ImportFile): S
   };
 }
 
-function outputOf(stream: NodeJS.WriteStream, isTerminal: boolean, env: NodeJS.ProcessEnv): Output {
+function outputOf(stream: StandardStream, isTerminal: boolean, env: NodeJS.ProcessEnv): Output {
   const color = wantsColor(isTerminal, env);
+  const write = writerOf(stream);
   return {
-    write: (text) => void stream.write(typeof text === 'string' ? forTerminal(text, color) : text),
+    write: (text) => write(typeof text === 'string' ? forTerminal(text, color) : text),
     isTerminal,
     color,
     rows: () => (isTerminal ? stream.rows : undefined),
     // Terminals without a size report 0 columns.
     columns: () => (isTerminal ? stream.columns || undefined : undefined),
+  };
+}
+
+type StandardStream = NodeJS.WriteStream & { readonly fd: number };
+
+/**
+ * Writes to a file or device directly. Node's stream ignores that a nearly full disk has taken only a part of the text,
+ * and reports other failures too late for the exit code.
+ */
+function writerOf(stream: StandardStream): (data: string | Uint8Array) => void {
+  const kind = fstatSync(stream.fd);
+  if (stream.isTTY || kind.isFIFO() || kind.isSocket()) return (data) => void stream.write(data);
+  return (data) => {
+    try {
+      writeFileSync(stream.fd, data);
+    } catch (error) {
+      stream.emit('error', error);
+    }
   };
 }
 

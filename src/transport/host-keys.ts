@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { plainAddress } from '../core/address.ts';
 import type { Failure } from '../core/failure.ts';
 import { err, messageOf, ok, type Result } from '../core/result.ts';
+import { decodeText } from '../core/text-file.ts';
 import { codeOf, fail, type SshConnectFailure } from './failures.ts';
 import {
   addKnownHost,
@@ -121,7 +122,7 @@ export function createHostKeys(): HostKeys {
 
 function textOf(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeText(path, readFileSync(path));
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return '';
     throw error;

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { homedir, userInfo } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { err, messageOf, ok, type Result, tried } from '../core/result.ts';
+import { decodeText, readingText } from '../core/text-file.ts';
 import type { Target } from '../host/session.ts';
 import { quoteAll } from '../host/quote.ts';
 import { createGate } from './retry.ts';
@@ -77,7 +78,7 @@ export function createSshConfigReader(
 ): SshConfigReader {
   const ask = createAsker(env);
   const known = new Map<string, Promise<Result<SshConfig, string>>>();
-  let scope: Scope | undefined;
+  let scanned: Result<Scope, Error> | undefined;
   let warned = false;
 
   const findScope = (): Scope => {
@@ -89,10 +90,11 @@ export function createSshConfigReader(
   return {
     read: async (target) => {
       const wanted = (target.sshArgs ?? []).length > 0;
-      scope ??= findScope();
+      scanned ??= readingText(findScope);
+      if (!scanned.ok) return err(scanned.error.message);
       // Only ssh can interpret an address such as user@host or ssh://host.
       const plain = /[@/]/.test(target.address) ? undefined : plainOptions(target.sshArgs ?? []);
-      const found = plain === undefined ? 'some-hosts' : scope;
+      const found = plain === undefined ? 'some-hosts' : scanned.value;
       if (plain !== undefined && found === 'nothing') return ok(plain.size === 0 ? undefined : plain);
       const args = targetArguments(target);
       // If the same settings apply to all hosts, ask without the address, which ssh may reject.
@@ -230,7 +232,7 @@ function scopeOf(path: string, reasons: ReadonlySet<string>): Scope {
     if (read.has(file)) return 'some-hosts';
     read.add(file);
     // A file that cannot be read has no settings.
-    const text = tried(() => readFileSync(file, 'utf8')) ?? '';
+    const text = decodeText(file, tried(() => readFileSync(file)) ?? Buffer.alloc(0));
     const found: Scope[] = [];
     let here: Scope = 'all-hosts';
     for (const line of text.split('\n')) {

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { ParsedKey } from 'ssh2';
 import { getOrAdd } from '../core/memo.ts';
 import { err, messageOf, ok, type Result } from '../core/result.ts';
+import { decodeText } from '../core/text-file.ts';
 import { codeOf } from './failures.ts';
 import type { Prompt } from './options.ts';
 
@@ -25,7 +26,7 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
     let text: string;
     try {
       // Every login waits for this, and an asynchronous read takes four turns of a busy event loop. A pipe may block.
-      text = statSync(path).isFile() ? readFileSync(path, 'utf8') : await readFile(path, 'utf8');
+      text = decodeText(path, statSync(path).isFile() ? readFileSync(path) : await readFile(path));
     } catch (error) {
       return err(
         codeOf(error) === 'ENOENT' ? `"${path}" does not exist` : `Cannot read "${path}": ${messageOf(error)}`,
@@ -51,7 +52,9 @@ export function createSshKeys(prompt: Prompt | undefined): SshKeys {
     publicOf: (path) =>
       getOrAdd(publics, path, async () => {
         try {
-          const [, base64] = (await readFile(`${path}.pub`, 'utf8')).trim().split(/\s+/);
+          const [, base64] = decodeText(`${path}.pub`, await readFile(`${path}.pub`))
+            .trim()
+            .split(/\s+/);
           return base64 === undefined ? undefined : Buffer.from(base64, 'base64');
         } catch {
           return undefined;

@@ -8,5 +8,13 @@ import type { Location } from '../core/source.ts';
 export type Decrypt = (text: string, at: Location) => Result<string, string>;
 
 export function isVaultText(text: string): boolean {
-  return text.startsWith('$ANSIBLE_VAULT;');
+  return /^\s*\$ANSIBLE_VAULT;/.test(text);
+}
+
+/**
+ * Recognizes a vault by the first bytes of a file, also behind a byte order mark or in UTF-16. Otherwise such a vault
+ * would reach a host still encrypted.
+ */
+export function isVaultFile(bytes: Uint8Array): boolean {
+  return isVaultText(String.fromCharCode(...bytes.subarray(0, 64).filter((byte) => byte > 0 && byte < 0xbb)));
 }

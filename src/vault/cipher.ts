@@ -1,4 +1,5 @@
 import { createCipheriv, createDecipheriv, createHmac, pbkdf2Sync, timingSafeEqual } from 'node:crypto';
+import { bytesOf } from '../core/bytes.ts';
 import { err, ok, type Result } from '../core/result.ts';
 
 /**
@@ -63,7 +64,7 @@ interface Keys {
 }
 
 function keysOf(password: string, salt: Uint8Array): Keys {
-  const bytes = pbkdf2Sync(password, salt, 10_000, 80, 'sha256');
+  const bytes = pbkdf2Sync(bytesOf(password), salt, 10_000, 80, 'sha256');
   return { cipher: bytes.subarray(0, 32), hmac: bytes.subarray(32, 64), counter: bytes.subarray(64) };
 }
 

@@ -1,4 +1,6 @@
+import { bytesOf } from '../core/bytes.ts';
 import type { Redactor } from '../core/redact.ts';
+import { decodeText, readingText } from '../core/text-file.ts';
 import type { Files } from '../playbook/files.ts';
 import { type Decrypt, isVaultText } from '../vars/vault.ts';
 import type { YamlNode } from '../yaml/node.ts';
@@ -6,18 +8,21 @@ import { parseYaml } from '../yaml/parse.ts';
 
 /** Wraps file access so that encrypted files are decrypted. `readFile` registers the strings in them as secrets. */
 export function openedFiles(files: Files, decrypt: Decrypt | undefined, redactor: Redactor): Files {
-  if (decrypt === undefined) return files;
   const read = (path: string, onOpened?: (text: string) => void): string | undefined => {
     const text = files.readFile(path);
-    if (text === undefined || !isVaultText(text)) return text;
+    if (text === undefined || decrypt === undefined || !isVaultText(text)) return text;
     const opened = decrypt(text, { source: { path, text }, start: 0, end: 0 });
     if (!opened.ok) return text;
-    onOpened?.(opened.value);
-    return opened.value;
+    const plain = decodeText(path, bytesOf(opened.value), 'vault');
+    onOpened?.(plain);
+    return plain;
   };
   return {
     ...files,
-    readUnshown: (path) => read(path),
+    readUnshown: (path) => {
+      const text = readingText(() => read(path));
+      return text.ok ? text.value : '';
+    },
     readFile: (path) =>
       read(path, (text) => {
         const { root } = parseYaml({ path, text });

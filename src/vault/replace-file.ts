@@ -3,6 +3,7 @@ import {
   chmodSync,
   chownSync,
   closeSync,
+  existsSync,
   fstatSync,
   fsyncSync,
   openSync,
@@ -14,30 +15,56 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { tried } from '../core/result.ts';
+
+/** Replaces a file atomically and keeps its mode, owner and symbolic links. A new file is readable only by its owner. */
+export function replaceFile(path: string, content: Uint8Array | string): void {
+  const file = stageFile(path, content, { wipes: false });
+  try {
+    file.commit();
+  } finally {
+    file.discard();
+  }
+}
+
+/** New content that waits beside its file. */
+export interface StagedFile {
+  readonly commit: () => void;
+  /** Removes the new content, unless it is committed. Must be called in either case. */
+  readonly discard: () => void;
+}
 
 /**
- * Replaces a file atomically and keeps its mode, owner and symbolic links. A new file is readable only by its owner.
- * With `wipes`, also overwrites the old content, unless the file has other hard links.
+ * Does the part of `replaceFile` that needs space and permissions. With `wipes`, the commit also overwrites the old
+ * content, unless the file has other hard links.
  */
-export function replaceFile(
+export function stageFile(
   path: string,
   content: Uint8Array | string,
-  { wipes = false }: { readonly wipes?: boolean } = {},
-): void {
+  { wipes }: { readonly wipes: boolean },
+): StagedFile {
   const before = statSync(path, { throwIfNoEntry: false });
+  // A pipe or a device, such as /dev/null, must stay what it is.
+  if (before?.isFile() === false) return { commit: () => writeFileSync(path, content), discard: () => {} };
   const target = before === undefined ? path : realpathSync(path);
   const temporary = join(dirname(target), `.${basename(target)}.${randomBytes(6).toString('hex')}`);
   const old = wipes && before?.nlink === 1 ? openSync(target, 'r+') : undefined;
+  const discard = (): void => {
+    if (old !== undefined) closeSync(old);
+    if (existsSync(temporary)) rmSync(temporary);
+  };
   try {
     writeNew(temporary, content, before);
-    renameSync(temporary, target);
-    if (old !== undefined) overwrite(old);
   } catch (error) {
-    rmSync(temporary, { force: true });
+    discard();
     throw error;
-  } finally {
-    if (old !== undefined) closeSync(old);
   }
+  const commit = (): void => {
+    renameSync(temporary, target);
+    // The file is replaced by now. Only a copy-on-write file system lacks the space for this, and there it wipes nothing.
+    if (old !== undefined) tried(() => overwrite(old));
+  };
+  return { commit, discard };
 }
 
 function writeNew(path: string, content: Uint8Array | string, like: Stats | undefined): void {

@@ -26,7 +26,7 @@ const cache = join(root, 'node_modules', '.cache');
 /** A folder of its own, and the built `hlb` in it. */
 export interface HlbRig {
   readonly dir: string;
-  readonly write: (path: string, text: string, mode?: number) => Promise<string>;
+  readonly write: (path: string, text: string | Uint8Array, mode?: number) => Promise<string>;
   readonly read: (path: string) => Promise<string>;
   /** In the folder itself, or in one below it. */
   readonly start: (args: readonly string[], env?: Readonly<Record<string, string>>, below?: string) => Running;

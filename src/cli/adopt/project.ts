@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import type { ClusterModel } from '../../cluster/settings/model.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { pathIn } from '../../core/path-in.ts';
-import { err, messageOf, ok, type Result } from '../../core/result.ts';
+import { err, ok, type Result } from '../../core/result.ts';
 import { trustedFile, trustingLines } from '../../cluster/backup/trust.ts';
 import { localFiles } from '../../system/files.ts';
 import { createAsk } from '../../system/prompt.ts';
@@ -17,6 +17,7 @@ import { problem } from '../problem.ts';
 import { projectFile } from '../settings/project-file.ts';
 import { readVaultPasswords } from '../vault/passwords.ts';
 import { passwordSources } from '../vault/sources.ts';
+import { type NewFile, writeNewFiles } from '../write-files.ts';
 import { adoptedText, inventoryText, type NewInventory } from './project-text.ts';
 import type { Around } from './reach.ts';
 import { pageMark } from './report-text.ts';
@@ -52,12 +53,6 @@ export function occupied(folder: string): Diagnostic | undefined {
   return taken(localFiles.readFile(folder) === undefined ? found : folder);
 }
 
-interface NewFile {
-  readonly path: string;
-  readonly content: string | Uint8Array;
-  readonly mode?: number;
-}
-
 /** Only the page and .gitignore may exist already. */
 export function writeFiles(folder: string, files: readonly NewFile[]): Diagnostic | undefined {
   const mayExist = (path: string): boolean => path === pageFile || path === '.gitignore';
@@ -66,15 +61,7 @@ export function writeFiles(folder: string, files: readonly NewFile[]): Diagnosti
     return problem('cli/unwritable-file', `"${outside.path}" lies outside "${folder}", and nothing was written`);
   const inTheWay = files.find(({ path }) => !mayExist(path) && isTaken(join(folder, path)));
   if (inTheWay !== undefined) return taken(join(folder, inTheWay.path));
-  try {
-    for (const { path, content, mode } of files) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), content, { flag: mayExist(path) ? 'w' : 'wx', mode });
-    }
-    return undefined;
-  } catch (error) {
-    return problem('cli/unwritable-file', `Cannot write to "${folder}": ${messageOf(error)}`, 'Choose another folder');
-  }
+  return writeNewFiles(folder, files);
 }
 
 /** `path` is the file for hlb.yml. */

@@ -1,6 +1,7 @@
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { tried } from '../../core/result.ts';
+import { decodeText } from '../../core/text-file.ts';
 import type { Files } from '../../playbook/files.ts';
 import { localFiles } from '../../system/files.ts';
 
@@ -54,10 +55,13 @@ function isLink(path: string): boolean {
 export const surveyedFiles: Files = {
   exists: localFiles.exists,
   list: (path) => tried(() => localFiles.list(path)) ?? [],
-  readFile: (path) =>
-    tried(() =>
-      (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > longest ? undefined : localFiles.readFile(path),
-    ),
+  readFile: (path) => {
+    const bytes = tried(() => {
+      const info = statSync(path);
+      return info.isFile() && info.size <= longest ? readFileSync(path) : undefined;
+    });
+    return bytes === undefined ? undefined : decodeText(path, bytes);
+  },
 };
 
 /**
@@ -74,8 +78,8 @@ export function inventoriesAmong(paths: readonly string[]): readonly string[] {
     )
       return false;
     const name = basename(path);
-    const isNamed = /^(hosts|inventory)([-_.]\w+)*$/.test(name) && /^[^.]+(\.(ini|ya?ml|cfg))?$/.test(name);
-    const isInFolder = folders.some((one) => /^inventor(y|ies)$/.test(one)) && /\.(ini|ya?ml)$/.test(name);
+    const isNamed = /^(hosts|inventory)([-_.]\w+)*$/.test(name) && /^[^.]+(\.(ini|ya?ml|cfg))?$/i.test(name);
+    const isInFolder = folders.some((one) => /^inventor(y|ies)$/.test(one)) && /\.(ini|ya?ml)$/i.test(name);
     return (isNamed || isInFolder) && !isProgram(path);
   });
 }

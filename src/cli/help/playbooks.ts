@@ -1,4 +1,4 @@
-import { cpSync, existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { playbookOrder } from '../../cluster/judge/order.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
@@ -9,6 +9,7 @@ import { problem } from '../problem.ts';
 import { partsOfShipped, type ShippedPlaybook, shippedFolder, shippedPlaybooks } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { verbs } from '../verbs/table.ts';
+import { type NewFile, writeNewFiles } from '../write-files.ts';
 
 const verbsOf = (name: string): string =>
   verbs.flatMap((verb) => (verb.playbooks.includes(name) ? `\`hlb ${verb.name}\`` : [])).join(', ');
@@ -78,9 +79,16 @@ export function copyPlaybook(name: string, system: System): number {
     const help = 'Copy into an empty folder, or remove it first';
     return refuse([problem('cli/unwritable-file', `"${taken}" already exists, and nothing was copied`, help)], system);
   }
-  for (const part of parts) {
-    cpSync(join(shippedFolder, part), join(system.cwd, part), { recursive: true });
-    system.out.write(`${part}\n`);
-  }
+  const failed = writeNewFiles('.', parts.flatMap(shippedFiles));
+  if (failed !== undefined) return refuse([failed], system);
+  system.out.write(parts.map((part) => `${part}\n`).join(''));
   return exitCodes.ok;
+}
+
+/** Returns a shipped file, or all files below a shipped folder. */
+function shippedFiles(path: string): readonly NewFile[] {
+  const full = join(shippedFolder, path);
+  const info = statSync(full);
+  if (info.isDirectory()) return readdirSync(full).flatMap((name) => shippedFiles(join(path, name)));
+  return [{ path, content: readFileSync(full), mode: info.mode | 0o200 }];
 }

@@ -1,5 +1,6 @@
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Source } from '../../core/source.ts';
+import { readingText } from '../../core/text-file.ts';
 import type { Json } from '../../core/value.ts';
 import { meantPath } from '../../inventory/text.ts';
 import { parseKeyValues } from '../../playbook/key-value.ts';
@@ -43,8 +44,9 @@ export function variableText(name: string, value: Json): string {
 function readOne(text: string, readFile: (path: string) => string | undefined): CompiledVariables {
   if (text.startsWith('@')) {
     const path = text.slice(1);
-    const content = readFile(path);
-    if (content !== undefined) return fromYaml({ path, text: content }, path);
+    const content = readingText(() => readFile(path));
+    if (!content.ok) return refused(content.error.diagnostic);
+    if (content.value !== undefined) return fromYaml({ path, text: content.value }, path);
     return refused(problem('cli/unreadable-file', `-e names the file "${path}", which is not there`, meantPath(path)));
   }
   const source: Source = { path: '-e', text };

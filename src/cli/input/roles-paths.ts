@@ -92,15 +92,18 @@ export function ansibleConfig({
   return undefined;
 }
 
-/** Reads a setting from a section of an ansible.cfg. Indented lines continue a value. */
+/** Reads a setting from a section of an ansible.cfg. Indented lines continue a value, and names may have capitals. */
 export function ansibleSetting(
   config: string,
   section: 'defaults' | 'privilege_escalation',
   setting: RegExp,
 ): string | undefined {
-  const text = new RegExp(`^\\[${section}\\][^\\n]*\\n([^]*?)(?=^\\[|(?![^]))`, 'm').exec(config)?.[1] ?? '';
-  for (const [, name = '', value = ''] of text.matchAll(/^(\w+)[ \t]*[=:][ \t]*([^\n]*(?:\n[ \t]+[^\n]*)*)/gm)) {
-    if (setting.test(name)) return value.replace(/\s+[;#][^\n]*/g, '').replace(/\n\s*/g, '');
+  const lines = config.replaceAll(/\r\n?/g, '\n');
+  const text = new RegExp(`^\\[${section}\\][^\\n]*\\n([^]*?)(?=^\\[|(?![^]))`, 'm').exec(lines)?.[1] ?? '';
+  for (const [, name = '', value = ''] of text.matchAll(/^(\w+)[^\S\n]*[=:]([^\n]*(?:\n[ \t]+[^\n]*)*)/gm)) {
+    if (!setting.test(name.toLowerCase())) continue;
+    const joined = value.replace(/\s+[;#][^\n]*/g, '').replace(/\s*\n\s*/g, '');
+    return joined.trim().replace(/^(["'])(.*)\1$/, '$2');
   }
   return undefined;
 }

@@ -2,6 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, write
 import { delimiter, dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
+import { decodeText } from '../../core/text-file.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { replaceFile } from '../../vault/replace-file.ts';
@@ -93,7 +94,7 @@ function readConfig(path: string): Result<Config, Diagnostic> {
   try {
     if (!existsSync(path)) return ok(emptyConfig());
     if (!statSync(path).isFile()) return refusal('it is not a regular file');
-    const config = parseConfig(readFileSync(path, 'utf8'));
+    const config = parseConfig(decodeText(path, readFileSync(path)));
     return config.ok ? config : refusal(config.error);
   } catch (error) {
     return refusal(messageOf(error));

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { decodeText } from '../../core/text-file.ts';
 import type { KeptPassword, PasswordRequest } from '../../engine/options.ts';
 
 const saltCharacters = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
@@ -16,7 +17,11 @@ export function createPasswords(): (request: PasswordRequest) => KeptPassword {
     const draw = (signs: string, count: number): string =>
       Array.from({ length: count }, () => signs[randomInt(signs.length)] ?? '').join('');
     const keeps = path !== '/dev/null';
-    const before = keeps ? (existsSync(path) ? parse(readFileSync(path, 'utf8')) : made.get(path)) : undefined;
+    const before = keeps
+      ? existsSync(path)
+        ? parse(decodeText(path, readFileSync(path)))
+        : made.get(path)
+      : undefined;
     const text = before?.text ?? initial ?? draw(alphabet, length);
     const salt = before?.salt ?? (saltSize === undefined ? undefined : draw(saltCharacters, saltSize));
     const password: KeptPassword = { text, ...(salt === undefined ? {} : { salt }) };
@@ -29,7 +34,7 @@ export function createPasswords(): (request: PasswordRequest) => KeptPassword {
         writeFileSync(path, lineOf(password), { mode: 0o600, flag: isNew ? 'wx' : 'w' });
       } catch (error) {
         if (!isNew || !existsSync(path)) throw error;
-        return parse(readFileSync(path, 'utf8'));
+        return parse(decodeText(path, readFileSync(path)));
       }
       chmodSync(path, 0o600);
     }

@@ -1,5 +1,9 @@
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Diagnostic } from '../../core/diagnostic.ts';
+import { misnamed } from '../../core/file-names.ts';
+import { tried } from '../../core/result.ts';
+import { readingText } from '../../core/text-file.ts';
 import { localFiles } from '../../system/files.ts';
 import { problem } from '../problem.ts';
 import { ansibleConfig, ansibleSetting } from '../input/roles-paths.ts';
@@ -10,7 +14,14 @@ import { type Found, pathFrom, projectFile, readProjectFile, type Settings } fro
  * Reads the settings of the nearest `hlb.yml` in or above the working directory, and those of ansible.cfg. The former
  * win.
  */
-export function findSettings({ cwd, home, env }: Pick<System, 'cwd' | 'home' | 'env'>): Found {
+export function findSettings(place: Place): Found {
+  const found = readingText(() => readSettings(place));
+  return found.ok ? found.value : { settings: {}, diagnostics: [found.error.diagnostic] };
+}
+
+type Place = Pick<System, 'cwd' | 'home' | 'env'>;
+
+function readSettings({ cwd, home, env }: Place): Found {
   const own = nearestProjectFile(cwd);
   const read = (path: string | undefined, settings: (text: string, path: string) => Found): Found => {
     const text = path === undefined ? undefined : localFiles.readFile(path);
@@ -31,8 +42,17 @@ export function findSettings({ cwd, home, env }: Pick<System, 'cwd' | 'home' | '
   }));
   return {
     settings: { ...ansible.settings, ...project.settings },
-    diagnostics: [...project.diagnostics, ...ansible.diagnostics],
+    diagnostics: [...project.diagnostics, ...ansible.diagnostics, ...misnamedSettings()],
   };
+}
+
+/** Warns of files in the working directory, such as hlb.yaml or ansible.cfg.txt, that stand in place of the settings. */
+function misnamedSettings(): readonly Diagnostic[] {
+  const names = tried(() => localFiles.list('.')) ?? [];
+  const near = { [projectFile]: /^hlb\.ya?ml(\.txt)?$/i, 'ansible.cfg': /^ansible\.cfg(\.txt)?$/i };
+  return Object.entries(near).flatMap(([meant, pattern]) =>
+    localFiles.exists(meant) ? [] : names.filter((name) => pattern.test(name)).map((name) => misnamed(name, meant)),
+  );
 }
 
 function nearestProjectFile(cwd: string): string | undefined {

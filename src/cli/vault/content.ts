@@ -1,15 +1,17 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { decodeText, readingText } from '../../core/text-file.ts';
 import { meantPath } from '../../inventory/text.ts';
-import { isVaultText } from '../../vars/vault.ts';
-import { replaceFile } from '../../vault/replace-file.ts';
+import { isVaultFile } from '../../vars/vault.ts';
+import { type StagedFile, stageFile } from '../../vault/replace-file.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { type Opened, openWith, type VaultPassword } from '../../vault/open.ts';
+import { unwritable } from '../write-files.ts';
 import type { VaultOptions } from './options.ts';
 
 /** The name that stands for stdin as an input and for stdout as an output. */
@@ -44,7 +46,7 @@ export async function wrongFiles(
 /** Reads content to encrypt. Rejects content that is already encrypted. */
 export async function readPlain(name: string, system: System): Promise<Result<Buffer, Diagnostic>> {
   const read = await readContent(name, system);
-  if (!read.ok || !isVaultText(read.value.toString('latin1'))) return read;
+  if (!read.ok || !isVaultFile(read.value)) return read;
   const help = '"hlb vault rekey" gives it another password';
   return err(problem('cli/not-a-vault', `${shownName(name)} is encrypted already`, help));
 }
@@ -52,8 +54,10 @@ export async function readPlain(name: string, system: System): Promise<Result<Bu
 export async function readVaultText(name: string, system: System): Promise<Result<string, Diagnostic>> {
   const read = await readContent(name, system);
   if (!read.ok) return read;
-  const text = read.value.toString('latin1');
-  if (isVaultText(text)) return ok(text);
+  if (isVaultFile(read.value)) {
+    const text = readingText(() => decodeText(name, read.value));
+    return text.ok ? text : err(text.error.diagnostic);
+  }
   const help = name === standardStream ? undefined : `"hlb vault encrypt ${name}" makes it one`;
   return err(problem('cli/not-a-vault', `${shownName(name)} is not encrypted`, help));
 }
@@ -83,32 +87,40 @@ export interface Written {
   readonly content: Uint8Array | string;
 }
 
-/** Writes each content to the file that it came from, or to `output`. Returns the exit code. */
+/**
+ * Writes each content to the file that it came from, or to `output`. Returns the exit code. All new files are on the
+ * disk before the first replaces an old one, so that a full disk leaves no mix of two passwords.
+ */
 export function writeContents(
   contents: readonly Written[],
   options: VaultOptions & { readonly wipes?: boolean },
   system: System,
 ): number {
-  const wrong = contents.flatMap(({ name, content }) => {
-    const to = options.output ?? name;
-    if (to === standardStream) {
-      system.out.write(Buffer.from(content));
-      return [];
+  const all = contents.map((one) => ({ ...one, to: options.output ?? one.name }));
+  const staged = new Map<string, StagedFile>();
+  const changed: string[] = [];
+  let current = '';
+  try {
+    for (const { name, content, to } of all) {
+      current = to;
+      if (to === standardStream) system.out.write(Buffer.from(content));
+      else if (!staged.has(to))
+        staged.set(to, stageFile(to, content, { wipes: options.wipes === true && to === name }));
     }
-    try {
-      replaceFile(to, content, { wipes: options.wipes === true && to === name });
-      return [];
-    } catch (error) {
-      return [problem('cli/unwritable-file', `"${to}" cannot be written${codeOf(error)}`, helpFor(to))];
+    for (const [to, file] of staged) {
+      current = to;
+      file.commit();
+      changed.push(`"${to}"`);
     }
-  });
-  return wrong.length === 0 ? exitCodes.ok : refuse(wrong, system, options);
+    return exitCodes.ok;
+  } catch (error) {
+    const help = changed.length === 0 ? 'No file was changed' : `Only these files were changed: ${changed.join(', ')}`;
+    return refuse([unwritable(current, error, help)], system, options);
+  } finally {
+    for (const file of staged.values()) file.discard();
+  }
 }
 
 function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? ` (${String(error.code)})` : '';
-}
-
-function helpFor(path: string): string | undefined {
-  return statSync(path, { throwIfNoEntry: false }) === undefined ? undefined : 'The file is as it was';
 }

@@ -12,13 +12,14 @@ import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { err, ok, type Result } from '../../core/result.ts';
-import { isVaultText } from '../../vars/vault.ts';
+import { err, ok, type Result, tried } from '../../core/result.ts';
+import { isVaultFile } from '../../vars/vault.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { runOnTerminal } from '../../system/run-on-terminal.ts';
 import type { System } from '../../system/system.ts';
 import { vaultIdOf } from '../../vault/cipher.ts';
+import { unwritable } from '../write-files.ts';
 import { readVault, readVaultText, writeContents, wrongFiles } from './content.ts';
 import { seal } from './files.ts';
 import type { VaultOptions } from './options.ts';
@@ -69,7 +70,16 @@ export async function create(name: string, options: VaultOptions, system: System
  * wiped.
  */
 async function editContent(content: Buffer, name: string, system: System): Promise<Result<Buffer, Diagnostic>> {
-  const folder = mkdtempSync(join(tmpdir(), 'hlb-vault-'));
+  const noCopy = (error: unknown): Result<never, Diagnostic> =>
+    err(
+      unwritable(tmpdir(), error, `"${name}" is unchanged. Set TMPDIR to another folder for the copy that is edited`),
+    );
+  let folder: string;
+  try {
+    folder = mkdtempSync(join(tmpdir(), 'hlb-vault-'));
+  } catch (error) {
+    return noCopy(error);
+  }
   const path = join(folder, `edit${extname(name)}`);
   // The editor handles Ctrl-C itself. Other signals end hlb, so wipe the text first.
   system.onSignal('SIGINT', () => {});
@@ -81,6 +91,8 @@ async function editContent(content: Buffer, name: string, system: System): Promi
   try {
     writeFileSync(path, content, { mode: 0o600, flag: 'wx' });
     return await editFile(path, system);
+  } catch (error) {
+    return noCopy(error);
   } finally {
     wipeFolder(folder);
   }
@@ -95,7 +107,7 @@ async function editFile(path: string, { env }: System): Promise<Result<Buffer, D
     return err(problem('cli/editor', message, code === 127 ? 'Set EDITOR to a program that is there' : undefined));
   }
   const edited = readFileSync(path);
-  return isVaultText(edited.toString('latin1'))
+  return isVaultFile(edited)
     ? err(problem('cli/not-a-vault', 'The edited text is a vault itself, so nothing was written'))
     : ok(edited);
 }
@@ -105,7 +117,7 @@ function wipeFolder(folder: string): void {
   if (!existsSync(folder)) return;
   for (const name of readdirSync(folder)) {
     const path = join(folder, name);
-    if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) wipeFile(path);
+    if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) tried(() => wipeFile(path));
   }
   rmSync(folder, { recursive: true, force: true });
 }

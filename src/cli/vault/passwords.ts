@@ -36,7 +36,7 @@ export async function readVaultPasswords(
         : await typed(source.id, source.by, ask, isNew);
     if (!read.ok) return read;
     onSecret(read.value);
-    passwords.push({ id: source.id, password: read.value });
+    passwords.push({ id: source.id, password: read.value, path: source.kind === 'file' ? source.path : undefined });
   }
   return ok(passwords);
 }
@@ -49,6 +49,15 @@ async function typed(id: string, by: string, ask: Ask, isNew: boolean): Promise<
     return err(problem('cli/no-terminal', message, 'Give --vault-password-file'));
   }
   if (password.trim() === '') return err(problem('cli/vault-password', 'A vault password cannot be empty'));
+  // Node replaces each byte that is not UTF-8 by this character, which would make different passwords equal.
+  if (password.includes('\uFFFD'))
+    return err(
+      problem(
+        'cli/not-utf8',
+        'The typed password is not UTF-8',
+        'Set the terminal to UTF-8, or give --vault-password-file',
+      ),
+    );
   if (!isNew) return ok(password.trim());
   const again = await ask(`Confirm new vault password${whose}:`, false);
   if (again === password) return ok(password.trim());

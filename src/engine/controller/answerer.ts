@@ -109,7 +109,8 @@ async function readFirst(paths: readonly string[], name: string, open: Opener): 
   for (const path of paths) {
     const bytes = await readFile(path).catch(() => undefined);
     if (bytes === undefined) continue;
-    const text = open(path, bytes);
+    // As in Ansible, a lookup can pass on a binary file, such as to `b64encode`.
+    const text = open(path, bytes, 'bytes');
     return text.ok ? { kind: 'text', text: text.value, path: resolve(path) } : { kind: 'error', message: text.error };
   }
   return { kind: 'error', message: missing(name, paths) };

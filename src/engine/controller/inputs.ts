@@ -26,7 +26,7 @@ import type {
 import { keyOfNeed } from '../../module/need.ts';
 import { leftOutBy } from '../../module/tree-filter.ts';
 import { shared } from '../../vars/shared.ts';
-import { isVaultText } from '../../vars/vault.ts';
+import { isVaultFile } from '../../vars/vault.ts';
 import type { RunOptions } from '../options.ts';
 import { decrypted } from './age.ts';
 import { type Answers, settle } from './ask.ts';
@@ -114,7 +114,7 @@ function infoOf(cache: InputCache, path: string): Stats {
 
 function textOf(cache: InputCache, path: string): Result<string, string> {
   const file = find(cache, path);
-  const text = file?.text ?? cache.open(path, readFileSync(path));
+  const text = file?.text ?? cache.open(path, readFileSync(path), 'text');
   if (file !== undefined) file.text = text;
   return text;
 }
@@ -159,10 +159,10 @@ async function readInput(
   switch (need.kind) {
     case 'file': {
       const file = await cachedFile(cache, path, checksums);
-      const { kind, sha256 } = file.content;
-      const content: Content =
-        need.inMemory && kind === 'handle' ? { kind: 'bytes', bytes: await readFile(path), sha256 } : file.content;
-      return opened({ ...file, content }, need.decrypt !== false, cache);
+      if (need.inMemory !== true) return opened(file, need.decrypt !== false, cache);
+      const text = textOf(cache, path);
+      if (!text.ok) return err({ kind: 'missing', message: text.error });
+      return ok({ ...file, ...inlineFile(path, file.mode, bytesOf(text.value)) });
     }
     case 'tree':
       if (need.identity !== undefined) return decryptedTree(path, need.identity, cache);
@@ -232,7 +232,7 @@ async function cachedFile(cache: InputCache, path: string, checksums: boolean): 
 async function opened(file: FileInput, decrypts: boolean, cache: InputCache): Promise<Result<FileInput, InputError>> {
   const vault = decrypts ? await vaultIn(file) : undefined;
   if (vault === undefined) return ok(file);
-  const plain = cache.open(file.path, vault);
+  const plain = cache.open(file.path, vault, 'bytes');
   if (!plain.ok) return err({ kind: 'missing', message: plain.error });
   return ok({ ...file, ...inlineFile(file.path, file.mode, bytesOf(plain.value)) });
 }
@@ -241,14 +241,11 @@ async function opened(file: FileInput, decrypts: boolean, cache: InputCache): Pr
  * Returns the bytes of a vault; undefined for other files. Reads a large file completely only if it begins like a vault.
  */
 async function vaultIn({ content, path }: FileInput): Promise<Uint8Array | undefined> {
-  if (content.kind === 'bytes') {
-    const start = Buffer.from(content.bytes.subarray(0, 32)).toString('latin1');
-    return isVaultText(start) ? content.bytes : undefined;
-  }
+  if (content.kind === 'bytes') return isVaultFile(content.bytes) ? content.bytes : undefined;
   const file = await open(path);
   try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(32), 0, 32, 0);
-    return isVaultText(buffer.toString('latin1', 0, bytesRead)) ? await readFile(path) : undefined;
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(64), 0, 64, 0);
+    return isVaultFile(buffer.subarray(0, bytesRead)) ? await readFile(path) : undefined;
   } finally {
     await file.close();
   }
@@ -350,7 +347,7 @@ export function compiledIfReadable(
   path: string,
   options: TemplateOptions,
 ): Result<Template, ExprError> | undefined {
-  return tried(() => compiledTemplate(cache, path, cache.open(path, readFileSync(path)), options));
+  return tried(() => compiledTemplate(cache, path, cache.open(path, readFileSync(path), 'text'), options));
 }
 
 /** Returns the names that a template file reads; undefined if it is missing or does not compile. */

@@ -2,6 +2,7 @@ import { formatDiagnostics } from '../../core/diagnostic-text.ts';
 import { hasErrors } from '../../core/diagnostic.ts';
 import { perObject, perText } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
+import { readingText } from '../../core/text-file.ts';
 import { fromData, isDataObject, isList, isMapping, type DataObject, toData, type Value } from '../../core/value.ts';
 import { compileTemplate, hasTemplate } from '../../expr/compile.ts';
 import { isNothing } from '../../playbook/read/text.ts';
@@ -16,15 +17,21 @@ import type { RunOptions } from '../options.ts';
 /** What the files of variables need: a reader, and the passwords for encrypted values. */
 type VarsSource = Pick<RunOptions, 'readFile' | 'decrypt'>;
 
+function textAt(path: string, readFile: VarsSource['readFile']): Result<string, string> {
+  const text = readingText(() => readFile(path));
+  if (!text.ok) return err(text.error.message);
+  return text.value === undefined ? err(`Cannot read "${path}"`) : ok(text.value);
+}
+
 /** Reads the variables of a YAML or JSON file with their templates and places. Returns errors as readable text. */
 export function readVariables(
   path: string,
   origin: string,
   { readFile, decrypt }: VarsSource,
 ): Result<Variables, string> {
-  const text = readFile(path);
-  if (text === undefined) return err(`Cannot read "${path}"`);
-  const parsed = parseYaml({ path, text });
+  const text = textAt(path, readFile);
+  if (!text.ok) return text;
+  const parsed = parseYaml({ path, text: text.value });
   const complain = (diagnostics: typeof parsed.diagnostics): Result<Variables, string> =>
     err(formatDiagnostics(diagnostics, 'text', { color: false }));
   if (hasErrors(parsed.diagnostics)) return complain(parsed.diagnostics);
@@ -44,8 +51,8 @@ export type VarsReader = (path: string) => Result<DataObject, string>;
 export function createVarsReader({ readFile, decrypt }: VarsSource): VarsReader {
   const parse = perText(({ path, text }) => parseVars(path, text, decrypt));
   return (path) => {
-    const text = readFile(path);
-    return text === undefined ? err(`Cannot read "${path}"`) : parse({ path, text });
+    const text = textAt(path, readFile);
+    return text.ok ? parse({ path, text: text.value }) : text;
   };
 }
 

@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
-import { basename, extname, join } from 'node:path';
+import { basename, join } from 'node:path';
+import { extensionOf } from '../../core/file-names.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isDataObject, type Data, type DataObject } from '../../core/value.ts';
 import type { VarsFolder, VarsInput } from '../../module/need.ts';
@@ -52,7 +53,7 @@ function isSelected(path: string, folder: VarsFolder): Result<boolean, string> {
   );
   if (!named.ok) return err(named.error.message);
   if (!named.value) return ok(false);
-  if (folder.extensions.includes(extname(name).slice(1))) return ok(true);
+  if (folder.extensions.some((one) => one.toLowerCase() === extensionOf(name).slice(1))) return ok(true);
   if (folder.ignoreUnknown) return ok(false);
   return err(`"${path}" has none of the extensions ${folder.extensions.map((one) => `"${one}"`).join(', ')}`);
 }

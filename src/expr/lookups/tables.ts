@@ -1,3 +1,5 @@
+import { bytesOf } from '../../core/bytes.ts';
+import { decodeText, readingText } from '../../core/text-file.ts';
 import { csvRows } from '../../python/csv.ts';
 import { interpolated, propertiesSection, readIni } from '../../python/ini.ts';
 import { defineLookup } from '../define.ts';
@@ -76,7 +78,7 @@ function settings(key: string, options: Dict, rt: Runtime): Val {
   const keepsCase = asOption(options.get('case_sensitive') ?? false);
   const properties = toText(options.get('type') ?? '') === 'properties';
   const name = properties ? propertiesSection : toText(options.get('section') ?? '');
-  const text = textOf({ kind: 'file', path: toText(options.get('file') ?? ''), search: 'files' }, rt);
+  const text = tableText(toText(options.get('file') ?? ''), rt);
   const section = readIni(text, { keepsCase, properties }).get(name);
   if (section === undefined) return fail('lookup', `There is no section "${name}" in the file`);
   const valueOf = (one: string): Val => {
@@ -95,7 +97,7 @@ function cell(key: string, options: Dict, rt: Runtime): Val {
   const written = toText(options.get('delimiter') ?? 'TAB');
   const delimiter = written === 'TAB' ? '\t' : written;
   if (delimiter.length !== 1) return fail('value', 'The delimiter of a file of separated values is one character');
-  const text = textOf({ kind: 'file', path: toText(options.get('file') ?? ''), search: 'files' }, rt);
+  const text = tableText(toText(options.get('file') ?? ''), rt);
   const column = (name: string): number => Number(asCountOrNone(countOf(options.get(name)), `"${name}"`) ?? 0n);
   const row = csvRows(text, delimiter).find((one) => one[column('keycol')] === key);
   if (row === undefined) return known(options.get('default') ?? null);
@@ -106,4 +108,11 @@ function cell(key: string, options: Dict, rt: Runtime): Val {
 function countOf(value: Val | undefined): Val | undefined {
   const text = known(value ?? null);
   return typeof text === 'string' && /^\d+$/.test(text) ? BigInt(text) : value;
+}
+
+/** The controller answers with the bytes of a file, and a table must be text. */
+function tableText(path: string, rt: Runtime): string {
+  const bytes = bytesOf(textOf({ kind: 'file', path, search: 'files' }, rt));
+  const text = readingText(() => decodeText(path, bytes));
+  return text.ok ? text.value.replaceAll(/\r(?!\n)/g, '\n') : fail('lookup', text.error.message);
 }

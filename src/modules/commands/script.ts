@@ -1,6 +1,9 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import type { Run } from '../../host/change.ts';
+import { textOf } from '../../core/bytes.ts';
+import { unixScript } from '../../core/text-file.ts';
+import type { Content, Run } from '../../host/change.ts';
+import { contentOf } from '../../host/content.ts';
 import { quote } from '../../host/quote.ts';
 import { removePath, writeFile } from '../../module/change.ts';
 import {
@@ -54,6 +57,10 @@ function remotePath(p: Params, inputs: Inputs, context: Context): string {
   return temporaryPath(inputs(needOf(p)).content.sha256, posix.basename(partsOf(p).src), context);
 }
 
+/** A file that is too large to be in memory is usually a program or an archive, and stays as it is. */
+const forUnix = (content: Content): Content =>
+  content.kind === 'bytes' ? contentOf(unixScript(textOf(content.bytes))) : content;
+
 function asCommand(p: Params): CommandParams {
   return { ...p, stdin: undefined, stdin_add_newline: true, strip_empty_ends: false, asksNoPlace: true };
 }
@@ -84,7 +91,7 @@ export default defineModule({
     const planned = planCommand(asCommand(p), command, seen);
     if (planned.kind !== 'plan') return planned;
     if (planned.changes.length === 0) return { ...planned, skip: true };
-    const bring = writeFile(at, inputs(needOf(p)).content, { mode: 0o700, quiet: true, temporary: true });
+    const bring = writeFile(at, forUnix(inputs(needOf(p)).content), { mode: 0o700, quiet: true, temporary: true });
     const named = planned.changes.map((change): Run | typeof change =>
       change.kind === 'run' ? { ...change, summary: `run ${src} ${rest}`.trim() } : change,
     );

@@ -51,7 +51,7 @@ export function kindOfFile(
   const name = basename(path);
   if (pluginKind(path) !== undefined) return 'plugin';
   if (name === 'ansible.cfg') return 'settings';
-  if (!/\.ya?ml$/.test(name)) return 'other';
+  if (!/\.ya?ml$/i.test(name)) return 'other';
   if (/^requirements\.ya?ml$/.test(name)) return 'requirements';
   if (/^galaxy\.ya?ml$/.test(name)) return 'collection';
   if (

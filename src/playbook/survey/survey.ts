@@ -1,6 +1,7 @@
 import { basename, dirname } from 'node:path';
-import { messageOf } from '../../core/result.ts';
+import { messageOf, tried } from '../../core/result.ts';
 import type { Source } from '../../core/source.ts';
+import { NotUtf8, readingText } from '../../core/text-file.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 import type { LoadOptions } from '../loading.ts';
 import { scalarText } from '../read/values.ts';
@@ -35,7 +36,7 @@ export function surveyFiles(paths: readonly string[], given: LoadOptions): Surve
   ];
   const checked = new Map<string, Unit>();
   const playbooks = of('playbook').map((path) => {
-    const file = importedAlone(path, options) ?? path;
+    const file = tried(() => importedAlone(path, options)) ?? path;
     const unit = checked.get(file) ?? guarded('playbook', path, () => playbookUnit(file, options));
     checked.set(file, unit);
     return { ...unit, path };
@@ -50,8 +51,11 @@ export function surveyFiles(paths: readonly string[], given: LoadOptions): Surve
 
 function kindOf(path: string, options: LoadOptions): string {
   if (pluginKind(path) !== undefined) return 'plugin';
-  const isText = /\.(ya?ml|cfg)$/.test(path);
-  const text = isText ? options.readFile(path) : undefined;
+  const isText = /\.(ya?ml|cfg)$/i.test(path);
+  const read = readingText(() => (isText ? options.readFile(path) : undefined));
+  // The check of a playbook reports the encoding.
+  if (!read.ok) return 'playbook';
+  const text = read.value;
   return text === undefined || text.includes('\0')
     ? 'other'
     : kindOfFile({ path, text }, options.parse ?? parseYaml, (name) => options.registry.find(name) !== undefined);
@@ -62,6 +66,7 @@ function guarded(kind: Unit['kind'], path: string, make: () => Unit): Unit {
   try {
     return make();
   } catch (error) {
+    if (error instanceof NotUtf8) return unitOf(kind, path, [error.diagnostic]);
     const message = `hlb failed on it: ${messageOf(error)}`;
     return unitOf(kind, path, [
       { code: 'cli/internal-error', severity: 'error', message, help: 'This is a bug of hlb' },
@@ -74,9 +79,9 @@ function rolesAmong(paths: readonly string[]): readonly string[] {
   const found = paths.flatMap((path) => {
     const folder = dirname(path);
     const role = dirname(folder);
-    if (basename(folder) === 'tasks' && /^main\.ya?ml$/.test(basename(path))) return [role];
+    if (basename(folder) === 'tasks' && /^main\.ya?ml$/i.test(basename(path))) return [role];
     const isPart = ['tasks', 'handlers', 'defaults', 'vars', 'meta'].includes(basename(folder));
-    return isPart && basename(dirname(role)) === 'roles' && /\.ya?ml$/.test(path) ? [role] : [];
+    return isPart && basename(dirname(role)) === 'roles' && /\.ya?ml$/i.test(path) ? [role] : [];
   });
   return [...new Set(found)];
 }

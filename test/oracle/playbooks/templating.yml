@@ -473,9 +473,7 @@
           - slurp: { src: "{{ scratch }}/a" }
             register: read
           - copy: { content: "{{ read.content | b64decode }}", dest: "{{ scratch }}/b", mode: "0600" }
-          - template: { src: "{{ scratch }}/a", dest: "{{ scratch }}/c", mode: "0600" }
-          - command: cmp {{ scratch }}/a {{ scratch }}/{{ item }}
-            loop: [b, c]
+          - command: cmp {{ scratch }}/a {{ scratch }}/b
           - debug: { msg: "{{ lookup('file', at ~ '/a') | b64encode }} {{ read.content }}" }
 - name: groups are printed as tuples inside of a text
   files:

@@ -8,7 +8,7 @@ const dir = mkdtempSync(join(tmpdir(), 'hlb-ssh-config-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 /** Reads the configuration of hosts. ssh rejects it for the host "bad". Returns what was read, and the hosts that a program named ssh was asked about. */
-async function read(text: string, addresses = ['web1', 'web2', 'db1'], hasTicket = false) {
+async function read(text: string | Buffer, addresses = ['web1', 'web2', 'db1'], hasTicket = false) {
   const [config, asked] = [join(dir, 'config'), join(dir, 'asked')];
   writeFileSync(config, text);
   writeFileSync(asked, '');
@@ -96,5 +96,12 @@ describe('ssh is asked for the configuration', () => {
       'ssh -G failed: no',
       { hostname: ["it's"], user: ['ops'] },
     ]);
+  });
+});
+
+describe('A configuration in UTF-16', () => {
+  it('is refused instead of ignored', async () => {
+    const { answers } = await read(Buffer.from('\uFEFFUser ops\n', 'utf16le'), ['web1']);
+    expect(answers).toEqual([expect.stringContaining('config" is not UTF-8')]);
   });
 });

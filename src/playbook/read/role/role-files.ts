@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { extensionOf, hasAddedTxt, misnamed, withLowerExtension } from '../../../core/file-names.ts';
 import type { Location } from '../../../core/source.ts';
 import { closest, didYouMean } from '../../../core/suggest.ts';
 import type { Level, Variable, Variables } from '../../../vars/term.ts';
@@ -93,10 +94,23 @@ export function roleFile(loading: Loading, path: string, folder: string, from: s
     from === undefined
       ? [...extensions.map((extension) => `main${extension}`), 'main']
       : ['', ...extensions].map((extension) => `${from}${extension}`);
-  const { options } = loading;
-  return names
-    .map((name) => resolvePath(path, `${folder}/${name}`))
-    .find((candidate) => options.readFile(candidate) !== undefined);
+  return firstFile(
+    loading,
+    names.map((name) => resolvePath(path, `${folder}/${name}`)),
+  );
+}
+
+/** Returns the first of these files of one folder that exists, with its extension in any letter case. */
+export function firstFile({ options, report }: Loading, paths: readonly string[]): string | undefined {
+  const isFile = (path: string): boolean => options.readFile(path) !== undefined;
+  const exact = paths.find(isFile);
+  if (exact !== undefined) return exact;
+  const folder = folderOf(paths[0] ?? '.');
+  const there = options.list(folder).map((name) => resolvePath(folder, name));
+  const isWanted = (path: string): boolean => paths.includes(withLowerExtension(path));
+  const added = there.filter((path) => hasAddedTxt(path) && isWanted(path.slice(0, -'.txt'.length)));
+  report.add(added.map((path) => misnamed(path)));
+  return there.filter(isWanted).find(isFile);
 }
 
 /** Reports that a file given with `tasks_from` and the like does not exist. */
@@ -145,7 +159,8 @@ export function variableFiles(loading: Loading, folder: string): readonly string
     .filter((name) => !name.startsWith('.') && !name.endsWith('~'))
     .flatMap((name) => {
       const path = `${folder}/${name}`;
-      return extensions.some((extension) => name.endsWith(extension)) ? [path] : variableFiles(loading, path);
+      if (hasAddedTxt(name)) loading.report.add([misnamed(path)]);
+      return extensions.includes(extensionOf(name)) ? [path] : variableFiles(loading, path);
     });
 }
 

@@ -1,8 +1,9 @@
 import type { YamlNode } from '../../../yaml/node.ts';
+import { resolvePath } from '../../files.ts';
 import { collectionsIn } from '../bridged.ts';
 import { checkNames, fieldsOf } from '../fields.ts';
 import type { Loading } from '../../loading.ts';
-import { roleFile } from './role-files.ts';
+import { firstFile, roleFile } from './role-files.ts';
 import { isNothing } from '../text.ts';
 import { literalBoolean, wrongType } from '../values.ts';
 
@@ -65,8 +66,9 @@ function specsOf(loading: Loading, path: string): YamlNode | undefined {
 }
 
 function metaFile(loading: Loading, path: string, name: string): YamlNode | undefined {
-  const file = ['yml', 'yaml', 'json']
-    .map((extension) => `${path}/meta/${name}.${extension}`)
-    .find((candidate) => loading.options.readFile(candidate) !== undefined);
+  const file = firstFile(
+    loading,
+    ['yml', 'yaml', 'json'].map((extension) => resolvePath(path, `meta/${name}.${extension}`)),
+  );
   return file === undefined ? undefined : loading.yaml(file)?.root;
 }
