@@ -196,6 +196,15 @@ function readVariable(line: Line, group: DraftGroup, reading: Reading): void {
   const rest = line.text.slice(equals + 1);
   const value = rest.trim();
   const start = equals + 1 + rest.indexOf(value);
+  const comment = value.search(/(?<=\s)[#;] /);
+  if (comment !== -1 && pythonLiteral(value) === undefined)
+    reading.report({
+      code: 'inventory/host-line',
+      severity: 'warning',
+      message: `This comment is a part of the value of "${name}", as in Ansible`,
+      at: line.at(start + comment, start + value.length),
+      help: 'Move it to a line of its own, or put the value in quotes',
+    });
   setGroupVariable(
     reading,
     group,

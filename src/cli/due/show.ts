@@ -1,8 +1,7 @@
-import { writeFileSync } from 'node:fs';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { localFiles } from '../../system/files.ts';
-import { printProblems, writerOf } from '../diagnostics.ts';
+import { printProblems, refuse, writerOf } from '../diagnostics.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { play } from '../play/play.ts';
 import { problem } from '../problem.ts';
@@ -10,6 +9,7 @@ import { createAsk } from '../../system/prompt.ts';
 import { localOrShipped } from '../shipped-playbooks.ts';
 import type { System } from '../../system/system.ts';
 import { offerSettings } from '../verbs/setting-edits.ts';
+import { writeNewFiles } from '../write-files.ts';
 import { blockingIn, duePath, duePlayText } from './collect.ts';
 import { type DueOptions, type FoundDue, findDue } from './find.ts';
 import { changesSince, SavedPlan, savedText } from './saved-plan.ts';
@@ -33,7 +33,11 @@ export async function showDue(options: ShowDueOptions, given: string, system: Sy
   if (options.json === true) system.out.write(`${found.redactor.text(jsonOf('due', found, given))}\n`);
   else print(found, given, options, system);
   warn(found, given, options, system);
-  if (options.out !== undefined) writeFileSync(options.out, savedText(jsonOf('due', found, given), found));
+  if (options.out !== undefined) {
+    const content = savedText(jsonOf('due', found, given), found);
+    const failed = writeNewFiles('', [{ path: options.out, content }]);
+    if (failed !== undefined) return refuse([failed], system, options);
+  }
   if (isBlocked(found) || dueIn(found)[0]?.margin?.refused !== undefined) return exitCodes.refused;
   return options.exitCode === true && found.work.some(({ kind }) => kind === 'due' || kind === 'drift')
     ? exitCodes.pending

@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join, normalize, relative, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join, relative, resolve } from 'node:path';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import type { JsonObject } from '../../core/value.ts';
@@ -8,6 +8,7 @@ import type { Inventory } from '../../inventory/model.ts';
 import { inventoryText, loginAs, type NewHost, type NewProject } from '../../inventory/new-inventory.ts';
 import { limitHosts } from '../../inventory/patterns.ts';
 import { hostJson } from '../../inventory/print.ts';
+import { localFiles } from '../../system/files.ts';
 import { type Ask, createAsk } from '../../system/prompt.ts';
 import { runProgram } from '../../system/run-program.ts';
 import type { System } from '../../system/system.ts';
@@ -16,6 +17,7 @@ import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { projectFile } from '../settings/project-file.ts';
 import { hostProblems } from './host-problems.ts';
+import { writeNewFiles } from '../write-files.ts';
 import { firstPlaybook, gitignoreText, readHosts, settingsText } from './project-text.ts';
 
 /** Names of these groups in Kubespray and other collections of playbooks, the newest first. */
@@ -93,9 +95,12 @@ export async function init(folder: string, options: InitOptions, system: System)
         };
   files['first.yml'] = firstPlaybook;
   const gitignore = join(folder, '.gitignore');
-  files['.gitignore'] = gitignoreText(existsSync(gitignore) ? readFileSync(gitignore, 'utf8') : '');
-  mkdirSync(normalize(folder), { recursive: true });
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  files['.gitignore'] = gitignoreText(localFiles.readFile(gitignore) ?? '');
+  const failed = writeNewFiles(
+    folder,
+    Object.entries(files).map(([path, content]) => ({ path, content })),
+  );
+  if (failed !== undefined) return refuse([failed], system);
   const into = folder === '.' ? [] : [`  cd ${folder}`];
   system.out.write(
     [

@@ -78,6 +78,7 @@ export async function execute(
   const remedies: string[] = [];
   let conclusion: Conclusion | undefined;
   let hasSucceeded = false;
+  let unwritten: ReturnType<typeof writeReports> | undefined;
   const failedRepairs = createFailedRepairs(system);
   const gate = createGate({
     conclude: (found) => {
@@ -120,7 +121,8 @@ export async function execute(
     );
     if (exitCode === exitCodes.failed) failedRepairs.fail('midway');
     hasSucceeded = exitCode === exitCodes.ok && options.check !== true;
-    return exitCode;
+    unwritten = writeReports(files);
+    return exitCode === exitCodes.ok && unwritten.length > 0 ? exitCodes.failed : exitCode;
   } catch (error) {
     const { text, code } = unexpected(error, exitCodes.failed);
     system.err.write(redactor.text(text));
@@ -134,7 +136,7 @@ export async function execute(
       if (phases) for (const line of lines) system.out.write(`${redactor.text(line)}\n`);
     }
     for (const line of remedies) system.err.write(`${redactor.text(line)}\n`);
-    const unwritten = writeReports(files);
+    unwritten ??= writeReports(files);
     if (unwritten.length > 0) printProblems(unwritten, system, options);
   }
 }

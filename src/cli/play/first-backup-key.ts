@@ -10,7 +10,11 @@ import type { PlayOptions } from './options.ts';
 const setting = 'backup_recipients';
 
 /** Only a person can store a copy of a new key, so a run without a terminal makes none, and its playbook refuses. */
-export function needsBackupKey({ playbooks, inventory, extraVars }: Input, { check }: PlayOptions, system: System): boolean {
+export function needsBackupKey(
+  { playbooks, inventory, extraVars }: Input,
+  { check }: PlayOptions,
+  system: System,
+): boolean {
   const layers = [...inventory.groups.values(), ...inventory.hosts.values()].flatMap(({ vars }) => vars);
   return (
     system.canAsk &&

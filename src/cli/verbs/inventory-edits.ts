@@ -1,4 +1,4 @@
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import { painter } from '../../core/paint.ts';
 import type { Inventory } from '../../inventory/model.ts';
@@ -6,6 +6,7 @@ import { sourcesOf } from '../../inventory/sources.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
 import { constantOf } from '../../vars/constant.ts';
+import { replaceFile } from '../../vault/replace-file.ts';
 import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 
@@ -88,7 +89,7 @@ export async function offerEdit(
   if (/^(y|yes|)$/i.test(answer?.trim() ?? 'no')) {
     const written = files.filter(({ path, text }) => tryWrite(path, rewrite(text)));
     if (isDone(await readInventory())) return system.err.write(`Updated ${names}.\n`);
-    for (const { path, text } of written) writeFileSync(path, text);
+    for (const { path, text } of written) replaceFile(path, text);
   }
   const warning = painter(color && system.err.color)('yellow', 'warning:');
   system.err.write(
@@ -99,7 +100,7 @@ export async function offerEdit(
 /** The operation has succeeded, so a read-only checkout must not fail the command. */
 function tryWrite(path: string, text: string): boolean {
   try {
-    writeFileSync(path, text);
+    replaceFile(path, text);
     return true;
   } catch {
     return false;

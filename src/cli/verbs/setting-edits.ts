@@ -128,7 +128,11 @@ export function withGivenSettings({ inventory, extraVars, redactor }: Loaded): E
 }
 
 /** Returns the edit that saves some of the `extraVars` in the inventory. */
-export function withSettings(inventory: Inventory, extraVars: Variables, given: readonly (readonly [string, Variable])[]): Edit {
+export function withSettings(
+  inventory: Inventory,
+  extraVars: Variables,
+  given: readonly (readonly [string, Variable])[],
+): Edit {
   const [main] = definitionsOf('inventory_file', [...inventory.hosts.values()]).map(constantOf);
   const mainPaths = typeof main === 'string' ? [relative('.', main)] : [];
   const [mainText] = mainPaths.map(localFiles.readFile);

@@ -132,7 +132,9 @@ export function unmetNeed(
   if (joins !== 'workers' && cluster.external_etcd !== null && isNew)
     return 'hlb cannot set up a control plane, because this cluster has an external etcd. Join it with kubeadm';
   const removed = removedRefusal(
-    asked.filter(({ node }) => takesPart(node) && ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins)),
+    asked.filter(
+      ({ node }) => takesPart(node) && ['all', node.is_control_plane ? 'control_plane' : 'workers'].includes(joins),
+    ),
   );
   if (removed !== undefined) return `${removed.message}. ${removed.help}`;
   const claiming = reinstalled.find((host) => limit?.has(host) !== false);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { unixScript } from '../../core/text-file.ts';
 import { officialFingerprint, officialRepository } from '../machine/package-repository.ts';
 import { bool, filledText, integer, kubernetesVersion, text, textLike, texts } from './types.ts';
 import { defaultVersion } from '../upgrade/versions.ts';
@@ -8,6 +9,8 @@ import { nextRun, setting } from './setting.ts';
 /** A login would be in a file that every user of a host can read. */
 const url = String.raw`https?://[^\s/@{}]+(/([^\s{}#"]|\{(minor|format)\})*)?`;
 const expectedUrl = 'an http or https URL without a login, and with no other braces than {minor} and {format}';
+
+const script = z.preprocess((value) => (typeof value === 'string' ? unixScript(value) : value), text);
 
 const scheduled = 'schedule-backups.yml applies it.';
 
@@ -88,8 +91,7 @@ export const cluster = {
         .exactOptional(),
       {
         description: 'Hours between the backups that a timer makes on each control plane; 0 for no timer.',
-        computedDefault:
-          '6 with `backup_recipients`; an existing control plane without a timer stays so',
+        computedDefault: '6 with `backup_recipients`; an existing control plane without a timer stays so',
         change: scheduled,
       },
     ),
@@ -97,7 +99,7 @@ export const cluster = {
       description: 'The number of scheduled backups that each control plane keeps.',
       change: scheduled,
     }),
-    backup_hook: setting(text.default(''), {
+    backup_hook: setting(script.default(''), {
       description:
         'A shell script that ships each scheduled backup, whose path is `$1`. It runs as root on the control plane. If it fails, the backup does not count.',
       change: scheduled,

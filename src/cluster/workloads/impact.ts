@@ -197,7 +197,8 @@ const servesDns = ({ kind, workload: { pods } }: Fate): boolean =>
  * A query that reuses a recent source port follows its conntrack entry to the old pod, and kube-proxy clears that entry only
  * after the pod has exited: https://github.com/kubernetes/kubernetes/issues/129617
  */
-const lostQueries = 'Will lose a few DNS queries over UDP in the seconds after a pod of CoreDNS exits; resolvers repeat them';
+const lostQueries =
+  'Will lose a few DNS queries over UDP in the seconds after a pod of CoreDNS exits; resolvers repeat them';
 
 /** Names every interrupted workload, however many there are, since the operator confirms them. */
 export function impactLines({ fates }: Impact): readonly string[] {

@@ -125,6 +125,10 @@ export default defineStep({
     const offer = offerOf(p, seen);
     const work = offer ?? scheduleWork(hoursOf(p), changesOf(p, seen)?.length !== 0, last);
     const findings = [...findingsOf([() => work], [{ node: { name: context.host } }])];
-    return { findings, is_scheduled: hoursOf(p) > 0 && offer === undefined, ...(last !== undefined && { last_good: last }) };
+    return {
+      findings,
+      is_scheduled: hoursOf(p) > 0 && offer === undefined,
+      ...(last !== undefined && { last_good: last }),
+    };
   },
 });
