@@ -14,7 +14,7 @@ export async function tryKey(
   inputs: Pick<InputCache, 'open'>,
 ): Promise<Result<DataObject, Failure>> {
   // A pipeline needs no private key to save backups, and no password of the vault that holds one.
-  const keys = existsSync(identity) ? inputs.open(identity, await readFile(identity)) : undefined;
+  const keys = existsSync(identity) ? inputs.open(identity, await readFile(identity), 'text') : undefined;
   if (keys?.ok !== true) return ok({ opens: false });
   const hash = createHash('sha256');
   const read = await decrypting(createReadStream(path), keys.value, (piece) => hash.update(piece));
