@@ -216,7 +216,9 @@
       debug:
         msg: |-
           The API serves revision {{ backup_verified.revision }} of the backup.
-          {{ backup_return | default('This run has saved no backup of the state before the restore. ' ~ hlb_survey.backup.obstacle) }}
+          {{ backup_return | default(unsaved) }}
+      vars:
+        unsaved: This run could not save the state before the restore. What earlier runs have saved is in {{ hlb_cluster.snapshots }}/before-restore
       run_once: true
 
     - name: Show where the old data is

@@ -1,12 +1,12 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync } from 'node:fs';
 import { defaultKeyFile, withHome } from '../cluster/backup/places.ts';
 import type { Diagnostic } from '../core/diagnostic.ts';
-import { err, messageOf, ok, type Result } from '../core/result.ts';
+import { err, ok, type Result } from '../core/result.ts';
 import { privateKeysIn } from '../engine/controller/age.ts';
 import { localFiles } from '../system/files.ts';
 import type { System } from '../system/system.ts';
 import { problem } from './problem.ts';
+import { writeNewFiles } from './write-files.ts';
 
 export interface BackupKey {
   /** The public key, for `backup_recipients`. */
@@ -20,35 +20,22 @@ export async function backupKey({ home }: Pick<System, 'home'>): Promise<Result<
   const { generateX25519Identity, identityToRecipient } = await import('age-encryption');
   const path = withHome(home, defaultKeyFile);
   const isNew = !existsSync(path);
-  try {
-    if (isNew) {
-      const made = await generateX25519Identity();
-      mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-      const text = `# public key: ${await identityToRecipient(made)}\n${made}\n`;
-      writeFileSync(path, text, { flag: 'wx', mode: 0o600, flush: true });
-    }
-    const [identity] = privateKeysIn(localFiles.readFile(path) ?? '');
-    // The library's error would quote the key.
-    const recipient = await identityToRecipient(identity ?? '').catch(() => undefined);
-    if (recipient === undefined) {
-      const message = `Expected a private key of age in "${path}", found none`;
-      return err(
-        problem(
-          'cli/unwritable-file',
-          message,
-          'Put your copy of the key there, or move the file away to get a new key',
-        ),
-      );
-    }
-    const lines = [
-      `Backups are encrypted. ${isNew ? 'Their new' : 'Their'} private key is ${path}.`,
-      'Store a copy elsewhere, such as in a password manager: without the key, no backup opens.',
-    ];
-    return ok({ recipient, lines });
-  } catch (error) {
-    const help = 'Make a key with "age-keygen", and put its public key into "backup_recipients"';
-    return err(
-      problem('cli/unwritable-file', `Cannot write the key for backups to "${path}": ${messageOf(error)}`, help),
-    );
+  if (isNew) {
+    const made = await generateX25519Identity();
+    const content = `# public key: ${await identityToRecipient(made)}\n${made}\n`;
+    const failed = writeNewFiles('', [{ path, content, mode: 0o600 }]);
+    if (failed !== undefined) return err({ ...failed, help: 'This is the key for backups. Fix this, and run the command again' });
   }
+  const [identity] = privateKeysIn(localFiles.readFile(path) ?? '');
+  // The library's error would quote the key.
+  const recipient = await identityToRecipient(identity ?? '').catch(() => undefined);
+  if (recipient === undefined) {
+    const help = 'Put your copy of the key there, or move the file away to get a new key';
+    return err(problem('cli/unwritable-file', `Expected a private key of age in "${path}", found none`, help));
+  }
+  const lines = [
+    `Backups are encrypted. ${isNew ? 'Their new' : 'Their'} private key is ${path}.`,
+    'Store a copy elsewhere, such as in a password manager: without the key, no backup opens.',
+  ];
+  return ok({ recipient, lines });
 }

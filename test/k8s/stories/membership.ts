@@ -120,6 +120,7 @@ const reset: Story = {
   run: async ({ cluster, timed }) => {
     await timed(() => changes('reset.yml'));
     for (const host of namesOf(beforeReset)) await expectReset(cluster, host);
+    await cluster.ok('cp2', 'test ! -e /etc/kubernetes/enc/config.yaml && ls /var/lib/hlb/encryption-keys.before-*');
     await changesNothing('reset.yml');
   },
 };

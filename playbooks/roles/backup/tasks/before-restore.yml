@@ -1,5 +1,6 @@
 # Saves the state that a restore replaces, from the member with the newest data. "backup_members" has the results of etcd_data
-# by host. The backup gets a folder of its own, so that a repeated restore does not take it for the newest one.
+# by host. The backup gets a folder of its own, so that a repeated restore does not take it for the newest one. All stay,
+# because one of them may be the file that is being restored.
 - name: Choose the member with the newest data
   set_fact:
     backup_newest_member: "{{ backup_readable | sort(attribute='value.revision.value') | last | default({}) }}"
@@ -16,7 +17,7 @@
         backup_host: "{{ backup_newest_member.key }}"
         backup_source: "{{ 'member' if backup_newest_member.value.quorum else 'disk' }}"
         backup_into: "{{ hlb_cluster.snapshots }}/before-restore"
-        backup_keep: 10
+        backup_keep: 0
 
     - name: Record how to return
       set_fact:

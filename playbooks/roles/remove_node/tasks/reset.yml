@@ -7,6 +7,14 @@
 - name: Run kubeadm reset
   kubeadm_reset: {}
 
+# A new cluster would encrypt with these keys. Plain snapshots and the previous data of etcd may still need them.
+- name: Move hlb's encryption keys aside
+  command:
+    argv: [mv, --, "{{ hlb_cluster.encryption_file }}", "/var/lib/hlb/encryption-keys.before-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}.yaml"]
+    removes: "{{ hlb_cluster.encryption_file }}"
+  disrupts: nothing
+  when: hlb_node.is_control_plane and hlb_cluster.encrypt_secrets
+
 - name: Remove the pod network
   import_role:
     name: network
