@@ -33,6 +33,7 @@ describe('a setting that was given with -e', () => {
       'pods_on_control_planes=true',
       `all:\n  vars:\n    a: 1 # ours\n«    pods_on_control_planes: true\n»\n    # b: 2\n${hosts}`,
     ],
+    ['lb_port=17443', `‹\uFEFF›all: {vars: {lb_port: ‹16443›«17443»}}\n${hosts}`],
     ['lb_port=17443', `all:\n  vars:« {lb_port: 17443}»\n${hosts}`],
     ['lb_port=17443', `all: {vars: {lb_port: ‹16443›«17443», a: 1}} # ours\n${hosts}`],
     ['lb_port=17443', `all:\n  vars:\n    a: 1\n«    lb_port: 17443\n»${hosts}`.replaceAll('\n', '\r\n')],

@@ -1,8 +1,8 @@
-import { readFileSync, statSync } from 'node:fs';
 import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import { painter } from '../../core/paint.ts';
 import type { Inventory } from '../../inventory/model.ts';
 import { sourcesOf } from '../../inventory/sources.ts';
+import { localFiles } from '../../system/files.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
 import { constantOf } from '../../vars/constant.ts';
@@ -81,8 +81,7 @@ export async function offerEdit(
 ): Promise<void> {
   if (isDone(inventory)) return;
   const files = [...new Set(paths)]
-    .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
-    .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
+    .flatMap((path) => [localFiles.readFile(path) ?? []].flat().map((text) => ({ path, text })))
     .filter(({ text }) => rewrite(text) !== text);
   const names = files.map(({ path }) => path).join(', ');
   const answer = files.length === 0 ? 'no' : yes ? 'yes' : await createAsk(system)(`${task} in ${names}? [Y/n]`, true);

@@ -18,8 +18,8 @@ import type { Refusal } from '../membership/create-or-join.ts';
 export const trustedFile = 'trusted-cas.txt';
 
 export const trustedIn = (text: string, cluster: string): readonly string[] =>
-  [...text.matchAll(/^(\w{64}) +(.*?)\s*$/gm)].flatMap(([, fingerprint = '', name]) =>
-    name === cluster ? fingerprint : [],
+  [...text.matchAll(/^[ \t]*(\w{64})[^\S\r\n]+(.*?)\s*$/gm)].flatMap(([, fingerprint = '', name]) =>
+    name === cluster ? fingerprint.toLowerCase() : [],
   );
 
 /** Precedes the creation of a cluster. The CAs above it still vouch for backups, but they belong to former clusters. */

@@ -129,6 +129,11 @@ it("The project's list of CAs gets each CA once, and keeps former ones and those
   expect([trustedIn(text, 'prod'), trustedIn(text, 'test')]).toEqual([[...own.ids, ...other.ids], etcd.ids]);
 });
 
+it('A line that was typed into that list counts with blanks, a tab, capitals and CRLF', () => {
+  const [id = ''] = own.ids;
+  expect(trustedIn(`  ${id.toUpperCase()}\tprod \r\n`, 'prod')).toEqual([id]);
+});
+
 describe('The module cluster_backup', () => {
   async function runs({ dir, write }: HlbRig, args: object, settings: object = {}) {
     const cluster = { cluster_name: 'prod', inventory_dir: dir, ...settings };
