@@ -254,7 +254,7 @@
       delay: 2
       when: [not ansible_check_mode, inventory_hostname == hlb_survey.contact, backup_tested.encrypts_with != '']
 
-- name: Remove the plain text of Secrets that were encrypted just now
+- name: End the restore
   hosts: control_plane
   tasks:
     # The database keeps the earlier revisions of the Secrets until both have run.

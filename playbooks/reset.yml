@@ -41,6 +41,11 @@
         name: remove_node
         tasks_from: reset
 
+    - name: List the data that restores have left
+      import_role:
+        name: backup
+        tasks_from: kept
+
 # Otherwise "hlb plan" would take the empty hosts for the loss of the cluster. A read-only project must not fail the reset.
 - name: Note in the project that the cluster has ended
   hosts: control_plane

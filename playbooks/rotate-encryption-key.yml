@@ -144,11 +144,11 @@
         - name: Show the copies on the control plane
           debug:
             msg: >-
-              Secrets from before the encryption remain in etcd's write-ahead log until etcd replaces those files
-              {{- ', and in ' ~ kept.text if kept.text else '' }}. Replace the ones that must not be read from this disk
+              etcd's write-ahead log may have earlier Secrets in plain text until etcd replaces its files, so change the passwords that
+              must not be read from this disk.{{ ' Delete the previous data of etcd, which has them too: ' ~ kept.text if kept.text else '' }}
 
         - name: Show the copies on this machine
           debug:
-            msg: These snapshots have the Secrets in plain text, so delete them after "hlb backup". {{ hlb_survey.backup.plain | join(', ') }}
+            msg: Run "hlb backup", and delete {{ hlb_survey.backup.plain | join(', ') }}, where the Secrets are in plain text
           run_once: true
           when: hlb_survey.backup.plain | length > 0

@@ -16,7 +16,10 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'json-output',
     'track-record',
   ],
-  'Playbook reference': below('reference', 'modules guards keywords filters tests lookups functions diagnostics'),
+  'Playbook reference': below(
+    'reference',
+    'modules guards keywords filters tests lookups functions diagnostics limits',
+  ),
 };
 
 /** VitePress opens the group of the current page. The others are collapsed, so that the sidebar fits on one screen. */

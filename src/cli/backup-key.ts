@@ -24,7 +24,8 @@ export async function backupKey({ home }: Pick<System, 'home'>): Promise<Result<
     const made = await generateX25519Identity();
     const content = `# public key: ${await identityToRecipient(made)}\n${made}\n`;
     const failed = writeNewFiles('', [{ path, content, mode: 0o600 }]);
-    if (failed !== undefined) return err({ ...failed, help: 'This is the key for backups. Fix this, and run the command again' });
+    if (failed !== undefined)
+      return err({ ...failed, help: 'This is the key for backups. Fix this, and run the command again' });
   }
   const [identity] = privateKeysIn(localFiles.readFile(path) ?? '');
   // The library's error would quote the key.

@@ -2,7 +2,7 @@ const mebi = 1024 * 1024;
 
 /**
  * The limits on input, past which hlb refuses with a message. Each lies far above what real projects need.
- * tools/reference/limits-page.ts says what each one counts, and generates docs/reference/limits.md from it.
+ * The generator of the reference says what each one counts.
  */
 export const limits = {
   nesting: 200,

@@ -138,7 +138,7 @@ describe('hlb apply', () => {
         'No pending changes.',
         '',
         '"hlb apply" leaves this to you:',
-        '  clean.yml: b: it has two files',
+        '- clean.yml: b: it has two files',
         '  hlb play clean.yml -i hosts',
       ),
     );

@@ -78,7 +78,7 @@ export async function applyDue(options: ApplyOptions, given: string, system: Sys
   if (isBlocked(found)) return exitCodes.refused;
   const changed = reviewed === undefined ? [] : changesSince(reviewed, found.id, found.inputs);
   if (changed.length > 0) {
-    const help = `Changed since it was saved: ${changed.join(', ')}. Save and review a new plan`;
+    const help = `Changed since it was saved: ${changed.join(', ')}. Save a new one with "hlb plan --out ${options.plan}", and review it`;
     report('cli/no-plan', `The plan is no longer the one in "${options.plan}". Nothing was changed`, help);
     return exitCodes.refused;
   }

@@ -55,7 +55,7 @@ export function dueText(work: readonly PreviewedWork[], options: string, paint: 
     ...driftLines(drift, options, paint),
     ...(optional.length === 0
       ? []
-      : ['', '"hlb apply" leaves this to you:', ...optional.flatMap((one) => itemLines(one, options, '  ', paint))]),
+      : ['', '"hlb apply" leaves this to you:', ...optional.flatMap((one) => itemLines(one, options, '- ', paint))]),
   ];
 }
 

@@ -36,7 +36,7 @@ function missingBackup({ cluster, local: { file }, scheduled, now }: Coverage): 
     };
   const found =
     age === undefined ? 'has no complete backup of the cluster' : `has no backup newer than ${ageText(age)}`;
-  return { reason: `this machine ${found}`, command: 'hlb backup' };
+  return { reason: `the controller ${found}`, command: 'hlb backup' };
 }
 
 const singleKey = ({ cluster }: Coverage): Work | undefined =>
@@ -47,12 +47,12 @@ const singleKey = ({ cluster }: Coverage): Work | undefined =>
       }
     : undefined;
 
-const plainSnapshots = ({ local: { plain } }: Coverage): Work | undefined =>
+const plainSnapshots = ({ local: { plain, file } }: Coverage): Work | undefined =>
   plain.length === 0
     ? undefined
     : {
-        reason: `snapshots on this machine are not encrypted, and may show all Secrets: ${someOf(plain)}`,
-        advice: 'delete them once you have a complete backup',
+        reason: `snapshots on the controller are not encrypted, and may show all Secrets: ${someOf(plain)}`,
+        advice: file.endsWith('.age') ? 'delete them' : 'run "hlb backup", and delete them',
       };
 
 /** The findings are warnings, because `hlb apply` can remedy none of them. */

@@ -142,7 +142,7 @@ function hardening({ of, openFiles = [], keepsProfiling, staysUnrestricted }: Co
   const reason =
     'kube-apiserver serves profiles. Turning that off restarts the only API server: hlb play configure.yml --allow api/downtime';
   const unrestricted =
-    'kube-apiserver runs without the admission plugin NodeRestriction, so each node can change all Nodes and pods. Add NodeRestriction to "enable-admission-plugins" in the inventory and run "hlb apply", which restarts the API servers one at a time';
+    'kube-apiserver runs without the admission plugin NodeRestriction, so each node can change all Nodes and pods. Add NodeRestriction to "enable-admission-plugins" in the inventory and run "hlb apply", which restarts each API server';
   return [
     ...openFiles.map(({ path, mode }) => ({
       playbook,

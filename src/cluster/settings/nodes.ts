@@ -28,7 +28,8 @@ export const nodes = {
     }),
     node_taints: setting(z.array(taint).default([]), {
       description: 'Taints of the Node, each with "key", "effect" and an optional "value".',
-      change: throughApi,
+      change:
+        'configure.yml applies it through the API. Before a new NoExecute taint, it drains the pods that do not tolerate it.',
     }),
     node_packages: setting(texts.default(['conntrack', 'socat', 'ethtool', 'iptables', 'openssl']), {
       description: "The distribution's packages that a node needs; empty if its image contains them.",

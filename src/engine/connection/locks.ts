@@ -224,7 +224,7 @@ function lockedFailure(host: string, holder: LockHolder): Failure {
     reason: 'locked',
     message: `Another run has ${holderText(host, holder)}`,
     retry: 'transient',
-    help: 'Repeat the command when that run has ended, or wait for it with --lock-timeout. If it hangs, see "hlb lock --help"',
+    help: 'Repeat the command when that run has ended, or wait longer with --lock-timeout. If it hangs, see "hlb lock --help"',
   };
 }
 

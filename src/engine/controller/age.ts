@@ -18,7 +18,8 @@ interface Undecrypted {
   readonly isOtherKey?: true;
 }
 
-export const privateKeysIn = (identities: string): readonly string[] => identities.match(/(?<=^[ \t]*)AGE-SECRET-KEY-\S+/gm) ?? [];
+export const privateKeysIn = (identities: string): readonly string[] =>
+  identities.match(/(?<=^[ \t]*)AGE-SECRET-KEY-\S+/gm) ?? [];
 
 /** Decrypts a file with any of the private keys in the text of an identity file. No error quotes that text. */
 export async function decrypting(

@@ -16,6 +16,8 @@ const ofTheBuilt = ['module-invalid', 'module-taken', 'module-unreadable'];
 const ofInterrupted = ['journal-damaged', 'resume-changed', 'resume-uncertain', 'run-goes-on'];
 /** These codes need a control plane, see test/cli/kubeconfig.test.ts and test/unit/cli/kubeconfig. */
 const ofKubeconfig = ['kubeconfig-file', 'no-api-server', 'no-certificate', 'tunnel-port', 'user-name'];
+/** These codes have their cases in test/cli/text-files.test.ts. */
+const ofTextFiles = ['misnamed-file', 'not-utf8'];
 
 /** What is typed, one command after the other, and in what environment. */
 const Case = z.strictObject({
@@ -45,7 +47,7 @@ async function said(folder: string): Promise<string> {
 describe('diagnostics of the command line', () => {
   it('have a case each', () => {
     const codes = Object.keys(cliCodes).map((code) => code.slice('cli/'.length));
-    expect([...cases, ...ofTheBuilt, ...ofInterrupted, ...ofKubeconfig].sort()).toEqual(codes.sort());
+    expect([...cases, ...ofTheBuilt, ...ofInterrupted, ...ofKubeconfig, ...ofTextFiles].sort()).toEqual(codes.sort());
   });
   for (const name of cases) {
     it(`cli/${name}`, async () => {

@@ -12,15 +12,15 @@ async function said(folder: string): Promise<string> {
   return formatDiagnostics(diagnostics, 'text', { color: false });
 }
 
-/** It needs --start-at-task, see test/unit/playbook/start.test.ts. */
-const ofStart = 'playbook/skipped-variable';
+/** These need --start-at-task or many files, see start.test.ts and limits.test.ts in test/unit/playbook. */
+const elsewhere = ['playbook/skipped-variable', 'playbook/too-large'];
 
 for (const layer of ['playbook', 'args']) {
   const root = join(import.meta.dirname, layer);
   const cases = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isDirectory()).map((entry) => entry.name);
   describe(`diagnostics of ${layer}`, () => {
     it('have a case each', () => {
-      const codes = Object.keys(playbookCodes).filter((code) => code.startsWith(`${layer}/`) && code !== ofStart);
+      const codes = Object.keys(playbookCodes).filter((code) => code.startsWith(`${layer}/`) && !elsewhere.includes(code));
       expect(cases.sort()).toEqual(codes.map((code) => code.slice(layer.length + 1)).sort());
     });
     for (const name of cases) {

@@ -63,11 +63,8 @@ it('A mode without quotes has the same bits in a variable as in the task', async
       file: {path: "{{ root }}/f", mode: "{{ 644 }}"}
 `;
   const run = await play(yaml);
-  expect(run.story).toEqual(['write: h1 changed', 'wrong: h1 changed']);
-  expect(run.results('wrong')[0]?.result).toMatchObject({
-    mode: '01204',
-    warnings: [expect.stringContaining('"0644"')],
-  });
+  expect(run.story).toEqual(['write: h1 changed', 'wrong: h1 failed']);
+  expect(JSON.stringify(run.results('wrong')[0])).toContain('0644');
   expect(run.results('write')[0]?.result).toMatchObject({ mode: '0640' });
 });
 

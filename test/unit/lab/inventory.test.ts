@@ -21,10 +21,12 @@ function write(path: string, workers: number): void {
 }
 
 describe("a lab's inventory", () => {
-  it('is the one that hlb init writes for its hosts, and its variables override those in it', async () => {
+  it('is the one that hlb init writes for its hosts, without a key for backups, and its variables override those in it', async () => {
     const [path, rig] = [written(), await setupHlb()];
     await rig.hlb(['init', 'lab', '--control-plane', 'cp1=198.18.1.11', '--workers', 'w1=198.18.1.101', '-u', 'ops']);
-    expect(readFileSync(path, 'utf8')).toBe(await rig.read('lab/inventory.yml'));
+    expect(readFileSync(path, 'utf8')).toBe(
+      (await rig.read('lab/inventory.yml')).replace(/ +backup_recipients:\n.*\n/, ''),
+    );
     const { stdout } = await rig.hlb(['inventory', '-i', dirname(path), '--host', 'w1']);
     expect(JSON.parse(stdout)).toMatchObject({ ansible_become: true, kubernetes_version: 'v1.33.4' });
   });

@@ -19,7 +19,7 @@ const roles = (count: number, text: (next: number) => string) =>
 const errorsOf = (text: string, files: Readonly<Record<string, string>> = {}): readonly string[] =>
   load(text, { files, inventory: gatherInventory(['web']) })
     .diagnostics.filter(({ severity }) => severity === 'error')
-    .map(({ message }) => message);
+    .map(({ code, message }) => `${code}: ${message}`);
 
 describe('files that use the next one twice', () => {
   it.each([
@@ -37,7 +37,9 @@ describe('files that use the next one twice', () => {
     ],
     ['dependencies', '- {hosts: all, roles: [r0]}', roles(30, (next) => `dependencies: [r${next}, r${next}]`)],
   ])('are refused: %s', (_, text, files) => {
-    expect(errorsOf(text, files)).toEqual(['The playbook expands to more than 50,000 plays, roles and tasks']);
+    expect(errorsOf(text, files)).toEqual([
+      'playbook/too-large: The playbook expands to more than 50,000 plays, roles and tasks',
+    ]);
   });
 });
 
@@ -54,7 +56,7 @@ describe('a long chain', () => {
       'Includes are nested more than 200 levels deep',
     ],
   ])('of %s is refused', (_, text, files, message) => {
-    expect(errorsOf(text, files)).toEqual([message]);
+    expect(errorsOf(text, files)).toEqual([expect.stringContaining(message)]);
   });
 
   it('of includes inside many blocks does not overflow the stack', () => {
@@ -68,7 +70,7 @@ describe('a long chain', () => {
       const vars = Array.from({ length: count }, (_, at) => `v${at}: "{{ v${at + 1} }}"`);
       return `- {hosts: all, vars: {${vars.join(', ')}, v${count}: 1}, tasks: [debug: {msg: "{{ v0 }}"}]}`;
     };
-    expect(errorsOf(reading(3000))).toEqual(['Variables are nested more than 100 deep at "v100"']);
+    expect(errorsOf(reading(3000))).toEqual(['vars/too-deep: Variables are nested more than 100 deep at "v100"']);
     expect(errorsOf(reading(100))).toEqual([]);
   });
 });

@@ -64,6 +64,12 @@
     state: absent
   delegate_to: "{{ hlb_survey.contact }}"
 
+- name: List the data that restores have left
+  import_role:
+    name: backup
+    tasks_from: kept
+  when: hlb_node.is_control_plane and not remove_node_is_gone
+
 - name: Show the next step
   debug:
     msg: "{{ inventory_hostname }} has left the cluster. Delete it from the inventory"

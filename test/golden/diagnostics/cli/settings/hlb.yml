@@ -1,4 +1,4 @@
 inventry: hosts.yml
 forks: many
-become: "yes"
+become: maybe
 vault_password_file: {}
