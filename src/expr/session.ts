@@ -8,7 +8,7 @@ import { filters } from './filters/registry.ts';
 import { globalNames, globalValue } from './globals.ts';
 import { runLookup } from './lookups/run.ts';
 import { attribute, item } from './runtime/access.ts';
-import { searchBudget, spendSize, spendSteps } from './runtime/budget.ts';
+import { grown, searchBudget, spendSize, spendSteps } from './runtime/budget.ts';
 import { fail, NeedsAnswer, NeedsCopies } from './runtime/failure.ts';
 import { known, recover, recoverPart } from './runtime/force.ts';
 import { owned } from './runtime/owned.ts';
@@ -80,7 +80,9 @@ export function begin(env: Environment, copies: boolean): Session {
       if (definition === undefined) return fail('value', `Unknown filter "${name}"`, didYouMean(name, filters.names));
       rt.spend(1);
       if (isUndefined(value) && !definition.takesUndefined) return value;
-      return recover(() => definition.run(value, bindValues(definition.params, args, named, `filter "${name}"`), rt));
+      return recover(() =>
+        grown(value, definition.run(value, bindValues(definition.params, args, named, `filter "${name}"`), rt), rt),
+      );
     },
     test(name, value, args, named) {
       const definition = tests.get(name);

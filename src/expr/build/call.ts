@@ -1,4 +1,5 @@
 import { unreachable } from '../../core/result.ts';
+import { grown } from '../runtime/budget.ts';
 import { filters } from '../filters/registry.ts';
 import { attribute, methodOf } from '../runtime/access.ts';
 import { fail, NeedsAnswer } from '../runtime/failure.ts';
@@ -104,7 +105,9 @@ export function buildFilter(node: FilterCall, scope: Scope, build: Build, input:
     const given = args(frame);
     frame.rt.spend(1);
     return (
-      missing([piped], takesUndefined) ?? missing(given, takesUndefined) ?? recover(() => run(piped, given, frame.rt))
+      missing([piped], takesUndefined) ??
+      missing(given, takesUndefined) ??
+      recover(() => grown(piped, run(piped, given, frame.rt), frame.rt))
     );
   });
 }

@@ -1,3 +1,4 @@
+import { grown } from '../runtime/budget.ts';
 import { bindValues } from '../runtime/signature.ts';
 import type { Named, Params, Runtime, Val } from '../runtime/value.ts';
 
@@ -18,6 +19,8 @@ export type Bound = (args: readonly Val[], named: Named, rt: Runtime) => Val;
 export function bound<Self>(table: Methods<Self>, self: Self, name: string): Bound | undefined {
   const method = table.get(name);
   return (
-    method && ((args, named, rt) => method.run(self, bindValues(method.params, args, named, `method "${name}"`), rt))
+    method &&
+    ((args, named, rt) =>
+      grown(self, method.run(self, bindValues(method.params, args, named, `method "${name}"`), rt), rt))
   );
 }

@@ -1,7 +1,7 @@
 import { limits, limitText } from '../../core/limits.ts';
 import { type Budget as SearchBudget, newBudget } from '../../python/regex/machine.ts';
 import { fail } from './failure.ts';
-import { isDict, isList, type Val } from './value.ts';
+import { isDict, isList, type Runtime, type Val } from './value.ts';
 
 /** What is left to an evaluation, together with the evaluations of all variables that it reads. */
 interface Budget {
@@ -66,6 +66,12 @@ export function spendSize(size: number): void {
 export function visited<T extends Val>(value: T): T {
   spendSize(levelSize(value));
   return value;
+}
+
+/** Counts what a filter or a method has added to a text. Each of a chain may add only a third, as `b64encode` does. */
+export function grown(input: unknown, result: Val, rt: Pick<Runtime, 'reserve'>): Val {
+  if (typeof input === 'string' && typeof result === 'string') rt.reserve(Math.max(0, result.length - input.length));
+  return result;
 }
 
 function levelSize(value: Val): number {

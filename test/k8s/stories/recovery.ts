@@ -6,7 +6,7 @@ import { kubectl, nodesOf } from '../objects.ts';
 import { changes, killedAt, refuses, succeeds } from '../operator.ts';
 import { cutPower, powerOn } from '../power.ts';
 import { type Story, standard } from '../story.ts';
-import { commandsOf, expectCauses } from '../worst-day/advice.ts';
+import { commandsOf, expectCauses, planned } from '../worst-day/advice.ts';
 
 const each = (cluster: Cluster, hosts: readonly string[], script: string): Promise<unknown> =>
   Promise.all(hosts.map((host) => cluster.ok(host, script)));
@@ -38,6 +38,8 @@ export const recoverQuorum: Story = {
           'Delete the Nodes of control planes',
         ])
           await killedAt({ task }, playbook, ...args);
+        // The API works again, so only the record tells the open recovery from two dead control planes.
+        expect.soft(commandsOf(await planned())).toEqual([`hlb play ${playbook} --allow host/lost=cp1,cp2`]);
         await changes(playbook, ...args);
       });
     };

@@ -43,6 +43,12 @@ describe('variables that each use the next one twice', () => {
   });
 });
 
+it.each(['b64encode', 'to_json', 'regex_escape'])('a text that grows in a chain of %s is refused', (filter) => {
+  expect(evaluate(`{{ '"."' ${`| ${filter} `.repeat(80)} }}`)).toBe(
+    'The template makes more text and items than any file needs',
+  );
+});
+
 describe('a value that doubles inside one template', () => {
   const doubled =
     '{% set n = namespace(a=1, b=1) %}{% for _ in range(40) %}{% set n.a = [n.a, n.a] %}{% set n.b = [n.b, n.b] %}{% endfor %}';
