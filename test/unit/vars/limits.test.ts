@@ -44,7 +44,7 @@ describe('variables that each use the next one twice', () => {
 });
 
 it.each(['b64encode', 'to_json', 'regex_escape'])('a text that grows in a chain of %s is refused', (filter) => {
-  expect(evaluate(`{{ '"."' ${`| ${filter} `.repeat(80)} }}`)).toBe(
+  expect(evaluate(`{{ ['.'] | to_json ${`| ${filter} `.repeat(80)} }}`)).toBe(
     'The template makes more text and items than any file needs',
   );
 });
