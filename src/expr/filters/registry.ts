@@ -35,6 +35,18 @@ const copying = new Set([
   'zip_longest',
 ]);
 
+const escaping = /^(regex_escape|urlencode|quote|(force)?escape|to_?(nice_)?(json|yaml))$/;
+
+/** These filters replace single characters, and V8 ends the process if a text has some 30 million matches. */
+function limitedByText(filter: Filter): Filter {
+  if (!escaping.test(filter.name)) return filter;
+  const run: Filter['run'] = (value, args, rt) => {
+    if (typeof value === 'string') rt.reserve(4 * value.length);
+    return filter.run(value, args, rt);
+  };
+  return { ...filter, run };
+}
+
 /**
  * In ansible-core, a filter that copies an undefined item has an undefined result. So `default` applies to
  * `users | map(attribute='x') | list` if one user has no `x`.
@@ -70,5 +82,7 @@ export const filters = registry<Filter>(
     ...ipFilters,
     ...macFilters,
     ...otherFilters,
-  ].map(undefinedByItems),
+  ]
+    .map(undefinedByItems)
+    .map(limitedByText),
 );
