@@ -39,6 +39,12 @@ describe('On a full disk', () => {
     },
   );
 
+  it('a password that cannot be stored is never taken for an empty one', async () => {
+    const task = `debug: {msg: "got {{ lookup('password', 'secret') | length }}"}`;
+    const { dir } = await setupHlb({ 'site.yml': `- {hosts: localhost, gather_facts: false, tasks: [{${task}}]}\n` });
+    expect([limited(dir, 0, 'hlb play site.yml').status, names(dir).includes('secret')]).toEqual([2, false]);
+  });
+
   it('a run fails if it cannot write its report', async () => {
     const { dir } = await setupHlb({ 'site.yml': site });
     const { status, stderr } = limited(dir, 0, 'hlb play site.yml -i h1, -e ansible_connection=local --junit a.xml');

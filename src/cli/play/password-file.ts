@@ -1,8 +1,9 @@
 import { randomInt } from 'node:crypto';
-import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { decodeText } from '../../core/text-file.ts';
 import type { KeptPassword, PasswordRequest } from '../../engine/options.ts';
+import { replaceFile } from '../../vault/replace-file.ts';
 
 const saltCharacters = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
@@ -30,11 +31,16 @@ export function createPasswords(): (request: PasswordRequest) => KeptPassword {
     if (write && (isNew || before?.salt !== salt)) {
       makeFolder(dirname(path));
       try {
-        // Another run may have created the file in the meantime; its password then applies.
-        writeFileSync(path, lineOf(password), { mode: 0o600, flag: isNew ? 'wx' : 'w' });
+        if (isNew) writeFileSync(path, lineOf(password), { mode: 0o600, flag: 'wx' });
+        else replaceFile(path, lineOf(password));
       } catch (error) {
         if (!isNew || !existsSync(path)) throw error;
-        return parse(decodeText(path, readFileSync(path)));
+        // Another run may have created the file in the meantime; its password then applies.
+        if (error instanceof Error && 'code' in error && error.code === 'EEXIST')
+          return parse(decodeText(path, readFileSync(path)));
+        // A full disk leaves an empty file, which would count as an empty password.
+        rmSync(path);
+        throw error;
       }
       chmodSync(path, 0o600);
     }
