@@ -1,4 +1,5 @@
 import { homedir, userInfo } from 'node:os';
+import { withHome } from '../core/with-home.ts';
 import type { Target } from '../host/session.ts';
 import { type FileExists, hasTicket, type SshConfig, type SshKeyword } from './ssh-config.ts';
 
@@ -56,7 +57,7 @@ export function settingsOf(target: Target, config: SshConfig | undefined, env: N
     u: () => userInfo().username,
   };
   const expand = (path: string): string =>
-    path.replace(/^~(?=\/|$)/, home).replace(/%([%a-zA-Z])/g, (all, letter: string) => tokens[letter]?.() ?? all);
+    withHome(home, path).replace(/%([%a-zA-Z])/g, (all, letter: string) => tokens[letter]?.() ?? all);
   const list = (text: string | undefined): readonly string[] =>
     (text ?? '')
       .split(' ')

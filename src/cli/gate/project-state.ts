@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { withHome } from '../../core/with-home.ts';
 import { backupObstacle, backupToRestore } from '../../cluster/backup/advice.ts';
-import { withHome } from '../../cluster/backup/places.ts';
 import { ownCasIn, trustedFile } from '../../cluster/backup/trust.ts';
 import type { ProjectState } from '../../cluster/survey/state.ts';
 import { tried } from '../../core/result.ts';

@@ -22,5 +22,3 @@ export function backupFolders(
 
 export const fromInventory = (inventoryDir: string, path: string): string =>
   path.startsWith('~/') ? path : resolve(inventoryDir, path);
-
-export const withHome = (home: string, path: string): string => path.replace(/^~(?=\/|$)/, () => home);

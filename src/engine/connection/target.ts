@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { withHome } from '../../core/with-home.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { toJson, type Value } from '../../core/value.ts';
 import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
@@ -142,5 +143,5 @@ function splitArgs(text: string): readonly string[] {
 }
 
 function expand(path: string, options: RunOptions): string {
-  return resolve(options.controller.workingDirectory, path.replace(/^~(?=\/|$)/, options.controller.home));
+  return resolve(options.controller.workingDirectory, withHome(options.controller.home, path));
 }

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { withHome } from '../../core/with-home.ts';
 import { getOrAdd } from '../../core/memo.ts';
 import { unreachable } from '../../core/result.ts';
 import type { Answer, Request } from '../../expr/api.ts';
@@ -102,7 +103,7 @@ export function sharedAnswererFor(play: Pick<PlayContext, 'play' | 'run'>, task:
 
 /** Resolves a path relative to the folder of the playbook; `~` is the home directory. */
 function placed(path: string, { home, workingDirectory }: Controller, { baseDir }: Play): string {
-  return resolve(workingDirectory, baseDir, path.replace(/^~(?=\/|$)/, home));
+  return resolve(workingDirectory, baseDir, withHome(home, path));
 }
 
 async function readFirst(paths: readonly string[], name: string, open: Opener): Promise<Answer> {

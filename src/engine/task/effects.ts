@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { withHome } from '../../core/with-home.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result, unreachable } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
@@ -63,10 +64,8 @@ export async function carryOut(
     case 'await-connection':
       return awaitConnection(effect, shell);
     case 'mirror-here':
-      return mirrorHere(
-        effect,
-        resolve(batch.play.play.baseDir, effect.dest.replace(/^~(?=\/|$)/, controller.home)),
-        (file) => saveFile(file, file.localPath, shell),
+      return mirrorHere(effect, resolve(batch.play.play.baseDir, withHome(controller.home, effect.dest)), (file) =>
+        saveFile(file, file.localPath, shell),
       ).finally(run.inputs.forget);
     case 'save-file':
       return saveFile(effect, resolve(batch.play.play.baseDir, effect.localPath), shell).finally(run.inputs.forget);
