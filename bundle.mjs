@@ -21,8 +21,8 @@ await build({
   entryPoints: {
     main: 'dist/cli/main.js',
     library: 'dist/cli/library/api.js',
-    'own-module-api': 'dist/module/api.js',
-    'own-module-testing': 'dist/testing/api.js',
+    'own-module-api': 'dist/modules/contract/api.js',
+    'own-module-testing': 'dist/modules/testing/api.js',
     'own-module-zod': 'zod',
   },
   outdir: 'dist/bundle',
@@ -40,7 +40,7 @@ await build({
 
 /** Code that runs in a process or thread of its own. Each entry becomes dist/bundle/NAME.js, with all that it imports. */
 const programs = {
-  'own-module-hooks': 'dist/own-modules/hooks.js',
+  'own-module-hooks': 'dist/project/own-modules/hooks.js',
   'lab-mirror': 'dist/lab/mirror/program.js',
 };
 await build({ ...common, entryPoints: programs, outdir: 'dist/bundle', format: 'esm' });

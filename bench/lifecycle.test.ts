@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { patchesDirectory } from '../src/cluster/kubeadm-config/files.ts';
-import { seriesOf } from '../src/cluster/upgrade/versions.ts';
+import { seriesOf } from '../src/cluster/model/versions.ts';
 import { measure } from '../src/lab/clients/cluster.ts';
 import { lostBy, type Measurement, sentBy } from '../src/lab/clients/verdict.ts';
 import { deployWorkload } from '../src/lab/clients/workload.ts';

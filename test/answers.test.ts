@@ -6,11 +6,11 @@ import type { AnyFact, Observation } from '../src/host/observation.ts';
 import { compileObservations } from '../src/host/observe.ts';
 import { bytesOf } from '../src/core/bytes.ts';
 import type { StepResult } from '../src/host/session.ts';
-import type { Module } from '../src/module/define.ts';
-import { namedWith, seenIn } from '../src/module/seen.ts';
-import { builtinModules } from '../src/modules/registry.ts';
-import { runCase } from '../src/testing/api.ts';
-import { readCases } from '../src/testing/read-cases.ts';
+import type { Module } from '../src/modules/contract/define.ts';
+import { namedWith, seenIn } from '../src/modules/contract/seen.ts';
+import { builtinModules } from '../src/project/builtin-modules.ts';
+import { runCase } from '../src/modules/testing/api.ts';
+import { readCases } from '../src/modules/testing/read-cases.ts';
 
 /**
  * A host that cannot answer is never a host that has nothing: whatever a module asks, a program that fails, hangs or prints

@@ -2,54 +2,51 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-/** What each layer may import (ARCHITECTURE.md). A layer always may import itself, but for `modules` and `guards`. */
-const below: Readonly<Record<string, readonly string[]>> = {
-  core: [],
-  python: ['core'],
-  yaml: ['core'],
-  expr: ['core', 'python'],
-  host: ['core'],
-  vars: ['core', 'python', 'yaml', 'expr'],
-  module: ['core', 'python', 'host'],
-  ha: ['core', 'host'],
-  cluster: ['core', 'python', 'host', 'ha'],
-  inventory: ['core', 'python', 'yaml', 'expr', 'vars', 'cluster'],
-  playbook: ['core', 'python', 'yaml', 'expr', 'host', 'vars', 'module', 'inventory', 'cluster'],
-  report: ['core'],
-  engine: ['core', 'python', 'yaml', 'expr', 'host', 'vars', 'module', 'ha', 'inventory', 'playbook', 'cluster'],
-  transport: ['core', 'host'],
-  modules: ['core', 'python', 'host', 'module', 'ha', 'cluster'],
-  guards: ['core', 'host', 'module', 'ha', 'cluster'],
-  testing: ['core', 'host', 'module'],
-  lab: ['core', 'host', 'yaml', 'inventory', 'cluster'],
-  system: ['core', 'host', 'playbook', 'report'],
-  vault: ['core', 'yaml', 'vars', 'playbook'],
-  http: ['core', 'expr', 'system'],
-  collect: ['core', 'host', 'cluster', 'modules', 'system'],
-  runs: ['core', 'engine', 'system'],
-  'own-modules': ['core', 'module', 'modules', 'playbook', 'system'],
-  bridge: ['core', 'python', 'host', 'module', 'system'],
-  reference: ['core', 'expr', 'module', 'playbook', 'engine', 'modules', 'guards', 'cluster'],
-  cli: ['*'],
+/** What a folder contains. Each entry imports only those before it, types included (ARCHITECTURE.md). */
+const orders: Readonly<Record<string, string>> = {
+  '': 'core language host report system modules cluster project engine lab cli',
+  'language/': 'python yaml expr vars vault',
+  'cluster/': `model releases objects workloads kubeadm-config containerd control-plane encryption balancer membership etcd
+    certificates network offline kubelet machine configuration backup upgrade
+    survey rules guards operations adoption collect modules.ts`,
+  'project/': 'builtin-modules.ts inventory playbook own-modules bridge',
 };
 
+/** Imports that the order would permit. Modules never evaluate a template, and the engine receives modules and transports. */
+const forbidden: readonly (readonly [from: RegExp, to: RegExp])[] = [
+  [/^(modules|cluster)\//, /^language\/(?!python)/],
+  [/^(modules|cluster|project|engine)\//, /^host\/transport\//],
+  [/^engine\//, /^modules\/(?!contract)|^project\/builtin-modules/],
+];
+
 /** The rooms of the engine, each of which may call those before it. Types may come from anywhere in the engine. */
-const engineRooms = ['journal', 'controller', 'variables', 'connection', 'task', 'play', 'events', 'rollout', 'flow'];
+const engineRooms = [
+  'journal',
+  'controller',
+  'variables',
+  'connection',
+  'task',
+  'play',
+  'events',
+  'rollout',
+  'flow',
+  'runs',
+];
 
 /** Where each of these may be used: elsewhere it is handed in. */
 const reserved: readonly { readonly what: string; readonly pattern: RegExp; readonly allowed: RegExp }[] = [
   { what: 'console', pattern: /\bconsole\.\w+\(/, allowed: /^$/ },
   { what: 'process.exit', pattern: /\bprocess\.exit\b/, allowed: /^(cli|system)\// },
-  { what: 'child_process', pattern: /['"](node:)?child_process['"]/, allowed: /^(transport|lab|system|cli)\// },
+  { what: 'child_process', pattern: /['"](node:)?child_process['"]/, allowed: /^(host\/transport|lab|system|cli)\// },
   {
     what: 'the clock',
     pattern: /\bDate\.now\b|\bnew Date\(\)|\bperformance\.now\b|\bsetTimeout\b|\bsetInterval\b/,
-    allowed: /^(cli|system|runs|transport|lab|report)\//,
+    allowed: /^(cli|system|engine\/runs|host\/transport|lab|report)\//,
   },
   {
     what: 'randomness',
     pattern: /\bMath\.random\b|\brandomBytes\b|\brandomUUID\b/,
-    allowed: /^(cli|system|runs|vault|transport|lab)\//,
+    allowed: /^(cli|system|engine\/runs|language\/vault|host\/transport|lab)\//,
   },
 ];
 
@@ -64,21 +61,23 @@ function importsOf(file: string, what: 'all' | 'values' = 'all'): string[] {
   );
 }
 
-/** The steps of a subject, and their questions to a host, lie beside its rules but belong to the modules. */
-const layerOf = (file: string): string =>
-  /^cluster\/[^/]+\/(steps|host)\//.test(file) ? 'modules' : (file.split('/')[0] ?? '');
+const graph = new Map(files.map((file) => [file, importsOf(file)]));
+
+const importsWhere = (isWrong: (file: string, imported: string) => boolean): string[] =>
+  [...graph].flatMap(([file, all]) => all.filter((one) => isWrong(file, one)).map((one) => `${file} imports ${one}`));
 
 describe('the layers', () => {
-  it('import only downwards', () => {
-    const wrong = files.flatMap((file) => {
-      const allowed = below[layerOf(file)];
-      if (allowed === undefined) return [`${file}: unknown layer`];
-      if (allowed.includes('*')) return [];
-      return importsOf(file)
-        .filter((imported) => layerOf(imported) !== layerOf(file) && !allowed.includes(layerOf(imported)))
-        .map((imported) => `${file} imports ${imported}`);
-    });
-    expect(wrong).toEqual([]);
+  it.each(Object.entries(orders))('of src/%s have an order', (folder, text) => {
+    const order = text.split(/\s+/);
+    expect(readdirSync(join(root, folder)).toSorted()).toEqual(order.toSorted());
+    const rankOf = (file: string): number => order.indexOf(file.slice(folder.length).split('/')[0] ?? '');
+    expect(
+      importsWhere((...both) => both.every((one) => one.startsWith(folder)) && rankOf(both[0]) < rankOf(both[1])),
+    ).toEqual([]);
+  });
+
+  it('leave templates to the engine, and the choice of modules and transports to the command line', () => {
+    expect(importsWhere((file, one) => forbidden.some(([from, to]) => from.test(file) && to.test(one)))).toEqual([]);
   });
 
   it('let a room of the engine call only the rooms before it', () => {
@@ -94,7 +93,8 @@ describe('the layers', () => {
   });
 
   it('keep modules and guards apart from each other', () => {
-    const entry = /^(modules\/(?!lib\/)[^/]+|cluster\/[^/]+\/steps|guards)\/[^/]+\.ts$/;
+    const entry =
+      /^(modules\/(?!lib\/|contract\/|testing\/)[^/]+|cluster\/[^/]+\/(steps|modules)|cluster\/guards)\/[^/]+\.ts$/;
     const wrong = files
       .filter((file) => entry.test(file) && !file.endsWith('/registry.ts'))
       .flatMap((file) =>
@@ -107,12 +107,11 @@ describe('the layers', () => {
 
   it('keep every file of the cluster in a room that ARCHITECTURE.md lists', () => {
     const text = readFileSync(join(root, '..', 'ARCHITECTURE.md'), 'utf8');
-    const ofCluster = files.filter((file) => file.startsWith('cluster/'));
+    const ofCluster = files.filter((file) => /^cluster\/.*\//.test(file));
     expect(ofCluster.filter((file) => !text.includes(`| \`${file.split('/')[1]}\` |`))).toEqual([]);
   });
 
   it('have no cycles', () => {
-    const graph = new Map(files.map((file) => [file, importsOf(file)]));
     const state = new Map<string, 'open' | 'done'>();
     const cycles: string[] = [];
     const visit = (file: string, trail: readonly string[]): void => {

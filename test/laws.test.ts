@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parametersOf } from '../src/module/params-schema.ts';
-import { createRegistry } from '../src/module/registry.ts';
-import { builtinModules } from '../src/modules/registry.ts';
-import { laws } from '../src/testing/api.ts';
+import { parametersOf } from '../src/modules/contract/params-schema.ts';
+import { createRegistry } from '../src/modules/contract/registry.ts';
+import { builtinModules } from '../src/project/builtin-modules.ts';
+import { laws } from '../src/modules/testing/api.ts';
 import { stories } from './k8s/stories/all.ts';
 import { readLaws } from './rig/laws.ts';
 import { project, suiteOf } from './runner/suites.ts';

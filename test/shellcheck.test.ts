@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Module } from '../src/module/define.ts';
-import { moduleGroups } from '../src/modules/registry.ts';
-import { runCase } from '../src/testing/api.ts';
-import { readCases } from '../src/testing/read-cases.ts';
+import type { Module } from '../src/modules/contract/define.ts';
+import { moduleGroups } from '../src/project/builtin-modules.ts';
+import { runCase } from '../src/modules/testing/api.ts';
+import { readCases } from '../src/modules/testing/read-cases.ts';
 import { setupHlb } from './rig/hlb.ts';
 import { requires } from './rig/selection.ts';
 import { shipped } from './rig/shipped.ts';

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
 import { isMapping } from '../src/core/value.ts';
-import { compileExpression } from '../src/expr/compile.ts';
-import { evaluateExpression } from '../src/expr/evaluate.ts';
-import { repr } from '../src/expr/runtime/text.ts';
-import { loadJson } from '../src/python/json-load.ts';
+import { compileExpression } from '../src/language/expr/compile.ts';
+import { evaluateExpression } from '../src/language/expr/evaluate.ts';
+import { repr } from '../src/language/expr/runtime/text.ts';
+import { loadJson } from '../src/language/python/json-load.ts';
 import { environment, placeIn } from '../test/rig/expr-environment.ts';
 import { createRandom } from '../test/rig/mutation/text.ts';
 import { askPython, type Case } from '../test/rig/oracle.ts';

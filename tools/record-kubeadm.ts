@@ -3,10 +3,11 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { kubeadmInput } from '../src/cluster/kubeadm-config/documents.ts';
-import { components, patchesOf } from '../src/cluster/kubeadm-config/files.ts';
+import { components } from '../src/cluster/model/components.ts';
+import { patchesOf } from '../src/cluster/kubeadm-config/files.ts';
 import type { JsonObject } from '../src/core/value.ts';
-import { readCluster } from '../src/inventory/cluster/read-cluster.ts';
-import { loadInventory } from '../src/inventory/load.ts';
+import { readCluster } from '../src/project/inventory/cluster/read-cluster.ts';
+import { loadInventory } from '../src/project/inventory/load.ts';
 import { withKubeadmInput } from '../src/cluster/kubeadm-config/host/kubeadm-render.ts';
 import { accepted, inventoryWith, rejected, versions } from '../test/unit/cluster/kubeadm-config/inventories.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { withHome } from '../core/with-home.ts';
-import { defaultKeyFile } from '../cluster/backup/places.ts';
+import { defaultKeyFile } from '../cluster/model/backup-places.ts';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { err, ok, type Result } from '../core/result.ts';
 import { privateKeysIn } from '../engine/controller/age.ts';

@@ -1,12 +1,12 @@
 import type { CodeEntry } from '../core/diagnostic.ts';
-import { codes as exprCodes } from '../expr/codes.ts';
-import { clusterCodes } from '../cluster/settings/codes.ts';
-import { collectCodes } from '../collect/codes.ts';
-import { inventoryCodes } from '../inventory/codes.ts';
+import { codes as exprCodes } from '../language/expr/codes.ts';
+import { clusterCodes } from '../cluster/model/settings/codes.ts';
+import { collectCodes } from '../cluster/collect/codes.ts';
+import { inventoryCodes } from '../project/inventory/codes.ts';
 import { labCodes } from '../lab/codes.ts';
-import { playbookCodes } from '../playbook/codes.ts';
-import { varsCodes } from '../vars/codes.ts';
-import { yamlCodes } from '../yaml/codes.ts';
+import { playbookCodes } from '../project/playbook/codes.ts';
+import { varsCodes } from '../language/vars/codes.ts';
+import { yamlCodes } from '../language/yaml/codes.ts';
 import { cliCodes } from './codes.ts';
 
 /** Returns the explanations of all diagnostics, sorted by code. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../core/diagnostic.ts';
 import { tried } from '../core/result.ts';
-import { replaceFile } from '../vault/replace-file.ts';
+import { replaceFile } from '../language/vault/replace-file.ts';
 import { problem } from './problem.ts';
 import { reasonOf } from './unexpected.ts';
 

@@ -1,10 +1,10 @@
 import type { Failure } from '../core/failure.ts';
 import type { Result } from '../core/result.ts';
 import type { Value } from '../core/value.ts';
-import type { ModelVariables } from '../inventory/cluster/model-variables.ts';
-import type { Inventory } from '../inventory/model.ts';
-import type { Entry, Handler, orders, Play, Role, strategies, Task } from '../playbook/tree.ts';
-import type { Term, Variables } from '../vars/term.ts';
+import type { ModelVariables } from '../project/inventory/cluster/model-variables.ts';
+import type { Inventory } from '../project/inventory/model.ts';
+import type { Entry, Handler, orders, Play, Role, strategies, Task } from '../project/playbook/tree.ts';
+import type { Term, Variables } from '../language/vars/term.ts';
 import type { ConnectionPool } from './connection/connections.ts';
 import type { HostLocks } from './connection/locks.ts';
 import type { HostState } from './host-state.ts';

@@ -3,7 +3,7 @@ import { unreachable } from '../core/result.ts';
 import type { Location } from '../core/source.ts';
 import type { DataObject } from '../core/value.ts';
 import { lastLines } from '../core/last-lines.ts';
-import type { ExprError } from '../expr/api.ts';
+import type { ExprError } from '../language/expr/api.ts';
 import type { Change, ChangeOutcome } from '../host/change.ts';
 import { describeChange } from '../host/describe.ts';
 import { exitMeaning } from '../host/exit-meaning.ts';

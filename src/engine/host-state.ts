@@ -1,7 +1,7 @@
 import type { HostCounts } from '../core/events.ts';
 import type { Failure } from '../core/failure.ts';
 import type { DataObject } from '../core/value.ts';
-import type { Include, Role, Task } from '../playbook/tree.ts';
+import type { Include, Role, Task } from '../project/playbook/tree.ts';
 import { createHandlerMarks, type HandlerMarks } from './handler-marks.ts';
 import { createHostVariables, type HostVariables, type Writes } from './host-variables.ts';
 import type { Kept } from './connection/shell.ts';

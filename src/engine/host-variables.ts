@@ -1,4 +1,4 @@
-import type { Variable, Variables } from '../vars/term.ts';
+import type { Variable, Variables } from '../language/vars/term.ts';
 
 /** How often tasks have written each variable, on all hosts of a run together. `anyVariable` counts all writes. */
 export type Writes = Map<string, number>;

@@ -1,5 +1,5 @@
 import type { ApiFigures, FailedRequests } from '../core/events.ts';
-import type { ProbePath } from '../ha/probe.ts';
+import type { ProbePath } from '../cluster/guards/availability/probe.ts';
 
 /** What the probe knows about one path of one node. */
 export interface PathState {

@@ -3,7 +3,7 @@ import type { Step, StepResult } from './session.ts';
 
 /**
  * A host keeps a mark for each handler that was notified there and may not have run: the file `handler.KEY` with the name
- * of the handler, in the state directory of the session's user (transport/shell-text.ts). So a run on another controller
+ * of the handler, in the state directory of the session's user (host/transport/shell-text.ts). So a run on another controller
  * learns of a handler that an interrupted run left.
  */
 

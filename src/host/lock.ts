@@ -4,7 +4,7 @@ import type { Step, StepResult } from './session.ts';
 /**
  * The lock of a host is the file `lock.NUMBER` with the highest number in the state directory of the session's user. To take
  * the lock, a run creates the file with the next number, which only one run can do. It also deletes the notes of the previous
- * holder's shells (transport/shell-text.ts), which start no further step then. So the host itself stops a run that was
+ * holder's shells (host/transport/shell-text.ts), which start no further step then. So the host itself stops a run that was
  * suspended and continues after it lost the lock; no clocks are compared.
  *
  * A detached step outlasts its run and that run's shell. The host stays locked until the step has ended.

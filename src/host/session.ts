@@ -6,7 +6,7 @@ import type { Result } from '../core/result.ts';
 export interface Step {
   /**
    * POSIX sh of any length. Runs in its own subshell with stdin from /dev/null. A step without a time limit that is not
-   * detached sees the variables of its session (transport/shell-text.ts), which the lock of the host uses (host/lock.ts).
+   * detached sees the variables of its session (host/transport/shell-text.ts), which the lock of the host uses (host/lock.ts).
    */
   readonly script: string;
   /** If a fatal step exits with an error, the shell skips all later steps of the same `run` call. */

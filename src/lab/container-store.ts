@@ -1,6 +1,6 @@
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { haproxyTag, kubeVipImage } from '../cluster/containerd/image-name.ts';
+import { haproxyTag, kubeVipImage } from '../cluster/model/image-name.ts';
 import { cached } from './cache.ts';
 import { doubleImages } from './double-images.ts';
 import { imageVersions } from './double-names.ts';

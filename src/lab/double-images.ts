@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { kubeVipImage } from '../cluster/containerd/image-name.ts';
+import { kubeVipImage } from '../cluster/model/image-name.ts';
 import { doubleLabel, imageVersions, runtimeDir, versionVariable } from './double-names.ts';
 import { put } from './files.ts';
 import { imagePath } from './images.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
-import { inventoryText, loginAs, type NewHost } from '../inventory/new-inventory.ts';
+import { inventoryText, loginAs, type NewHost } from '../project/inventory/new-inventory.ts';
 import { put } from './files.ts';
 import { problem } from './problem.ts';
 import type { LabGroup, LabHost } from './shape.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { releaseOf } from '../cluster/upgrade/versions.ts';
+import { releaseOf } from '../cluster/model/versions.ts';
 import { tried } from '../core/result.ts';
 import { bridgesOf, ensureBridge, removeBridges } from './bridge.ts';
 import { labProcesses, machineCgroups, removeCgroups } from './cgroups.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { haproxyTag } from '../cluster/containerd/image-name.ts';
+import { haproxyTag } from '../cluster/model/image-name.ts';
 import { cached } from './cache.ts';
 import { containerStore } from './container-store.ts';
 import { debianTree } from './debian-tree.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { decodeText } from '../core/text-file.ts';
-import type { Files } from '../playbook/files.ts';
+import type { Files } from '../core/project-files.ts';
 
 /** Reads files of the controller for the layers that load playbooks. A folder has no text. */
 export const localFiles: Files = {

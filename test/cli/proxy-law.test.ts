@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { exports } from '../../src/host/apply/script.ts';
 import { anyProxy, clusterEnvironment } from '../../src/host/proxy.ts';
-import { moduleGroups } from '../../src/modules/registry.ts';
-import { runCase } from '../../src/testing/case.ts';
-import { readCases } from '../../src/testing/read-cases.ts';
+import { moduleGroups } from '../../src/project/builtin-modules.ts';
+import { runCase } from '../../src/modules/testing/case.ts';
+import { readCases } from '../../src/modules/testing/read-cases.ts';
 import { setupHlb } from '../rig/hlb.ts';
 
 /** Nothing that hlb sends to a cluster goes through the proxy of a host. */

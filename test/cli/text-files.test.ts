@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sealVault } from '../../src/vault/cipher.ts';
+import { sealVault } from '../../src/language/vault/cipher.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
 
 const bom = '\uFEFF';

@@ -5,7 +5,7 @@ import { createServer as createSocket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { renderConfig } from '../../src/ha/config.ts';
+import { renderConfig } from '../../src/cluster/balancer/haproxy/config.ts';
 import { selfSigned } from '../rig/certificate.ts';
 import { until } from '../rig/cluster.ts';
 import { setupHlb } from '../rig/hlb.ts';

@@ -8,7 +8,7 @@ import { offerEdit, withoutHosts, withVersion } from '../../src/cli/verbs/invent
 import { workOf } from '../../src/cli/due/collect.ts';
 import { restorationOf } from '../../src/cli/verbs/run.ts';
 import { verbs } from '../../src/cli/verbs/table.ts';
-import { loadInventory } from '../../src/inventory/load.ts';
+import { loadInventory } from '../../src/project/inventory/load.ts';
 import { createSystem } from '../../src/system/system.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
 

@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { basename, dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { recordLabel, recordMark } from '../../src/cluster/kubelet/labels-and-taints.ts';
+import { recordLabel, recordMark } from '../../src/cluster/model/labels-and-taints.ts';
 import { exitCodes } from '../../src/core/exit-codes.ts';
 import { quote } from '../../src/host/quote.ts';
-import { cordonMark, NodeObject } from '../../src/cluster/kubelet/host/node-object.ts';
+import { cordonMark, NodeObject } from '../../src/cluster/objects/node-object.ts';
 import { labGone, noKubernetesReason } from '../rig/lab.ts';
 import { skipFor } from '../rig/selection.ts';
 import { type HandMade, madeByHand } from './by-hand/cluster.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { readEvents } from '../../src/runs/read-events.ts';
-import { createRunStore } from '../../src/runs/run-store.ts';
+import { readEvents } from '../../src/engine/runs/read-events.ts';
+import { createRunStore } from '../../src/engine/runs/run-store.ts';
 import { readLaws } from '../rig/laws.ts';
 import { projectFolder } from './operator.ts';
 

@@ -3,7 +3,7 @@ import { delimiter, join } from 'node:path';
 import { afterAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { defaultRelease } from '../../src/cluster/containerd/release.ts';
-import { isOlder, minorOf, versionOfNewClusters } from '../../src/cluster/upgrade/versions.ts';
+import { isOlder, minorOf, versionOfNewClusters } from '../../src/cluster/model/versions.ts';
 import { measure } from '../../src/lab/clients/cluster.ts';
 import { deployWorkload, namespace } from '../../src/lab/clients/workload.ts';
 import { versionIn } from '../../src/lab/kubernetes/given-folder.ts';

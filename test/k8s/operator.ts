@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import { withHome } from '../../src/core/with-home.ts';
-import { backupFolders } from '../../src/cluster/backup/places.ts';
+import { backupFolders } from '../../src/cluster/model/backup-places.ts';
 import type { LabIo } from '../../src/lab/options.ts';
 import { labFiles, labPlaces } from '../../src/lab/places.ts';
 import { bin, pathWithOnlySsh, type Ran } from '../rig/hlb.ts';

@@ -6,7 +6,7 @@ import type { Json, JsonObject } from '../../src/core/value.ts';
 import { system } from '../../src/host/ask.ts';
 import { factOf } from '../../src/host/facts.ts';
 import { systemFactNames } from '../../src/host/observe/system.ts';
-import { ungathered } from '../../src/playbook/check/facts.ts';
+import { ungathered } from '../../src/project/playbook/check/facts.ts';
 import { runCommand } from '../rig/ansible.ts';
 import { noAnsibleCoreReason } from '../rig/ansible-core.ts';
 import { observe } from '../rig/apply.ts';

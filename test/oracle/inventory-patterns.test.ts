@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { loadInventory } from '../../src/inventory/load.ts';
-import { orderHosts } from '../../src/inventory/order.ts';
-import { limitHosts, matchHosts } from '../../src/inventory/patterns.ts';
+import { loadInventory } from '../../src/project/inventory/load.ts';
+import { orderHosts } from '../../src/project/inventory/order.ts';
+import { limitHosts, matchHosts } from '../../src/project/inventory/patterns.ts';
 import { ansibleAnswers } from '../rig/recordings.ts';
 import { askAnsible } from './inventory-driver.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { isMapping } from '../../src/core/value.ts';
-import { compileTemplate } from '../../src/expr/compile.ts';
-import { evaluateTemplate } from '../../src/expr/evaluate.ts';
-import { repr } from '../../src/expr/runtime/text.ts';
-import { createScope } from '../../src/vars/scope.ts';
-import { variablesOfNode } from '../../src/vars/variables.ts';
-import { parseYaml } from '../../src/yaml/parse.ts';
-import { toValue } from '../../src/yaml/value.ts';
+import { compileTemplate } from '../../src/language/expr/compile.ts';
+import { evaluateTemplate } from '../../src/language/expr/evaluate.ts';
+import { repr } from '../../src/language/expr/runtime/text.ts';
+import { createScope } from '../../src/language/vars/scope.ts';
+import { variablesOfNode } from '../../src/language/vars/variables.ts';
+import { parseYaml } from '../../src/language/yaml/parse.ts';
+import { toValue } from '../../src/language/yaml/value.ts';
 import { ansibleVerdicts, type Case } from '../rig/oracle.ts';
 
 /** Variables that read variables, and what is asked of them. */

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { plainValue } from '../../src/vars/yaml11.ts';
+import { plainValue } from '../../src/language/vars/yaml11.ts';
 import { debianPython } from '../rig/python.ts';
 
 /** Plain scalars, a broken bar between them. What YAML 1.1 takes for a date stays a text in hlb, and is left out. */

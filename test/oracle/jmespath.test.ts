@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { attempt } from '../../src/python/error.ts';
-import { searchJmespath } from '../../src/python/jmespath/search.ts';
-import { loadJson } from '../../src/python/json-load.ts';
-import { dumpJson } from '../../src/python/json.ts';
+import { attempt } from '../../src/language/python/error.ts';
+import { searchJmespath } from '../../src/language/python/jmespath/search.ts';
+import { loadJson } from '../../src/language/python/json-load.ts';
+import { dumpJson } from '../../src/language/python/json.ts';
 import { debianPython } from '../rig/python.ts';
 
 /** The Python library that Ansible's `json_query` uses finds the same in the same data. */

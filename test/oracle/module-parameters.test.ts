@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { aliasesOf } from '../../src/module/arguments.ts';
-import type { Module } from '../../src/module/define.ts';
-import { parametersOf } from '../../src/module/params-schema.ts';
-import { refusedParameters } from '../../src/module/refused-parameters.ts';
-import { builtinModules } from '../../src/modules/registry.ts';
+import { aliasesOf } from '../../src/modules/contract/arguments.ts';
+import type { Module } from '../../src/modules/contract/define.ts';
+import { parametersOf } from '../../src/modules/contract/params-schema.ts';
+import { refusedParameters } from '../../src/modules/contract/refused-parameters.ts';
+import { builtinModules } from '../../src/project/builtin-modules.ts';
 import { runCommand } from '../rig/ansible.ts';
 import { ansibleAnswers } from '../rig/recordings.ts';
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../src/core/value.ts';
-import { pythonLiteral, tooDeep } from '../../src/python/literal.ts';
+import { pythonLiteral, tooDeep } from '../../src/language/python/literal.ts';
 import { debianPython } from '../rig/python.ts';
 
 /** One after the other, a broken bar between them. */

@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { compileRegex, regexOf, replacementOf } from '../../src/python/regex.ts';
+import { compileRegex, regexOf, replacementOf } from '../../src/language/python/regex.ts';
 import { needs } from '../rig/selection.ts';
 
 /** Python's own `re` on the same patterns and texts finds the same first match with the same groups. */

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { builtinModules } from '../../src/modules/registry.ts';
+import { builtinModules } from '../../src/project/builtin-modules.ts';
 import { debianPython } from '../rig/python.ts';
 import { fences, project } from '../unit/docs/pages.ts';
 

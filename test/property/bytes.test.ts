@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOf, textOf } from '../../src/core/bytes.ts';
-import { createOutput } from '../../src/transport/output.ts';
+import { createOutput } from '../../src/host/transport/output.ts';
 
 const text = fc.string({ unit: 'binary' });
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isJsonObject } from '../../src/core/value.ts';
-import { builtinModules } from '../../src/modules/registry.ts';
-import { readCases } from '../../src/testing/read-cases.ts';
+import { builtinModules } from '../../src/project/builtin-modules.ts';
+import { readCases } from '../../src/modules/testing/read-cases.ts';
 import { said } from '../unit/playbook/harness.ts';
 
 const golden = join(import.meta.dirname, '../golden/modules');

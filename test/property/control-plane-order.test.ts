@@ -1,6 +1,6 @@
 import { assert, property, shuffledSubarray } from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Component, components } from '../../src/cluster/kubeadm-config/files.ts';
+import { type Component, components } from '../../src/cluster/model/components.ts';
 import type { Change } from '../../src/host/change.ts';
 import { starting, stopping } from '../../src/cluster/control-plane/host/control-plane.ts';
 

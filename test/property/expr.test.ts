@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isList, isMapping, type Mapping, type Value } from '../../src/core/value.ts';
-import type { Outcome } from '../../src/expr/api.ts';
-import { compileExpression, compileTemplate } from '../../src/expr/compile.ts';
-import { evaluateExpression, evaluateTemplate } from '../../src/expr/evaluate.ts';
-import { repr } from '../../src/expr/runtime/text.ts';
-import { compareText } from '../../src/python/characters.ts';
+import type { Outcome } from '../../src/language/expr/api.ts';
+import { compileExpression, compileTemplate } from '../../src/language/expr/compile.ts';
+import { evaluateExpression, evaluateTemplate } from '../../src/language/expr/evaluate.ts';
+import { repr } from '../../src/language/expr/runtime/text.ts';
+import { compareText } from '../../src/language/python/characters.ts';
 import { environment, placeIn } from '../rig/expr-environment.ts';
 
 const none: Mapping = new Map();

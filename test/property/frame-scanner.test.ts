@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createFrameScanner } from '../../src/transport/frame-scanner.ts';
+import { createFrameScanner } from '../../src/host/transport/frame-scanner.ts';
 
 const marker = 'abcabd01';
 

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shippedFolder, shippedPlaybooks } from '../../src/cli/shipped-playbooks.ts';
-import { faults } from '../../src/cluster/judge/finding-codes.ts';
+import { faults } from '../../src/cluster/model/finding-codes.ts';
 import { blockingFaults, type Request, unfinished } from '../../src/cluster/operations/gate.ts';
-import { answered, unanswered } from '../../src/cluster/survey/state.ts';
+import { answered, unanswered } from '../../src/cluster/model/snapshot.ts';
 import { createModules } from '../../src/cli/input/modules.ts';
-import { createLoading } from '../../src/playbook/loading.ts';
-import { readPlaybook } from '../../src/playbook/read/playbook.ts';
+import { createLoading } from '../../src/project/playbook/loading.ts';
+import { readPlaybook } from '../../src/project/playbook/read/playbook.ts';
 import { localFiles } from '../../src/system/files.ts';
 import { type Case, down, having, judged } from '../unit/cluster/rules/judged.ts';
 import { certificates, etcd, fresh, lacking, nodes, withStranger } from '../unit/cluster/rules/states.ts';

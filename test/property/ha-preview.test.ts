@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defaultPlace } from '../../src/ha/balancer-place.ts';
-import type { Cluster } from '../../src/ha/cluster.ts';
-import type { ClusterView } from '../../src/ha/cluster-view.ts';
-import { marginOf, type NodeView } from '../../src/ha/margin.ts';
-import { simulate } from '../../src/ha/simulate.ts';
-import { quorumOf } from '../../src/ha/quorum.ts';
-import { mayLoad, transitionOf } from '../../src/ha/transition.ts';
+import { defaultPlace } from '../../src/cluster/model/balancer-place.ts';
+import type { Cluster } from '../../src/cluster/balancer/topology.ts';
+import type { ClusterView } from '../../src/cluster/guards/availability/cluster-view.ts';
+import { marginOf, type NodeView } from '../../src/cluster/guards/availability/margin.ts';
+import { simulate } from '../../src/cluster/guards/availability/simulate.ts';
+import { quorumOf } from '../../src/cluster/etcd/quorum.ts';
+import { mayLoad, transitionOf } from '../../src/cluster/guards/availability/transition.ts';
 
 /** Up to five API servers, three nodes with any lists of them, any health. */
 const servers = ['cp1', 'cp2', 'cp3', 'cp4', 'cp5'];

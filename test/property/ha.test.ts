@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { endpointText } from '../../src/core/address.ts';
-import { findApiBackend } from '../../src/ha/api-backend.ts';
-import { type BalancerConfig, configHash, renderConfig } from '../../src/ha/config.ts';
-import { marginOf } from '../../src/ha/margin.ts';
-import { listenersIn } from '../../src/ha/parse.ts';
-import { type Member, quorumOf, removalOf, spareMembers } from '../../src/ha/quorum.ts';
-import { transitionOf } from '../../src/ha/transition.ts';
+import { findApiBackend } from '../../src/cluster/balancer/haproxy/api-backend.ts';
+import { type BalancerConfig, configHash, renderConfig } from '../../src/cluster/balancer/haproxy/config.ts';
+import { marginOf } from '../../src/cluster/guards/availability/margin.ts';
+import { listenersIn } from '../../src/cluster/balancer/haproxy/parse.ts';
+import { type Member, quorumOf, removalOf, spareMembers } from '../../src/cluster/etcd/quorum.ts';
+import { transitionOf } from '../../src/cluster/guards/availability/transition.ts';
 
 const names = ['cp1', 'cp2', 'cp3', 'cp4', 'cp5'];
 const someOf = fc.subarray(names);

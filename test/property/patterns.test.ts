@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { addHost, addToGroup } from '../../src/inventory/change.ts';
-import { newDraft } from '../../src/inventory/draft.ts';
-import type { Inventory } from '../../src/inventory/model.ts';
-import { orderHosts } from '../../src/inventory/order.ts';
-import { limitHosts, matchHosts } from '../../src/inventory/patterns.ts';
-import { settle } from '../../src/inventory/settle.ts';
+import { addHost, addToGroup } from '../../src/project/inventory/change.ts';
+import { newDraft } from '../../src/project/inventory/draft.ts';
+import type { Inventory } from '../../src/project/inventory/model.ts';
+import { orderHosts } from '../../src/project/inventory/order.ts';
+import { limitHosts, matchHosts } from '../../src/project/inventory/patterns.ts';
+import { settle } from '../../src/project/inventory/settle.ts';
 
 const hostNames = ['a1', 'a2', 'a10', 'b1', 'b.example.org', '10.0.0.7'];
 const groupNames = ['web', 'web_old', 'db', 'eu', 'us'];

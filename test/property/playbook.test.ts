@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Diagnostic } from '../../src/core/diagnostic.ts';
-import { parseKeyValues } from '../../src/playbook/key-value.ts';
-import { keywords } from '../../src/playbook/keywords.ts';
-import { isSelected } from '../../src/playbook/select.ts';
-import type { Playbook } from '../../src/playbook/tree.ts';
-import { parseYaml } from '../../src/yaml/parse.ts';
+import { parseKeyValues } from '../../src/project/playbook/key-value.ts';
+import { keywords } from '../../src/project/playbook/keywords.ts';
+import { isSelected } from '../../src/project/playbook/select.ts';
+import type { Playbook } from '../../src/project/playbook/tree.ts';
+import { parseYaml } from '../../src/language/yaml/parse.ts';
 import { load, registry, tasksOf } from '../unit/playbook/harness.ts';
 import { gatherInventory } from '../unit/playbook/inventory.ts';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compileRegex, type Regex } from '../../src/python/regex.ts';
+import { compileRegex, type Regex } from '../../src/language/python/regex.ts';
 
 /** Patterns that mean the same in Python and in JavaScript: those differ where a repeated group matches nothing. */
 const atom = fc.constantFrom('a', 'b', 'c', '.', '[ab]', '[^a]', '\\d', '\\w', '\\s', 'x', '1');

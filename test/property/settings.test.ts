@@ -17,7 +17,8 @@ import {
   recordIn,
   recordText,
 } from '../../src/cluster/kubeadm-config/fields.ts';
-import { components, sectionOf } from '../../src/cluster/kubeadm-config/files.ts';
+import { components } from '../../src/cluster/model/components.ts';
+import { sectionOf } from '../../src/cluster/kubeadm-config/files.ts';
 import { withoutSecrets } from '../../src/cluster/kubeadm-config/secrets.ts';
 import type { Json } from '../../src/core/value.ts';
 import { type Described, modelOf } from '../unit/cluster/described.ts';

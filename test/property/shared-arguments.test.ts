@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Json } from '../../src/core/value.ts';
 import { createAnswers } from '../../src/engine/controller/ask.ts';
 import { evaluateArguments } from '../../src/engine/task/arguments.ts';
-import type { Task } from '../../src/playbook/tree.ts';
+import type { Task } from '../../src/project/playbook/tree.ts';
 import { environment } from '../rig/expr-environment.ts';
 import { task } from '../unit/playbook/harness.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Given, sharedByCalls } from '../../src/engine/task/shared-calls.ts';
-import type { Context } from '../../src/module/define.ts';
+import type { Context } from '../../src/modules/contract/define.ts';
 import { task } from '../unit/playbook/harness.ts';
 
 const command = task('- command: /bin/true');

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromData, isMapping, type Json, type JsonObject } from '../../src/core/value.ts';
-import type { Answer, Environment, Template } from '../../src/expr/api.ts';
-import { compileTemplate } from '../../src/expr/compile.ts';
-import { evaluateTemplate } from '../../src/expr/evaluate.ts';
-import { shared } from '../../src/vars/shared.ts';
+import type { Answer, Environment, Template } from '../../src/language/expr/api.ts';
+import { compileTemplate } from '../../src/language/expr/compile.ts';
+import { evaluateTemplate } from '../../src/language/expr/evaluate.ts';
+import { shared } from '../../src/language/vars/shared.ts';
 import { environment, placeIn } from '../rig/expr-environment.ts';
 
 function templateOf(text: string): Template {

@@ -4,7 +4,7 @@ import { fromData, jsonFields, toData, type Value } from '../../src/core/value.t
 import addHost from '../../src/modules/control/add_host.ts';
 import debug from '../../src/modules/control/debug.ts';
 import setFact from '../../src/modules/control/set_fact.ts';
-import { str } from '../../src/python/repr.ts';
+import { str } from '../../src/language/python/repr.ts';
 
 const scalar: fc.Arbitrary<Value> = fc.oneof(
   fc.constantFrom<Value>(null, true, false, 2, -0, 1e300, Number.NaN, 2n ** 64n, '', '2', '__proto__'),

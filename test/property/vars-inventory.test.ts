@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Json, toJson } from '../../src/core/value.ts';
-import { loadInventory } from '../../src/inventory/load.ts';
-import { hostJson, inventoryJson } from '../../src/inventory/print.ts';
-import { groupsOf } from '../../src/inventory/relations.ts';
-import { constantOf } from '../../src/vars/constant.ts';
-import type { Term } from '../../src/vars/term.ts';
+import { loadInventory } from '../../src/project/inventory/load.ts';
+import { hostJson, inventoryJson } from '../../src/project/inventory/print.ts';
+import { groupsOf } from '../../src/project/inventory/relations.ts';
+import { constantOf } from '../../src/language/vars/constant.ts';
+import type { Term } from '../../src/language/vars/term.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hlb-forms-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isList, isMapping, type Value } from '../../src/core/value.ts';
-import { createScope, type Scope } from '../../src/vars/scope.ts';
-import type { Variables } from '../../src/vars/term.ts';
-import { valueOf } from '../../src/vars/value-of.ts';
-import { variablesOfNode } from '../../src/vars/variables.ts';
-import { parseYaml } from '../../src/yaml/parse.ts';
+import { createScope, type Scope } from '../../src/language/vars/scope.ts';
+import type { Variables } from '../../src/language/vars/term.ts';
+import { valueOf } from '../../src/language/vars/value-of.ts';
+import { variablesOfNode } from '../../src/language/vars/variables.ts';
+import { parseYaml } from '../../src/language/yaml/parse.ts';
 
 const names = ['a', 'b', 'c', 'd', 'e'] as const;
 type Name = (typeof names)[number];

@@ -3,17 +3,17 @@ import { resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dueText } from '../../src/cli/due/text.ts';
-import { advised } from '../../src/cluster/judge/advised.ts';
-import { asTemplate, dataLines } from '../../src/cluster/settings/inventory-data.ts';
+import { advised } from '../../src/cluster/model/advised.ts';
+import { asTemplate, dataLines } from '../../src/cluster/model/settings/inventory-data.ts';
 import { linesThatKeep } from '../../src/cluster/kubeadm-config/describe.ts';
 import { painter } from '../../src/core/paint.ts';
 import { pathIn } from '../../src/core/path-in.ts';
 import { forTerminal, printableLine } from '../../src/core/printable.ts';
 import { toJson } from '../../src/core/value.ts';
 import { escaped } from '../../src/report/escaped.ts';
-import { constantOf } from '../../src/vars/constant.ts';
-import { termOf } from '../../src/vars/term-of.ts';
-import { parseYaml } from '../../src/yaml/parse.ts';
+import { constantOf } from '../../src/language/vars/constant.ts';
+import { termOf } from '../../src/language/vars/term-of.ts';
+import { parseYaml } from '../../src/language/yaml/parse.ts';
 import { modelOf } from '../unit/cluster/described.ts';
 
 const pieces = [

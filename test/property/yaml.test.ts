@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import type { YamlNode } from '../../src/yaml/node.ts';
-import { parseYaml } from '../../src/yaml/parse.ts';
-import { toValue } from '../../src/yaml/value.ts';
+import type { YamlNode } from '../../src/language/yaml/node.ts';
+import { parseYaml } from '../../src/language/yaml/parse.ts';
+import { toValue } from '../../src/language/yaml/value.ts';
 
 function scalarsIn(node: YamlNode): readonly (YamlNode & { readonly kind: 'scalar' })[] {
   if (node.kind === 'scalar') return [node];

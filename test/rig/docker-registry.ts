@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { stringify } from 'yaml';
-import { isInstalled } from '../../src/collect/tools.ts';
+import { isInstalled } from '../../src/cluster/collect/tools.ts';
 
 /** Why the tests of `hlb collect` cannot run here; undefined where they can. */
 export function noCollectorReason(more: readonly string[] = []): string | undefined {

@@ -1,8 +1,8 @@
 import type { Source } from '../../src/core/source.ts';
 import { isList, isMapping, type Mapping, type Value } from '../../src/core/value.ts';
-import type { Answer, Deferred, Environment, Place, Request } from '../../src/expr/api.ts';
-import { compileTemplate, hasTemplate } from '../../src/expr/compile.ts';
-import { evaluateTemplate, valueOf } from '../../src/expr/evaluate.ts';
+import type { Answer, Deferred, Environment, Place, Request } from '../../src/language/expr/api.ts';
+import { compileTemplate, hasTemplate } from '../../src/language/expr/compile.ts';
+import { evaluateTemplate, valueOf } from '../../src/language/expr/evaluate.ts';
 
 /** Places in a text that is its own source. */
 export function placeIn(text: string, path = 'text'): Place {

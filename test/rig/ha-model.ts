@@ -1,11 +1,11 @@
-import { marginOf, type NodeView } from '../../src/ha/margin.ts';
-import { type Member, quorumOf, removalOf } from '../../src/ha/quorum.ts';
-import { nodesToAsk } from '../../src/ha/scope.ts';
-import { type LoadStep, mayLoad, transitionOf, undoOf } from '../../src/ha/transition.ts';
+import { marginOf, type NodeView } from '../../src/cluster/guards/availability/margin.ts';
+import { type Member, quorumOf, removalOf } from '../../src/cluster/etcd/quorum.ts';
+import { nodesToAsk } from '../../src/cluster/guards/availability/scope.ts';
+import { type LoadStep, mayLoad, transitionOf, undoOf } from '../../src/cluster/guards/availability/transition.ts';
 
 /**
  * An exhaustive walk over what hlb, the API servers and the nodes can do while a list of control planes changes. Every
- * decision of hlb's is made by the functions of src/ha; the model holds only the world that they look at.
+ * decision of hlb's is made by the functions of src/cluster/guards; the model holds only the world that they look at.
  *
  * hlb looks and acts in one step: a death between its look and its act is not a step of its own. A reload with the same list
  * changes no list, so it is not a step here.

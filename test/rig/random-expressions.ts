@@ -1,7 +1,7 @@
 import type { Mapping } from '../../src/core/value.ts';
-import { filters } from '../../src/expr/filters/registry.ts';
-import type { Params } from '../../src/expr/runtime/value.ts';
-import { tests } from '../../src/expr/tests/registry.ts';
+import { filters } from '../../src/language/expr/filters/registry.ts';
+import type { Params } from '../../src/language/expr/runtime/value.ts';
+import { tests } from '../../src/language/expr/tests/registry.ts';
 import { chosen } from './mutation/text.ts';
 
 /** Variables of many kinds, as JSON so that `3.0` stays a float. */

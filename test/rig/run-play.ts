@@ -22,17 +22,17 @@ import { openFileJournal } from '../../src/engine/journal/file-journal.ts';
 import { createJournalKey } from '../../src/engine/journal/key.ts';
 import { type RunOutcome, run } from '../../src/engine/flow/run.ts';
 import type { RunOptions } from '../../src/engine/options.ts';
-import { builtinGuards } from '../../src/guards/registry.ts';
-import { loadInventory } from '../../src/inventory/load.ts';
-import { matchHosts } from '../../src/inventory/patterns.ts';
-import type { Module } from '../../src/module/define.ts';
-import { createGuardRegistry, type Guard } from '../../src/module/guard.ts';
-import { createRegistry } from '../../src/module/registry.ts';
-import { builtinModules } from '../../src/modules/registry.ts';
-import { loadPlaybooks } from '../../src/playbook/load.ts';
-import { loadRole, loadTasksFile } from '../../src/playbook/load-include.ts';
-import type { LoadOptions } from '../../src/playbook/loading.ts';
-import { createTransport } from '../../src/transport/transport.ts';
+import { builtinGuards } from '../../src/cluster/guards/registry.ts';
+import { loadInventory } from '../../src/project/inventory/load.ts';
+import { matchHosts } from '../../src/project/inventory/patterns.ts';
+import type { Module } from '../../src/modules/contract/define.ts';
+import { createGuardRegistry, type Guard } from '../../src/modules/contract/guard.ts';
+import { createRegistry } from '../../src/modules/contract/registry.ts';
+import { builtinModules } from '../../src/project/builtin-modules.ts';
+import { loadPlaybooks } from '../../src/project/playbook/load.ts';
+import { loadRole, loadTasksFile } from '../../src/project/playbook/load-include.ts';
+import type { LoadOptions } from '../../src/project/playbook/loading.ts';
+import { createTransport } from '../../src/host/transport/transport.ts';
 import { realClock } from './clock.ts';
 
 export interface PlayRun {

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { PassThrough, type Readable } from 'node:stream';
-import type { Pipe, PipeEnd } from '../../src/transport/pipe.ts';
+import type { Pipe, PipeEnd } from '../../src/host/transport/pipe.ts';
 import { isRoot } from './users.ts';
 
 export type ShellName = 'dash' | 'busybox' | 'bash';

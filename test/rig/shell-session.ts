@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ok } from '../../src/core/result.ts';
-import { createFramedShell } from '../../src/transport/framed-shell.ts';
-import { createSession, type OwnedSession } from '../../src/transport/session.ts';
+import { createFramedShell } from '../../src/host/transport/framed-shell.ts';
+import { createSession, type OwnedSession } from '../../src/host/transport/session.ts';
 import { realClock } from './clock.ts';
 import { type ShellName, spawnShell } from './shell-pipe.ts';
 

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import type { Become, Connection, Session, Step, StepResult, Target } from '../../src/host/session.ts';
-import type { TransportOptions } from '../../src/transport/options.ts';
-import { createTransport } from '../../src/transport/transport.ts';
+import type { TransportOptions } from '../../src/host/transport/options.ts';
+import { createTransport } from '../../src/host/transport/transport.ts';
 import { realClock } from './clock.ts';
 import { isRoot } from './users.ts';
 

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from 
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { sealVault } from '../../src/vault/cipher.ts';
+import { sealVault } from '../../src/language/vault/cipher.ts';
 import { lines, setupHlb } from '../rig/hlb.ts';
 import { skipFor } from '../rig/selection.ts';
 import { generateKey, noSshd, startSshd } from '../rig/sshd.ts';

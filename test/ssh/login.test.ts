@@ -5,7 +5,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Target } from '../../src/host/session.ts';
-import type { TransportOptions } from '../../src/transport/options.ts';
+import type { TransportOptions } from '../../src/host/transport/options.ts';
 import { startAgent } from '../rig/agent.ts';
 import { realClock } from '../rig/clock.ts';
 import { setupHlb } from '../rig/hlb.ts';

@@ -1,5 +1,5 @@
 import type { Command, Option } from 'commander';
-import type { Page, Part } from '../../src/reference/page.ts';
+import type { Page, Part } from '../../src/cli/reference/page.ts';
 
 /** An option that this many commands share is described once. */
 const commonFrom = 14;

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import type { CodeEntry } from '../../src/core/diagnostic.ts';
-import { schemaText } from '../../src/reference/schema/schemas.ts';
-import { schemaNames } from '../../src/reference/schema/names.ts';
+import { schemaText } from '../../src/cli/reference/schema/schemas.ts';
+import { schemaNames } from '../../src/cli/reference/schema/names.ts';
 import { commandsPage } from './commands-page.ts';
 import { manPage } from './man-page.ts';
-import type { Page, Part } from '../../src/reference/page.ts';
+import type { Page, Part } from '../../src/cli/reference/page.ts';
 import { referencePages } from './listings.ts';
 
 /** Returns the generated files of the repository by path, as `npm run docs` writes them. */

@@ -1,5 +1,5 @@
 import { limitInMebibytes, type limits, limitText } from '../../src/core/limits.ts';
-import type { Page } from '../../src/reference/page.ts';
+import type { Page } from '../../src/cli/reference/page.ts';
 
 type Name = keyof typeof limits;
 

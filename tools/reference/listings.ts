@@ -1,17 +1,17 @@
-import { allowableCodes, faults, risks } from '../../src/cluster/judge/finding-codes.ts';
+import { allowableCodes, faults, risks } from '../../src/cluster/model/finding-codes.ts';
 import { exitCodes } from '../../src/core/exit-codes.ts';
-import { filters } from '../../src/expr/filters/registry.ts';
-import { functions } from '../../src/expr/globals.ts';
-import { lookups } from '../../src/expr/lookups/registry.ts';
-import { tests } from '../../src/expr/tests/registry.ts';
-import { builtinGuards } from '../../src/guards/registry.ts';
-import { builtinModules, isPublic, moduleGroups } from '../../src/modules/registry.ts';
-import { keywords } from '../../src/playbook/keywords.ts';
+import { filters } from '../../src/language/expr/filters/registry.ts';
+import { functions } from '../../src/language/expr/globals.ts';
+import { lookups } from '../../src/language/expr/lookups/registry.ts';
+import { tests } from '../../src/language/expr/tests/registry.ts';
+import { builtinGuards } from '../../src/cluster/guards/registry.ts';
+import { builtinModules, isPublic, moduleGroups } from '../../src/project/builtin-modules.ts';
+import { keywords } from '../../src/project/playbook/keywords.ts';
 import type { CodeEntry } from '../../src/core/diagnostic.ts';
-import { guardPage, modulePage } from '../../src/reference/module-page.ts';
-import type { Page } from '../../src/reference/page.ts';
-import { type Described, definitionRow, keywordRow } from '../../src/reference/pages.ts';
-import { settingsPage } from '../../src/reference/settings-page.ts';
+import { guardPage, modulePage } from '../../src/cli/reference/module-page.ts';
+import type { Page } from '../../src/cli/reference/page.ts';
+import { type Described, definitionRow, keywordRow } from '../../src/cli/reference/pages.ts';
+import { settingsPage } from '../../src/cli/reference/settings-page.ts';
 import { limitsPage } from './limits-page.ts';
 
 /** Returns every page of the reference, by its path below docs/reference without the extension. */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { isOlder, minorOf, seriesOf, type UpstreamRelease } from '../../src/cluster/upgrade/versions.ts';
+import { isOlder, minorOf, seriesOf, type UpstreamRelease } from '../../src/cluster/model/versions.ts';
 
 /** The git directories of kubernetes/kubernetes, kubernetes/website and containerd/containerd. */
 export type Repositories = Readonly<Record<'kubernetes' | 'website' | 'containerd', string>>;

@@ -1,13 +1,13 @@
 import { type Draft, firstDraft, modelsOf, withEntries } from '../../cluster/adoption/draft.ts';
 import type { FoundCluster } from '../../cluster/adoption/found.ts';
 import type { Entry } from '../../cluster/kubeadm-config/fields.ts';
-import { MachineState } from '../../cluster/machine/state.ts';
+import { MachineState } from '../../cluster/model/machine/state.ts';
 import { findingTexts, judgeMachines } from '../../cluster/machine/rules/judge.ts';
 import { judgeRollout } from '../../cluster/operations/rollout.ts';
-import { type Answer, type Certificates, type ClusterState, unanswered } from '../../cluster/survey/state.ts';
-import { releases, versionIn } from '../../cluster/upgrade/versions.ts';
+import { type Answer, type Certificates, type ClusterState, unanswered } from '../../cluster/model/snapshot.ts';
+import { releases, versionIn } from '../../cluster/model/versions.ts';
 import type { JsonObject } from '../../core/value.ts';
-import { serversThrough } from '../../ha/used-endpoint.ts';
+import { serversThrough } from '../../cluster/balancer/used-endpoint.ts';
 import machineInfo from '../../cluster/machine/steps/machine_info.ts';
 import { requestedOf, requestedQuery } from '../../cluster/operations/steps/rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from '../../cluster/operations/steps/rollout_check/endpoint.ts';

@@ -12,14 +12,14 @@ import {
 import { namedPaths, type ReadFiles, withFiles, withKeys } from '../../cluster/adoption/named-files.ts';
 import { erasedByKubeadm, type Outcome, outcomeOf, storedOnly } from '../../cluster/adoption/outcome.ts';
 import { patchesOf } from '../../cluster/kubeadm-config/files.ts';
-import type { NodeModel } from '../../cluster/settings/model.ts';
+import type { NodeModel } from '../../cluster/model/settings/model.ts';
 import type { Compared } from '../../cluster/kubeadm-config/rules.ts';
 import { textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import { contentOf } from '../../host/content.ts';
-import * as ofStored from '../../cluster/kubeadm-config/steps/cluster_config.ts';
-import * as observed from '../../cluster/kubeadm-config/steps/kubeadm_config/observed.ts';
+import * as ofStored from '../../cluster/configuration/steps/cluster_config.ts';
+import * as observed from '../../cluster/configuration/steps/kubeadm_config/observed.ts';
 import { kubeadmVersion, type Sources, shippedPath } from '../../cluster/kubeadm-config/host/kubeadm-render.ts';
 import { ask, type Questions } from '../read-only/ask.ts';
 import { contents } from './installation.ts';

@@ -9,20 +9,31 @@ import { ConfigMap } from '../../cluster/kubeadm-config/stored.ts';
 import { hostOfEndpoint } from '../../core/address.ts';
 import { textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { etcdQuery } from '../../ha/etcd-status.ts';
-import { configName, podLayout, serviceLayout } from '../../ha/layout.ts';
-import { isPackagedBalancer, packagedQueries, packagedService } from '../../ha/packaged-service.ts';
-import { kubeVipAddresses } from '../../ha/used-endpoint.ts';
+import { etcdQuery } from '../../cluster/etcd/etcd-status.ts';
+import { configName, podLayout, serviceLayout } from '../../cluster/model/balancer-layout.ts';
+import {
+  isPackagedBalancer,
+  packagedQueries,
+  packagedService,
+} from '../../cluster/balancer/haproxy/packaged-service.ts';
+import { kubeVipAddresses } from '../../cluster/balancer/used-endpoint.ts';
 import { attempt, command, file, glob, swap } from '../../host/ask.ts';
-import type { Seen } from '../../module/define.ts';
-import { adminKubeconfig, kubeletConfig, kubeletKubeconfig, manifestsDirectory } from '../../module/kubernetes.ts';
-import { kubeletCommandLine } from '../../cluster/kubeadm-config/steps/kubeadm_config/observed.ts';
-import { clusterVersionQuery, etcdOf, systemObject } from '../../cluster/survey/host/cluster-state.ts';
+import type { Seen } from '../../modules/contract/define.ts';
+import {
+  adminKubeconfig,
+  kubeletConfig,
+  kubeletKubeconfig,
+  manifestsDirectory,
+} from '../../modules/contract/kubernetes.ts';
+import { kubeletCommandLine } from '../../cluster/kubelet/host/kubelet-process.ts';
+import { clusterVersionQuery } from '../../cluster/objects/cluster-version.ts';
+import { etcdOf } from '../../cluster/survey/host/cluster-state.ts';
+import { systemObject } from '../../cluster/objects/system-namespace.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../../cluster/network/host/host-addresses.ts';
-import { kubectlObject, kubectlQuery } from '../../modules/lib/kubectl.ts';
+import { kubectlObject, kubectlQuery } from '../../cluster/objects/kubectl.ts';
 import { nodeNameOf, nodeNameQueries } from '../../cluster/kubelet/host/node-name.ts';
 import type { Questions } from '../read-only/ask.ts';
-import { programVersions } from '../../cluster/survey/host/node-state.ts';
+import { programVersions } from '../../cluster/upgrade/host/versions.ts';
 
 // The questions of "hlb adopt" that need no inventory.
 

@@ -2,9 +2,9 @@ import { isIP } from 'node:net';
 import { addressesOf, type ApiNode } from '../../cluster/adoption/found.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { connectionVariables } from '../../engine/connection/connection-variables.ts';
-import type { Inventory } from '../../inventory/model.ts';
-import { hostJson } from '../../inventory/print.ts';
-import { parseJump } from '../../transport/jump.ts';
+import type { Inventory } from '../../project/inventory/model.ts';
+import { hostJson } from '../../project/inventory/print.ts';
+import { parseJump } from '../../host/transport/jump.ts';
 import type { AdoptOptions } from './options.ts';
 
 // A login is the SSH variables of a host, as the inventory will have them.

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Document, isMap, Scalar } from 'yaml';
 import { type Draft, valuesOf } from '../../cluster/adoption/draft.ts';
-import { asData, yamlText } from '../../cluster/settings/inventory-data.ts';
+import { asData, yamlText } from '../../cluster/model/settings/inventory-data.ts';
 import { withoutSecrets } from '../../cluster/kubeadm-config/secrets.ts';
-import type { ClusterModel } from '../../cluster/settings/model.ts';
-import { settings } from '../../cluster/settings/all.ts';
+import type { ClusterModel } from '../../cluster/model/settings/model.ts';
+import { settings } from '../../cluster/model/settings/all.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
-import { objectAt } from '../../modules/lib/kube-objects.ts';
+import { objectAt } from '../../cluster/objects/kube-objects.ts';
 
 export interface NewInventory {
   readonly draft: Draft;

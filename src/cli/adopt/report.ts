@@ -11,10 +11,10 @@ import {
 } from '../../cluster/adoption/found.ts';
 import { unequalControlPlanes } from '../../cluster/adoption/unequal.ts';
 import { rivalManifests, rivalsText } from '../../cluster/control-plane/rules.ts';
-import { releaseOf, sameVersion, versionIn } from '../../cluster/upgrade/versions.ts';
+import { releaseOf, sameVersion, versionIn } from '../../cluster/model/versions.ts';
 import { addTo } from '../../core/lists-by-key.ts';
-import { isMemberAt } from '../../ha/etcd-status.ts';
-import { majorityOf } from '../../ha/quorum.ts';
+import { isMemberAt } from '../../cluster/etcd/etcd-status.ts';
+import { majorityOf } from '../../cluster/etcd/quorum.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
 import type { Health } from './health.ts';
 import type { Imported } from './import.ts';

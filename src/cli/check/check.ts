@@ -1,6 +1,6 @@
 import { hasErrors } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { loadPlaybooks } from '../../playbook/load.ts';
+import { loadPlaybooks } from '../../project/playbook/load.ts';
 import { counted } from '../../report/counted.ts';
 import { writeDiagnostics } from '../diagnostics.ts';
 import { type Input, loadInput } from '../input/load.ts';

@@ -1,6 +1,6 @@
 import { placeJson } from '../../core/place-json.ts';
-import { type Counted, countReasons } from '../../playbook/survey/reason.ts';
-import type { Survey } from '../../playbook/survey/survey.ts';
+import { type Counted, countReasons } from '../../project/playbook/survey/reason.ts';
+import type { Survey } from '../../project/playbook/survey/survey.ts';
 
 /** Formats a survey as JSON: each part with its verdict and reasons, then all reasons with their places. */
 export function surveyJson({ units, beside }: Survey): string {

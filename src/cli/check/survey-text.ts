@@ -1,7 +1,7 @@
 import { placeText } from '../../core/source.ts';
-import { type Counted, countReasons, isUnsupported, type ReasonKind } from '../../playbook/survey/reason.ts';
-import type { Survey } from '../../playbook/survey/survey.ts';
-import type { Unit } from '../../playbook/survey/unit.ts';
+import { type Counted, countReasons, isUnsupported, type ReasonKind } from '../../project/playbook/survey/reason.ts';
+import type { Survey } from '../../project/playbook/survey/survey.ts';
+import type { Unit } from '../../project/playbook/survey/unit.ts';
 import { counted } from '../../report/counted.ts';
 
 const titles: Readonly<Record<Unit['kind'], string>> = {

@@ -2,7 +2,7 @@ import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'no
 import { basename, join } from 'node:path';
 import { tried } from '../../core/result.ts';
 import { decodeText } from '../../core/text-file.ts';
-import type { Files } from '../../playbook/files.ts';
+import type { Files } from '../../core/project-files.ts';
 import { localFiles } from '../../system/files.ts';
 
 /** Folders of other tools, which are not searched. */

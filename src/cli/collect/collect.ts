@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseTarget, targetOf, type TargetSystem } from '../../cluster/offline/system.ts';
-import { collect } from '../../collect/collect.ts';
-import { obstacles, type Target } from '../../collect/job.ts';
-import { problem } from '../../collect/problem.ts';
+import { collect } from '../../cluster/collect/collect.ts';
+import { obstacles, type Target } from '../../cluster/collect/job.ts';
+import { problem } from '../../cluster/collect/problem.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { observe } from '../../engine/task/observe.ts';
-import { seenIn } from '../../module/seen.ts';
+import { seenIn } from '../../modules/contract/seen.ts';
 import { facts as systemQuery, identityOf } from '../../cluster/machine/steps/machine_info/system.ts';
 import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { isImageName } from '../../cluster/containerd/image-name.ts';
+import { isImageName } from '../../cluster/model/image-name.ts';
 import type { System } from '../../system/system.ts';
 import type { CollectOptions } from '../collect/collect.ts';
 import { addInputOptions, addOutputOptions, collect, collectList, type End } from '../option-values.ts';

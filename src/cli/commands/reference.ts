@@ -1,6 +1,6 @@
 import { Argument, type Command } from 'commander';
 import { exitCodes } from '../../core/exit-codes.ts';
-import { schemaNames } from '../../reference/schema/names.ts';
+import { schemaNames } from '../reference/schema/names.ts';
 import type { System } from '../../system/system.ts';
 import type { End } from '../option-values.ts';
 
@@ -53,7 +53,7 @@ export function addSchema(program: Command, system: System, end: End): void {
     .addArgument(new Argument('[kind]', 'the kind of file').choices(schemaNames).default('playbook'))
     .description('print the JSON Schema of a kind of file, for editors')
     .action(async (kind: (typeof schemaNames)[number]) => {
-      const { schemaText } = await import('../../reference/schema/schemas.ts');
+      const { schemaText } = await import('../reference/schema/schemas.ts');
       system.out.write(schemaText(kind));
       end(exitCodes.ok);
     });

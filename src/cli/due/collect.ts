@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { Finding } from '../../cluster/judge/finding.ts';
-import { inOrderOfWork } from '../../cluster/judge/order.ts';
-import { dataLines } from '../../cluster/settings/inventory-data.ts';
+import { Finding } from '../../cluster/model/finding.ts';
+import { inOrderOfWork } from '../../cluster/rules/order.ts';
+import { dataLines } from '../../cluster/model/settings/inventory-data.ts';
 import type { Event } from '../../core/events.ts';
 import { getOrAdd } from '../../core/memo.ts';
 import type { JsonObject } from '../../core/value.ts';

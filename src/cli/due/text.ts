@@ -2,7 +2,7 @@ import { addTo } from '../../core/lists-by-key.ts';
 import type { Paint } from '../../core/paint.ts';
 import { printable, printableLine } from '../../core/printable.ts';
 import { wrapped } from '../../core/wrapped.ts';
-import { shellQuote } from '../../python/shell-quote.ts';
+import { shellQuote } from '../../language/python/shell-quote.ts';
 import { counted, inOrder, someNames } from '../../report/counted.ts';
 import { variableText } from '../input/extra-vars.ts';
 import { nextCommand, optionsForOperation } from '../play/next-command.ts';

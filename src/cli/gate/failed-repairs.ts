@@ -1,12 +1,12 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import type { Finding } from '../../cluster/judge/finding.ts';
+import type { Finding } from '../../cluster/model/finding.ts';
 import { documentIn } from '../../cluster/kubeadm-config/fields.ts';
-import type { ClusterModel } from '../../cluster/settings/model.ts';
+import type { ClusterModel } from '../../cluster/model/settings/model.ts';
 import { tried } from '../../core/result.ts';
 import { hashOf } from '../../host/content.ts';
-import { stateDirectory } from '../../runs/run-store.ts';
+import { stateDirectory } from '../../engine/runs/run-store.ts';
 import { localFiles } from '../../system/files.ts';
 import type { System } from '../../system/system.ts';
 

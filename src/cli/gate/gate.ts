@@ -1,4 +1,4 @@
-import { allowableCodes, traitsOf } from '../../cluster/judge/finding-codes.ts';
+import { allowableCodes, traitsOf } from '../../cluster/model/finding-codes.ts';
 import {
   blockingFaults,
   covers,
@@ -8,23 +8,23 @@ import {
   unfinished,
   unmetNeed,
 } from '../../cluster/operations/gate.ts';
-import type { ClusterModel } from '../../cluster/settings/model.ts';
-import type { Finding } from '../../cluster/judge/finding.ts';
+import type { ClusterModel } from '../../cluster/model/settings/model.ts';
+import type { Finding } from '../../cluster/model/finding.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Paint } from '../../core/paint.ts';
 import { someOf } from '../../core/some-of.ts';
-import { advised } from '../../cluster/judge/advised.ts';
+import { advised } from '../../cluster/model/advised.ts';
 import { findingTexts } from '../../cluster/machine/rules/judge.ts';
-import type { Judged } from '../../cluster/judge/plan.ts';
+import type { Judged } from '../../cluster/rules/judge.ts';
 import { fromData } from '../../core/value.ts';
 import { lockCluster } from '../../engine/connection/lock-cluster.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { isOut } from '../../engine/host-state.ts';
 import type { Gate } from '../../engine/flow/run.ts';
-import type { Play } from '../../playbook/tree.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import { counted } from '../../report/counted.ts';
 import type { Ask } from '../../system/prompt.ts';
-import { constantOf } from '../../vars/constant.ts';
+import { constantOf } from '../../language/vars/constant.ts';
 import { workOf } from '../due/collect.ts';
 import { itemLines } from '../due/text.ts';
 import type { DescribedHost } from '../read-only/described-hosts.ts';

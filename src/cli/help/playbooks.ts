@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { playbookOrder } from '../../cluster/judge/order.ts';
+import { playbookOrder } from '../../cluster/rules/order.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { closestFile } from '../../core/suggest.ts';
-import type { Page, Part } from '../../reference/page.ts';
+import type { Page, Part } from '../reference/page.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { partsOfShipped, type ShippedPlaybook, shippedFolder, shippedPlaybooks } from '../shipped-playbooks.ts';

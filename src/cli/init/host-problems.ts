@@ -1,8 +1,8 @@
-import { validName } from '../../cluster/kubelet/rules.ts';
-import { expectedAddress, expectedNodeName, isAddress } from '../../cluster/settings/types.ts';
+import { validName } from '../../cluster/membership/node-names.ts';
+import { expectedAddress, expectedNodeName, isAddress } from '../../cluster/model/settings/types.ts';
 import { sameAddress } from '../../core/address.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
-import type { NewHost } from '../../inventory/new-inventory.ts';
+import type { NewHost } from '../../project/inventory/new-inventory.ts';
 import { problem } from '../problem.ts';
 
 /** Finds what `hlb check` would refuse in the hosts of a new project, and hosts that its inventory would lose. */

@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { NewHost } from '../../inventory/new-inventory.ts';
+import type { NewHost } from '../../project/inventory/new-inventory.ts';
 
 /** Parses `cp1=192.0.2.11, cp2` into hosts. Returns the first word that is not a host name. */
 export function readHosts(text: string): readonly NewHost[] | string {

@@ -1,10 +1,10 @@
 import { passwordsIn } from '../../cluster/containerd/registries.ts';
 import { toJson } from '../../core/value.ts';
 import { type ConnectionVariable, connectionVariables } from '../../engine/connection/connection-variables.ts';
-import type { Inventory } from '../../inventory/model.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import { constantOf } from '../../vars/constant.ts';
-import type { Variables } from '../../vars/term.ts';
+import type { Inventory } from '../../project/inventory/model.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import { constantOf } from '../../language/vars/constant.ts';
+import type { Variables } from '../../language/vars/term.ts';
 
 /** The connection variables that hold a password or a passphrase. */
 export const secretVariables: readonly string[] = Object.values<ConnectionVariable>(connectionVariables).flatMap(

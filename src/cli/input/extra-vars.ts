@@ -2,12 +2,12 @@ import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Source } from '../../core/source.ts';
 import { readingText } from '../../core/text-file.ts';
 import type { Json } from '../../core/value.ts';
-import { meantPath } from '../../inventory/text.ts';
-import { parseKeyValues } from '../../playbook/key-value.ts';
-import type { Variables } from '../../vars/term.ts';
-import { type CompiledVariables, joinVariables, variablesOf, variablesOfNode } from '../../vars/variables.ts';
-import type { YamlScalar } from '../../yaml/node.ts';
-import { parseYaml } from '../../yaml/parse.ts';
+import { meantPath } from '../../project/inventory/text.ts';
+import { parseKeyValues } from '../../project/playbook/key-value.ts';
+import type { Variables } from '../../language/vars/term.ts';
+import { type CompiledVariables, joinVariables, variablesOf, variablesOfNode } from '../../language/vars/variables.ts';
+import type { YamlScalar } from '../../language/yaml/node.ts';
+import { parseYaml } from '../../language/yaml/parse.ts';
 import { problem } from '../problem.ts';
 
 /**

@@ -1,7 +1,7 @@
-import type { Module } from '../../module/define.ts';
-import { type Bridge, createRegistry } from '../../module/registry.ts';
-import { builtinModules } from '../../modules/registry.ts';
-import type { Modules } from '../../playbook/loading.ts';
+import type { Module } from '../../modules/contract/define.ts';
+import { type Bridge, createRegistry } from '../../modules/contract/registry.ts';
+import { builtinModules } from '../../project/builtin-modules.ts';
+import type { Modules } from '../../project/playbook/loading.ts';
 import { collectionsPaths, pluginPaths, type RolesPlace } from './roles-paths.ts';
 
 /** Creates the registry of the modules that a playbook can use: built-in ones and its own. */
@@ -15,7 +15,7 @@ export async function openBridge(
   place: RolesPlace,
   collections: readonly string[] = [],
 ): Promise<Bridge> {
-  const { createBridge } = await import('../../bridge/bridge.ts');
+  const { createBridge } = await import('../../project/bridge/bridge.ts');
   const configured = {
     collections: [...collectionsPaths(place), ...collections],
     library: pluginPaths(place, 'modules', 'library'),

@@ -1,6 +1,6 @@
-import type { Operation } from '../../cluster/operations/operation.ts';
+import type { Operation } from '../../cluster/model/operation.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
-import { hostsOf } from '../../inventory/relations.ts';
+import { hostsOf } from '../../project/inventory/relations.ts';
 import type { Input } from './load.ts';
 
 /** Checks the text of `--limit` against what each operation declares. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { tried } from '../../core/result.ts';
-import { kindOf } from '../../inventory/text.ts';
+import { kindOf } from '../../project/inventory/text.ts';
 import { projectFile } from '../settings/project-file.ts';
 
 /** Ends the search if the project turns out to be a home folder or the whole disk. */

@@ -1,7 +1,7 @@
 import { dirname, join, normalize } from 'node:path';
 import { withHome } from '../../core/with-home.ts';
-import type { Files } from '../../playbook/files.ts';
-import { readIni } from '../../python/ini.ts';
+import type { Files } from '../../core/project-files.ts';
+import { readIni } from '../../language/python/ini.ts';
 
 /** The input of the search for roles and collections. */
 export interface RolesPlace {

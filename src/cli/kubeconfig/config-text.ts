@@ -2,7 +2,7 @@ import { type Document, isMap, isSeq, parseDocument, stringify } from 'yaml';
 import { z } from 'zod';
 import { valueIn } from '../../cluster/kubeadm-config/fields.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { certificateFingerprints } from '../../ha/certificate.ts';
+import { certificateFingerprints } from '../../cluster/model/certificate.ts';
 import type { Credentials, Server } from './server.ts';
 
 /** One context with its cluster and its user. All three have the same name. */

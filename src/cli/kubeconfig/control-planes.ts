@@ -5,8 +5,8 @@ import { err, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
-import { kubectlWords } from '../../modules/lib/kubectl.ts';
-import type { Play } from '../../playbook/tree.ts';
+import { kubectlWords } from '../../cluster/objects/kubectl.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import { describedHosts, describingPlay } from '../read-only/described-hosts.ts';
 
 /** Returns the first success without waiting for the other attempts, or all errors in the order of the attempts. */

@@ -5,7 +5,7 @@ import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import { decodeText } from '../../core/text-file.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
-import { replaceFile } from '../../vault/replace-file.ts';
+import { replaceFile } from '../../language/vault/replace-file.ts';
 import {
   clusterId,
   type Config,

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { userName } from '../../runs/process.ts';
+import { userName } from '../../engine/runs/process.ts';
 import type { System } from '../../system/system.ts';
 import { loadInput } from '../input/load.ts';
 import { problem } from '../problem.ts';

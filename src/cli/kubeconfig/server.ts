@@ -5,8 +5,8 @@ import { pipeline } from 'node:stream/promises';
 import { hostOf } from '../../core/address.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { Shell } from '../../engine/connection/shell.ts';
-import { ofThisCluster } from '../../ha/certificate.ts';
-import { isLocalhost } from '../../inventory/address.ts';
+import { ofThisCluster } from '../../cluster/model/certificate.ts';
+import { isLocalhost } from '../../project/inventory/address.ts';
 import { firstOk } from './control-planes.ts';
 
 /** The API as this machine reaches it. */

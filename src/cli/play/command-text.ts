@@ -1,11 +1,11 @@
 import { Command, type Option } from 'commander';
-import { settings } from '../../cluster/settings/all.ts';
+import { settings } from '../../cluster/model/settings/all.ts';
 import { toJson } from '../../core/value.ts';
-import { shellQuote } from '../../python/shell-quote.ts';
+import { shellQuote } from '../../language/python/shell-quote.ts';
 import { addAllowOption, addInputOptions, type InputOptions } from '../option-values.ts';
 import { addReachOptions } from '../reach-options.ts';
 import type { CommandText } from '../../report/recap-text.ts';
-import { constantOf } from '../../vars/constant.ts';
+import { constantOf } from '../../language/vars/constant.ts';
 import { readExtraVars, variableText } from '../input/extra-vars.ts';
 
 type Hides = (text: string) => boolean;

@@ -11,7 +11,7 @@ import type { Input } from '../input/load.ts';
 import { createAsk } from '../../system/prompt.ts';
 import { beginRun } from '../runs/begin-run.ts';
 import { endingPlays } from '../runs/ending-plays.ts';
-import { ownName } from '../../runs/process.ts';
+import { ownName } from '../../engine/runs/process.ts';
 import type { System } from '../../system/system.ts';
 import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { type Conclusion, createGate } from '../gate/gate.ts';

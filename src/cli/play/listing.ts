@@ -1,8 +1,8 @@
 import { isList } from '../../core/value.ts';
-import { matchHosts } from '../../inventory/patterns.ts';
-import { listTasks } from '../../playbook/select.ts';
-import type { Play } from '../../playbook/tree.ts';
-import { constantOf } from '../../vars/constant.ts';
+import { matchHosts } from '../../project/inventory/patterns.ts';
+import { listTasks } from '../../project/playbook/select.ts';
+import type { Play } from '../../project/playbook/tree.ts';
+import { constantOf } from '../../language/vars/constant.ts';
 import type { Input } from '../input/load.ts';
 import type { PlayOptions } from './options.ts';
 

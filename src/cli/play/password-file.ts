@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync }
 import { dirname } from 'node:path';
 import { decodeText } from '../../core/text-file.ts';
 import type { KeptPassword, PasswordRequest } from '../../engine/options.ts';
-import { replaceFile } from '../../vault/replace-file.ts';
+import { replaceFile } from '../../language/vault/replace-file.ts';
 
 const saltCharacters = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 

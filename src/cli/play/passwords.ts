@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { Redactor } from '../../core/redact.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import { meantPath } from '../../inventory/text.ts';
+import { meantPath } from '../../project/inventory/text.ts';
 import { localFiles } from '../../system/files.ts';
 import { problem } from '../problem.ts';
 import type { Ask } from '../../system/prompt.ts';

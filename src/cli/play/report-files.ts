@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import type { Event } from '../../core/events.ts';
 import { messageOf } from '../../core/result.ts';
-import { kindOf } from '../../inventory/text.ts';
+import { kindOf } from '../../project/inventory/text.ts';
 import { createPage } from '../../report/html/page.ts';
 import { createJunit } from '../../report/junit.ts';
 import { problem } from '../problem.ts';

@@ -4,9 +4,9 @@ import type { Shell } from '../../engine/connection/shell.ts';
 import { observeStage } from '../../engine/task/observe.ts';
 import type { Observation } from '../../host/observation.ts';
 import { clusterEnvironment } from '../../host/proxy.ts';
-import type { Module, Seen } from '../../module/define.ts';
-import { plan } from '../../module/plan.ts';
-import { seenIn } from '../../module/seen.ts';
+import type { Module, Seen } from '../../modules/contract/define.ts';
+import { plan } from '../../modules/contract/plan.ts';
+import { seenIn } from '../../modules/contract/seen.ts';
 
 /** Questions to a host, and what their answers mean. `observe` is called again while it names new ones. */
 export interface Questions<T> {

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../../cluster/settings/model.ts';
-import { clusterGroups } from '../../cluster/settings/topology.ts';
+import { ClusterModel, NodeModel } from '../../cluster/model/settings/model.ts';
+import { clusterGroups } from '../../cluster/model/settings/topology.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { type Json, toJson } from '../../core/value.ts';
 import { hostShell } from '../../engine/connection/open-shell.ts';
@@ -11,8 +11,8 @@ import { settle } from '../../engine/controller/ask.ts';
 import type { Controller } from '../../engine/options.ts';
 import { openPlay } from '../../engine/play/open-play.ts';
 import { scopeOfPlay } from '../../engine/variables/variables.ts';
-import type { Play } from '../../playbook/tree.ts';
-import { valueOf } from '../../vars/value-of.ts';
+import type { Play } from '../../project/playbook/tree.ts';
+import { valueOf } from '../../language/vars/value-of.ts';
 
 /** A host of the cluster with its settings. Its shell connects when it is first used. */
 export interface DescribedHost {

@@ -1,4 +1,4 @@
-import { loadPlaybooks } from '../../playbook/load.ts';
+import { loadPlaybooks } from '../../project/playbook/load.ts';
 import type { Input } from '../input/load.ts';
 
 /**

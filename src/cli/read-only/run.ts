@@ -1,4 +1,4 @@
-import type { Judged } from '../../cluster/judge/plan.ts';
+import type { Judged } from '../../cluster/rules/judge.ts';
 import { type Diagnostic, hasErrors } from '../../core/diagnostic.ts';
 import type { Event } from '../../core/events.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
@@ -11,7 +11,7 @@ import { createRunContext } from '../../engine/flow/run-context.ts';
 import type { Gate } from '../../engine/flow/run.ts';
 import { noJournal } from '../../engine/journal/journal.ts';
 import type { RunOptions } from '../../engine/options.ts';
-import { shellQuote } from '../../python/shell-quote.ts';
+import { shellQuote } from '../../language/python/shell-quote.ts';
 import { failureText } from '../../report/failure-text.ts';
 import { warningWord } from '../../report/warning-text.ts';
 import { createAsk } from '../../system/prompt.ts';

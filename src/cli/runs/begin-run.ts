@@ -13,12 +13,12 @@ import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { changingHosts, type Earlier, earlierOf, lastRun, nothing, obsoleteRuns, workOf } from './earlier.ts';
-import { type EventLog, openEventLog } from '../../runs/event-log.ts';
+import { type EventLog, openEventLog } from '../../engine/runs/event-log.ts';
 import { inputDigests } from './inputs.ts';
-import { thisProcess } from '../../runs/process.ts';
+import { thisProcess } from '../../engine/runs/process.ts';
 import { continueRun, problemsOf, runToResume } from './resume.ts';
-import { createRunStore, type RunStore, stateDirectory } from '../../runs/run-store.ts';
-import { journalSecret } from '../../runs/secret.ts';
+import { createRunStore, type RunStore, stateDirectory } from '../../engine/runs/run-store.ts';
+import { journalSecret } from '../../engine/runs/secret.ts';
 
 export interface RunBeginning {
   readonly runId: string;

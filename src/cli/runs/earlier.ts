@@ -4,14 +4,14 @@ import { exitCodes } from '../../core/exit-codes.ts';
 import { interimsText } from '../../engine/flow/end-interims.ts';
 import type { Progress } from '../../engine/journal/progress.ts';
 import type { InterimState, PendingHandler, RunRecord } from '../../engine/journal/record.ts';
-import type { Playbook } from '../../playbook/tree.ts';
+import type { Playbook } from '../../project/playbook/tree.ts';
 import { counted } from '../../report/counted.ts';
 import { elapsedText } from '../../report/duration.ts';
 import { inventorySources } from '../input/load.ts';
 import type { InventoryInput } from '../option-values.ts';
 import type { System } from '../../system/system.ts';
-import { isAlive } from '../../runs/process.ts';
-import type { RunStore, RunSummary } from '../../runs/run-store.ts';
+import { isAlive } from '../../engine/runs/process.ts';
+import type { RunStore, RunSummary } from '../../engine/runs/run-store.ts';
 
 /** The state that previous runs of the same playbooks and inventory left. */
 export interface Earlier {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { InterimState } from '../../engine/journal/record.ts';
-import type { Play } from '../../playbook/tree.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import type { Input } from '../input/load.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 

@@ -1,13 +1,13 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import type { Playbook } from '../../playbook/tree.ts';
+import type { Playbook } from '../../project/playbook/tree.ts';
 import type { InventoryInput } from '../option-values.ts';
 import type { PlayOptions } from '../play/options.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { lastRun, workOf } from './earlier.ts';
-import { createRunStore, stateDirectory } from '../../runs/run-store.ts';
+import { createRunStore, stateDirectory } from '../../engine/runs/run-store.ts';
 
 const word = '@failed';
 

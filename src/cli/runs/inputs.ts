@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Inventory } from '../../inventory/model.ts';
+import type { Inventory } from '../../project/inventory/model.ts';
 import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 

@@ -4,14 +4,14 @@ import { hostShell } from '../../engine/connection/open-shell.ts';
 import { openPlay } from '../../engine/play/open-play.ts';
 import { breakLock, type LockAnswer, lockAnswer, readLock } from '../../host/lock.ts';
 import type { Step } from '../../host/session.ts';
-import { limitHosts } from '../../inventory/patterns.ts';
+import { limitHosts } from '../../project/inventory/patterns.ts';
 import { loadInput } from '../input/load.ts';
 import type { InputOptions, OutputOptions } from '../option-values.ts';
 import type { ReachOptions } from '../reach-options.ts';
 import { describingPlay } from '../read-only/described-hosts.ts';
 import { withOwnPlay } from '../read-only/own-play.ts';
 import { readOnlyRun } from '../read-only/run.ts';
-import { ownName } from '../../runs/process.ts';
+import { ownName } from '../../engine/runs/process.ts';
 import type { System } from '../../system/system.ts';
 
 export interface LockOptions extends InputOptions, OutputOptions, ReachOptions {

@@ -5,13 +5,13 @@ import { createEarlierResults, type EarlierResults } from '../../engine/journal/
 import type { JournalKey } from '../../engine/journal/journal.ts';
 import type { InterruptedCall, Progress } from '../../engine/journal/progress.ts';
 import type { JournalRecord } from '../../engine/journal/record.ts';
-import { entryName, leaves } from '../../playbook/select.ts';
-import type { Playbook } from '../../playbook/tree.ts';
+import { entryName, leaves } from '../../project/playbook/select.ts';
+import type { Playbook } from '../../project/playbook/tree.ts';
 import { inOrder, someNames } from '../../report/counted.ts';
 import { problem } from '../problem.ts';
 import { changedInputs } from './inputs.ts';
-import { isAlive } from '../../runs/process.ts';
-import type { RunStore, RunSummary } from '../../runs/run-store.ts';
+import { isAlive } from '../../engine/runs/process.ts';
+import type { RunStore, RunSummary } from '../../engine/runs/run-store.ts';
 
 /** Finds the run that `--resume` continues. The error says why there is none. */
 export function runToResume(store: RunStore, last: RunSummary | undefined): Result<Progress, Diagnostic> {

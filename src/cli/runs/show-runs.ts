@@ -7,13 +7,13 @@ import type { InterruptedCall, Progress } from '../../engine/journal/progress.ts
 import { counted } from '../../report/counted.ts';
 import { durationText } from '../../report/duration.ts';
 import { createPage, type OpenRun, type Page } from '../../report/html/page.ts';
-import { readEvents } from '../../runs/read-events.ts';
-import { createRunStore, type RunStore, type RunSummary, stateDirectory } from '../../runs/run-store.ts';
+import { readEvents } from '../../engine/runs/read-events.ts';
+import { createRunStore, type RunStore, type RunSummary, stateDirectory } from '../../engine/runs/run-store.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
 import { handlersText } from './earlier.ts';
-import { isAlive } from '../../runs/process.ts';
+import { isAlive } from '../../engine/runs/process.ts';
 
 /** Opens the journals of the user's runs, for the commands of `hlb runs`. */
 function knownRuns(system: System): RunStore {

@@ -2,9 +2,9 @@ import { dirname, join } from 'node:path';
 import { type Diagnostic, strictly } from '../../core/diagnostic.ts';
 import type { Location, Source } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
-import { truthOf } from '../../python/truth.ts';
-import type { YamlNode } from '../../yaml/node.ts';
-import { parseYaml } from '../../yaml/parse.ts';
+import { truthOf } from '../../language/python/truth.ts';
+import type { YamlNode } from '../../language/yaml/node.ts';
+import { parseYaml } from '../../language/yaml/parse.ts';
 import type { CliCode } from '../codes.ts';
 
 /** The name of the settings file of a project. */

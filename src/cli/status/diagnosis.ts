@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import type { Judged } from '../../cluster/judge/plan.ts';
+import type { Judged } from '../../cluster/rules/judge.ts';
 import { LastBackup } from '../../cluster/backup/schedule.ts';
 import { KeptFolder } from '../../cluster/etcd/kept-data.ts';
 import type { Event } from '../../core/events.ts';
 import type { RunContext } from '../../engine/context.ts';
 import { runPlay } from '../../engine/flow/play.ts';
 import { createRunContext } from '../../engine/flow/run-context.ts';
-import type { ClusterStatus } from '../../ha/cluster-status.ts';
-import type { Play } from '../../playbook/tree.ts';
+import type { ClusterStatus } from '../../cluster/guards/availability/cluster-status.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import { type DueWork, workOf } from '../due/collect.ts';
 import type { FailedRepairs } from '../gate/failed-repairs.ts';
 import { newestBackup } from '../gate/project-state.ts';

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../core/value.ts';
-import type { ClusterStatus, NodeStatus } from '../../ha/cluster-status.ts';
-import { marginText, weakestJson } from '../../ha/margin.ts';
+import type { ClusterStatus, NodeStatus } from '../../cluster/guards/availability/cluster-status.ts';
+import { marginText, weakestJson } from '../../cluster/guards/availability/margin.ts';
 
 /**
  * Converts a status to the format of `hlb status --json`. The format is stable: fields may be

@@ -1,7 +1,7 @@
 import { clusterOf } from '../../cluster/balancer/api-cluster.ts';
 import { type ObservedCluster, observeCluster } from '../../engine/rollout/observe-cluster.ts';
-import { observedCluster } from '../../guards/cluster/observed.ts';
-import { type ClusterStatus, clusterStatus } from '../../ha/cluster-status.ts';
+import { observedCluster } from '../../cluster/guards/cluster/observed.ts';
+import { type ClusterStatus, clusterStatus } from '../../cluster/guards/availability/cluster-status.ts';
 import type { System } from '../../system/system.ts';
 import { createFailedRepairs } from '../gate/failed-repairs.ts';
 import { loadInput } from '../input/load.ts';

@@ -5,15 +5,15 @@ import { type Paint, painter } from '../../core/paint.ts';
 import { printableLine } from '../../core/printable.ts';
 import { someOf } from '../../core/some-of.ts';
 import { textWidth } from '../../core/width.ts';
-import { readyText } from '../../ha/api-server.ts';
+import { readyText } from '../../cluster/guards/availability/api-server.ts';
 import type {
   ApiServerStatus,
   ClusterStatus,
   EndpointStatus,
   EtcdStatus,
   NodeStatus,
-} from '../../ha/cluster-status.ts';
-import { marginText } from '../../ha/margin.ts';
+} from '../../cluster/guards/availability/cluster-status.ts';
+import { marginText } from '../../cluster/guards/availability/margin.ts';
 import { counted } from '../../report/counted.ts';
 import type { Overview } from './diagnosis.ts';
 

@@ -1,10 +1,10 @@
 import { placeJson } from '../../core/place-json.ts';
 import { type Location, placeText } from '../../core/source.ts';
 import { type Json, toJson } from '../../core/value.ts';
-import type { Candidate, Scope } from '../../vars/scope.ts';
-import type { Level } from '../../vars/term.ts';
-import { valueOf } from '../../vars/value-of.ts';
-import { written } from '../../vars/written.ts';
+import type { Candidate, Scope } from '../../language/vars/scope.ts';
+import type { Level } from '../../language/vars/term.ts';
+import { valueOf } from '../../language/vars/value-of.ts';
+import { written } from '../../language/vars/written.ts';
 
 /** A definition of a variable. */
 export interface Given {

@@ -1,15 +1,15 @@
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { placeText } from '../../core/source.ts';
 import { didYouMean } from '../../core/suggest.ts';
-import type { Inventory } from '../../inventory/model.ts';
-import { type SetByRun, setByRun } from '../../playbook/check/set-by-run.ts';
-import { hostsOfPlay } from '../../playbook/check/world.ts';
-import { createLoading } from '../../playbook/loading.ts';
-import { variablesOfFiles } from '../../playbook/read/play-variables.ts';
-import { literalOfTerm } from '../../playbook/read/text.ts';
-import { tasksIn } from '../../playbook/tasks-in.ts';
-import type { Play, Task } from '../../playbook/tree.ts';
-import type { Variables } from '../../vars/term.ts';
+import type { Inventory } from '../../project/inventory/model.ts';
+import { type SetByRun, setByRun } from '../../project/playbook/check/set-by-run.ts';
+import { hostsOfPlay } from '../../project/playbook/check/world.ts';
+import { createLoading } from '../../project/playbook/loading.ts';
+import { variablesOfFiles } from '../../project/playbook/read/play-variables.ts';
+import { literalOfTerm } from '../../project/playbook/read/text.ts';
+import { tasksIn } from '../../project/playbook/tasks-in.ts';
+import type { Play, Task } from '../../project/playbook/tree.ts';
+import type { Variables } from '../../language/vars/term.ts';
 import type { Input } from '../input/load.ts';
 import { problem } from '../problem.ts';
 

@@ -4,13 +4,13 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { decodeText, readingText } from '../../core/text-file.ts';
-import { meantPath } from '../../inventory/text.ts';
-import { isVaultFile } from '../../vars/vault.ts';
-import { type StagedFile, stageFile } from '../../vault/replace-file.ts';
+import { meantPath } from '../../project/inventory/text.ts';
+import { isVaultFile } from '../../language/vars/vault.ts';
+import { type StagedFile, stageFile } from '../../language/vault/replace-file.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
-import { type Opened, openWith, type VaultPassword } from '../../vault/open.ts';
+import { type Opened, openWith, type VaultPassword } from '../../language/vault/open.ts';
 import { unwritable } from '../write-files.ts';
 import type { VaultOptions } from './options.ts';
 

@@ -13,17 +13,17 @@ import { dirname, extname, join } from 'node:path';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { exitCodes } from '../../core/exit-codes.ts';
 import { err, ok, type Result, tried } from '../../core/result.ts';
-import { isVaultFile } from '../../vars/vault.ts';
+import { isVaultFile } from '../../language/vars/vault.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import { runOnTerminal } from '../../system/run-on-terminal.ts';
 import type { System } from '../../system/system.ts';
-import { vaultIdOf } from '../../vault/cipher.ts';
+import { vaultIdOf } from '../../language/vault/cipher.ts';
 import { unwritable } from '../write-files.ts';
 import { readVault, readVaultText, writeContents, wrongFiles } from './content.ts';
 import { seal } from './files.ts';
 import type { VaultOptions } from './options.ts';
-import { wipeFile } from '../../vault/replace-file.ts';
+import { wipeFile } from '../../language/vault/replace-file.ts';
 import { encryptingPassword, vaultPasswords } from './passwords.ts';
 
 /** Runs `hlb vault edit`. Writes a file only if its content changed, with the same password and label as before. */

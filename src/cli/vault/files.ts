@@ -6,7 +6,7 @@ import { counted } from '../../report/counted.ts';
 import { refuse } from '../diagnostics.ts';
 import { problem } from '../problem.ts';
 import type { System } from '../../system/system.ts';
-import { sealVault } from '../../vault/cipher.ts';
+import { sealVault } from '../../language/vault/cipher.ts';
 import {
   readPlain,
   readVault,
@@ -16,7 +16,7 @@ import {
   type Written,
   wrongFiles,
 } from './content.ts';
-import type { VaultPassword } from '../../vault/open.ts';
+import type { VaultPassword } from '../../language/vault/open.ts';
 import type { RekeyOptions, VaultOptions } from './options.ts';
 import { encryptingPassword, readSources, vaultPasswords } from './passwords.ts';
 import { file, labelled } from './sources.ts';

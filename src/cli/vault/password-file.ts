@@ -4,13 +4,13 @@ import { textOf } from '../../core/bytes.ts';
 import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import { decodeText } from '../../core/text-file.ts';
-import { isExecutable } from '../../inventory/sources.ts';
-import { isVaultFile } from '../../vars/vault.ts';
-import { lineEndHelp, meantPath } from '../../inventory/text.ts';
+import { isExecutable } from '../../project/inventory/sources.ts';
+import { isVaultFile } from '../../language/vars/vault.ts';
+import { lineEndHelp, meantPath } from '../../project/inventory/text.ts';
 import { problem } from '../problem.ts';
 import { runOnTerminal } from '../../system/run-on-terminal.ts';
-import { defaultId } from '../../vault/cipher.ts';
-import { openWith, type VaultPassword } from '../../vault/open.ts';
+import { defaultId } from '../../language/vault/cipher.ts';
+import { openWith, type VaultPassword } from '../../language/vault/open.ts';
 import type { PasswordFile } from './sources.ts';
 
 /**

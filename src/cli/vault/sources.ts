@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { VaultInput } from '../option-values.ts';
 import { problem } from '../problem.ts';
-import { defaultId } from '../../vault/cipher.ts';
+import { defaultId } from '../../language/vault/cipher.ts';
 
 export interface PasswordFile {
   readonly kind: 'file';

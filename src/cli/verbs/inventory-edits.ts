@@ -1,12 +1,12 @@
 import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import { painter } from '../../core/paint.ts';
-import type { Inventory } from '../../inventory/model.ts';
-import { sourcesOf } from '../../inventory/sources.ts';
+import type { Inventory } from '../../project/inventory/model.ts';
+import { sourcesOf } from '../../project/inventory/sources.ts';
 import { localFiles } from '../../system/files.ts';
 import { createAsk } from '../../system/prompt.ts';
 import type { System } from '../../system/system.ts';
-import { constantOf } from '../../vars/constant.ts';
-import { replaceFile } from '../../vault/replace-file.ts';
+import { constantOf } from '../../language/vars/constant.ts';
+import { replaceFile } from '../../language/vault/replace-file.ts';
 import type { Input } from '../input/load.ts';
 import type { PlayOptions } from '../play/options.ts';
 

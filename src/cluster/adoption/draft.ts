@@ -2,16 +2,16 @@ import { isDeepStrictEqual } from 'node:util';
 import { sameAddress } from '../../core/address.ts';
 import { bytesOf } from '../../core/bytes.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
-import { asTemplate } from '../settings/inventory-data.ts';
+import { asTemplate } from '../model/settings/inventory-data.ts';
 import { documentIn, documentOf, type Entry, Mapping } from '../kubeadm-config/fields.ts';
 import { mayHaveSecret } from '../kubeadm-config/secrets.ts';
-import { recordPrefix } from '../kubelet/labels-and-taints.ts';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
-import { parseSettings } from '../settings/parse.ts';
-import { settingConflicts } from '../settings/conflicts.ts';
-import type { SettingProblem } from '../settings/problem.ts';
-import { ClusterSettings, HostSettings, settings } from '../settings/all.ts';
-import { clusterGroups, clusterModel, type DescribedHost, nodeModel } from '../settings/topology.ts';
+import { recordPrefix } from '../model/labels-and-taints.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import { parseSettings } from '../model/settings/parse.ts';
+import { settingConflicts } from '../rules/settings/conflicts.ts';
+import type { SettingProblem } from '../model/settings/problem.ts';
+import { ClusterSettings, HostSettings, settings } from '../model/settings/all.ts';
+import { clusterGroups, clusterModel, type DescribedHost, nodeModel } from '../model/settings/topology.ts';
 import { endpointSettings, kubeVipFile } from './endpoint.ts';
 import {
   addressesOf,

@@ -1,8 +1,8 @@
 import { endpointText, hostOfEndpoint, isLoopback, sameAddress } from '../../core/address.ts';
 import type { JsonObject } from '../../core/value.ts';
-import { defaultPlace } from '../../ha/balancer-place.ts';
-import { outdatedTag } from '../../ha/config.ts';
-import { fullImageName } from '../containerd/image-name.ts';
+import { defaultPlace } from '../model/balancer-place.ts';
+import { outdatedTag } from '../balancer/haproxy/config.ts';
+import { fullImageName } from '../model/image-name.ts';
 import type { Pod } from '../kubeadm-config/fields.ts';
 import {
   addressesOf,

@@ -1,10 +1,10 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { perObject } from '../../core/memo.ts';
-import { kubeletConfigIn, flagsOfPod, podIn } from '../kubeadm-config/fields.ts';
-import { kubesprayTrace } from './kubespray.ts';
-import { validName } from '../kubelet/rules.ts';
-import { externalEtcd, type Flag } from '../settings/types.ts';
+import { flagsOfPod, kubeletConfigIn, podIn } from '../kubeadm-config/fields.ts';
+import { kubesprayTrace } from '../membership/kubespray.ts';
+import { validName } from '../membership/node-names.ts';
+import { externalEtcd, type Flag } from '../model/settings/types.ts';
 
 // What "hlb adopt" reads of a cluster that no inventory describes yet.
 

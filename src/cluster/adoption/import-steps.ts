@@ -3,14 +3,14 @@ import { stringify } from 'yaml';
 import { bytesOf } from '../../core/bytes.ts';
 import { addTo } from '../../core/lists-by-key.ts';
 import type { Json } from '../../core/value.ts';
-import type { Difference } from '../kubeadm-config/differences.ts';
+import type { Difference } from '../model/differences.ts';
 import type { Comparison, Target } from '../kubeadm-config/comparison.ts';
 import { keeping, sections } from '../kubeadm-config/describe.ts';
 import { documentOf, type Entry, type Path, pathOf } from '../kubeadm-config/fields.ts';
-import { type Component, components } from '../kubeadm-config/files.ts';
+import { type Component, components } from '../model/components.ts';
 import { mayHaveSecret } from '../kubeadm-config/secrets.ts';
 import { type Compared, foreignEdits } from '../kubeadm-config/rules.ts';
-import { isOlder } from '../upgrade/versions.ts';
+import { isOlder } from '../model/versions.ts';
 import { type Draft, modelsOf, type ProjectFile, withEntries } from './draft.ts';
 
 // Each step adds to the draft what still differs between the running cluster and the draft as kubeadm renders it. So the

@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import type { Difference } from '../kubeadm-config/differences.ts';
+import type { Difference } from '../model/differences.ts';
 import { fingerprintOf } from '../kubeadm-config/adopted.ts';
 import type { Comparison } from '../kubeadm-config/comparison.ts';
 import { editText, fieldName, valueText } from '../kubeadm-config/describe.ts';
 import { pathOf } from '../kubeadm-config/fields.ts';
-import { components } from '../kubeadm-config/files.ts';
+import { components } from '../model/components.ts';
 import { gracefulShutdownFlags } from '../kubeadm-config/graceful-shutdown.ts';
 import { turnsProfilingOff } from '../kubeadm-config/hardening.ts';
-import type { ClusterModel } from '../settings/model.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
 import { comparisonOf, comparisonsOn, type Proof, storedFlag } from './import-steps.ts';
 import { withoutTag } from '../kubeadm-config/stored.ts';
 

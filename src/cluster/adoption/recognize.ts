@@ -1,6 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { sameVersion, versionIn } from '../upgrade/versions.ts';
+import { sameVersion, versionIn } from '../model/versions.ts';
 import {
   type FoundCluster,
   has,
@@ -11,7 +11,7 @@ import {
   type ReachedNode,
   reachedOf,
 } from './found.ts';
-import { kubesprayReason } from './kubespray.ts';
+import { kubesprayReason } from '../membership/kubespray.ts';
 
 /** Says why a host gives no access to a kubeadm cluster; undefined if it is a control plane of one. */
 export function noControlPlane(host: Installation): { readonly message: string; readonly help: string } | undefined {

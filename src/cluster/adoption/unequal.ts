@@ -1,8 +1,8 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
 import { fieldName, valueText } from '../kubeadm-config/describe.ts';
-import { kubeletConfigIn, fieldsOf, leaves, Mapping, podEntries } from '../kubeadm-config/fields.ts';
-import { components } from '../kubeadm-config/files.ts';
+import { fieldsOf, kubeletConfigIn, leaves, Mapping, podEntries } from '../kubeadm-config/fields.ts';
+import { components } from '../model/components.ts';
 import { addressOf, type FoundCluster, isControlPlane, podsOn, type ReachedNode, reachedOf } from './found.ts';
 
 /** Replaces a node's own name and addresses, which differ by right. */

@@ -1,11 +1,8 @@
 import { z } from 'zod';
-import { advised } from '../judge/advised.ts';
-import type { Work } from '../judge/finding.ts';
-import type { ClusterModel } from '../settings/model.ts';
-import type { NodeState, ProjectState } from '../survey/state.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
+import type { NodeState, ProjectState } from '../model/snapshot.ts';
 import { authorityFiles, timeInName } from './contents.ts';
-
-const isComplete = (name: string): boolean => name.endsWith('.age');
+import { isComplete } from '../model/remedies.ts';
 
 /**
  * Returns the backup that `hlb restore` takes without a name. A complete one comes first, because only its origin can be
@@ -58,29 +55,4 @@ export function backupStateOf(
     absent: controlPlanes.length === 0 ? [] : authorityFiles.filter(isExternal),
     plain: [...project.plainSnapshots],
   };
-}
-
-/** Advises the restore of etcd. It names a playbook only if the project has all that the playbook needs. */
-export function restoring({ backup, hasIdentity }: ProjectState, cause: string): Work {
-  if (backup === undefined)
-    return {
-      kind: 'broken',
-      reason: `${cause}. Only a backup brings the data back, and the project has none`,
-      advice: 'copy a backup to this machine, and run: hlb restore FILE',
-    };
-  const reason = `${cause}. Restore the backup ${backup}, which loses all later changes`;
-  if (isComplete(backup) && !hasIdentity)
-    return {
-      kind: 'broken',
-      reason,
-      advice: advised`with its private key, run: hlb restore ${backup} --identity FILE`,
-    };
-  const restore = { kind: 'broken', playbook: 'etcd-restore.yml', vars: { snapshot: backup } } as const;
-  return isComplete(backup)
-    ? { ...restore, reason }
-    : {
-        ...restore,
-        allow: 'backup/unverified',
-        reason: `${reason}. It is a plain snapshot, so use it only if nobody else could have written it`,
-      };
 }

@@ -1,8 +1,7 @@
-import { posix } from 'node:path';
 import { z } from 'zod';
 import { filesOfOperator } from '../kubeadm-config/needed-files.ts';
-import { ClusterModel } from '../settings/model.ts';
-import { count, text } from '../survey/state.ts';
+import { count, text } from '../model/snapshot.ts';
+import { ClusterModel } from '../model/settings/model.ts';
 
 /** What a backup contains, and how long it is kept. */
 
@@ -57,26 +56,6 @@ export function backupPaths({ kubeadm_config: config, encryption_file }: BackupC
     (path) => !volumes.some(({ hostPath }) => hostPath === path),
   );
   return [...new Set(['/etc/kubernetes', ...volumes.filter(isRead).map(({ hostPath }) => hostPath), ...named])];
-}
-
-/** Returns the path on the host of a path in a container with these mounts. */
-export function pathOnHost(
-  path: string,
-  mounts: readonly { readonly mountPath: string; readonly hostPath: string }[],
-): string {
-  const [deepest] = mounts
-    .filter(({ mountPath }) => `${path}/`.startsWith(posix.join(mountPath, '/')))
-    .toSorted((one, other) => other.mountPath.length - one.mountPath.length);
-  return deepest === undefined ? path : posix.resolve(deepest.hostPath, posix.relative(deepest.mountPath, path));
-}
-
-/** Returns where a control plane of this inventory has its encryption keys. */
-export function keysFileOf({
-  kubeadm_config: { apiServer },
-  encryption_file,
-}: Pick<BackupCluster, 'encryption_file' | 'kubeadm_config'>): string {
-  const flag = apiServer?.extraArgs?.findLast(({ name }) => name === 'encryption-provider-config')?.value;
-  return flag !== undefined ? pathOnHost(flag, apiServer?.extraVolumes ?? []) : encryption_file;
 }
 
 /** Returns the time in the name of a backup, in milliseconds since the epoch; NaN if it has none. */

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { someOf } from '../../core/some-of.ts';
-import type { Work } from '../judge/finding.ts';
-import { ClusterModel } from '../settings/model.ts';
+import type { Work } from '../model/finding.ts';
+import { ClusterModel } from '../model/settings/model.ts';
 import type { BackupState } from './advice.ts';
 import { timeInName } from './contents.ts';
 import { ageText, type LastBackup } from './schedule.ts';

@@ -1,14 +1,16 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
-import { type BackupCluster, keysFileOf, type OpenedBackup } from './contents.ts';
-import { ClusterModel } from '../settings/model.ts';
-import { flag, type RestoreMark, text } from '../survey/state.ts';
+import type { BackupCluster, OpenedBackup } from './contents.ts';
+import { keysFileOf } from '../kubeadm-config/keys-path.ts';
+import { ClusterModel } from '../model/settings/model.ts';
+import { flag, type RestoreMark, text } from '../model/snapshot.ts';
 import { addressesRefusal, settingsRefusal } from '../membership/running-settings.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
-import type { Finding } from '../judge/finding.ts';
-import { nodeNamesRefusal, removedRefusal } from '../kubelet/rules.ts';
-import { type NodeView, RuleCluster } from '../judge/rule.ts';
+import type { Finding } from '../model/finding.ts';
+import { nodeNamesRefusal } from '../membership/node-names.ts';
+import { removedRefusal } from '../kubelet/rules.ts';
+import { type NodeView, RuleCluster } from '../model/rule.ts';
 
 /** When restore-cluster.yml may build new control planes from a backup. */
 

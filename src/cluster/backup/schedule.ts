@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { certificateFingerprints } from '../../ha/certificate.ts';
-import type { Work } from '../judge/finding.ts';
+import { certificateFingerprints } from '../model/certificate.ts';
+import type { Work } from '../model/finding.ts';
 
 /** When the backups of a control plane's timer count, and when schedule-backups.yml is due. */
 

@@ -2,20 +2,18 @@ import { createPrivateKey, createPublicKey, sign, verify, X509Certificate } from
 import { z } from 'zod';
 import { err, ok, type Result, tried } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
-import { certificateFingerprints, clusterCa } from '../../ha/certificate.ts';
+import { certificateFingerprints, clusterCa } from '../model/certificate.ts';
 import type { Content } from '../../host/change.ts';
 import { hashOf } from '../../host/content.ts';
 import { parseGoJson } from '../../host/go-json.ts';
 import { authorityFiles, backupFormat, BackupManifest, type OpenedBackup, timeInName } from './contents.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
+import { trustedFile } from '../model/backup-places.ts';
 
 /**
  * Whether a backup is whole and authentic. Anyone can encrypt a file to a public key, but age seals a file as a whole. So a
  * backup that contains the private key of the cluster's CA was made by somebody who had that key.
  */
-
-/** The file beside the inventory with the CAs that the project vouches for. Inventory folders ignore its extension. */
-export const trustedFile = 'trusted-cas.txt';
 
 export const trustedIn = (text: string, cluster: string): readonly string[] =>
   [...text.matchAll(/^[ \t]*(\w{64})[^\S\r\n]+(.*?)\s*$/gm)].flatMap(([, fingerprint = '', name]) =>

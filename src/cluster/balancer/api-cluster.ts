@@ -1,11 +1,10 @@
 import { perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
-import { type BalancerPlace, defaultPlace } from '../../ha/balancer-place.ts';
-import type { Cluster } from '../../ha/cluster.ts';
-import { ClusterModel, NodeModel } from '../settings/model.ts';
-import { missingHosts } from '../settings/conflicts.ts';
-import { clusterGroups, isHaproxy } from '../settings/topology.ts';
+import { type BalancerPlace, defaultPlace } from '../model/balancer-place.ts';
+import type { Cluster } from './topology.ts';
+import { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import { clusterGroups, isHaproxy, missingHosts } from '../model/settings/topology.ts';
 
 /** A host of the inventory with the variables that `clusterVariables` names. */
 interface Host {

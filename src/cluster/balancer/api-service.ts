@@ -1,8 +1,8 @@
 import ipaddr from 'ipaddr.js';
 import { endpointText } from '../../core/address.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
-import type { ClusterModel } from '../settings/model.ts';
-import { commaSeparated } from '../settings/types.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
+import { commaSeparated } from '../model/settings/types.ts';
 
 /** The Service `kubernetes`, through which pods reach the API. */
 export interface ApiService {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defaultPlace } from '../../ha/balancer-place.ts';
-import { podLayout, serviceLayout } from '../../ha/layout.ts';
+import { defaultPlace } from '../model/balancer-place.ts';
+import { podLayout, serviceLayout } from '../model/balancer-layout.ts';
 
 /** The placements between which a running cluster can move: those where every node has a balancer of its own. */
 export const nodePlacements = ['static_pod', 'service'] as const;

@@ -1,5 +1,5 @@
 import { nodePlacements } from './migration.ts';
-import type { NodeView, Rule } from '../judge/rule.ts';
+import type { NodeView, Rule } from '../model/rule.ts';
 
 export const hasForeignBalancer = ({ node, state }: NodeView): boolean =>
   node.runs_balancer && state.foreign_balancer === true;

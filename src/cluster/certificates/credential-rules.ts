@@ -1,9 +1,9 @@
-import { clusterCa } from '../../ha/certificate.ts';
+import { clusterCa } from '../model/certificate.ts';
 import { kubeletCertificate, kubeletKubeconfig } from '../../host/kubelet-files.ts';
-import { replacingMember } from '../etcd/rules.ts';
-import { repairing, type Work } from '../judge/finding.ts';
-import type { NodeView, Rule } from '../judge/rule.ts';
-import type { NodeHealth } from '../survey/state.ts';
+import { replacingMember } from '../model/remedies.ts';
+import { repairing, type Work } from '../model/finding.ts';
+import type { NodeView, Rule } from '../model/rule.ts';
+import type { NodeHealth } from '../model/snapshot.ts';
 import { isOfKubelet } from './credentials.ts';
 import { canReissue } from './reissue.ts';
 

@@ -1,7 +1,7 @@
 import { createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { tried } from '../../core/result.ts';
-import { clusterCa } from '../../ha/certificate.ts';
+import { clusterCa } from '../model/certificate.ts';
 import { hashOf } from '../../host/content.ts';
 import { kubeletCertificate, kubeletKubeconfig } from '../../host/kubelet-files.ts';
 import { documentIn } from '../kubeadm-config/fields.ts';

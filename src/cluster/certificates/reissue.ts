@@ -1,4 +1,4 @@
-import { clusterCa } from '../../ha/certificate.ts';
+import { clusterCa } from '../model/certificate.ts';
 import { kubeletCertificate, kubeletKubeconfig } from '../../host/kubelet-files.ts';
 import { isOfKubelet, issuers, pki, stemOf } from './credentials.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { someOf } from '../../core/some-of.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
-import { flag, NodeState, text } from '../survey/state.ts';
+import { flag, NodeState, text } from '../model/snapshot.ts';
 
 const pki = '/etc/kubernetes/pki';
 const ca = `${pki}/ca.crt`;

@@ -1,7 +1,7 @@
 import { rotationDirectory } from './rotation.ts';
-import type { Certificates, ComponentState } from '../survey/state.ts';
-import type { Work } from '../judge/finding.ts';
-import type { NodeView, Rule, RuleCluster } from '../judge/rule.ts';
+import type { Certificates, ComponentState } from '../model/snapshot.ts';
+import type { Work } from '../model/finding.ts';
+import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
 
 const manualRotation = 'https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/';
 

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { hostOfEndpoint, isLoopback, plainAddress } from '../../core/address.ts';
 import { isServiceAddress } from '../kubeadm-config/node.ts';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
 
 /** https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#kubernetes-signers */
 export const servingSigner = 'kubernetes.io/kubelet-serving';

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { TomlValue } from 'smol-toml';
 import { ok, type Result } from '../../core/result.ts';
-import { isOlder } from '../upgrade/versions.ts';
+import { isOlder } from '../model/versions.ts';
 import { keysAt, type Path, parseToml, type Table, textsOf, valueAt, withValue } from './toml.ts';
 
 // Which file and which section hold a key of the CRI plugin depends on the version of containerd, and on that of each file.

@@ -2,9 +2,9 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { socketPath } from '../../host/crictl.ts';
-import type { Intrusion } from '../machine/intrusion.ts';
-import { architectures } from '../machine/systems.ts';
-import { isOlder } from '../upgrade/versions.ts';
+import type { Intrusion } from '../model/machine/intrusion.ts';
+import { architectures } from '../model/machine/systems.ts';
+import { isOlder } from '../model/versions.ts';
 import {
   type Config,
   criNames,

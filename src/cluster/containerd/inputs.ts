@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { ClusterModel, NodeModel } from '../settings/model.ts';
+import { ClusterModel, NodeModel } from '../model/settings/model.ts';
 
 /** The fields of `hlb_cluster` that decide about containerd. */
 export const ContainerdCluster = ClusterModel.pick({

@@ -1,5 +1,5 @@
 import type { TomlValue } from 'smol-toml';
-import { isOlder, releaseOf } from '../upgrade/versions.ts';
+import { isOlder, releaseOf } from '../model/versions.ts';
 import { type Config, filesWith, type Key, keysOf, valueOf } from './config-files.ts';
 import type { ContainerdSettings } from './inputs.ts';
 import { credentialsOf, defaultHostsDirectory, hasHostFiles } from './registries.ts';

@@ -1,8 +1,8 @@
 import type { Result } from '../../core/result.ts';
 import type { Decision } from './decide.ts';
-import type { NodeModel } from '../settings/model.ts';
-import type { Work } from '../judge/finding.ts';
-import { refusedIntrusions } from '../machine/rules/intrusions.ts';
+import type { NodeModel } from '../model/settings/model.ts';
+import type { Work } from '../model/finding.ts';
+import { refusedIntrusions } from '../model/machine/intrusion.ts';
 
 type Node = Pick<NodeModel, 'allow' | 'is_control_plane'>;
 

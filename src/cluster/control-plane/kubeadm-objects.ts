@@ -1,10 +1,10 @@
 import { hasAddOn } from '../kubeadm-config/documents.ts';
-import { restoring } from '../backup/advice.ts';
-import { trustedFile } from '../backup/trust.ts';
-import { repairing, type Work } from '../judge/finding.ts';
-import type { NodeView, Rule, RuleCluster } from '../judge/rule.ts';
-import type { ClusterObjects } from '../survey/state.ts';
-import { versionIn } from '../upgrade/versions.ts';
+import { restoring } from '../model/remedies.ts';
+import { trustedFile } from '../model/backup-places.ts';
+import { repairing, type Work } from '../model/finding.ts';
+import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
+import type { ClusterObjects } from '../model/snapshot.ts';
+import { versionIn } from '../model/versions.ts';
 
 // What kubeadm keeps in the cluster: https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/
 // Roles and bindings are not looked up by name. The API is asked what they must permit, so that an emptied one counts too.

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
 import { hashOf } from '../../host/content.ts';
-import type { Work } from '../judge/finding.ts';
+import type { Work } from '../model/finding.ts';
 
 /** https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#rotating-a-decryption-key */
 

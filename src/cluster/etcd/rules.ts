@@ -1,12 +1,12 @@
-import { isMemberAt } from '../../ha/etcd-status.ts';
-import { majorityOf } from '../../ha/quorum.ts';
-import { restoring } from '../backup/advice.ts';
-import { trustedFile } from '../backup/trust.ts';
-import { advised } from '../judge/advised.ts';
-import type { ApiServer } from '../settings/model.ts';
-import type { Etcd, EtcdStorage, NodeState } from '../survey/state.ts';
-import type { Finding, Work } from '../judge/finding.ts';
-import type { NodeView, Rule, RuleCluster } from '../judge/rule.ts';
+import { isMemberAt } from './etcd-status.ts';
+import { majorityOf } from './quorum.ts';
+import { replacingMember, restoring } from '../model/remedies.ts';
+import { trustedFile } from '../model/backup-places.ts';
+import { advised } from '../model/advised.ts';
+import type { ApiServer } from '../model/settings/model.ts';
+import type { Etcd, EtcdStorage, NodeState } from '../model/snapshot.ts';
+import type { Finding, Work } from '../model/finding.ts';
+import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
 
 type Member = Etcd['members'][number];
 
@@ -60,17 +60,6 @@ const noAccess = /permission denied|already locked|read-only file system|no spac
 export function hasDamagedEtcd({ health }: NodeState): boolean {
   const message = health?.crashes['etcd'] ?? '';
   return damage.test(message) && !noAccess.test(message);
-}
-
-/** Advises to replace the member of etcd, if the API server of another host shows that etcd works without it. */
-export function replacingMember({ node, contact }: NodeView, reason: string): Work {
-  if (contact === undefined || contact === node.name) return { kind: 'broken', reason };
-  return {
-    kind: 'broken',
-    playbook: 'remove-control-plane.yml',
-    limit: node.name,
-    reason: `${reason}. The other members have all data, so you can take the host out of the cluster; "hlb plan" then shows how it joins again`,
-  };
 }
 
 export const damagedEtcd: Rule = (view) =>

@@ -1,4 +1,4 @@
-import { fullImageName } from '../containerd/image-name.ts';
+import { fullImageName } from '../model/image-name.ts';
 
 /** The program that checks and restores the snapshots of an etcd, and the image that has it. */
 export interface SnapshotTool {

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { sameAddress } from '../../core/address.ts';
 import { someOf } from '../../core/some-of.ts';
-import { clustersByCa } from '../../ha/certificate.ts';
-import { majorityOf } from '../../ha/quorum.ts';
-import { answer, flag, text, type Unreachable } from '../survey/state.ts';
+import { clustersByCa } from '../model/certificate.ts';
+import { majorityOf } from './quorum.ts';
+import { answer, flag, text, type Unreachable } from '../model/snapshot.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
 
 /** What the module `etcd_data` finds on a control plane. */

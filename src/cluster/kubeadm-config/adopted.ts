@@ -1,7 +1,7 @@
 import type { Json } from '../../core/value.ts';
 import { hashOf } from '../../host/content.ts';
-import type { Fields } from './differences.ts';
-import type { ClusterModel } from '../settings/model.ts';
+import type { Fields } from '../model/differences.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
 import type { FieldsByTarget, Target } from './comparison.ts';
 import { fieldName } from './describe.ts';
 import { pathOf, recordText } from './fields.ts';

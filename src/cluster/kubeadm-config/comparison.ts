@@ -1,5 +1,5 @@
-import { type Difference, differences, type Fields } from './differences.ts';
-import type { Component } from './files.ts';
+import { type Difference, differences, type Fields } from '../model/differences.ts';
+import type { Component } from '../model/components.ts';
 
 /** The configurations of one node. "files" are its patches, and the shipped files that no component reads. */
 export type NodeTarget = Component | 'kubelet' | 'files';

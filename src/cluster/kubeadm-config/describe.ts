@@ -1,9 +1,9 @@
 import { stringify } from 'yaml';
 import { printableLine } from '../../core/printable.ts';
 import { isJsonObject, type Json } from '../../core/value.ts';
-import type { Difference } from './differences.ts';
-import { dataLines } from '../settings/inventory-data.ts';
-import { insteadOfOwned } from '../settings/owned-fields.ts';
+import type { Difference } from '../model/differences.ts';
+import { dataLines } from '../model/settings/inventory-data.ts';
+import { insteadOfOwned } from './owned-fields.ts';
 import type { Target } from './comparison.ts';
 import { documentOf, type Entry, type Path, pathOf } from './fields.ts';
 import { withoutSecrets } from './secrets.ts';

@@ -1,8 +1,9 @@
 import { hostOfEndpoint } from '../../core/address.ts';
-import { wantedTaints } from '../kubelet/labels-and-taints.ts';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
-import type { Flag } from '../settings/types.ts';
-import { addedVolumes, type Component, sectionOf, type ShippedFile } from './files.ts';
+import { wantedTaints } from '../model/labels-and-taints.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import type { Flag } from '../model/settings/types.ts';
+import { addedVolumes, sectionOf, type ShippedFile } from './files.ts';
+import type { Component } from '../model/components.ts';
 import { gracefulShutdownFlags } from './graceful-shutdown.ts';
 import { withNodeRestriction, withoutProfiling } from './hardening.ts';
 import { encryptionFlag } from './keys-path.ts';

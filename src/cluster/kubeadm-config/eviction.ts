@@ -1,6 +1,6 @@
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
-import type { Work } from '../judge/finding.ts';
-import { minorOf } from '../upgrade/versions.ts';
+import type { Work } from '../model/finding.ts';
+import { minorOf } from '../model/versions.ts';
 import type { Patch } from './files.ts';
 
 // One threshold in "evictionHard" turns off all others, such as that of the disk, unless kubelet merges its defaults.

@@ -2,8 +2,8 @@ import { type Document, parseAllDocuments, parseDocument } from 'yaml';
 import { z } from 'zod';
 import { tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
-import type { Fields } from './differences.ts';
-import type { Flag } from '../settings/types.ts';
+import type { Fields } from '../model/differences.ts';
+import type { Flag } from '../model/settings/types.ts';
 
 // Each configuration is compared as a whole, as a list of fields. The name of a field is its path as JSON. Its first part is
 // "flag", "env", "volume", "image", "file", "certificate", "add-on", "override", or "field" for everything else in the document.

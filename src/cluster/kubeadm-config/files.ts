@@ -1,16 +1,9 @@
 import { posix } from 'node:path';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
-import { minorOf } from '../upgrade/versions.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import { minorOf } from '../model/versions.ts';
 import { flagOrderPatches } from './flag-order.ts';
 import { gracePeriodSeconds } from './graceful-shutdown.ts';
-
-/** The static pods that kubeadm creates on a control plane, in the order in which it upgrades them. */
-export const components = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
-export type Component = (typeof components)[number];
-
-/** Returns the static pods of a control plane of this cluster. */
-export const componentsIn = ({ external_etcd }: Pick<ClusterModel, 'external_etcd'>): readonly Component[] =>
-  components.filter((name) => name !== 'etcd' || external_etcd === null);
+import { type Component, componentsIn } from '../model/components.ts';
 
 /** Holds the patches of a node and the record of what hlb applied to it. Everything in it belongs to hlb. */
 export const hlbDirectory = '/etc/kubernetes/hlb';

@@ -1,5 +1,5 @@
 import { isJsonObject, type Json } from '../../core/value.ts';
-import type { Difference } from './differences.ts';
+import type { Difference } from '../model/differences.ts';
 import type { Target } from './comparison.ts';
 import { changeText } from './describe.ts';
 import { pathOf } from './fields.ts';

@@ -1,4 +1,4 @@
-import type { Flag } from '../settings/types.ts';
+import type { Flag } from '../model/settings/types.ts';
 
 /** Returns the flags that are repeated with values in an order that sorting would change. */
 function unsortedFlags(flags: readonly Flag[]): readonly Flag[] {

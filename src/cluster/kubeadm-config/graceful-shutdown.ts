@@ -1,5 +1,5 @@
-import type { ClusterModel } from '../settings/model.ts';
-import type { Flag } from '../settings/types.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
+import type { Flag } from '../model/settings/types.ts';
 
 /**
  * With these flags an API server ends without a client noticing. It leaves the Service `kubernetes` and fails /readyz, serves

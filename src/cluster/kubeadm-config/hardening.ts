@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Difference } from './differences.ts';
-import { commaSeparated, type Flag } from '../settings/types.ts';
+import type { Difference } from '../model/differences.ts';
+import { commaSeparated, type Flag } from '../model/settings/types.ts';
 import { pathOf } from './fields.ts';
 
 // What the CIS benchmark requires beyond kubeadm's defaults, and costs nothing: https://www.cisecurity.org/benchmark/kubernetes

@@ -1,8 +1,9 @@
+import { posix } from 'node:path';
 import { z } from 'zod';
 import type { Json } from '../../core/value.ts';
-import { pathOnHost } from '../backup/contents.ts';
-import type { Fields } from './differences.ts';
+import type { Fields } from '../model/differences.ts';
 import { fieldsOf, pathOf, podEntries, podIn } from './fields.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
 
 // The encryption keys are state of the cluster. A project names their file, and never has its content.
 
@@ -29,3 +30,23 @@ export function keysPathOfManifest(manifest: string | undefined): string | undef
 /** The API server also accepts the older name of the kind. */
 export const isEncryptionConfiguration = (text: string): boolean =>
   /\bkind["']?\s*:\s*["']?EncryptionConfig(uration)?\b/.test(text);
+
+/** Returns the path on the host of a path in a container with these mounts. */
+export function pathOnHost(
+  path: string,
+  mounts: readonly { readonly mountPath: string; readonly hostPath: string }[],
+): string {
+  const [deepest] = mounts
+    .filter(({ mountPath }) => `${path}/`.startsWith(posix.join(mountPath, '/')))
+    .toSorted((one, other) => other.mountPath.length - one.mountPath.length);
+  return deepest === undefined ? path : posix.resolve(deepest.hostPath, posix.relative(deepest.mountPath, path));
+}
+
+/** Returns where a control plane of this inventory has its encryption keys. */
+export function keysFileOf({
+  kubeadm_config: { apiServer },
+  encryption_file,
+}: Pick<ClusterModel, 'encryption_file' | 'kubeadm_config'>): string {
+  const flag = apiServer?.extraArgs?.findLast(({ name }) => name === 'encryption-provider-config')?.value;
+  return flag !== undefined ? pathOnHost(flag, apiServer?.extraVolumes ?? []) : encryption_file;
+}

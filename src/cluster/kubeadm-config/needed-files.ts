@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import type { ClusterModel } from '../settings/model.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
 import { documentIn } from './fields.ts';
 
 const Section = z

@@ -1,26 +1,26 @@
 import { plainAddress } from '../../core/address.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { Json } from '../../core/value.ts';
-import type { Fields } from './differences.ts';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
-import type { Flag } from '../settings/types.ts';
+import type { Fields } from '../model/differences.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import { commaSeparated, type Flag } from '../model/settings/types.ts';
 import { compare, type Comparison, type FieldsByTarget, type NodeTarget } from './comparison.ts';
 import { apiServerNames } from './documents.ts';
 import {
-  kubeletConfigIn,
   type Entry,
   fieldsOf,
   flagEntries,
   flagsIn,
+  kubeletConfigIn,
   leaves,
   Mapping,
   pathOf,
   podEntries,
   podIn,
 } from './fields.ts';
-import { type Component, filesReadBy, hlbDirectory, type ShippedFile } from './files.ts';
-import { contains } from '../machine/state.ts';
-import { commaSeparated } from '../settings/types.ts';
+import type { Component } from '../model/components.ts';
+import { filesReadBy, hlbDirectory, type ShippedFile } from './files.ts';
+import { contains } from '../model/machine/state.ts';
 
 export const recordPath = (target: NodeTarget): string => `${hlbDirectory}/applied/${target}.json`;
 

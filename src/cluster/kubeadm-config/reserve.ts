@@ -1,6 +1,6 @@
 import { someOf } from '../../core/some-of.ts';
-import type { NodeView, Rule, RuleNode } from '../judge/rule.ts';
-import { dataLines } from '../settings/inventory-data.ts';
+import type { NodeView, Rule, RuleNode } from '../model/rule.ts';
+import { dataLines } from '../model/settings/inventory-data.ts';
 import type { Patch } from './files.ts';
 
 // The CPU and memory that pods cannot take from kubelet, containerd and sshd. They only lower what the Node offers: no

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JsonObject } from '../../core/value.ts';
-import { type Difference, differences } from './differences.ts';
+import { type Difference, differences } from '../model/differences.ts';
 import { type Comparison, changesOf, editsOf, type Target } from './comparison.ts';
 import { changeText, editText, fieldName, linesThatKeep, titleOf, valueText } from './describe.ts';
 import { thresholdsOffer } from './eviction.ts';
@@ -8,8 +8,8 @@ import { fieldsOf, flagEntries, leaves, pathOf } from './fields.ts';
 import { type Restricted, turnsProfilingOff } from './hardening.ts';
 import { encryptionFlag, keysPathIn } from './keys-path.ts';
 import { invalidCheckpoints } from './node.ts';
-import type { Flag } from '../settings/types.ts';
-import { handEdits, type Work } from '../judge/finding.ts';
+import type { Flag } from '../model/settings/types.ts';
+import { handEdits, type Work } from '../model/finding.ts';
 import { fixedSetting } from './fixed-settings.ts';
 
 /** How the configuration of a node, or the one that the cluster stores, differs from the inventory. */

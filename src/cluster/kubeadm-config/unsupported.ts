@@ -1,12 +1,12 @@
 import type { Json } from '../../core/value.ts';
-import { allows } from '../judge/finding-codes.ts';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
-import { unsafeEtcdStep } from '../upgrade/etcd-patch.ts';
-import { rejectedNames } from '../upgrade/removed-names.ts';
-import { minorOf } from '../upgrade/versions.ts';
+import { allows } from '../model/finding-codes.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import { unsafeEtcdStep } from '../releases/etcd-patch.ts';
+import { rejectedNames } from '../releases/removed-names.ts';
+import { minorOf } from '../model/versions.ts';
 import { type Comparison, changesOf } from './comparison.ts';
 import { changeText } from './describe.ts';
-import type { Difference } from './differences.ts';
+import type { Difference } from '../model/differences.ts';
 import { pathOf } from './fields.ts';
 
 const tagOf = (image: Json | undefined): string =>

@@ -1,10 +1,10 @@
 import { isIP } from 'node:net';
 import { sameAddress } from '../../core/address.ts';
 import { kubeletFlagsFile, kubeletInstanceConfig } from '../../host/kubelet-files.ts';
-import { repairing } from '../judge/finding.ts';
-import type { Rule, RuleNode } from '../judge/rule.ts';
-import { commaSeparated } from '../settings/types.ts';
-import type { NodeHealth } from '../survey/state.ts';
+import { repairing } from '../model/finding.ts';
+import type { Rule, RuleNode } from '../model/rule.ts';
+import { commaSeparated } from '../model/settings/types.ts';
+import type { NodeHealth } from '../model/snapshot.ts';
 
 /** The rules that show that a machine is still its Node: the program that runs as kubelet, its address and its name. */
 

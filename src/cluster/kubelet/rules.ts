@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
 import { sameAddress } from '../../core/address.ts';
-import { advised } from '../judge/advised.ts';
-import { allows } from '../judge/finding-codes.ts';
-import { dataLines } from '../settings/inventory-data.ts';
+import { advised } from '../model/advised.ts';
+import { allows } from '../model/finding-codes.ts';
+import { dataLines } from '../model/settings/inventory-data.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
 import {
   type ClusterSettings,
@@ -13,42 +13,20 @@ import {
   linesThatKeep,
   type LiveNode,
   type NodeSettings,
-} from './labels-and-taints.ts';
-import { commaSeparated } from '../settings/types.ts';
+} from '../model/labels-and-taints.ts';
+import { commaSeparated } from '../model/settings/types.ts';
 import { isHostAddress } from './identity.ts';
-import type { NodeState } from '../survey/state.ts';
 import type { Refusal } from '../membership/create-or-join.ts';
-import { type Finding, handEdits, repairing, type Work } from '../judge/finding.ts';
-import type { NodeView, Rule, RuleNode } from '../judge/rule.ts';
+import { type Finding, handEdits, repairing, type Work } from '../model/finding.ts';
+import type { NodeView, Rule } from '../model/rule.ts';
+import { otherNameText } from '../membership/node-names.ts';
 
 /** The inventory names each Node. A host that could choose would get the certificate of another Node, or have that one drained. */
-
-export const otherNameText = (wanted: string, claimed: string): string =>
-  `it claims the Node ${JSON.stringify(claimed)}, and its Node in the inventory is "${wanted}". If "kubectl get nodes -o wide" shows the address of this host for the claimed Node, set "node_name" to that name. Otherwise the host may be compromised: switch it off, and remove it with "--allow host/lost=NAME"`;
 
 export const otherNodeName: Rule = ({ node, state }) =>
   node.is_node && state.joined && state.node_name !== node.node_name
     ? { kind: 'broken', reason: otherNameText(node.node_name, state.node_name) }
     : undefined;
-
-/** https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names */
-export const validName = /^(?=.{1,253}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/;
-
-export function nodeNamesRefusal(
-  hosts: readonly { readonly node: RuleNode; readonly state: NodeState }[],
-): Refusal | undefined {
-  const problems = hosts.flatMap(({ node, state }) => {
-    if (state.joined && state.node_name !== node.node_name)
-      return [`${node.name}: ${otherNameText(node.node_name, state.node_name)}`];
-    return validName.test(node.node_name)
-      ? []
-      : [
-          `${node.name}: expected lower-case letters, digits, "-" and "." in the name of a Node, found "${node.node_name}"`,
-        ];
-  });
-  if (problems.length === 0) return undefined;
-  return { message: problems.join('\n'), help: 'Check "node_name" of these hosts in the inventory' };
-}
 
 export const deletedNodeText = (name: string): string =>
   `The cluster has no node "${name}". Restart kubelet there, which makes it again: "systemctl restart kubelet"`;

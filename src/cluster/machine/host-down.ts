@@ -1,11 +1,11 @@
-import { clustersByCa } from '../../ha/certificate.ts';
-import { isMemberAt } from '../../ha/etcd-status.ts';
-import { advised } from '../judge/advised.ts';
-import { allows } from '../judge/finding-codes.ts';
-import type { Answer, Unreachable } from '../survey/state.ts';
+import { clustersByCa } from '../model/certificate.ts';
+import { isMemberAt } from '../etcd/etcd-status.ts';
+import { advised } from '../model/advised.ts';
+import { allows } from '../model/finding-codes.ts';
+import type { Answer, Unreachable } from '../model/snapshot.ts';
 import { balancerMoves, endpointMoves, hasForeignBalancer } from '../balancer/rules.ts';
-import { repairing, type Work } from '../judge/finding.ts';
-import type { NodeView, Rule } from '../judge/rule.ts';
+import { repairing, type Work } from '../model/finding.ts';
+import type { NodeView, Rule } from '../model/rule.ts';
 
 /** What keeps any host from working, in the order in which one causes the next. */
 

@@ -1,8 +1,5 @@
-import { seriesOf, versionIn } from '../upgrade/versions.ts';
-
-/** https://kubernetes.io/blog/2023/08/15/pkgs-k8s-io-introduction/ */
-export const officialRepository = 'https://pkgs.k8s.io/core:/stable:/{minor}/{format}/';
-export const officialFingerprint = 'DE15B14486CD377B9E876E1A234654DA9A296436';
+import { seriesOf, versionIn } from '../model/versions.ts';
+import { officialRepository } from '../model/settings/cluster.ts';
 
 /** The packages that have the version of the cluster. They are on hold. */
 export const heldPackages = ['kubelet', 'kubeadm', 'kubectl'] as const;

@@ -1,6 +1,6 @@
 import { perObject } from '../../core/memo.ts';
 import type { MachineRule } from './rules/rule.ts';
-import type { NodeView, Rule, RuleCluster } from '../judge/rule.ts';
+import type { NodeView, Rule, RuleCluster } from '../model/rule.ts';
 
 const day = 86_400;
 

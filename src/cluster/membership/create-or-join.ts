@@ -1,6 +1,6 @@
 import { someOf } from '../../core/some-of.ts';
-import { clustersByCa } from '../../ha/certificate.ts';
-import type { NodeState } from '../survey/state.ts';
+import { clustersByCa } from '../model/certificate.ts';
+import type { NodeState } from '../model/snapshot.ts';
 
 /** The traces of a kubeadm cluster on one host, and the readiness of its API server. */
 export type MemberState = Pick<

@@ -1,8 +1,7 @@
 import { addressesRefusal, rangesRefusal, settingsRefusal } from './running-settings.ts';
 import { type Membership, membershipOf, type Refusal } from './create-or-join.ts';
-import { nodeNamesRefusal } from '../kubelet/rules.ts';
-import { reachedIn } from '../judge/plan.ts';
-import type { AskedHost, RuleCluster } from '../judge/rule.ts';
+import { nodeNamesRefusal } from './node-names.ts';
+import { type AskedHost, reachedIn, type RuleCluster } from '../model/rule.ts';
 
 const refused = (refusal: Refusal): Membership => ({ kind: 'refused', ...refusal });
 

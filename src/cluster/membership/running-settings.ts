@@ -2,10 +2,10 @@ import { isIP } from 'node:net';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
 import { nodePlacements } from '../balancer/migration.ts';
-import { type ClusterSettings, settings } from '../settings/all.ts';
-import type { NodeState } from '../survey/state.ts';
+import { type ClusterSettings, settings } from '../model/settings/all.ts';
+import type { NodeState } from '../model/snapshot.ts';
 import type { Refusal } from './create-or-join.ts';
-import type { RuleCluster } from '../judge/rule.ts';
+import type { RuleCluster } from '../model/rule.ts';
 
 interface Setting {
   readonly wanted: (cluster: RuleCluster) => string | number;

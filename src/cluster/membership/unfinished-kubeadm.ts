@@ -1,4 +1,4 @@
-import type { Rule } from '../judge/rule.ts';
+import type { Rule } from '../model/rule.ts';
 
 /** Returns the playbook that completes a host on which `kubeadm init` or `join` has not finished. */
 export function completingPlaybook(command: 'init' | 'join', isControlPlane: boolean): string {

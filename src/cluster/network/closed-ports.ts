@@ -2,8 +2,8 @@ import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { advised } from '../judge/advised.ts';
-import { isOnNetwork } from '../machine/state.ts';
+import { advised } from '../model/advised.ts';
+import { isOnNetwork } from '../model/machine/state.ts';
 import {
   clientsOf,
   type Firewall,
@@ -13,8 +13,8 @@ import {
   type PortHost,
   type Tested,
 } from './ports.ts';
-import { commaSeparated } from '../settings/types.ts';
-import type { MachineFinding } from '../machine/rules/judge.ts';
+import { commaSeparated } from '../model/settings/types.ts';
+import type { MachineFinding } from '../model/machine/work.ts';
 
 /** Traffic that a firewall must let pass. `peers` are addresses or ranges of one family. */
 export interface Opening {

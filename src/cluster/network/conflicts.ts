@@ -1,5 +1,5 @@
 import { didYouMean } from '../../core/suggest.ts';
-import type { SettingProblem } from '../settings/problem.ts';
+import type { SettingProblem } from '../model/settings/problem.ts';
 import { plugins } from './plugins.ts';
 import { clusterNetwork, type NetworkCluster, pluginSource } from './source.ts';
 

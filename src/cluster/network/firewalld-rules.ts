@@ -1,5 +1,5 @@
 import { someOf } from '../../core/some-of.ts';
-import type { NodeView, Rule } from '../judge/rule.ts';
+import type { NodeView, Rule } from '../model/rule.ts';
 
 /** The rules for the setting `firewalld_cluster_only`. */
 

@@ -1,9 +1,9 @@
 import { isIP } from 'node:net';
 import { plainAddress } from '../../core/address.ts';
-import { contains, familyOf, type Firewalld, type Zone } from '../machine/state.ts';
-import type { MachineCluster, MachineNode } from '../machine/inputs.ts';
+import { contains, familyOf, type Firewalld, type Zone } from '../model/machine/state.ts';
+import type { MachineCluster, MachineNode } from '../model/machine/inputs.ts';
 import { type NeededPort, neededPorts } from './ports.ts';
-import { commaSeparated } from '../settings/types.ts';
+import { commaSeparated } from '../model/settings/types.ts';
 
 /** What hlb adds to firewalld. It removes nothing of the operator's, and leaves the zones of other interfaces closed. */
 

@@ -1,10 +1,10 @@
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
-import { type Difference, differences } from '../kubeadm-config/differences.ts';
-import { dataLines } from '../settings/inventory-data.ts';
+import { type Difference, differences } from '../model/differences.ts';
+import { dataLines } from '../model/settings/inventory-data.ts';
 import { type Entry, fieldsOf, pathOf } from '../kubeadm-config/fields.ts';
-import type { Work } from '../judge/finding.ts';
+import type { Work } from '../model/finding.ts';
 import type { Chart } from './source.ts';
-import { numbersIn } from '../upgrade/versions.ts';
+import { numbersIn } from '../model/versions.ts';
 
 /** Compares the chart of a running network plugin with the inventory. */
 

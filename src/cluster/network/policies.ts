@@ -1,6 +1,6 @@
 import { someOf } from '../../core/some-of.ts';
 import { valueAt } from '../../core/value.ts';
-import type { Rule, RuleCluster } from '../judge/rule.ts';
+import type { Rule, RuleCluster } from '../model/rule.ts';
 
 /** Kubernetes stores a NetworkPolicy whether or not the network plugin enforces it. */
 

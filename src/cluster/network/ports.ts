@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ClusterModel } from '../settings/model.ts';
-import { externalEtcd } from '../settings/types.ts';
+import { ClusterModel } from '../model/settings/model.ts';
+import { externalEtcd } from '../model/settings/types.ts';
 
 /** The ports that the hosts of a cluster need of each other, and which host tests which of them. */
 

@@ -1,9 +1,9 @@
 import { someOf } from '../../core/some-of.ts';
-import { advised } from '../judge/advised.ts';
-import type { Work } from '../judge/finding.ts';
-import type { NodeView, Rule } from '../judge/rule.ts';
+import { advised } from '../model/advised.ts';
+import type { Work } from '../model/finding.ts';
+import type { NodeView, Rule } from '../model/rule.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
-import type { ClusterServices } from '../survey/state.ts';
+import type { ClusterServices } from '../model/snapshot.ts';
 
 /** The rules that show that the API serves all its groups, Services and their names are current, and pods can start. */
 

@@ -3,9 +3,9 @@ import type { z } from 'zod';
 import { endpointText, hostOfEndpoint } from '../../core/address.ts';
 import { isJsonObject, type JsonObject } from '../../core/value.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
-import { ClusterModel } from '../settings/model.ts';
+import { ClusterModel } from '../model/settings/model.ts';
 import { type ClusterNetwork, type Plugin, plugins } from './plugins.ts';
-import { numbersIn } from '../upgrade/versions.ts';
+import { numbersIn } from '../model/versions.ts';
 
 /** What `network_plugin` and the settings beside it ask for. */
 
@@ -156,3 +156,7 @@ export function helmDownload(cluster: NetworkCluster, architecture: string) {
   const url = `https://get.helm.sh/helm-${helm.version}-linux-${architecture}.tar.gz`;
   return cluster.helm_archive ?? (sha256 === undefined ? undefined : { url, sha256 });
 }
+
+/** Returns the name under which the folder keeps a chart of the plugin's repository. */
+export const chartArchive = ({ repository, version }: Chart, name: string): string =>
+  `${repository}/${name}-${version}.tgz`;

@@ -1,5 +1,5 @@
 import { hasAddOn, kubeadmApi } from '../kubeadm-config/documents.ts';
-import type { ClusterModel } from '../settings/model.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
 
 type Cluster = Pick<ClusterModel, 'kubeadm_config' | 'kubeadm_skip_phases' | 'kube_proxy' | 'kubernetes_version'>;
 

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { hashOf } from '../../host/content.ts';
 import { containerdDownloads, distributionPackage } from '../containerd/release.ts';
-import { fullImageName } from '../containerd/image-name.ts';
-import { MachineCluster, type MachineNode } from '../machine/inputs.ts';
-import { systemPackages } from '../machine/systems.ts';
-import { releaseOf } from '../upgrade/versions.ts';
+import { fullImageName } from '../model/image-name.ts';
+import { MachineCluster, type MachineNode } from '../model/machine/inputs.ts';
+import { systemPackages } from '../model/machine/systems.ts';
+import { releaseOf } from '../model/versions.ts';
 import { imageConfiguration, isOfControlPlane } from './kubeadm.ts';
-import type { NeededFile, ImageList } from './contents.ts';
+import type { ImageList, NeededFile } from './contents.ts';
 import { pluginFiles, pluginList } from './plugin.ts';
 import type { TargetSystem } from './system.ts';
 

@@ -1,13 +1,9 @@
 import { hashOf } from '../../host/content.ts';
-import { type Chart, helmDownload, isUrl, type NetworkCluster, pluginSource } from '../network/source.ts';
-import type { ClusterModel } from '../settings/model.ts';
-import type { NeededFile, ImageList } from './contents.ts';
+import { type Chart, chartArchive, helmDownload, isUrl, type NetworkCluster, pluginSource } from '../network/source.ts';
+import type { ClusterModel } from '../model/settings/model.ts';
+import type { ImageList, NeededFile } from './contents.ts';
 
 export type PluginCluster = NetworkCluster & Pick<ClusterModel, 'network_plugin_images'>;
-
-/** Returns the name under which the folder keeps a chart of the plugin's repository. */
-export const chartArchive = ({ repository, version }: Chart, name: string): string =>
-  `${repository}/${name}-${version}.tgz`;
 
 /** Returns the charts that come from a repository. */
 export const pulledCharts = (chart: Chart): readonly string[] =>

@@ -3,8 +3,8 @@ import { withoutLogin } from '../../core/address.ts';
 import { someOf } from '../../core/some-of.ts';
 import { type Contents, contentsFile, type PackageSet, parseContents, type Stored } from './contents.ts';
 import type { Needs } from './needs.ts';
-import { downloadName } from './node.ts';
-import { nothingSelected, type Selection } from './selection.ts';
+import { downloadName } from '../model/offline-paths.ts';
+import { nothingSelected, type Selection } from '../model/machine/offline-selection.ts';
 
 /** An offline folder as it is on the disk. */
 export interface FoundFolder {

@@ -1,4 +1,4 @@
-import type { System } from '../machine/state.ts';
+import type { System } from '../model/machine/state.ts';
 
 /** What packages and images are collected for. */
 export interface TargetSystem {

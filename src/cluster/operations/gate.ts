@@ -1,11 +1,11 @@
-import { type Fault, traitsOf } from '../judge/finding-codes.ts';
-import type { NodeModel } from '../settings/model.ts';
-import type { Operation } from './operation.ts';
-import type { Finding } from '../judge/finding.ts';
+import { type Fault, traitsOf } from '../model/finding-codes.ts';
+import type { NodeModel } from '../model/settings/model.ts';
+import type { Operation } from '../model/operation.ts';
+import type { Finding } from '../model/finding.ts';
 import { removedRefusal } from '../kubelet/rules.ts';
 import { judgeMembership } from '../membership/rules.ts';
-import type { Judged } from '../judge/plan.ts';
-import type { RuleCluster } from '../judge/rule.ts';
+import type { Judged } from '../rules/judge.ts';
+import type { RuleCluster } from '../model/rule.ts';
 import { hasHealthyMember } from '../machine/host-down.ts';
 import { clockObstacle } from '../machine/wrong-clock.ts';
 

@@ -1,11 +1,11 @@
-import { allows } from '../judge/finding-codes.ts';
-import type { Answer, Certificates, ClusterState, Versions } from '../survey/state.ts';
-import { isOlder, seriesOf } from '../upgrade/versions.ts';
+import { allows } from '../model/finding-codes.ts';
+import type { Answer, Certificates, ClusterState, Versions } from '../model/snapshot.ts';
+import { isOlder, seriesOf } from '../model/versions.ts';
 import { deletedNodeText } from '../kubelet/rules.ts';
 import { joinObstacle, otherMembersObstacle, replacementObstacle } from '../etcd/rules.ts';
 import { authoritiesObstacle } from '../certificates/rules.ts';
 import { needsKubeadm } from '../upgrade/rules.ts';
-import type { RuleCluster, RuleNode } from '../judge/rule.ts';
+import type { RuleCluster, RuleNode } from '../model/rule.ts';
 import { kubeadmProblems } from '../upgrade/obstacles.ts';
 import { clockObstacle } from '../machine/wrong-clock.ts';
 

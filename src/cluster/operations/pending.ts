@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { err, ok, type Result } from '../../core/result.ts';
-import { type ClusterState, flag, type NodeState, text } from '../survey/state.ts';
-import { isOlder, sameVersion } from '../upgrade/versions.ts';
+import { type ClusterState, flag, type NodeState, text } from '../model/snapshot.ts';
+import { isOlder, sameVersion } from '../model/versions.ts';
 import { deletedNodeText } from '../kubelet/rules.ts';
 import { certificatesToRenew, componentsToRestart } from '../certificates/rules.ts';
 import { manifestObstacle } from '../control-plane/rules.ts';
 import { needsUpgrade } from '../upgrade/rules.ts';
-import type { RuleCluster, RuleNode } from '../judge/rule.ts';
+import type { RuleCluster, RuleNode } from '../model/rule.ts';
 
 export const operations = ['renew_certificates', 'restart', 'upgrade', 'reboot'] as const;
 export type NodeOperation = (typeof operations)[number];

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../../ha/used-endpoint.ts';
-import { allows } from '../judge/finding-codes.ts';
-import { type ClusterModel, NodeModel } from '../settings/model.ts';
-import type { Answer, ClusterState } from '../survey/state.ts';
-import { versionIn } from '../upgrade/versions.ts';
+import { leftBehindHelp, moveHelp, serversThrough, type Through } from '../balancer/used-endpoint.ts';
+import { allows } from '../model/finding-codes.ts';
+import { type ClusterModel, NodeModel } from '../model/settings/model.ts';
+import type { Answer, ClusterState } from '../model/snapshot.ts';
+import { versionIn } from '../model/versions.ts';
 import type { DrainView } from '../workloads/impact.ts';
 import { judgeDrains, type Verdict } from '../workloads/obstacles.ts';
 import type { Announced } from '../workloads/state.ts';

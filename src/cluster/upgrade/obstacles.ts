@@ -1,5 +1,5 @@
-import type { Answer, ClusterState, Etcd } from '../survey/state.ts';
-import { versionIn, versionText } from './versions.ts';
+import type { Answer, ClusterState, Etcd } from '../model/snapshot.ts';
+import { versionIn, versionText } from '../model/versions.ts';
 import { membersWithoutVote } from '../etcd/rules.ts';
 
 /** kubeadm does not check etcd before an upgrade, and hangs if a member is down. */

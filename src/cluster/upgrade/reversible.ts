@@ -1,11 +1,8 @@
-import type { Flag } from '../settings/types.ts';
-import type { Answer, NodeState } from '../survey/state.ts';
-import { minorOf } from './versions.ts';
+import type { Answer, NodeState } from '../model/snapshot.ts';
+import { minorOf } from '../model/versions.ts';
 
 // In a reversible upgrade, the control planes run the new programs with the APIs, the features and the storage versions of the
 // old ones: https://kep.k8s.io/4330. Its state is nothing but their manifests beside kubeadm's ConfigMap.
-
-export const emulationFlag = 'emulated-version';
 
 export interface Reversible {
   readonly from: string;
@@ -62,23 +59,3 @@ export function directionObstacle(of: {
     return `A reversible upgrade goes from ${stored} to v1.${minorOf(stored) + 1}, and not to ${wanted}\n  A patch release needs none, since "hlb upgrade" can return to the earlier one`;
   return minorOf(stored) < 31 ? `Kubernetes can emulate v1.31 and later, and the cluster has ${stored}` : undefined;
 }
-
-/** Returns the flags of a component that rule out an emulation. `alpha` are the names of the alpha feature gates. */
-export const unemulatedFlags = (flags: readonly Flag[], alpha: readonly string[]): readonly string[] =>
-  flags.flatMap(({ name, value }) => {
-    const isRuledOut = (entry: string): boolean => {
-      const [key = '', state = 'true'] = entry
-        .trim()
-        .replace(/^kube:/, '')
-        .split('=');
-      const isAlpha =
-        name === 'feature-gates'
-          ? [...alpha, 'AllAlpha'].includes(key)
-          : name === 'runtime-config' && /alpha|^api\/all$/.test(key);
-      return name === emulationFlag || (isAlpha && /^(t|true|1)$/i.test(state));
-    };
-    return value
-      .split(',')
-      .filter(isRuledOut)
-      .map((entry) => `--${name}=${entry}`);
-  });

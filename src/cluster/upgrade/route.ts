@@ -1,9 +1,9 @@
 import { someOf } from '../../core/some-of.ts';
 import { hasAddOn } from '../kubeadm-config/documents.ts';
-import type { ClusterModel, NodeModel } from '../settings/model.ts';
-import type { ClusterState, KubeNode } from '../survey/state.ts';
+import type { ClusterModel, NodeModel } from '../model/settings/model.ts';
+import type { ClusterState, KubeNode } from '../model/snapshot.ts';
 import type { directions } from './reversible.ts';
-import { minorOf, releases, sameVersion, versionIn, versionText } from './versions.ts';
+import { minorOf, releases, sameVersion, versionIn, versionText } from '../model/versions.ts';
 
 /** Kubernetes allows one minor version at a time, so a longer upgrade consists of steps. */
 

@@ -1,6 +1,6 @@
-import type { Versions } from '../survey/state.ts';
-import { isOlder, sameVersion } from './versions.ts';
-import type { Rule } from '../judge/rule.ts';
+import type { Versions } from '../model/snapshot.ts';
+import { isOlder, sameVersion } from '../model/versions.ts';
+import type { Rule } from '../model/rule.ts';
 
 /**
  * Reports whether `kubeadm upgrade` has to run on a node. On a control plane, the static pods and the cluster's

@@ -1,5 +1,5 @@
 import { someOf } from '../../core/some-of.ts';
-import { allows } from '../judge/finding-codes.ts';
+import { allows } from '../model/finding-codes.ts';
 import { type Afterwards, acceptsDowntime, type DrainedNode, mustLeave } from './impact.ts';
 import {
   type Announced,

@@ -1,8 +1,8 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { allows } from '../judge/finding-codes.ts';
-import type { NodeModel } from '../settings/model.ts';
-import type { KubeNode } from '../survey/state.ts';
+import { allows } from '../model/finding-codes.ts';
+import type { NodeModel } from '../model/settings/model.ts';
+import type { KubeNode } from '../model/snapshot.ts';
 import { createPlacement, isEvictedBy, mayRunOn, meets, type Placement, tolerates } from './placement.ts';
 import {
   amountOf,

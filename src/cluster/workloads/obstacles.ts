@@ -1,6 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { someOf } from '../../core/some-of.ts';
-import { allows, type Code } from '../judge/finding-codes.ts';
+import { allows, type Code } from '../model/finding-codes.ts';
 import {
   type DrainedNode,
   type DrainView,

@@ -1,6 +1,6 @@
 import { addTo } from '../../core/lists-by-key.ts';
 import { getOrAdd } from '../../core/memo.ts';
-import type { KubeNode } from '../survey/state.ts';
+import type { KubeNode } from '../model/snapshot.ts';
 import { type AffinityTerm, type NodeTerms, type Pod, selects, type Spread } from './state.ts';
 
 // The filters of the scheduler that decide which nodes can take the replacement of a pod.

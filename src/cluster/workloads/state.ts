@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { addTo } from '../../core/lists-by-key.ts';
-import { recordPrefix } from '../kubelet/labels-and-taints.ts';
+import { recordPrefix } from '../model/labels-and-taints.ts';
 
 /** Repels pods from the nodes that a run has yet to drain. */
 export const pendingTaint = `${recordPrefix}pending-drain`;

@@ -1,4 +1,4 @@
-import type { Answer, Outcome, Request } from '../../expr/api.ts';
+import type { Answer, Outcome, Request } from '../../language/expr/api.ts';
 
 /** Answers a request that only the controller can answer, such as a lookup. */
 export type Answerer = (request: Request) => Promise<Answer>;

@@ -1,6 +1,6 @@
 import { lstat, readlink, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ControllerPath } from '../../expr/api.ts';
+import type { ControllerPath } from '../../language/expr/api.ts';
 
 /** Examines a path on the controller. Inaccessible and empty paths are treated as missing. */
 export async function lookAt(written: string, workingDirectory: string): Promise<ControllerPath> {

@@ -7,10 +7,10 @@ import { createMemo, getOrAdd } from '../../core/memo.ts';
 import { err, ok, type Result, tried, unreachable } from '../../core/result.ts';
 import type { Source } from '../../core/source.ts';
 import { unixScript } from '../../core/text-file.ts';
-import type { Answer, Environment, ExprError, FreeNames, Template } from '../../expr/api.ts';
-import { compileTemplate } from '../../expr/compile.ts';
-import { evaluateTemplate } from '../../expr/evaluate.ts';
-import { toText } from '../../expr/runtime/text.ts';
+import type { Answer, Environment, ExprError, FreeNames, Template } from '../../language/expr/api.ts';
+import { compileTemplate } from '../../language/expr/compile.ts';
+import { evaluateTemplate } from '../../language/expr/evaluate.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
 import type { Content } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type {
@@ -23,11 +23,11 @@ import type {
   TreeInput,
   VarsFolder,
   VarsInput,
-} from '../../module/need.ts';
-import { keyOfNeed } from '../../module/need.ts';
-import { leftOutBy } from '../../module/tree-filter.ts';
-import { shared } from '../../vars/shared.ts';
-import { isVaultFile } from '../../vars/vault.ts';
+} from '../../modules/contract/need.ts';
+import { keyOfNeed } from '../../modules/contract/need.ts';
+import { leftOutBy } from '../../modules/contract/tree-filter.ts';
+import { shared } from '../../language/vars/shared.ts';
+import { isVaultFile } from '../../language/vars/vault.ts';
 import type { RunOptions } from '../options.ts';
 import { decrypted } from './age.ts';
 import { type Answers, settle } from './ask.ts';

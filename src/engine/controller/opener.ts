@@ -2,7 +2,7 @@ import { constants } from 'node:buffer';
 import { bytesOf, textOf } from '../../core/bytes.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { decodeText, readingText } from '../../core/text-file.ts';
-import { isVaultFile } from '../../vars/vault.ts';
+import { isVaultFile } from '../../language/vars/vault.ts';
 import type { RunOptions } from '../options.ts';
 
 /**

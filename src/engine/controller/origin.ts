@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { tried } from '../../core/result.ts';
-import type { Origin } from '../../module/need.ts';
+import type { Origin } from '../../modules/contract/need.ts';
 
 export interface Owned {
   readonly mtimeMs: number;

@@ -1,7 +1,7 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { createMemo } from '../../core/memo.ts';
 import { withHome } from '../../core/with-home.ts';
-import type { Role, Task } from '../../playbook/tree.ts';
+import type { Role, Task } from '../../project/playbook/tree.ts';
 import type { PlayContext } from '../context.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import type { Value } from '../../core/value.ts';
-import type { Environment } from '../../expr/api.ts';
+import type { Environment } from '../../language/expr/api.ts';
 
 /** The variables that only template files see. `src` is the name in the task, `path` the file that was found. */
 const ofTemplates = new Map<string, (src: string, path: string) => Value>([

@@ -4,14 +4,14 @@ import { perObject, perText } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { readingText } from '../../core/text-file.ts';
 import { fromData, isDataObject, isList, isMapping, type DataObject, toData, type Value } from '../../core/value.ts';
-import { compileTemplate, hasTemplate } from '../../expr/compile.ts';
-import { isNothing } from '../../playbook/read/text.ts';
-import type { Term, Variable, Variables } from '../../vars/term.ts';
-import { variablesOf } from '../../vars/variables.ts';
-import { plainValue } from '../../vars/yaml11.ts';
-import type { YamlScalar } from '../../yaml/node.ts';
-import { parseYaml } from '../../yaml/parse.ts';
-import { toValue } from '../../yaml/value.ts';
+import { compileTemplate, hasTemplate } from '../../language/expr/compile.ts';
+import { isNothing } from '../../project/playbook/read/text.ts';
+import type { Term, Variable, Variables } from '../../language/vars/term.ts';
+import { variablesOf } from '../../language/vars/variables.ts';
+import { plainValue } from '../../language/vars/yaml11.ts';
+import type { YamlScalar } from '../../language/yaml/node.ts';
+import { parseYaml } from '../../language/yaml/parse.ts';
+import { toValue } from '../../language/yaml/value.ts';
 import type { RunOptions } from '../options.ts';
 
 /** What the files of variables need: a reader, and the passwords for encrypted values. */

@@ -3,9 +3,9 @@ import { basename, join } from 'node:path';
 import { extensionOf } from '../../core/file-names.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isDataObject, type Data, type DataObject } from '../../core/value.ts';
-import type { VarsFolder, VarsInput } from '../../module/need.ts';
-import { attempt } from '../../python/error.ts';
-import { regexOf } from '../../python/regex.ts';
+import type { VarsFolder, VarsInput } from '../../modules/contract/need.ts';
+import { attempt } from '../../language/python/error.ts';
+import { regexOf } from '../../language/python/regex.ts';
 import type { VarsReader } from './vars-file.ts';
 
 /** Reads the variables of all files in a folder, sorted by name, files before subfolders. */

@@ -1,10 +1,10 @@
 import type { HostResult } from '../../core/events.ts';
 import type { Failure } from '../../core/failure.ts';
 import { type DataObject, jsonFields } from '../../core/value.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Include, Task } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term } from '../../vars/term.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Include, Task } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { BatchContext, Inside, PlayContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { failedResult } from '../failures.ts';

@@ -1,4 +1,4 @@
-import type { Block, Entry, Task } from '../../playbook/tree.ts';
+import type { Block, Entry, Task } from '../../project/playbook/tree.ts';
 import type { BatchContext, Inside, RunContext } from '../context.ts';
 import { type HostState, isActive } from '../host-state.ts';
 import { isRepeated, passesOver } from '../play/role-once.ts';

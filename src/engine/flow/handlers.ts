@@ -1,4 +1,4 @@
-import type { Handler } from '../../playbook/tree.ts';
+import type { Handler } from '../../project/playbook/tree.ts';
 import type { BatchContext, Inside, RunEntries } from '../context.ts';
 import { type HostState, isActive, isOut } from '../host-state.ts';
 import { handlersOf } from '../play/handler-names.ts';

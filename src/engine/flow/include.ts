@@ -1,7 +1,7 @@
 import { formatDiagnostics } from '../../core/diagnostic-text.ts';
 import { type DataObject, toData } from '../../core/value.ts';
-import type { IncludedTasks } from '../../playbook/load-include.ts';
-import type { Include, Role } from '../../playbook/tree.ts';
+import type { IncludedTasks } from '../../project/playbook/load-include.ts';
+import type { Include, Role } from '../../project/playbook/tree.ts';
 import type { BatchContext, Inside, RunEntries } from '../context.ts';
 import { reportFailure, reportIncluded, reportSkipped, reportUnknown, startTask } from '../events/emit.ts';
 import type { Uncertainty, HostState } from '../host-state.ts';

@@ -1,4 +1,4 @@
-import type { Entry, Play, Task } from '../../playbook/tree.ts';
+import type { Entry, Play, Task } from '../../project/playbook/tree.ts';
 import type { PlayContext, RunContext } from '../context.ts';
 import { awaitsHandlers, type HostState } from '../host-state.ts';
 import { isInlined } from '../task/fuse.ts';

@@ -1,6 +1,6 @@
 import type { Failure } from '../../core/failure.ts';
-import type { Task } from '../../playbook/tree.ts';
-import { constantOf } from '../../vars/constant.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import { constantOf } from '../../language/vars/constant.ts';
 import type { BatchContext } from '../context.ts';
 import { ownName } from '../events/emit.ts';
 import { type HostState, isOut } from '../host-state.ts';

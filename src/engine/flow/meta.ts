@@ -1,8 +1,8 @@
 import type { Failure } from '../../core/failure.ts';
 import { once } from '../../core/memo.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Task } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
 import { reachOf } from '../connection/target.ts';
 import type { BatchContext, Inside } from '../context.ts';
 import { reportFailure, startTask, emitResult } from '../events/emit.ts';

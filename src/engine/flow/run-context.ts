@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { createModelVariables } from '../../inventory/cluster/model-variables.ts';
-import { tasksBefore } from '../../playbook/select.ts';
+import { createModelVariables } from '../../project/inventory/cluster/model-variables.ts';
+import { tasksBefore } from '../../project/playbook/select.ts';
 import { createHostLocks } from '../connection/locks.ts';
 import { createConnectionPool } from '../connection/connections.ts';
 import type { RunContext } from '../context.ts';

@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
 import type { Emit } from '../../core/events.ts';
-import type { Task } from '../../playbook/tree.ts';
-import type { Variable } from '../../vars/term.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import type { Variable } from '../../language/vars/term.ts';
 import type { BatchContext, Inside } from '../context.ts';
 import { ownName, startTask, type TaskKind } from '../events/emit.ts';
 import { orderEvents } from '../events/ordered.ts';

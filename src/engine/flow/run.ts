@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { Emit, HostCounts } from '../../core/events.ts';
-import type { Play } from '../../playbook/tree.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { JournalError } from '../journal/journal.ts';

@@ -1,4 +1,4 @@
-import type { Play } from '../../playbook/tree.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import type { RunContext } from '../context.ts';
 import { isOut } from '../host-state.ts';
 

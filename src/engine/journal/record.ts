@@ -24,7 +24,7 @@ const handler = z.object({
 /** A handler that a host still has to run. */
 const pendingHandler = handler.extend({ host: z.string() });
 
-/** A state of a host that must not last, and the task that ends it. See `Interim` in module/define.ts. */
+/** A state of a host that must not last, and the task that ends it. See `Interim` in modules/contract/define.ts. */
 const interimState = z.object({
   /** The host that the task works on. */
   host: z.string(),

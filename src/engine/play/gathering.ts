@@ -1,5 +1,5 @@
-import { gatherId } from '../../playbook/select.ts';
-import type { Task } from '../../playbook/tree.ts';
+import { gatherId } from '../../project/playbook/select.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { PlayContext } from '../context.ts';
 
 /** Creates the task that gathers facts at the start of a play. Returns undefined with `gather_facts: false`. */

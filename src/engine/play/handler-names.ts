@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Handler, Playbook } from '../../playbook/tree.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Handler, Playbook } from '../../project/playbook/tree.ts';
 import type { PlayContext, RunContext } from '../context.ts';
 
 /** Returns the handlers of roles, the play, imports and includes, in the order in which they run. */

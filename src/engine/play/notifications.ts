@@ -1,8 +1,8 @@
 import type { Emit } from '../../core/events.ts';
 import { fromData, isDataObject, isList, type DataObject, type Value } from '../../core/value.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Handler, Task } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Handler, Task } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
 import type { BatchContext, PlayContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { answererFor } from '../controller/answerer.ts';

@@ -1,4 +1,4 @@
-import type { Entry, Role } from '../../playbook/tree.ts';
+import type { Entry, Role } from '../../project/playbook/tree.ts';
 import type { PlayContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 

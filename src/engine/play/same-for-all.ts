@@ -1,6 +1,6 @@
 import type { Result } from '../../core/result.ts';
 import type { Json } from '../../core/value.ts';
-import type { Term } from '../../vars/term.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { HostState } from '../host-state.ts';
 
 /** The hosts of a rollout, at least one. */

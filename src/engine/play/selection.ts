@@ -1,5 +1,5 @@
-import { isSelected } from '../../playbook/select.ts';
-import type { Include, Task } from '../../playbook/tree.ts';
+import { isSelected } from '../../project/playbook/select.ts';
+import type { Include, Task } from '../../project/playbook/tree.ts';
 import type { PlayContext } from '../context.ts';
 
 /** Returns whether tags and `--start-at-task` select a task or include. */

@@ -1,10 +1,10 @@
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { toJson, type Value } from '../../core/value.ts';
-import { OMIT } from '../../expr/api.ts';
-import { orders, type Play, strategies } from '../../playbook/tree.ts';
-import { truthOf } from '../../python/truth.ts';
-import type { Term } from '../../vars/term.ts';
+import { OMIT } from '../../language/expr/api.ts';
+import { orders, type Play, strategies } from '../../project/playbook/tree.ts';
+import { truthOf } from '../../language/python/truth.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { PlayEvaluator, PlaySettings } from '../context.ts';
 import { refused } from '../failures.ts';
 import type { RunOptions } from '../options.ts';

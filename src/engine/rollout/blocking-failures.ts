@@ -1,5 +1,5 @@
 import type { Assumption } from '../../core/assumption.ts';
-import type { Cluster } from '../../ha/cluster.ts';
+import type { Cluster } from '../../cluster/balancer/topology.ts';
 import type { Judged } from './guards.ts';
 import { refusing } from './largest-allowed-batch.ts';
 

@@ -1,5 +1,5 @@
 import { perKey, perObject } from '../../core/memo.ts';
-import type { Cluster } from '../../module/guard.ts';
+import type { Cluster } from '../../modules/contract/guard.ts';
 
 const positionsIn = perObject(({ hosts }: Cluster) => new Map(hosts.map(({ name }, at) => [name, at])));
 const matchesIn = perObject((cluster: Cluster) => perKey((pattern: string) => new Set(cluster.match(pattern))));

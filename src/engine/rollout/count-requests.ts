@@ -1,5 +1,5 @@
 import type { ApiFigures } from '../../core/events.ts';
-import type { ProbeRequest } from '../../ha/probe.ts';
+import type { ProbeRequest } from '../../cluster/guards/availability/probe.ts';
 import type { Probed } from '../probed.ts';
 
 /** Limits the size of an event. The counts include all failures. */

@@ -1,6 +1,6 @@
-import { toText } from '../../expr/runtime/text.ts';
-import type { Block, Entry, Rolling } from '../../playbook/tree.ts';
-import type { Term } from '../../vars/term.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Block, Entry, Rolling } from '../../project/playbook/tree.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { BatchContext, PlayContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { partsOf } from '../play/open-play.ts';

@@ -6,14 +6,14 @@ import { addTo } from '../../core/lists-by-key.ts';
 import { perKey, perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isMapping, type Json, type JsonObject, type Mapping, toJson } from '../../core/value.ts';
-import { toText } from '../../expr/runtime/text.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
 import type { Facts } from '../../host/facts.ts';
 import { keyOf } from '../../host/key.ts';
 import type { Observation } from '../../host/observation.ts';
 import { clusterEnvironment } from '../../host/proxy.ts';
-import { matchHosts } from '../../inventory/patterns.ts';
-import { groupNames } from '../../inventory/relations.ts';
-import { canonicalArguments } from '../../module/arguments.ts';
+import { matchHosts } from '../../project/inventory/patterns.ts';
+import { groupNames } from '../../project/inventory/relations.ts';
+import { canonicalArguments } from '../../modules/contract/arguments.ts';
 import type {
   Cluster,
   ClusterHost,
@@ -23,10 +23,10 @@ import type {
   HostSnapshot,
   Situation,
   Snapshot,
-} from '../../module/guard.ts';
-import type { Rolling } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import { valueOf } from '../../vars/value-of.ts';
+} from '../../modules/contract/guard.ts';
+import type { Rolling } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import { valueOf } from '../../language/vars/value-of.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import type { BatchContext } from '../context.ts';
 import { answererFor } from '../controller/answerer.ts';

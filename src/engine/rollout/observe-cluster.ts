@@ -1,7 +1,7 @@
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
-import type { Cluster, Snapshot } from '../../module/guard.ts';
-import type { Play } from '../../playbook/tree.ts';
+import type { Cluster, Snapshot } from '../../modules/contract/guard.ts';
+import type { Play } from '../../project/playbook/tree.ts';
 import type { RunContext } from '../context.ts';
 import { openPlay } from '../play/open-play.ts';
 import { refused } from '../failures.ts';

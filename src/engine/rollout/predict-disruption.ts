@@ -1,11 +1,11 @@
 import pLimit from 'p-limit';
 import type { Failure } from '../../core/failure.ts';
 import { getOrAdd, perObject } from '../../core/memo.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import { mayChangeBalancer } from '../../module/balancer-files.ts';
-import type { Disrupts, Listing } from '../../module/define.ts';
-import { combineDisruptions, type Disruption } from '../../module/guard.ts';
-import type { Entry, Include, Task } from '../../playbook/tree.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import { mayChangeBalancer } from '../../modules/contract/balancer-files.ts';
+import type { Disrupts, Listing } from '../../modules/contract/define.ts';
+import { combineDisruptions, type Disruption } from '../../modules/contract/guard.ts';
+import type { Entry, Include, Task } from '../../project/playbook/tree.ts';
 import type { Shell } from '../connection/shell.ts';
 import { createShells, type Shells } from '../connection/shells.ts';
 import type { BatchContext } from '../context.ts';

@@ -1,9 +1,9 @@
 import type { Failure } from '../../core/failure.ts';
 import type { Assumption } from '../../core/assumption.ts';
 import { ok, type Result } from '../../core/result.ts';
-import { tasksIn } from '../../playbook/tasks-in.ts';
-import type { Play } from '../../playbook/tree.ts';
-import { constantOf } from '../../vars/constant.ts';
+import { tasksIn } from '../../project/playbook/tasks-in.ts';
+import type { Play } from '../../project/playbook/tree.ts';
+import { constantOf } from '../../language/vars/constant.ts';
 import type { RunContext } from '../context.ts';
 import { openPlay } from '../play/open-play.ts';
 import { onlyReads } from '../task/assumptions.ts';

@@ -1,6 +1,6 @@
 import { type ApiService, apiService } from '../../cluster/balancer/api-service.ts';
-import { ClusterModel } from '../../cluster/settings/model.ts';
-import { clusterGroups } from '../../cluster/settings/topology.ts';
+import { ClusterModel } from '../../cluster/model/settings/model.ts';
+import { clusterGroups } from '../../cluster/model/settings/topology.ts';
 import { waitAtMost } from '../../core/clock.ts';
 import type { Failure } from '../../core/failure.ts';
 import { addTo } from '../../core/lists-by-key.ts';
@@ -13,11 +13,11 @@ import {
   probeAnswer,
   probePaths,
   probeQuery,
-} from '../../ha/probe.ts';
+} from '../../cluster/guards/availability/probe.ts';
 import { factOf } from '../../host/facts.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { clusterEnvironment } from '../../host/proxy.ts';
-import type { Cluster, Disruption } from '../../module/guard.ts';
+import type { Cluster, Disruption } from '../../modules/contract/guard.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';

@@ -2,7 +2,7 @@ import pLimit from 'p-limit';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { someOf } from '../../core/some-of.ts';
-import type { Block } from '../../playbook/tree.ts';
+import type { Block } from '../../project/playbook/tree.ts';
 import { hostShell } from '../connection/open-shell.ts';
 import type { Kept } from '../connection/shell.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';

@@ -1,4 +1,4 @@
-import type { Disruption, Snapshot } from '../../module/guard.ts';
+import type { Disruption, Snapshot } from '../../modules/contract/guard.ts';
 import { sleepUnlessAborted } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';
 import { type HostState, isActive } from '../host-state.ts';

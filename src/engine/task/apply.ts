@@ -14,7 +14,7 @@ import { scaledChange } from '../../host/time-limits.ts';
 import type { HostLock } from '../connection/locks.ts';
 import type { Shell } from '../connection/shell.ts';
 import { stopped } from '../connection/sleep.ts';
-import { entryName } from '../../playbook/select.ts';
+import { entryName } from '../../project/playbook/select.ts';
 import { keepWhatIsReplaced, noteOutcomes } from './rollback.ts';
 import type { Call } from './call.ts';
 import { withOutputLimit } from './output-limit.ts';

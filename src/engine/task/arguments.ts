@@ -12,14 +12,14 @@ import {
   toSharedData,
   type Value,
 } from '../../core/value.ts';
-import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import { canonicalArguments, secretArguments } from '../../module/arguments.ts';
-import type { Chosen } from '../../module/define.ts';
-import type { Task } from '../../playbook/tree.ts';
-import { str } from '../../python/repr.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term } from '../../vars/term.ts';
+import { type Environment, type ExprError, OMIT } from '../../language/expr/api.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import { canonicalArguments, secretArguments } from '../../modules/contract/arguments.ts';
+import type { Chosen } from '../../modules/contract/define.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import { str } from '../../language/python/repr.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import type { Term } from '../../language/vars/term.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 
 /** The parsed parameters of a task, and their hash for the journal. */

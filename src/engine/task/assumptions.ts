@@ -1,8 +1,8 @@
 import type { Change } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
 import { assume, isInstallation } from '../../host/assume.ts';
-import type { Module } from '../../module/define.ts';
-import type { Task } from '../../playbook/tree.ts';
+import type { Module } from '../../modules/contract/define.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 
 /** Check mode: a change that a task would have made on a host. */
 export interface AssumedChange {

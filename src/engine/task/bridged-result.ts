@@ -1,6 +1,6 @@
 import type { Diff } from '../../core/events.ts';
 import { type Data, type DataObject, fromData, isDataList, isDataObject } from '../../core/value.ts';
-import { dumpJson } from '../../python/json.ts';
+import { dumpJson } from '../../language/python/json.ts';
 import { connectionVariables } from '../connection/connection-variables.ts';
 import type { Call, CallResult } from './call.ts';
 

@@ -3,14 +3,14 @@ import type { Failure } from '../../core/failure.ts';
 import { type DataObject, fromData, isDataList } from '../../core/value.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import type { Facts } from '../../host/facts.ts';
-import type { Plan } from '../../module/define.ts';
-import type { Effect } from '../../module/effect.ts';
-import { seenIn } from '../../module/seen.ts';
+import type { Plan } from '../../modules/contract/define.ts';
+import type { Effect } from '../../modules/contract/effect.ts';
+import { seenIn } from '../../modules/contract/seen.ts';
 import { withReported } from './bridged-result.ts';
 import { type Call, type CallResult, nothingDone } from './call.ts';
 import { disruptionOf, disruptionOfRefused } from './disruption.ts';
 import { changeFailure, failedResult, refused } from '../failures.ts';
-import { str } from '../../python/repr.ts';
+import { str } from '../../language/python/repr.ts';
 import type { Planned } from './plan.ts';
 import { dependsOn } from './unknown.ts';
 

@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 import { addTo } from '../../core/lists-by-key.ts';
-import type { Task } from '../../playbook/tree.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { Shell } from '../connection/shell.ts';
 import type { Shells } from '../connection/shells.ts';
 import type { Call } from './call.ts';

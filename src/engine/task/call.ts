@@ -1,12 +1,12 @@
 import type { Diff, Outcome } from '../../core/events.ts';
 import type { Failure } from '../../core/failure.ts';
 import type { DataObject, Value } from '../../core/value.ts';
-import type { Environment, ExprError } from '../../expr/api.ts';
+import type { Environment, ExprError } from '../../language/expr/api.ts';
 import type { Change } from '../../host/change.ts';
-import type { Context, Disrupts, Listing } from '../../module/define.ts';
-import type { Effect } from '../../module/effect.ts';
-import type { Inputs } from '../../module/need.ts';
-import type { Task } from '../../playbook/tree.ts';
+import type { Context, Disrupts, Listing } from '../../modules/contract/define.ts';
+import type { Effect } from '../../modules/contract/effect.ts';
+import type { Inputs } from '../../modules/contract/need.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { Answers } from '../controller/ask.ts';
 import type { EarlierCall } from '../journal/earlier-results.ts';
 

@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../core/result.ts';
 import type { Change, ChangeOutcome } from '../../host/change.ts';
 import { changeOfAsked } from '../../host/assume.ts';
 import { describeChange } from '../../host/describe.ts';
-import { seenIn } from '../../module/seen.ts';
+import { seenIn } from '../../modules/contract/seen.ts';
 import type { Shell } from '../connection/shell.ts';
 import { notBegun, sleepUnlessAborted, stopped } from '../connection/sleep.ts';
 import { applyChanges, reportingWaits } from './apply.ts';

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../core/result.ts';
-import type { Environment, ExprError, Expression } from '../../expr/api.ts';
-import { notBoolean } from '../../module/condition.ts';
-import { evaluateFormula } from '../../vars/evaluate.ts';
+import type { Environment, ExprError, Expression } from '../../language/expr/api.ts';
+import { notBoolean } from '../../modules/contract/condition.ts';
+import { evaluateFormula } from '../../language/vars/evaluate.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 
 export type Verdict =

@@ -1,8 +1,8 @@
 import type { Facts } from '../../host/facts.ts';
-import type { Disrupts, Listing, Plan } from '../../module/define.ts';
-import { manifestArgumentsDisrupt, manifestsDisrupt } from '../../module/pod-manifests.ts';
-import { seenIn } from '../../module/seen.ts';
-import type { Task } from '../../playbook/tree.ts';
+import type { Disrupts, Listing, Plan } from '../../modules/contract/define.ts';
+import { manifestArgumentsDisrupt, manifestsDisrupt } from '../../modules/contract/pod-manifests.ts';
+import { seenIn } from '../../modules/contract/seen.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import { onlyReads } from './assumptions.ts';
 import type { Call, PlanDisruption } from './call.ts';
 import { argumentsIn, type KnownArguments } from './known-arguments.ts';

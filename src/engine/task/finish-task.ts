@@ -1,10 +1,10 @@
 import type { Failure } from '../../core/failure.ts';
 import { ok, type Result } from '../../core/result.ts';
 import type { Value } from '../../core/value.ts';
-import type { ExprError } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Task } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
+import type { ExprError } from '../../language/expr/api.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
 import type { Shells } from '../connection/shells.ts';
 import { sleepUnlessAborted, stopped } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';

@@ -1,7 +1,7 @@
-import type { Expression } from '../../expr/api.ts';
-import type { Block, Entry, Include, Role, Task } from '../../playbook/tree.ts';
-import { constantOf } from '../../vars/constant.ts';
-import type { Term } from '../../vars/term.ts';
+import type { Expression } from '../../language/expr/api.ts';
+import type { Block, Entry, Include, Role, Task } from '../../project/playbook/tree.ts';
+import { constantOf } from '../../language/vars/constant.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { Reads } from '../variables/reads.ts';
 import { readsItself } from './reads-itself.ts';
 

@@ -1,4 +1,4 @@
-import type { Task } from '../../playbook/tree.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import { createShells } from '../connection/shells.ts';
 import { notBegun } from '../connection/sleep.ts';
 import type { BatchContext } from '../context.ts';

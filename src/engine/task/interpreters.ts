@@ -1,11 +1,11 @@
 import { err, ok } from '../../core/result.ts';
 import type { Value } from '../../core/value.ts';
-import { OMIT } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import { isLocalhost } from '../../inventory/address.ts';
-import type { Bridged, BridgedContext } from '../../module/define.ts';
-import type { Task } from '../../playbook/tree.ts';
-import { valueOf } from '../../vars/value-of.ts';
+import { OMIT } from '../../language/expr/api.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import { isLocalhost } from '../../project/inventory/address.ts';
+import type { Bridged, BridgedContext } from '../../modules/contract/define.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import { valueOf } from '../../language/vars/value-of.ts';
 import type { BatchContext } from '../context.ts';
 import { settle } from '../controller/ask.ts';
 import type { HostState } from '../host-state.ts';

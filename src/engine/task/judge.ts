@@ -1,8 +1,8 @@
 import type { Failure } from '../../core/failure.ts';
 import { ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
-import type { Environment, ExprError, Expression } from '../../expr/api.ts';
-import type { Task } from '../../playbook/tree.ts';
+import type { Environment, ExprError, Expression } from '../../language/expr/api.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { Answers } from '../controller/ask.ts';
 import type { CallResult } from './call.ts';
 import { templateFailure } from '../failures.ts';

@@ -1,9 +1,9 @@
 import { err, ok, type Result } from '../../core/result.ts';
 import { toJson, type Value } from '../../core/value.ts';
-import { type Environment, type ExprError, OMIT } from '../../expr/api.ts';
-import { isTruthy } from '../../expr/runtime/compare.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term } from '../../vars/term.ts';
+import { type Environment, type ExprError, OMIT } from '../../language/expr/api.ts';
+import { isTruthy } from '../../language/expr/runtime/compare.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import type { Term } from '../../language/vars/term.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 
 export type Evaluated<T> = Result<T, ExprError>;

@@ -1,8 +1,8 @@
 import { isMapping, type Value } from '../../core/value.ts';
-import { OMIT } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import { parameterName } from '../../module/arguments.ts';
-import type { Task } from '../../playbook/tree.ts';
+import { OMIT } from '../../language/expr/api.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import { parameterName } from '../../modules/contract/arguments.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { scopeOfTask } from '../variables/variables.ts';

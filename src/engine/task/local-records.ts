@@ -5,7 +5,7 @@ import { expiredBackups } from '../../cluster/backup/contents.ts';
 import type { Failure } from '../../core/failure.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
-import type { Effect } from '../../module/effect.ts';
+import type { Effect } from '../../modules/contract/effect.ts';
 import { sha256Of } from './save-file.ts';
 
 type Of<Kind> = Extract<Effect, { kind: Kind }>;

@@ -1,13 +1,13 @@
 import { limits, limitText } from '../../core/limits.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isList, type Value } from '../../core/value.ts';
-import type { Environment, ExprError, Request } from '../../expr/api.ts';
-import { compileExpression } from '../../expr/compile.ts';
-import { evaluateExpression } from '../../expr/evaluate.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Loop } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term } from '../../vars/term.ts';
+import type { Environment, ExprError, Request } from '../../language/expr/api.ts';
+import { compileExpression } from '../../language/expr/compile.ts';
+import { evaluateExpression } from '../../language/expr/evaluate.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Loop } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import type { Term } from '../../language/vars/term.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 import { type Evaluated, optional } from './keyword.ts';
 

@@ -6,8 +6,8 @@ import { once } from '../../core/memo.ts';
 import { pathIn } from '../../core/path-in.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
-import type { Effect, MirrorHere, RemotePart } from '../../module/effect.ts';
-import { leftOutBy } from '../../module/tree-filter.ts';
+import type { Effect, MirrorHere, RemotePart } from '../../modules/contract/effect.ts';
+import { leftOutBy } from '../../modules/contract/tree-filter.ts';
 import { accountIds } from '../controller/origin.ts';
 import { sha256Of } from './save-file.ts';
 

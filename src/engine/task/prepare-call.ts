@@ -3,10 +3,10 @@ import type { Failure } from '../../core/failure.ts';
 import { createMemo, perObject } from '../../core/memo.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import { isMapping } from '../../core/value.ts';
-import { type Environment, OMIT } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
+import { type Environment, OMIT } from '../../language/expr/api.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
 import { clusterEnvironment } from '../../host/proxy.ts';
-import type { Context, Module } from '../../module/define.ts';
+import type { Context, Module } from '../../modules/contract/define.ts';
 import {
   inputOf,
   keyOfNeed,
@@ -14,12 +14,12 @@ import {
   type NeedTable,
   type Resolved,
   type ResolvedInputs,
-} from '../../module/need.ts';
-import { readsOfTask } from '../../playbook/evaluated.ts';
-import { supportsBackground } from '../../playbook/read/background.ts';
-import type { Task } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Term } from '../../vars/term.ts';
+} from '../../modules/contract/need.ts';
+import { readsOfTask } from '../../project/playbook/evaluated.ts';
+import { supportsBackground } from '../../project/playbook/read/background.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import { type Answers, settle } from '../controller/ask.ts';
 import { resolveNeed } from '../controller/inputs.ts';

@@ -1,10 +1,10 @@
 import type { Failure } from '../../core/failure.ts';
 import { fromData, type DataObject, type Value } from '../../core/value.ts';
-import type { Environment, ExprError } from '../../expr/api.ts';
-import { toText } from '../../expr/runtime/text.ts';
-import type { Loop, Task } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import type { Variables } from '../../vars/term.ts';
+import type { Environment, ExprError } from '../../language/expr/api.ts';
+import { toText } from '../../language/expr/runtime/text.ts';
+import type { Loop, Task } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import type { Variables } from '../../language/vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import { sharedAnswererFor } from '../controller/answerer.ts';
 import { type Answers, createAnswers, settle } from '../controller/ask.ts';

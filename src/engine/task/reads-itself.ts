@@ -1,4 +1,4 @@
-import type { Task } from '../../playbook/tree.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { Reads } from '../variables/reads.ts';
 
 /**

@@ -3,7 +3,7 @@ import { confidentialFields } from '../../core/redact-kubernetes.ts';
 import { randomWordsOf } from '../../core/redact-needles.ts';
 import { hasCredential } from '../../core/url-secrets.ts';
 import { type DataObject, isJsonObject, type Json, jsonFields } from '../../core/value.ts';
-import { secretFields } from '../../module/arguments.ts';
+import { secretFields } from '../../modules/contract/arguments.ts';
 import { refused } from '../failures.ts';
 import type { RunOptions } from '../options.ts';
 import type { Call } from './call.ts';

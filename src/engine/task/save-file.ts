@@ -8,7 +8,7 @@ import type { Failure } from '../../core/failure.ts';
 import { err, messageOf, ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
 import { quotePath } from '../../host/quote.ts';
-import type { Effect } from '../../module/effect.ts';
+import type { Effect } from '../../modules/contract/effect.ts';
 import type { Shell } from '../connection/shell.ts';
 import { encryptingTo } from '../controller/age.ts';
 

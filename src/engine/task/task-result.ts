@@ -1,8 +1,8 @@
 import type { Diff, Outcome } from '../../core/events.ts';
 import type { Failure } from '../../core/failure.ts';
 import { fromData, type Data, type DataObject, toData, type Value } from '../../core/value.ts';
-import type { Task } from '../../playbook/tree.ts';
-import type { Term } from '../../vars/term.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import type { Term } from '../../language/vars/term.ts';
 import { type CallResult, type Item, nothingDone } from './call.ts';
 import { failedResult, falseCondition, noItems } from '../failures.ts';
 import type { Prepared } from './prepare.ts';

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import type { Failure } from '../../core/failure.ts';
 import { err, ok, type Result } from '../../core/result.ts';
 import type { DataObject } from '../../core/value.ts';
-import type { Effect } from '../../module/effect.ts';
+import type { Effect } from '../../modules/contract/effect.ts';
 import { decrypting } from '../controller/age.ts';
 import type { InputCache } from '../controller/inputs.ts';
 

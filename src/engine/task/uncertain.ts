@@ -1,5 +1,5 @@
-import { namedFactsOf } from '../../playbook/named-facts.ts';
-import type { Task } from '../../playbook/tree.ts';
+import { namedFactsOf } from '../../project/playbook/named-facts.ts';
+import type { Task } from '../../project/playbook/tree.ts';
 import type { Uncertainty, HostState } from '../host-state.ts';
 import { anything, onlyReads } from './assumptions.ts';
 import { declaresNoChange } from './plan.ts';

@@ -1,7 +1,7 @@
 import { placeText } from '../../core/source.ts';
 import { fromData, type Value } from '../../core/value.ts';
-import type { Task } from '../../playbook/tree.ts';
-import type { Term } from '../../vars/term.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import type { Term } from '../../language/vars/term.ts';
 import { type CallResult, type Item, nothingDone } from './call.ts';
 
 /** Returns the reason for an unknown result in check mode. */

@@ -1,6 +1,6 @@
 import { perKey } from '../../core/memo.ts';
-import type { Entry, Play, Role } from '../../playbook/tree.ts';
-import type { Term, Variables } from '../../vars/term.ts';
+import type { Entry, Play, Role } from '../../project/playbook/tree.ts';
+import type { Term, Variables } from '../../language/vars/term.ts';
 import type { RunContext } from '../context.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { Value } from '../../core/value.ts';
-import type { Deferred } from '../../expr/api.ts';
-import type { Include, Task } from '../../playbook/tree.ts';
-import type { Term, Variables } from '../../vars/term.ts';
+import type { Deferred } from '../../language/expr/api.ts';
+import type { Include, Task } from '../../project/playbook/tree.ts';
+import type { Term, Variables } from '../../language/vars/term.ts';
 
 /** Reads a value of the failed task, with its variables. */
 export type ReadFailed = (task: Task | Include, own: Variables, name: string) => Value | Deferred | undefined;

@@ -1,7 +1,7 @@
-import type { Deferred, Environment } from '../../expr/api.ts';
-import { hostLayers } from '../../inventory/layers.ts';
-import { createScope } from '../../vars/scope.ts';
-import type { Variables } from '../../vars/term.ts';
+import type { Deferred, Environment } from '../../language/expr/api.ts';
+import { hostLayers } from '../../project/inventory/layers.ts';
+import { createScope } from '../../language/vars/scope.ts';
+import type { Variables } from '../../language/vars/term.ts';
 import type { BatchContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 import { anyVariable } from '../host-variables.ts';

@@ -1,9 +1,9 @@
 import { err, ok } from '../../core/result.ts';
-import { withDeclaredTypes } from '../../playbook/declared-types.ts';
-import type { Play } from '../../playbook/tree.ts';
-import { evaluateTerm } from '../../vars/evaluate.ts';
-import { createScope } from '../../vars/scope.ts';
-import type { Variables } from '../../vars/term.ts';
+import { withDeclaredTypes } from '../../project/playbook/declared-types.ts';
+import type { Play } from '../../project/playbook/tree.ts';
+import { evaluateTerm } from '../../language/vars/evaluate.ts';
+import { createScope } from '../../language/vars/scope.ts';
+import type { Variables } from '../../language/vars/term.ts';
 import type { PlayEvaluator, RunContext } from '../context.ts';
 import { answererFor } from '../controller/answerer.ts';
 import { type Answers, createAnswers, settle } from '../controller/ask.ts';

@@ -1,8 +1,8 @@
 import { perObject } from '../../core/memo.ts';
-import type { FreeNames } from '../../expr/api.ts';
-import { formulasOf, type Read, readsOfTask } from '../../playbook/evaluated.ts';
-import type { Task } from '../../playbook/tree.ts';
-import type { Term } from '../../vars/term.ts';
+import type { FreeNames } from '../../language/expr/api.ts';
+import { formulasOf, type Read, readsOfTask } from '../../project/playbook/evaluated.ts';
+import type { Task } from '../../project/playbook/tree.ts';
+import type { Term } from '../../language/vars/term.ts';
 
 /** The variables that a task may read, directly or through other variables. */
 export interface Reads {

@@ -1,13 +1,13 @@
 import { dirname, resolve } from 'node:path';
 import { createMemo } from '../../core/memo.ts';
 import type { Value } from '../../core/value.ts';
-import type { Deferred, Environment } from '../../expr/api.ts';
-import { shortName } from '../../inventory/address.ts';
-import { groupNames, groupsDictionary } from '../../inventory/relations.ts';
-import type { Play } from '../../playbook/tree.ts';
-import { isModelName } from '../../vars/names.ts';
-import { createScope } from '../../vars/scope.ts';
-import type { Term } from '../../vars/term.ts';
+import type { Deferred, Environment } from '../../language/expr/api.ts';
+import { shortName } from '../../project/inventory/address.ts';
+import { groupNames, groupsDictionary } from '../../project/inventory/relations.ts';
+import type { Play } from '../../project/playbook/tree.ts';
+import { isModelName } from '../../language/vars/names.ts';
+import { createScope } from '../../language/vars/scope.ts';
+import type { Term } from '../../language/vars/term.ts';
 import type { RunContext } from '../context.ts';
 import type { HostState } from '../host-state.ts';
 

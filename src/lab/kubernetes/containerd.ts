@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:f
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import { containerdDownloads, defaultRelease, releaseFiles } from '../../cluster/containerd/release.ts';
-import { defaultRunc } from '../../cluster/settings/containerd.ts';
+import { defaultRunc } from '../../cluster/model/settings/containerd.ts';
 import { cached } from '../cache.ts';
 import { put } from '../files.ts';
 import type { ServedFiles } from '../mirror/settings.ts';

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
-import { fullImageName } from '../../cluster/containerd/image-name.ts';
+import { fullImageName } from '../../cluster/model/image-name.ts';
 import { namesIn } from '../files.ts';
 import { layoutOf } from '../oci.ts';
 import { problem } from '../problem.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { withSnapshotTool } from '../../cluster/etcd/snapshot-tool.ts';
-import { etcdBefore, etcdTagOf, withEtcdPatch } from '../../cluster/upgrade/etcd-patch.ts';
+import { etcdBefore, etcdTagOf, withEtcdPatch } from '../../cluster/releases/etcd-patch.ts';
 import { must } from '../run.ts';
 
 /** The programs that every release has in its `bin/`. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { seriesOf } from '../../cluster/upgrade/versions.ts';
+import { seriesOf } from '../../cluster/model/versions.ts';
 import { put } from '../files.ts';
 import { architecture } from '../oci.ts';
 import { must } from '../run.ts';

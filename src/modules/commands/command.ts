@@ -8,10 +8,10 @@ import {
   commandReturns,
   planCommand,
 } from '../lib/command.ts';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 import { expandingLine, needsExpansion } from './command/expand.ts';
-import { bool, list, optional, text, withDefault } from '../../module/params.ts';
-import { wordsOf } from '../../python/shell-words.ts';
+import { bool, list, optional, text, withDefault } from '../contract/params.ts';
+import { wordsOf } from '../../language/python/shell-words.ts';
 
 const params = z
   .strictObject({

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { runShell } from '../../module/change.ts';
+import { runShell } from '../contract/change.ts';
 import { commandDisrupts } from '../lib/command.ts';
-import { defineModule } from '../../module/define.ts';
-import { outcomeFields, outputReturns } from '../../module/output.ts';
-import { filledText, optional, path, required } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { outcomeFields, outputReturns } from '../contract/output.ts';
+import { filledText, optional, path, required } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z.strictObject({
   cmd: required(filledText('a command'), 'Command line for the shell of the host'),

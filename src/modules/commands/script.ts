@@ -5,7 +5,7 @@ import { unixScript } from '../../core/text-file.ts';
 import type { Content, Run } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import { quote } from '../../host/quote.ts';
-import { removePath, writeFile } from '../../module/change.ts';
+import { removePath, writeFile } from '../contract/change.ts';
 import {
   type CommandParams,
   commandDisrupts,
@@ -16,11 +16,11 @@ import {
   planCommand,
 } from '../lib/command.ts';
 import { temporaryPath } from '../lib/destination.ts';
-import { type Context, defineModule } from '../../module/define.ts';
-import type { Inputs, Need } from '../../module/need.ts';
-import { outputReturns } from '../../module/output.ts';
-import { filledText, optional, required, text } from '../../module/params.ts';
-import { wordsOf } from '../../python/shell-words.ts';
+import { type Context, defineModule } from '../contract/define.ts';
+import type { Inputs, Need } from '../contract/need.ts';
+import { outputReturns } from '../contract/output.ts';
+import { filledText, optional, required, text } from '../contract/params.ts';
+import { wordsOf } from '../../language/python/shell-words.ts';
 
 const { chdir, creates, removes } = commandParams;
 

@@ -8,8 +8,8 @@ import {
   commandReturns,
   planCommand,
 } from '../lib/command.ts';
-import { defineModule } from '../../module/define.ts';
-import { filledText, optional, path, required } from '../../module/params.ts';
+import { defineModule } from '../contract/define.ts';
+import { filledText, optional, path, required } from '../contract/params.ts';
 
 const params = z.strictObject({
   cmd: required(filledText('a command'), 'Command line for the shell'),

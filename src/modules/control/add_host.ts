@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { DataObject } from '../../core/value.ts';
-import { defineModule } from '../../module/define.ts';
-import { filledText, json, list, required, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { filledText, json, list, required, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z
   .object({

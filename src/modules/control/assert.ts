@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { fromData } from '../../core/value.ts';
-import { notBoolean } from '../../module/condition.ts';
-import { defineModule } from '../../module/define.ts';
+import { notBoolean } from '../contract/condition.ts';
+import { defineModule } from '../contract/define.ts';
 import {
   bool,
   type Evaluated,
@@ -11,8 +11,8 @@ import {
   optional,
   required,
   withDefault,
-} from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+} from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 /** A message. Like Ansible, accepts only a string or a list of strings. */
 function saying() {

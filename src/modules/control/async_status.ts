@@ -4,12 +4,12 @@ import { tried } from '../../core/result.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../core/value.ts';
 import { command } from '../../host/ask.ts';
 import { quote, quotePath } from '../../host/quote.ts';
-import { removePath } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { jobsDirectory } from '../../module/job.ts';
-import { linesOf } from '../../module/output.ts';
-import { choice, filledText, required, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { removePath } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { jobsDirectory } from '../contract/job.ts';
+import { linesOf } from '../contract/output.ts';
+import { choice, filledText, required, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z.strictObject({
   jid: required(

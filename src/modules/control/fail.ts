@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { json, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { json, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z.strictObject({
   msg: withDefault(json(), 'Failed as requested from task', 'Why it fails: a text, or a list of them'),

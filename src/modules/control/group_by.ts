@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { filledText, list, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { filledText, list, required, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z.strictObject({
   key: required(filledText(), 'Name of the group, made of variables of the host'),

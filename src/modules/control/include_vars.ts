@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { createMemo } from '../../core/memo.ts';
 import type { DataObject } from '../../core/value.ts';
-import { defineModule } from '../../module/define.ts';
-import type { Need, VarsFolder } from '../../module/need.ts';
-import { bool, choice, int, list, optional, path, pattern, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import type { Need, VarsFolder } from '../contract/need.ts';
+import { bool, choice, int, list, optional, path, pattern, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { choice, required } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { choice, required } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z.strictObject({
   action: required(

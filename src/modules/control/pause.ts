@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { momentText } from '../../module/output.ts';
-import { bool, int, optional, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { momentText } from '../contract/output.ts';
+import { bool, int, optional, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

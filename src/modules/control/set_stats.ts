@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { bool, dict, json, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { bool, dict, json, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 export default defineModule({
   name: 'set_stats',

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { argumentProblems } from './validate_argument_spec/argument-spec.ts';
-import { defineModule } from '../../module/define.ts';
-import { dict, json, required, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { dict, json, required, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z.strictObject({
   argument_spec: required(dict(json()), 'Specification of the arguments, as in meta/argument_specs.yml'),

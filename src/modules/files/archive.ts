@@ -4,10 +4,10 @@ import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, choice, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
-import { compareText } from '../../python/characters.ts';
+import { defineModule, type Plan, type Seen } from '../contract/define.ts';
+import { bool, choice, list, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
+import { compareText } from '../../language/python/characters.ts';
 import {
   knownSources,
   type Look,

@@ -6,7 +6,7 @@ import type { Content } from '../../host/change.ts';
 import { contentOf, hashOf } from '../../host/content.ts';
 import type { DirectoryQuery, FileQuery } from '../../host/observation.ts';
 import { quote, quoteAll, quotePath } from '../../host/quote.ts';
-import { writeFile } from '../../module/change.ts';
+import { writeFile } from '../contract/change.ts';
 import {
   attributeFields,
   attributeParams,
@@ -14,14 +14,14 @@ import {
   attributesOf,
   identityQueries,
 } from '../lib/attributes.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
 import { targetQuery, temporaryPath, writtenQuery } from '../lib/destination.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import type { Inputs, Need } from '../../module/need.ts';
-import { bool, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
-import { unescape } from '../../python/escapes.ts';
-import { regexOf } from '../../python/regex.ts';
+import type { Inputs, Need } from '../contract/need.ts';
+import { bool, optional, path, pattern, required, text, withDefault } from '../contract/params.ts';
+import { refuse } from '../contract/plan.ts';
+import { unescape } from '../../language/python/escapes.ts';
+import { regexOf } from '../../language/python/regex.ts';
 import {
   backupFields,
   checksumFields,

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
 import { editBlock } from './blockinfile/block-edit.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
 import { type Edited, type EditSpec, editFields, editQuery, planEdit } from '../lib/edit-file.ts';
-import { bool, choice, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { bool, choice, optional, path, pattern, required, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 import { backupFields } from '../lib/put-file.ts';
 
 const params = z

@@ -15,14 +15,14 @@ import {
 import { type HostCopy, hostCopyFields, hostCopyQueries, planHostCopy } from './copy/copy-on-host.ts';
 import { planTree, treeFields, type TreeSpec, treeQueries } from './copy/copy-tree.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../lib/destination.ts';
-import { dumpJson } from '../../python/json.ts';
-import { str } from '../../python/repr.ts';
+import { dumpJson } from '../../language/python/json.ts';
+import { str } from '../../language/python/repr.ts';
 import { fromData, isList, isMapping } from '../../core/value.ts';
-import type { Inputs, Need } from '../../module/need.ts';
-import { bool, json, modeOrSwitch, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
+import type { Inputs, Need } from '../contract/need.ts';
+import { bool, json, modeOrSwitch, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { refuse } from '../contract/plan.ts';
 import { backupFields, checksumFields, type FileSpec, fileFields, planFile } from '../lib/put-file.ts';
 
 const params = z

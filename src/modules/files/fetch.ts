@@ -3,10 +3,10 @@ import { z } from 'zod';
 import { pathIn } from '../../core/path-in.ts';
 import { file } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { type Context, defineModule } from '../../module/define.ts';
-import { largeFile } from '../../module/effect.ts';
-import { bool, path, required, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { type Context, defineModule } from '../contract/define.ts';
+import { largeFile } from '../contract/effect.ts';
+import { bool, path, required, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

@@ -10,14 +10,14 @@ import {
   identityQueries,
   isEmpty,
 } from '../lib/attributes.ts';
-import { removePath } from '../../module/change.ts';
+import { removePath } from '../contract/change.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { defineModule, type Plan, type Seen } from '../contract/define.ts';
 import { hardLinkQueries, linkQueries, planHardLink, planLink } from './file/link.ts';
 import { directoryQueries, planDirectory } from './file/make-directory.ts';
-import { bool, choice, optional, path, required, text, withDefault } from '../../module/params.ts';
+import { bool, choice, optional, path, required, text, withDefault } from '../contract/params.ts';
 import { stateWord } from './file/path-spec.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { plan, refuse } from '../contract/plan.ts';
 import { setAttributes } from '../lib/put-file.ts';
 import { localTime, planTouch, timesQueries, touchQueries, withTimes } from './file/touch.ts';
 

@@ -4,11 +4,11 @@ import type { JsonObject } from '../../core/value.ts';
 import { directory, file } from '../../host/ask.ts';
 import type { DirectoryFact, DirectoryQuery, FileQuery } from '../../host/observation.ts';
 import { textOf } from '../../core/bytes.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { globTest } from '../../python/glob.ts';
-import { compileRegex, problemText, regexOf } from '../../python/regex.ts';
-import { bool, choice, int, list, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { globTest } from '../../language/python/glob.ts';
+import { compileRegex, problemText, regexOf } from '../../language/python/regex.ts';
+import { bool, choice, int, list, optional, path, pattern, required, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 import { statFields } from '../lib/stat-fields.ts';
 import { statReturns } from '../lib/stat-returns.ts';
 

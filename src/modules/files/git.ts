@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { splitLogin } from '../../core/url-secrets.ts';
 import type { JsonObject } from '../../core/value.ts';
-import { runShell } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
+import { runShell } from '../contract/change.ts';
+import { defineModule } from '../contract/define.ts';
 import { cloneScript, type GitSpec, gitEnvironment, gitQueries, gitState, updateScript } from './git/working-copy.ts';
-import { bool, filledText, int, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
-import { wordsOf } from '../../python/shell-words.ts';
+import { bool, filledText, int, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
+import { wordsOf } from '../../language/python/shell-words.ts';
 
 const params = z
   .strictObject({

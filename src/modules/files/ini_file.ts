@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
 import { type Edited, editableText, editQuery, type EditSpec, planEdit } from '../lib/edit-file.ts';
 import {
   bool,
@@ -14,8 +14,8 @@ import {
   required,
   text,
   withDefault,
-} from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
+} from '../contract/params.ts';
+import { refuse } from '../contract/plan.ts';
 import { backupFields } from '../lib/put-file.ts';
 
 const condition = z

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 import { type EditSpec, editFields, editQuery, planEdit } from '../lib/edit-file.ts';
 import { editLine } from './lineinfile/line-edit.ts';
-import { bool, choice, depends, optional, path, pattern, required, text, withDefault } from '../../module/params.ts';
+import { bool, choice, depends, optional, path, pattern, required, text, withDefault } from '../contract/params.ts';
 import { backupFields } from '../lib/put-file.ts';
-import { replacementProblem } from '../../python/regex.ts';
+import { replacementProblem } from '../../language/python/regex.ts';
 
 const params = z
   .strictObject({

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { file } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { defineModule } from '../../module/define.ts';
-import { path, required } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { path, required } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z.strictObject({
   src: required(path(), 'File on the host', { aliases: ['path'] }),

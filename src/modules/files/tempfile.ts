@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { quote, quotePath } from '../../host/quote.ts';
-import { runShell } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
-import { choice, optional, path, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { runShell } from '../contract/change.ts';
+import { defineModule } from '../contract/define.ts';
+import { choice, optional, path, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const part = () => text().refine((value) => !value.includes('/'), { error: 'Expected a part of a name, without "/"' });
 

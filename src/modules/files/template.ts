@@ -10,9 +10,9 @@ import {
   newDirectoryMode,
 } from '../lib/attributes.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../lib/destination.ts';
-import type { Inputs, Need, TemplateOptions } from '../../module/need.ts';
+import type { Inputs, Need, TemplateOptions } from '../contract/need.ts';
 import {
   bool,
   choice,
@@ -23,7 +23,7 @@ import {
   required,
   text,
   withDefault,
-} from '../../module/params.ts';
+} from '../contract/params.ts';
 import { backupFields, type FileSpec, fileFields, planFile } from '../lib/put-file.ts';
 
 const params = z.strictObject({

@@ -25,13 +25,13 @@ import {
   isEmpty,
   newAttributes,
 } from '../lib/attributes.ts';
-import { removePath, writeFile } from '../../module/change.ts';
+import { removePath, writeFile } from '../contract/change.ts';
 import { temporaryPath } from '../lib/destination.ts';
 import { flagChanges, flagQueries, flagsParam } from '../lib/file-flags.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import type { Inputs, Need } from '../../module/need.ts';
-import { bool, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, planOr, refuse, staged } from '../../module/plan.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
+import type { Inputs, Need } from '../contract/need.ts';
+import { bool, list, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, planOr, refuse, staged } from '../contract/plan.ts';
 import { setAttributes } from '../lib/put-file.ts';
 
 const params = z

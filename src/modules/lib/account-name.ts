@@ -1,4 +1,4 @@
-import { text } from '../../module/params.ts';
+import { text } from '../contract/params.ts';
 
 /** The name of a user or group. */
 export function accountName() {

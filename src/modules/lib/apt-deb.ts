@@ -2,9 +2,9 @@ import { command, file, pkg } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { hashOf } from '../../host/content.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
-import { removePath } from '../../module/change.ts';
-import type { Context, Plan, Seen } from '../../module/define.ts';
-import { plan, planOr, refuse, staged } from '../../module/plan.ts';
+import { removePath } from '../contract/change.ts';
+import type { Context, Plan, Seen } from '../contract/define.ts';
+import { plan, planOr, refuse, staged } from '../contract/plan.ts';
 import { aptGet } from './apt.ts';
 import type { AptParams } from './apt-params.ts';
 

@@ -5,9 +5,9 @@ import type { Observation } from '../../host/observation.ts';
 import { cacheQueries, cacheTime, updateCache, updateTimes } from './apt.ts';
 import { type AptParams, updatesCache } from './apt-params.ts';
 import { aptEdit, aptMayDisrupt, aptQueries, editDisrupts } from './apt-work.ts';
-import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
-import { outcomeFields, outputReturns } from '../../module/output.ts';
-import { plan, staged } from '../../module/plan.ts';
+import type { Context, Disrupts, Plan, Seen } from '../contract/define.ts';
+import { outcomeFields, outputReturns } from '../contract/output.ts';
+import { plan, staged } from '../contract/plan.ts';
 
 export const aptReturns = {
   cache_updated: z.boolean().optional().meta({ description: 'Whether the package index changed' }),

@@ -1,13 +1,13 @@
 import { command, pkg } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery, Observation, PackageFact } from '../../host/observation.ts';
-import { run } from '../../module/change.ts';
-import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
-import { plan, planOr, refuse } from '../../module/plan.ts';
+import { run } from '../contract/change.ts';
+import type { Context, Disrupts, Plan, Seen } from '../contract/define.ts';
+import { plan, planOr, refuse } from '../contract/plan.ts';
 import { type AptPackage, aptGet, parsePackage, simulation, wouldChange } from './apt.ts';
 import { debQueries, planDeb } from './apt-deb.ts';
 import type { AptParams } from './apt-params.ts';
-import { isGlob, matchesGlob } from '../../python/glob.ts';
+import { isGlob, matchesGlob } from '../../language/python/glob.ts';
 import { packagesDisrupt, packagesIn } from './package-disrupts.ts';
 
 const upgradeWords = {

@@ -2,8 +2,8 @@ import { file } from '../../host/ask.ts';
 import type { ChangeOutcome, Run } from '../../host/change.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { quoteAll } from '../../host/quote.ts';
-import { run, runShell } from '../../module/change.ts';
-import type { Seen } from '../../module/define.ts';
+import { run, runShell } from '../contract/change.ts';
+import type { Seen } from '../contract/define.ts';
 import type { AptParams } from './apt-params.ts';
 
 export const aptEnvironment = {

@@ -3,9 +3,9 @@ import type { JsonObject } from '../../core/value.ts';
 import { file, group, identity, user } from '../../host/ask.ts';
 import type { Attributes } from '../../host/change.ts';
 import type { FileFact, Observation } from '../../host/observation.ts';
-import type { Seen } from '../../module/define.ts';
-import { type ModeSpec, modeText, resolveMode } from '../../module/mode.ts';
-import { bool, mode, optional, text, withDefault } from '../../module/params.ts';
+import type { Seen } from '../contract/define.ts';
+import { type ModeSpec, modeText, resolveMode } from '../contract/mode.ts';
+import { bool, mode, optional, text, withDefault } from '../contract/params.ts';
 
 export type PresentFile = Extract<FileFact, { exists: true }>;
 

@@ -3,11 +3,11 @@ import type { JsonObject } from '../../core/value.ts';
 import { file, glob } from '../../host/ask.ts';
 import { type ChangeOutcome, type Run, wordEnd } from '../../host/change.ts';
 import type { FileQuery, Observation } from '../../host/observation.ts';
-import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
-import { durationText, momentText, outcomeFields } from '../../module/output.ts';
-import { bool, optional, path, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
-import { shellQuote } from '../../python/shell-quote.ts';
+import type { Context, Disrupts, Plan, Seen } from '../contract/define.ts';
+import { durationText, momentText, outcomeFields } from '../contract/output.ts';
+import { bool, optional, path, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
+import { shellQuote } from '../../language/python/shell-quote.ts';
 
 /** The common parameters of `command`, `shell`, `script` and similar modules. */
 export const commandParams = {

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { file } from '../../host/ask.ts';
 import type { FileQuery, Observation } from '../../host/observation.ts';
-import type { Context, Seen } from '../../module/define.ts';
+import type { Context, Seen } from '../contract/define.ts';
 
 /** Asks about a file that may be written. */
 export function targetQuery(path: string, follow: boolean): FileQuery {

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../core/value.ts';
 import { command } from '../../host/ask.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import type { Seen } from '../../module/define.ts';
+import type { Seen } from '../contract/define.ts';
 
 export interface Listing {
   /** The parameter `list`: one of the words of `selections`, "repos", or a pattern for packages. */

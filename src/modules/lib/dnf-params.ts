@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { bool, choice, int, list, optional, path, text, withDefault } from '../../module/params.ts';
+import { bool, choice, int, list, optional, path, text, withDefault } from '../contract/params.ts';
 import type { DnfSpec } from './dnf.ts';
 import { listHelp } from './dnf-list.ts';
 

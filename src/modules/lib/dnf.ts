@@ -3,10 +3,10 @@ import type { JsonObject } from '../../core/value.ts';
 import { command, pkg } from '../../host/ask.ts';
 import type { ChangeOutcome, Run } from '../../host/change.ts';
 import type { CommandQuery, Observation, PackageFact } from '../../host/observation.ts';
-import { run } from '../../module/change.ts';
-import type { Context, Disrupts, Plan, Seen } from '../../module/define.ts';
-import { outcomeFields, outputReturns } from '../../module/output.ts';
-import { plan, planOr, refuse } from '../../module/plan.ts';
+import { run } from '../contract/change.ts';
+import type { Context, Disrupts, Plan, Seen } from '../contract/define.ts';
+import { outcomeFields, outputReturns } from '../contract/output.ts';
+import { plan, planOr, refuse } from '../contract/plan.ts';
 import { type Listing, listQueries, listResult } from './dnf-list.ts';
 import { packagesDisrupt, packagesIn } from './package-disrupts.ts';
 

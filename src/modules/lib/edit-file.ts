@@ -4,7 +4,7 @@ import { contentOf, hashOf } from '../../host/content.ts';
 import type { FileFact, FileQuery } from '../../host/observation.ts';
 import { parentOf } from '../../host/path.ts';
 import { textOf } from '../../core/bytes.ts';
-import { writeFile } from '../../module/change.ts';
+import { writeFile } from '../contract/change.ts';
 import {
   type AttributeParams,
   differingAttributes,
@@ -13,8 +13,8 @@ import {
   newAttributes,
   newFileMode,
 } from './attributes.ts';
-import type { Context, Plan, Seen } from '../../module/define.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import type { Context, Plan, Seen } from '../contract/define.ts';
+import { plan, refuse } from '../contract/plan.ts';
 import { setAttributes, validateWords } from './put-file.ts';
 
 /** In bytes. Larger files are refused, because the content is transferred to the controller and back. */

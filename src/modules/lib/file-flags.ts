@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { command, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
-import { run } from '../../module/change.ts';
-import type { Context, Module, Plan, Seen, Stage } from '../../module/define.ts';
-import type { Inputs } from '../../module/need.ts';
-import { optional, text } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { run } from '../contract/change.ts';
+import type { Context, Module, Plan, Seen, Stage } from '../contract/define.ts';
+import type { Inputs } from '../contract/need.ts';
+import { optional, text } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 /** The parameter `attributes`. */
 export const flagsParam = optional(

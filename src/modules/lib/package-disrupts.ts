@@ -1,5 +1,5 @@
 import { baseOf } from '../../host/path.ts';
-import type { Disrupts, Plan } from '../../module/define.ts';
+import type { Disrupts, Plan } from '../contract/define.ts';
 
 /** What an upgrade or removal of a package disrupts by restarting or stopping its programs. */
 const takers: readonly { readonly names: RegExp; readonly disrupts: Disrupts }[] = [

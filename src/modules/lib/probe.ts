@@ -1,6 +1,6 @@
 import { attempt, command, file } from '../../host/ask.ts';
 import type { AttemptQuery, CommandQuery } from '../../host/observation.ts';
-import type { Seen } from '../../module/define.ts';
+import type { Seen } from '../contract/define.ts';
 
 export type Probe = AttemptQuery<CommandQuery>;
 

@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import type { JsonObject } from '../../core/value.ts';
 import type { Attributes, Change, ChangeOutcome, Content, FillFile } from '../../host/change.ts';
 import type { FileFact } from '../../host/observation.ts';
-import { writeFile } from '../../module/change.ts';
-import type { FileInput } from '../../module/need.ts';
+import { writeFile } from '../contract/change.ts';
+import type { FileInput } from '../contract/need.ts';
 import {
   type AttributeParams,
   attributeFields,
@@ -14,10 +14,10 @@ import {
   newFileMode,
 } from './attributes.ts';
 import { sizeOf } from '../../host/content.ts';
-import type { Context, Plan, Seen } from '../../module/define.ts';
+import type { Context, Plan, Seen } from '../contract/define.ts';
 import { writtenQuery } from './destination.ts';
-import { plan, refuse, staged } from '../../module/plan.ts';
-import { wordsOf } from '../../python/shell-words.ts';
+import { plan, refuse, staged } from '../contract/plan.ts';
+import { wordsOf } from '../../language/python/shell-words.ts';
 
 /** The desired state of a regular file, shared by `copy`, `template` and similar modules. */
 export interface FileSpec {

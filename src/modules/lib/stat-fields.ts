@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../core/value.ts';
 import type { PresentFile } from './attributes.ts';
-import { modeText } from '../../module/mode.ts';
+import { modeText } from '../contract/mode.ts';
 
 /** Returns the common fields of `stat` and `find`. */
 export function statFields(fact: PresentFile): JsonObject {

@@ -3,8 +3,8 @@ import type { JsonObject } from '../../core/value.ts';
 import { unit } from '../../host/ask.ts';
 import type { Change, Systemctl } from '../../host/change.ts';
 import type { UnitFact, UnitQuery } from '../../host/observation.ts';
-import type { Context, Disrupts, Listing, Plan, Seen } from '../../module/define.ts';
-import { plan, refuse, staged } from '../../module/plan.ts';
+import type { Context, Disrupts, Listing, Plan, Seen } from '../contract/define.ts';
+import { plan, refuse, staged } from '../contract/plan.ts';
 
 /** The request of `systemd` or `service` for a unit. */
 export interface UnitSpec {

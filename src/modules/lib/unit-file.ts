@@ -4,10 +4,10 @@ import { file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { removePath, writeFile } from '../../module/change.ts';
-import type { Plan, Seen } from '../../module/define.ts';
-import { singleText, text } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { removePath, writeFile } from '../contract/change.ts';
+import type { Plan, Seen } from '../contract/define.ts';
+import { singleText, text } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const suffix = /\.(service|socket|target|timer|mount|automount|swap|path|slice|scope|device)$/;
 

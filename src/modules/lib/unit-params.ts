@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { ModuleDefinition } from '../../module/define.ts';
-import { bool, choice, optional, text, withDefault } from '../../module/params.ts';
+import type { ModuleDefinition } from '../contract/define.ts';
+import { bool, choice, optional, text, withDefault } from '../contract/params.ts';
 import {
   planUnit,
   unitDisrupts,

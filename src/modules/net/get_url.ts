@@ -19,11 +19,11 @@ import {
   type PresentFile,
 } from '../lib/attributes.ts';
 import { withFileFlags } from '../lib/file-flags.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
 import { urlName, writtenQuery } from '../lib/destination.ts';
 import { noAnswerText } from '../lib/no-answer.ts';
-import { bool, dict, int, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse, staged } from '../../module/plan.ts';
+import { bool, dict, int, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse, staged } from '../contract/plan.ts';
 import { backupFields, setAttributes } from '../lib/put-file.ts';
 
 const params = z

@@ -5,12 +5,12 @@ import type { Condition } from '../../host/condition.ts';
 import type { FileQuery, WaitQuery } from '../../host/observation.ts';
 import { textOf } from '../../core/bytes.ts';
 import { attributeReturns } from '../lib/attributes.ts';
-import { type Context, defineModule, type Seen } from '../../module/define.ts';
+import { type Context, defineModule, type Seen } from '../contract/define.ts';
 import { extendedRegex } from './wait_for/extended-regex.ts';
-import { modeText } from '../../module/mode.ts';
-import { choice, int, optional, path, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
-import { regexOf } from '../../python/regex.ts';
+import { modeText } from '../contract/mode.ts';
+import { choice, int, optional, path, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
+import { regexOf } from '../../language/python/regex.ts';
 
 const params = z
   .strictObject({

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { aptParams } from '../lib/apt-params.ts';
 import { aptDisrupts, aptObservations, aptResult, aptReturns, planApt } from '../lib/apt-plan.ts';
 import { aptMayDisrupt } from '../lib/apt-work.ts';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 
 export default defineModule({
   name: 'apt',

@@ -4,10 +4,10 @@ import type { Change } from '../../host/change.ts';
 import { curl, curlOption, gnuWget } from '../../host/curl.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
-import { runShell } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { bool, choice, optional, path, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { runShell } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { bool, choice, optional, path, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

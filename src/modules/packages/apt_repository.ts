@@ -12,12 +12,12 @@ import {
   sourcesQuery,
   sourceText,
 } from './apt_repository/apt-sources.ts';
-import { removePath, writeFile } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import { removePath, writeFile } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
 import { editableText, editQuery } from '../lib/edit-file.ts';
-import { resolveMode } from '../../module/mode.ts';
-import { bool, choice, filledText, int, mode, optional, required, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { resolveMode } from '../contract/mode.ts';
+import { bool, choice, filledText, int, mode, optional, required, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

@@ -5,9 +5,9 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { FileQuery, HttpQuery } from '../../host/observation.ts';
 import { textOf } from '../../core/bytes.ts';
-import { removePath, writeFile } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { resolveMode } from '../../module/mode.ts';
+import { removePath, writeFile } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { resolveMode } from '../contract/mode.ts';
 import {
   bool,
   choice,
@@ -19,8 +19,8 @@ import {
   required,
   text,
   withDefault,
-} from '../../module/params.ts';
-import { plan, planOr, refuse } from '../../module/plan.ts';
+} from '../contract/params.ts';
+import { plan, planOr, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { command } from '../../host/ask.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { run } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { bool, choice, filledText, optional, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { run } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { bool, choice, filledText, optional, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

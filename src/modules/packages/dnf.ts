@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 import { dnfDisrupts, dnfMayDisrupt, dnfQueries, dnfResult, dnfReturns, planDnf } from '../lib/dnf.ts';
 import { dnfParams, specOf } from '../lib/dnf-params.ts';
 

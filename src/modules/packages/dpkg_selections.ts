@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { command } from '../../host/ask.ts';
 import type { CommandQuery } from '../../host/observation.ts';
 import { longLockSeconds } from '../../host/package-lock.ts';
-import { run } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { choice, filledText, required } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { run } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { choice, filledText, required } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z.strictObject({
   name: required(filledText(), 'Package'),

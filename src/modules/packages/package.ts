@@ -2,13 +2,13 @@ import { z } from 'zod';
 import { type AptParams, aptParams } from '../lib/apt-params.ts';
 import { aptDisrupts, aptObservations, aptResult, aptReturns, planApt } from '../lib/apt-plan.ts';
 import { aptMayDisrupt } from '../lib/apt-work.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { type DnfSpec, dnfDisrupts, dnfMayDisrupt, dnfQueries, dnfResult, dnfReturns, planDnf } from '../lib/dnf.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { dnfDisrupts, dnfMayDisrupt, dnfQueries, dnfResult, dnfReturns, type DnfSpec, planDnf } from '../lib/dnf.ts';
 import { listHelp } from '../lib/dnf-list.ts';
 import { dnfParams, specOf } from '../lib/dnf-params.ts';
-import { managerNameOf, neededManagerQueries } from '../lib/package-manager/detect.ts';
-import { bool, choice, int, list, optional, text, withDefault } from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
+import { managerNameOf, neededManagerQueries } from '../lib/manager-name.ts';
+import { bool, choice, int, list, optional, text, withDefault } from '../contract/params.ts';
+import { refuse } from '../contract/plan.ts';
 
 const ofApt = {
   allow_change_held_packages: optional(bool(), 'apt: change packages that are on hold'),

@@ -3,9 +3,9 @@ import { addTo } from '../../core/lists-by-key.ts';
 import type { JsonObject } from '../../core/value.ts';
 import { command } from '../../host/ask.ts';
 import type { CommandQuery } from '../../host/observation.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { choice, list, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { choice, list, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z.strictObject({
   manager: withDefault(

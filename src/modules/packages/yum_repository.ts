@@ -4,11 +4,11 @@ import { file } from '../../host/ask.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { attributeParams, attributesOf, identityQueries } from '../lib/attributes.ts';
 import { flagQueries, flagsParam, withFlags } from '../lib/file-flags.ts';
-import { removePath } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { removePath } from '../contract/change.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
 import { type Edited, editableText, editQuery, type EditSpec, planEdit } from '../lib/edit-file.ts';
-import { bool, choice, filledText, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { bool, choice, filledText, list, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const yumOnly = 'Written as given; dnf ignores it';
 

@@ -7,10 +7,10 @@ import type { FileQuery, HttpQuery, UserFact } from '../../host/observation.ts';
 import { bytesOf, textOf } from '../../core/bytes.ts';
 import { accountName } from '../lib/account-name.ts';
 import { type AuthorizedKey, editKeys, parseKey } from './authorized_key/authorized-keys.ts';
-import { writeFile } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, planOr, refuse } from '../../module/plan.ts';
+import { writeFile } from '../contract/change.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
+import { bool, choice, filledText, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, planOr, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

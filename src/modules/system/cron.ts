@@ -5,10 +5,10 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { CommandQuery, FileQuery } from '../../host/observation.ts';
 import { textOf } from '../../core/bytes.ts';
-import { removePath, run, writeFile } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { removePath, run, writeFile } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { bool, choice, filledText, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 import { cronLines, cronText, editCron, jobNames, variableNames } from './cron/crontab.ts';
 import { backupFields } from '../lib/put-file.ts';
 

@@ -4,10 +4,10 @@ import { group } from '../../host/ask.ts';
 import type { GroupFact } from '../../host/observation.ts';
 import { makeGroup, removeGroup } from '../lib/account.ts';
 import { accountName } from '../lib/account-name.ts';
-import { run, runShell } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
-import { bool, choice, int, optional, required, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { run, runShell } from '../contract/change.ts';
+import { defineModule } from '../contract/define.ts';
+import { bool, choice, int, optional, required, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

@@ -3,10 +3,10 @@ import type { JsonObject } from '../../core/value.ts';
 import { file, hostname } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
-import { run, writeFile } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
-import { choice, optional, required, text } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { run, writeFile } from '../contract/change.ts';
+import { defineModule } from '../contract/define.ts';
+import { choice, optional, required, text } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const label = '[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?';
 const pattern = new RegExp(`^${label}(\\.${label})*$`);

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { command } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { CommandQuery, Observation } from '../../host/observation.ts';
-import { run } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { bool, choice, list, optional, text, withDefault } from '../../module/params.ts';
-import { planOr, refuse } from '../../module/plan.ts';
+import { run } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { bool, choice, list, optional, text, withDefault } from '../contract/params.ts';
+import { planOr, refuse } from '../contract/plan.ts';
 import { ruleWords } from './iptables/rule.ts';
 
 const params = z

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 import { type Edited, type EditSpec, editQuery, planEdit } from '../lib/edit-file.ts';
 import { editKnownHosts } from './known_hosts/known-hosts.ts';
-import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
+import { bool, choice, filledText, optional, path, required, text, withDefault } from '../contract/params.ts';
 
 const params = z
   .strictObject({

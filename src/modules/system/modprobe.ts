@@ -4,11 +4,11 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { textOf } from '../../core/bytes.ts';
-import { run, writeFile } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { choice, required, text, withDefault } from '../../module/params.ts';
-import { planOr } from '../../module/plan.ts';
-import { wordsOf } from '../../python/shell-words.ts';
+import { run, writeFile } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { choice, required, text, withDefault } from '../contract/params.ts';
+import { planOr } from '../contract/plan.ts';
+import { wordsOf } from '../../language/python/shell-words.ts';
 
 const params = z.strictObject({
   name: required(

@@ -7,10 +7,10 @@ import type { Attributes, Change, ChangeOutcome } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { CommandQuery, FileFact, FileQuery } from '../../host/observation.ts';
 import { quote, quoteAll } from '../../host/quote.ts';
-import { run, runShell, writeFile } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, choice, int, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { run, runShell, writeFile } from '../contract/change.ts';
+import { defineModule, type Plan, type Seen } from '../contract/define.ts';
+import { bool, choice, int, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 import {
   attributeParams,
   attributesOf,

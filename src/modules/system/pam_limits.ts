@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
 import { type Edited, editableText, editQuery, type EditSpec, planEdit } from '../lib/edit-file.ts';
-import { bool, choice, filledText, path, required, text, withDefault } from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
+import { bool, choice, filledText, path, required, text, withDefault } from '../contract/params.ts';
+import { refuse } from '../contract/plan.ts';
 import { backupFields } from '../lib/put-file.ts';
 
 const items = [

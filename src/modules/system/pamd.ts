@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, choice, filledText, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { refuse } from '../../module/plan.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
+import { bool, choice, filledText, list, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { refuse } from '../contract/plan.ts';
 import { type EditSpec, editableText, editQuery, planEdit } from '../lib/edit-file.ts';
 import { backupFields } from '../lib/put-file.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { command } from '../../host/ask.ts';
-import { defineModule } from '../../module/define.ts';
-import { text, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { text, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z.strictObject({
   data: withDefault(text(), 'pong', 'What to answer; "crash" fails'),

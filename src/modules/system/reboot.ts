@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { quote } from '../../host/quote.ts';
-import { defineModule } from '../../module/define.ts';
-import { filledText, int, list, optional, path, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule } from '../contract/define.ts';
+import { filledText, int, list, optional, path, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 
 const params = z.strictObject({
   msg: withDefault(text(), 'Reboot initiated by hlb', 'Message to the users of the host'),

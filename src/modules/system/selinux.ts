@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { command, file } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
 import type { FileQuery } from '../../host/observation.ts';
-import { run } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
+import { run } from '../contract/change.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
 import { editableText, editQuery, type EditSpec, planEdit } from '../lib/edit-file.ts';
-import { bool, choice, filledText, optional, path, required, withDefault } from '../../module/params.ts';
-import { plan, refuse } from '../../module/plan.ts';
+import { bool, choice, filledText, optional, path, required, withDefault } from '../contract/params.ts';
+import { plan, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

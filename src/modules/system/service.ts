@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { choice, int, optional, text } from '../../module/params.ts';
+import { defineModule } from '../contract/define.ts';
+import { choice, int, optional, text } from '../contract/params.ts';
 import { checkUnit, unitModule, unitShape } from '../lib/unit-params.ts';
 
 const unused = 'Accepted for compatibility; has no effect with systemd';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { JsonObject } from '../../core/value.ts';
 import { command, file } from '../../host/ask.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { plan } from '../contract/plan.ts';
 
 const plain = ['--no-pager', '--no-legend', '--plain', '--type', 'service', '--all'] as const;
 /** The states of loaded units, by all their names. */

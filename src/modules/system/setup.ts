@@ -2,10 +2,10 @@ import { z } from 'zod';
 import type { JsonObject } from '../../core/value.ts';
 import { system } from '../../host/ask.ts';
 import type { SystemQuery } from '../../host/observation.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
-import { matchesGlob } from '../../python/glob.ts';
-import { int, list, optional, text, withDefault } from '../../module/params.ts';
-import { plan } from '../../module/plan.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
+import { matchesGlob } from '../../language/python/glob.ts';
+import { int, list, optional, text, withDefault } from '../contract/params.ts';
+import { plan } from '../contract/plan.ts';
 import { collectorOf, selectedBy } from './setup/subsets.ts';
 
 const params = z

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { swap } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
-import { run } from '../../module/change.ts';
-import { defineModule } from '../../module/define.ts';
+import { run } from '../contract/change.ts';
+import { defineModule } from '../contract/define.ts';
 import { type Edited, type EditSpec, editQuery, planEdit } from '../lib/edit-file.ts';
-import { bool, choice, withDefault } from '../../module/params.ts';
-import { plan, planOr } from '../../module/plan.ts';
+import { bool, choice, withDefault } from '../contract/params.ts';
+import { plan, planOr } from '../contract/plan.ts';
 
 const params = z.strictObject({
   state: withDefault(choice(['absent', 'present']), 'absent', 'Whether the host swaps'),

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { sysctl } from '../../host/ask.ts';
 import type { Change } from '../../host/change.ts';
-import { run } from '../../module/change.ts';
-import { defineModule, type Seen } from '../../module/define.ts';
+import { run } from '../contract/change.ts';
+import { defineModule, type Seen } from '../contract/define.ts';
 import { type Edited, type EditSpec, editableText, editQuery, planEdit } from '../lib/edit-file.ts';
-import { bool, choice, filledText, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { planOr } from '../../module/plan.ts';
-import { truthOf } from '../../python/truth.ts';
+import { bool, choice, filledText, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { planOr } from '../contract/plan.ts';
+import { truthOf } from '../../language/python/truth.ts';
 
 /** Converts words for true and false to 1 and 0. */
 function numbered(value: string): string {

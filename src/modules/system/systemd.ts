@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
+import { defineModule } from '../contract/define.ts';
 import { checkUnit, unitModule, unitShape } from '../lib/unit-params.ts';
 
 const params = z.strictObject(unitShape).superRefine(checkUnit);

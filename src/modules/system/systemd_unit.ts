@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { defineModule } from '../../module/define.ts';
-import { bool, choice, optional, path, required, text, withDefault } from '../../module/params.ts';
+import { defineModule } from '../contract/define.ts';
+import { bool, choice, optional, path, required, text, withDefault } from '../contract/params.ts';
 import { checkUnitText, planUnitFile, unitFileQuery, unitName, unitSections } from '../lib/unit-file.ts';
 
 const params = z

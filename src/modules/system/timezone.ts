@@ -4,10 +4,10 @@ import type { Change } from '../../host/change.ts';
 import { contentOf } from '../../host/content.ts';
 import type { FileQuery } from '../../host/observation.ts';
 import { textOf } from '../../core/bytes.ts';
-import { run, writeFile } from '../../module/change.ts';
-import { defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { choice, optional, text } from '../../module/params.ts';
-import { planOr, refuse } from '../../module/plan.ts';
+import { run, writeFile } from '../contract/change.ts';
+import { defineModule, type Plan, type Seen } from '../contract/define.ts';
+import { choice, optional, text } from '../contract/params.ts';
+import { planOr, refuse } from '../contract/plan.ts';
 
 const params = z
   .strictObject({

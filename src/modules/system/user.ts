@@ -6,10 +6,10 @@ import type { Observation, UserFact } from '../../host/observation.ts';
 import { quote, quotePath } from '../../host/quote.ts';
 import { changeAccount, makeAccount, removeAccount } from '../lib/account.ts';
 import { accountName } from '../lib/account-name.ts';
-import { run, runShell } from '../../module/change.ts';
-import { type Context, defineModule, type Plan, type Seen } from '../../module/define.ts';
-import { bool, choice, float, int, list, optional, path, required, text, withDefault } from '../../module/params.ts';
-import { plan, planOr, refuse } from '../../module/plan.ts';
+import { run, runShell } from '../contract/change.ts';
+import { type Context, defineModule, type Plan, type Seen } from '../contract/define.ts';
+import { bool, choice, float, int, list, optional, path, required, text, withDefault } from '../contract/params.ts';
+import { plan, planOr, refuse } from '../contract/plan.ts';
 import { keyFields, keyPath, keyQueries, makeKey } from './user/ssh-key.ts';
 
 const params = z

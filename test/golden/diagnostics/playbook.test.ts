@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { formatDiagnostics } from '../../../src/core/diagnostic-text.ts';
-import { playbookCodes } from '../../../src/playbook/codes.ts';
+import { playbookCodes } from '../../../src/project/playbook/codes.ts';
 import { loadFolder } from '../../unit/playbook/disk.ts';
 
 /** What is said about the playbook `site.yml` of a folder, with the inventory `hosts.yml` beside it or that of all cases. */

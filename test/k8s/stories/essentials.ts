@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
 import { deployWorkload } from '../../../src/lab/clients/workload.ts';
-import { standaloneDropIn } from '../../../src/module/kubernetes.ts';
+import { standaloneDropIn } from '../../../src/modules/contract/kubernetes.ts';
 import type { Cluster } from '../../rig/cluster.ts';
 import { selection } from '../../rig/selection.ts';
 import type { Recap } from '../../rig/shipped.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { z } from 'zod';
-import { wordsOf } from '../../../src/python/shell-words.ts';
+import { wordsOf } from '../../../src/language/python/shell-words.ts';
 import { hlb } from '../operator.ts';
 
 const Work = z.array(

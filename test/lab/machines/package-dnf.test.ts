@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { officialFingerprint } from '../../../src/cluster/machine/package-repository.ts';
+import { officialFingerprint } from '../../../src/cluster/model/settings/cluster.ts';
 import { labFiles, labPlaces } from '../../../src/lab/places.ts';
 import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb } from '../../rig/hlb.ts';

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { officialFingerprint } from '../../../src/cluster/machine/package-repository.ts';
+import { officialFingerprint } from '../../../src/cluster/model/settings/cluster.ts';
 import { type Cluster, clusterOn } from '../../rig/cluster.ts';
 import { ranHlb } from '../../rig/hlb.ts';
 import { labFor, labGone, noKubernetesReason } from '../../rig/lab.ts';

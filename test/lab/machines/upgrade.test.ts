@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { releaseOf } from '../../../src/cluster/upgrade/versions.ts';
+import { releaseOf } from '../../../src/cluster/model/versions.ts';
 import { expectDnsSpread } from '../../k8s/final-state.ts';
 import { type Cluster, clusterOn, giveNetwork } from '../../rig/cluster.ts';
 import { ranHlb, setupHlb } from '../../rig/hlb.ts';

@@ -1,5 +1,5 @@
 import type { Source } from '../../../src/core/source.ts';
-import type { YamlEntry, YamlMapping } from '../../../src/yaml/node.ts';
+import type { YamlEntry, YamlMapping } from '../../../src/language/yaml/node.ts';
 import { columnsBefore, type Edit } from './text.ts';
 
 /** Whether a mapping is written with braces, all on one line. */

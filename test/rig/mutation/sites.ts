@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { Source } from '../../../src/core/source.ts';
-import type { Module } from '../../../src/module/define.ts';
-import type { Registry } from '../../../src/module/registry.ts';
-import { findKeyword, type Holder, type KeywordType } from '../../../src/playbook/keywords.ts';
-import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../src/yaml/node.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import type { Module } from '../../../src/modules/contract/define.ts';
+import type { Registry } from '../../../src/modules/contract/registry.ts';
+import { findKeyword, type Holder, type KeywordType } from '../../../src/project/playbook/keywords.ts';
+import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../src/language/yaml/node.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 import { type CodeToken, readCode, readTags, type Tag } from './code.ts';
 
 /** A place of a file that an operator can do something with. */

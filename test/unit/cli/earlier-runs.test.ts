@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { earlierOf, obsoleteRuns } from '../../../src/cli/runs/earlier.ts';
-import { thisProcess } from '../../../src/runs/process.ts';
-import { createRunStore, type RunStore } from '../../../src/runs/run-store.ts';
+import { thisProcess } from '../../../src/engine/runs/process.ts';
+import { createRunStore, type RunStore } from '../../../src/engine/runs/run-store.ts';
 import { toLine } from '../../../src/engine/journal/lines.ts';
 import type { EndRecord, RunRecord } from '../../../src/engine/journal/record.ts';
 

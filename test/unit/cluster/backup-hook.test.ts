@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ClusterModel } from '../../../src/cluster/settings/model.ts';
+import { ClusterModel } from '../../../src/cluster/model/settings/model.ts';
 
 describe('backup_hook', () => {
   it('gets the line ends of Unix if it was saved on Windows', () => {

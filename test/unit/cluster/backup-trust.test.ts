@@ -14,7 +14,7 @@ import {
   trustedIn,
   trustingText,
 } from '../../../src/cluster/backup/trust.ts';
-import { certificateFingerprints } from '../../../src/ha/certificate.ts';
+import { certificateFingerprints } from '../../../src/cluster/model/certificate.ts';
 import { contentOf, hashOf } from '../../../src/host/content.ts';
 import { certify, newKeyPair } from '../../kubernetes-doubles/x509.ts';
 import { type HlbRig, setupHlb } from '../../rig/hlb.ts';

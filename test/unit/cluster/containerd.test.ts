@@ -6,7 +6,7 @@ import { type ContainerdHost, type Decision, decideContainerd } from '../../../s
 import { effectiveOf } from '../../../src/cluster/containerd/effective.ts';
 import { containerdDownloads, defaultRelease } from '../../../src/cluster/containerd/release.ts';
 import { containerdWork } from '../../../src/cluster/containerd/rules.ts';
-import { authorityProblems } from '../../../src/cluster/settings/files.ts';
+import { authorityProblems } from '../../../src/cluster/rules/settings/files.ts';
 import { inventory } from './rules/states.ts';
 
 const main = '/etc/containerd/config.toml';

@@ -11,9 +11,9 @@ import {
 } from '../../../src/cluster/certificates/host/credentials.ts';
 import kubeadmCredentials from '../../../src/cluster/certificates/steps/kubeadm_credentials.ts';
 import { keyOf } from '../../../src/host/key.ts';
-import { seenIn } from '../../../src/module/seen.ts';
-import { runCase } from '../../../src/testing/api.ts';
-import { Case } from '../../../src/testing/case.ts';
+import { seenIn } from '../../../src/modules/contract/seen.ts';
+import { runCase } from '../../../src/modules/testing/api.ts';
+import { Case } from '../../../src/modules/testing/case.ts';
 import { requires } from '../../rig/selection.ts';
 import { kubeadmIs } from './kubeadm-config/recorded.ts';
 import { inventory } from './rules/states.ts';

@@ -1,6 +1,6 @@
-import type { ClusterModel, NodeModel } from '../../../src/cluster/settings/model.ts';
-import { readCluster } from '../../../src/inventory/cluster/read-cluster.ts';
-import type { Surroundings } from '../../../src/inventory/host-scope.ts';
+import type { ClusterModel, NodeModel } from '../../../src/cluster/model/settings/model.ts';
+import { readCluster } from '../../../src/project/inventory/cluster/read-cluster.ts';
+import type { Surroundings } from '../../../src/project/inventory/host-scope.ts';
 import { load } from '../inventory/fixture.ts';
 
 export interface Described {

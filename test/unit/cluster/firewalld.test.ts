@@ -6,7 +6,7 @@ import {
   runtimeOnly,
   serviceFile,
 } from '../../../src/cluster/network/firewalld.ts';
-import type { Firewalld, Zone } from '../../../src/cluster/machine/state.ts';
+import type { Firewalld, Zone } from '../../../src/cluster/model/machine/state.ts';
 import { found, having } from './rules/judged.ts';
 import { judged } from './rules/machine/machines.ts';
 import { inventory } from './rules/states.ts';

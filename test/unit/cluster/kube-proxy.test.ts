@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { kubeProxyRestarted } from '../../../src/cluster/network/host/kube-proxy.ts';
+import { kubeProxyRestarted } from '../../../src/cluster/objects/kube-proxy.ts';
 
 /** Runs the restart on w1 without any time to wait, with a shell function in the place of kubectl. */
 function errorOutput(kubectl: string): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readObjects } from '../../../src/cluster/survey/host/cluster-objects.ts';
+import { readObjects } from '../../../src/cluster/control-plane/host/kubeadm-objects.ts';
 import type { Ask } from '../../../src/cluster/workloads/host/workloads.ts';
 
 const binding = 'clusterrolebinding/kubeadm:apiserver-kubelet-client';

@@ -8,7 +8,7 @@ import {
   recordLabel,
   recordMark,
   wantedTaints,
-} from '../../../src/cluster/kubelet/labels-and-taints.ts';
+} from '../../../src/cluster/model/labels-and-taints.ts';
 
 type Node = Parameters<typeof compareNode>[1];
 

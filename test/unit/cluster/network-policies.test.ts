@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { refusalName } from '../../../src/cluster/network/policies.ts';
 import podNetwork from '../../../src/cluster/network/steps/pod_network.ts';
-import { answered } from '../../../src/cluster/survey/state.ts';
-import { runCase } from '../../../src/testing/api.ts';
-import { Case } from '../../../src/testing/case.ts';
+import { answered } from '../../../src/cluster/model/snapshot.ts';
+import { runCase } from '../../../src/modules/testing/api.ts';
+import { Case } from '../../../src/modules/testing/case.ts';
 import { found, having } from './rules/judged.ts';
 import { inventory } from './rules/states.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { expirationWords } from '../../../src/cluster/certificates/host/certificates.ts';
-import { NodeState } from '../../../src/cluster/survey/state.ts';
+import { NodeState } from '../../../src/cluster/model/snapshot.ts';
 import nodeInfo from '../../../src/cluster/survey/steps/node_info.ts';
-import { renderConfig, sessionsScript } from '../../../src/ha/config.ts';
-import { podLayout } from '../../../src/ha/layout.ts';
-import { runCase } from '../../../src/testing/api.ts';
-import { Case } from '../../../src/testing/case.ts';
+import { renderConfig, sessionsScript } from '../../../src/cluster/balancer/haproxy/config.ts';
+import { podLayout } from '../../../src/cluster/model/balancer-layout.ts';
+import { runCase } from '../../../src/modules/testing/api.ts';
+import { Case } from '../../../src/modules/testing/case.ts';
 import { credentialsQuery, superAdminQuery } from '../../../src/cluster/certificates/host/credentials.ts';
 import { fileFact, noFile, printed } from './kubeadm-config/recorded.ts';
 import { inventory } from './rules/states.ts';

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import {
   chooseRepository,
   kubernetesRepository,
-  offerFor,
-  officialRepository,
   type Offer,
+  offerFor,
 } from '../../../src/cluster/machine/package-repository.ts';
+import { officialRepository } from '../../../src/cluster/model/settings/cluster.ts';
 
 const repositoryAt = (url = officialRepository, key = '') =>
   kubernetesRepository(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import packageUpdates from '../../../src/cluster/machine/steps/package_updates.ts';
-import { Case, runCase } from '../../../src/testing/case.ts';
+import { Case, runCase } from '../../../src/modules/testing/case.ts';
 
 /** Returns the command that updates the index, and the plan that follows its exit code. */
 function refreshed(program: string, allow: readonly string[]) {

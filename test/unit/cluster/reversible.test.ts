@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { targetOf } from '../../../src/cli/verbs/run.ts';
-import { answered } from '../../../src/cluster/survey/state.ts';
-import { directionObstacle, reversibleUpgrade, unemulatedFlags } from '../../../src/cluster/upgrade/reversible.ts';
+import { answered } from '../../../src/cluster/model/snapshot.ts';
+import { directionObstacle, reversibleUpgrade } from '../../../src/cluster/upgrade/reversible.ts';
+import { unemulatedFlags } from '../../../src/cluster/releases/emulation.ts';
 import { everywhere, having, judged } from './rules/judged.ts';
 import { versions } from './rules/states.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readExtraVars } from '../../../src/cli/input/extra-vars.ts';
-import { readCluster } from '../../../src/inventory/cluster/read-cluster.ts';
+import { readCluster } from '../../../src/project/inventory/cluster/read-cluster.ts';
 import { load } from '../inventory/fixture.ts';
 import { modelOf, nothingAround } from './described.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isOwnFolder, openFolder } from '../../../src/collect/folder.ts';
+import { isOwnFolder, openFolder } from '../../../src/cluster/collect/folder.ts';
 import { put } from '../../../src/lab/files.ts';
 
 function emptyFolder(): string {

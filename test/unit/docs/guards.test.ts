@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { builtinGuards } from '../../../src/guards/registry.ts';
+import { builtinGuards } from '../../../src/cluster/guards/registry.ts';
 
 describe.each(builtinGuards.map((guard) => [guard.name, guard] as const))('the guard %s', (name, guard) => {
   it('has examples that it takes', () => {

@@ -3,8 +3,8 @@ import type { Assumption } from '../../../src/core/assumption.ts';
 import { blockingFailures } from '../../../src/engine/rollout/blocking-failures.ts';
 import type { Judged } from '../../../src/engine/rollout/guards.ts';
 import { batchLimitNote, largestAllowedBatch } from '../../../src/engine/rollout/largest-allowed-batch.ts';
-import { defaultPlace } from '../../../src/ha/balancer-place.ts';
-import type { Cluster } from '../../../src/ha/cluster.ts';
+import { defaultPlace } from '../../../src/cluster/model/balancer-place.ts';
+import type { Cluster } from '../../../src/cluster/balancer/topology.ts';
 
 const cluster: Cluster = {
   apiServers: ['cp1', 'cp2'].map((name) => ({ name, address: name, port: 6443 })),

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { GuardVerdict } from '../../../src/core/events.ts';
-import { defineModule } from '../../../src/module/define.ts';
-import { defineGuard, type Situation } from '../../../src/module/guard.ts';
+import { defineModule } from '../../../src/modules/contract/define.ts';
+import { defineGuard, type Situation } from '../../../src/modules/contract/guard.ts';
 import { command } from '../../../src/host/ask.ts';
-import { plan, refuse } from '../../../src/module/plan.ts';
+import { plan, refuse } from '../../../src/modules/contract/plan.ts';
 import { createPlays } from '../../rig/plays.ts';
 
 const plays = createPlays();

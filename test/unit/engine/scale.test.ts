@@ -6,7 +6,7 @@ import { largestAllowedBatch } from '../../../src/engine/rollout/largest-allowed
 import { withinZones } from '../../../src/engine/rollout/spread.ts';
 import { command } from '../../../src/host/ask.ts';
 import type { Session, Transport } from '../../../src/host/session.ts';
-import { defineGuard } from '../../../src/module/guard.ts';
+import { defineGuard } from '../../../src/modules/contract/guard.ts';
 import { realClock } from '../../rig/clock.ts';
 import { createPlays, tasks } from '../../rig/plays.ts';
 import type { PlayRun } from '../../rig/run-play.ts';

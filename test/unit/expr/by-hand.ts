@@ -1,8 +1,8 @@
 import { placeText } from '../../../src/core/source.ts';
 import { fromData, type Json, type Mapping, type Value } from '../../../src/core/value.ts';
-import type { FreeNames, Outcome } from '../../../src/expr/api.ts';
-import { compileExpression, compileTemplate, type TemplateOptions } from '../../../src/expr/compile.ts';
-import { evaluateExpression, evaluateTemplate } from '../../../src/expr/evaluate.ts';
+import type { FreeNames, Outcome } from '../../../src/language/expr/api.ts';
+import { compileExpression, compileTemplate, type TemplateOptions } from '../../../src/language/expr/compile.ts';
+import { evaluateExpression, evaluateTemplate } from '../../../src/language/expr/evaluate.ts';
 import { environment, placeIn, type World } from '../../rig/expr-environment.ts';
 
 export type Variables = Readonly<Record<string, Json>>;

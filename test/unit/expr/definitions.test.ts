@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { filters } from '../../../src/expr/filters/registry.ts';
-import { functions } from '../../../src/expr/globals.ts';
-import { lookups } from '../../../src/expr/lookups/registry.ts';
-import { signatureText } from '../../../src/expr/runtime/signature.ts';
-import { tests } from '../../../src/expr/tests/registry.ts';
+import { filters } from '../../../src/language/expr/filters/registry.ts';
+import { functions } from '../../../src/language/expr/globals.ts';
+import { lookups } from '../../../src/language/expr/lookups/registry.ts';
+import { signatureText } from '../../../src/language/expr/runtime/signature.ts';
+import { tests } from '../../../src/language/expr/tests/registry.ts';
 
 /** What the first-run issue names, and more is there. */
 const wantedFilters =

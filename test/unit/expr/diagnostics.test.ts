@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { codes } from '../../../src/expr/codes.ts';
+import { codes } from '../../../src/language/expr/codes.ts';
 import { problemsOf } from './by-hand.ts';
 
 const broken: Readonly<Record<string, readonly string[]>> = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { OMIT } from '../../../src/expr/api.ts';
-import { compileTemplate } from '../../../src/expr/compile.ts';
-import { evaluateTemplate } from '../../../src/expr/evaluate.ts';
+import { OMIT } from '../../../src/language/expr/api.ts';
+import { compileTemplate } from '../../../src/language/expr/compile.ts';
+import { evaluateTemplate } from '../../../src/language/expr/evaluate.ts';
 import { environment, placeIn } from '../../rig/expr-environment.ts';
 import { compute, failureOf, mapping, render } from './by-hand.ts';
 

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isList, isMapping, type Mapping, type Value } from '../../../src/core/value.ts';
-import { compileExpression, compileTemplate, hasTemplate } from '../../../src/expr/compile.ts';
-import { evaluateExpression, evaluateTemplate } from '../../../src/expr/evaluate.ts';
-import { repr } from '../../../src/expr/runtime/text.ts';
-import { refusedInputs } from '../../../src/expr/types/filters.ts';
-import { type Inference, infer } from '../../../src/expr/types/infer.ts';
-import { type Type, typeOfValue, unknown } from '../../../src/expr/types/type.ts';
+import { compileExpression, compileTemplate, hasTemplate } from '../../../src/language/expr/compile.ts';
+import { evaluateExpression, evaluateTemplate } from '../../../src/language/expr/evaluate.ts';
+import { repr } from '../../../src/language/expr/runtime/text.ts';
+import { refusedInputs } from '../../../src/language/expr/types/filters.ts';
+import { type Inference, infer } from '../../../src/language/expr/types/infer.ts';
+import { type Type, typeOfValue, unknown } from '../../../src/language/expr/types/type.ts';
 import { environment, placeIn } from '../../rig/expr-environment.ts';
 import { type Case, corpus } from '../../rig/oracle.ts';
 

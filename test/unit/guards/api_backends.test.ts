@@ -1,7 +1,7 @@
 import { assert, constantFrom, dictionary, integer, property, record, subarray, tuple } from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import guard from '../../../src/guards/api_backends.ts';
-import { renderConfig } from '../../../src/ha/config.ts';
+import guard from '../../../src/cluster/guards/api_backends.ts';
+import { renderConfig } from '../../../src/cluster/balancer/haproxy/config.ts';
 import { ask, askBackends, askUndo, serverOf, type Work, type World } from './world.ts';
 
 const all = ['cp1', 'cp2', 'cp3'];

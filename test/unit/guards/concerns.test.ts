@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import apiBackends from '../../../src/guards/api_backends.ts';
-import etcdQuorum from '../../../src/guards/etcd_quorum.ts';
+import apiBackends from '../../../src/cluster/guards/api_backends.ts';
+import etcdQuorum from '../../../src/cluster/guards/etcd_quorum.ts';
 import { askConcerns, serverOf, type World } from './world.ts';
 
 const both = ['cp1', 'cp2'];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import backends from '../../../src/guards/api_backends.ts';
-import quorum from '../../../src/guards/etcd_quorum.ts';
+import backends from '../../../src/cluster/guards/api_backends.ts';
+import quorum from '../../../src/cluster/guards/etcd_quorum.ts';
 import { ask, type World } from './world.ts';
 
 const all = ['cp1', 'cp2', 'cp3'];

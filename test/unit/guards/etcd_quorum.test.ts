@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import guard from '../../../src/guards/etcd_quorum.ts';
-import type { Disrupts } from '../../../src/module/define.ts';
-import type { Situation } from '../../../src/module/guard.ts';
+import guard from '../../../src/cluster/guards/etcd_quorum.ts';
+import type { Disrupts } from '../../../src/modules/contract/define.ts';
+import type { Situation } from '../../../src/modules/contract/guard.ts';
 import { ask, type World } from './world.ts';
 
 function worldOf(etcd: NonNullable<World['etcd']>): World {

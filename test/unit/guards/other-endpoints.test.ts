@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import guard from '../../../src/guards/api_backends.ts';
+import guard from '../../../src/cluster/guards/api_backends.ts';
 import { ask, askBackends, type Used, type Work, type World } from './world.ts';
 
 const servers = ['cp1', 'cp2', 'cp3'];

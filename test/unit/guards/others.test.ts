@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import command from '../../../src/guards/command.ts';
-import nodesReady from '../../../src/guards/nodes_ready.ts';
-import url from '../../../src/guards/url.ts';
+import command from '../../../src/cluster/guards/command.ts';
+import nodesReady from '../../../src/cluster/guards/nodes_ready.ts';
+import url from '../../../src/cluster/guards/url.ts';
 import type { AnyFact } from '../../../src/host/observation.ts';
 import { ask, type Work, type World } from './world.ts';
 

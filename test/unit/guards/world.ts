@@ -1,11 +1,11 @@
-import { ClusterSettings, HostSettings } from '../../../src/cluster/settings/all.ts';
-import { clusterModel, nodeModel } from '../../../src/cluster/settings/topology.ts';
+import { ClusterSettings, HostSettings } from '../../../src/cluster/model/settings/all.ts';
+import { clusterModel, nodeModel } from '../../../src/cluster/model/settings/topology.ts';
 import type { Json } from '../../../src/core/value.ts';
-import { writtenHash } from '../../../src/ha/config.ts';
+import { writtenHash } from '../../../src/cluster/balancer/haproxy/config.ts';
 import type { Known } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
 import type { AnyFact, ContainersFact, Observation } from '../../../src/host/observation.ts';
-import type { Disrupts, ListedServer, Listing } from '../../../src/module/define.ts';
+import type { Disrupts, ListedServer, Listing } from '../../../src/modules/contract/define.ts';
 import type {
   Cluster,
   Disruption,
@@ -14,7 +14,7 @@ import type {
   HostSnapshot,
   Situation,
   Snapshot,
-} from '../../../src/module/guard.ts';
+} from '../../../src/modules/contract/guard.ts';
 
 /** The endpoint in a node's kubeconfig, the address to which it resolves, and the control planes that answer there. */
 export interface Used {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { placeText } from '../../../src/core/source.ts';
-import { findApiBackend } from '../../../src/ha/api-backend.ts';
+import { findApiBackend } from '../../../src/cluster/balancer/haproxy/api-backend.ts';
 
 const find = (text: string, port = 16443) => findApiBackend({ path: 'haproxy.cfg', text }, port);
 

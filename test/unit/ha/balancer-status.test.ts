@@ -1,11 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { backendQueries, balancerStatus, balancerQueries, hidesBackends } from '../../../src/ha/balancer-status.ts';
-import { type BalancerPlace, defaultPlace } from '../../../src/ha/balancer-place.ts';
-import { type BalancerConfig, configHash, renderConfig } from '../../../src/ha/config.ts';
-import { isPackagedBalancer } from '../../../src/ha/packaged-service.ts';
-import { mountedFile } from '../../../src/ha/pod-manifest.ts';
+import {
+  backendQueries,
+  balancerStatus,
+  balancerQueries,
+  hidesBackends,
+} from '../../../src/cluster/balancer/haproxy/balancer-status.ts';
+import { type BalancerPlace, defaultPlace } from '../../../src/cluster/model/balancer-place.ts';
+import { type BalancerConfig, configHash, renderConfig } from '../../../src/cluster/balancer/haproxy/config.ts';
+import { isPackagedBalancer } from '../../../src/cluster/balancer/haproxy/packaged-service.ts';
+import { mountedFile } from '../../../src/cluster/balancer/haproxy/pod-manifest.ts';
 import { containers, http, unit } from '../../../src/host/ask.ts';
 import { factOf, type Facts } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { clusterStatus } from '../../../src/ha/cluster-status.ts';
-import type { Cluster } from '../../../src/ha/cluster.ts';
-import { clusterView, type HostAnswer } from '../../../src/ha/cluster-view.ts';
+import { clusterStatus } from '../../../src/cluster/guards/availability/cluster-status.ts';
+import type { Cluster } from '../../../src/cluster/balancer/topology.ts';
+import { clusterView, type HostAnswer } from '../../../src/cluster/guards/availability/cluster-view.ts';
 
 const names = ['cp1', 'cp2', 'cp3'];
 const cluster: Cluster = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { defaultPlace } from '../../../src/ha/balancer-place.ts';
-import type { Cluster } from '../../../src/ha/cluster.ts';
+import { defaultPlace } from '../../../src/cluster/model/balancer-place.ts';
+import type { Cluster } from '../../../src/cluster/balancer/topology.ts';
 import {
   clusterView,
   type HostAnswer,
@@ -8,8 +8,8 @@ import {
   hostStatus,
   hostQueries,
   serversToAsk,
-} from '../../../src/ha/cluster-view.ts';
-import type { LoadedBackend } from '../../../src/ha/loaded-backends.ts';
+} from '../../../src/cluster/guards/availability/cluster-view.ts';
+import type { LoadedBackend } from '../../../src/cluster/balancer/haproxy/loaded-backends.ts';
 import type { Facts } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Server } from '../../../src/ha/config.ts';
-import { etcdStatus, etcdQuery, memberNames, parseMembers } from '../../../src/ha/etcd-status.ts';
-import { quorumOf } from '../../../src/ha/quorum.ts';
+import type { Server } from '../../../src/cluster/balancer/haproxy/config.ts';
+import { etcdStatus, etcdQuery, memberNames, parseMembers } from '../../../src/cluster/etcd/etcd-status.ts';
+import { quorumOf } from '../../../src/cluster/etcd/quorum.ts';
 import type { Facts } from '../../../src/host/facts.ts';
 import { compileObservations } from '../../../src/host/observe.ts';
 import { bytesOf } from '../../../src/core/bytes.ts';

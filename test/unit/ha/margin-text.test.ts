@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { marginOf, marginText } from '../../../src/ha/margin.ts';
+import { marginOf, marginText } from '../../../src/cluster/guards/availability/margin.ts';
 
 const node = (name: string, ...loaded: string[]) => ({ name, loaded: new Set(loaded) });
 const healthy = new Set(['cp1', 'cp2', 'cp3']);

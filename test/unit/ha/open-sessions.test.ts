@@ -9,7 +9,7 @@ import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type BalancerConfig, renderConfig, sessionsScript } from '../../../src/ha/config.ts';
+import { type BalancerConfig, renderConfig, sessionsScript } from '../../../src/cluster/balancer/haproxy/config.ts';
 import { apiServer } from '../../rig/answering.ts';
 import { askHaproxy } from '../../rig/haproxy-socket.ts';
 import { needs } from '../../rig/selection.ts';

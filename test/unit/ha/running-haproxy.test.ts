@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findApiBackend } from '../../../src/ha/api-backend.ts';
+import { findApiBackend } from '../../../src/cluster/balancer/haproxy/api-backend.ts';
 import {
   type BalancerConfig,
   configHash,
@@ -12,10 +12,10 @@ import {
   oldestVersion,
   parseVersion,
   renderConfig,
-} from '../../../src/ha/config.ts';
-import { listenersIn } from '../../../src/ha/parse.ts';
-import { parseServersState } from '../../../src/ha/servers-state.ts';
-import { isUp, parseStat } from '../../../src/ha/stats.ts';
+} from '../../../src/cluster/balancer/haproxy/config.ts';
+import { listenersIn } from '../../../src/cluster/balancer/haproxy/parse.ts';
+import { parseServersState } from '../../../src/cluster/balancer/haproxy/servers-state.ts';
+import { isUp, parseStat } from '../../../src/cluster/balancer/haproxy/stats.ts';
 import { askHaproxy as ask } from '../../rig/haproxy-socket.ts';
 import { needs } from '../../rig/selection.ts';
 

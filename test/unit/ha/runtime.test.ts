@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseServersState } from '../../../src/ha/servers-state.ts';
-import { failedReloads, isUp, parseStat } from '../../../src/ha/stats.ts';
+import { parseServersState } from '../../../src/cluster/balancer/haproxy/servers-state.ts';
+import { failedReloads, isUp, parseStat } from '../../../src/cluster/balancer/haproxy/stats.ts';
 
 describe('the answers of a running haproxy', () => {
   it('say the state of each server, as 3.2 writes it', () => {

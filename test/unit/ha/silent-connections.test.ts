@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { renderConfig } from '../../../src/ha/config.ts';
+import { renderConfig } from '../../../src/cluster/balancer/haproxy/config.ts';
 import { needs } from '../../rig/selection.ts';
 
 const haproxy = '/usr/sbin/haproxy';

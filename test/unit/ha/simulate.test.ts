@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Assumption } from '../../../src/core/assumption.ts';
-import { defaultPlace } from '../../../src/ha/balancer-place.ts';
-import type { Cluster } from '../../../src/ha/cluster.ts';
-import type { ClusterView } from '../../../src/ha/cluster-view.ts';
-import { marginOf } from '../../../src/ha/margin.ts';
-import { assumeDown, simulate } from '../../../src/ha/simulate.ts';
-import { spareMembers } from '../../../src/ha/quorum.ts';
+import { defaultPlace } from '../../../src/cluster/model/balancer-place.ts';
+import type { Cluster } from '../../../src/cluster/balancer/topology.ts';
+import type { ClusterView } from '../../../src/cluster/guards/availability/cluster-view.ts';
+import { marginOf } from '../../../src/cluster/guards/availability/margin.ts';
+import { assumeDown, simulate } from '../../../src/cluster/guards/availability/simulate.ts';
+import { spareMembers } from '../../../src/cluster/etcd/quorum.ts';
 
 const names = ['cp1', 'cp2', 'cp3'];
 const cluster: Cluster = {

@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { $ } from 'zx';
-import { renderConfig } from '../../../src/ha/config.ts';
-import { standInConfig } from '../../../src/ha/stand-in.ts';
+import { renderConfig } from '../../../src/cluster/balancer/haproxy/config.ts';
+import { standInConfig } from '../../../src/cluster/balancer/haproxy/stand-in.ts';
 import { requires } from '../../rig/selection.ts';
 import { shipped } from '../../rig/shipped.ts';
 

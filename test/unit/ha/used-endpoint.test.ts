@@ -4,7 +4,13 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { endpointsIn, kubeVipAddresses, serversThrough, usedEndpoint, waysOf } from '../../../src/ha/used-endpoint.ts';
+import {
+  endpointsIn,
+  kubeVipAddresses,
+  serversThrough,
+  usedEndpoint,
+  waysOf,
+} from '../../../src/cluster/balancer/used-endpoint.ts';
 import { needs } from '../../rig/selection.ts';
 
 const printed = (...lines: readonly string[]) => ({ code: 0, stdout: `${lines.join('\n')}\n`, stderr: '' });

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { fetchUrl } from '../../../src/http/fetch-url.ts';
-import type { UrlRequest } from '../../../src/expr/api.ts';
+import { fetchUrl } from '../../../src/system/http/fetch-url.ts';
+import type { UrlRequest } from '../../../src/language/expr/api.ts';
 import { selfSigned } from '../../rig/certificate.ts';
 
 const defaults: Omit<UrlRequest, 'url'> = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseAddress, shortName } from '../../../src/inventory/address.ts';
-import { expandRanges } from '../../../src/inventory/ranges.ts';
+import { parseAddress, shortName } from '../../../src/project/inventory/address.ts';
+import { expandRanges } from '../../../src/project/inventory/ranges.ts';
 
 describe('the address of a host', () => {
   it.each([

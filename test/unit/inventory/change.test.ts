@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { addHost, addToGroup } from '../../../src/inventory/change.ts';
-import { hostJson, inventoryGraph, inventoryJson } from '../../../src/inventory/print.ts';
-import { groupNames, groupsDictionary } from '../../../src/inventory/relations.ts';
-import type { Variables } from '../../../src/vars/term.ts';
+import { addHost, addToGroup } from '../../../src/project/inventory/change.ts';
+import { hostJson, inventoryGraph, inventoryJson } from '../../../src/project/inventory/print.ts';
+import { groupNames, groupsDictionary } from '../../../src/project/inventory/relations.ts';
+import type { Variables } from '../../../src/language/vars/term.ts';
 import { load } from './fixture.ts';
 
 const at = { source: { path: 'task', text: '' }, start: 0, end: 0 };

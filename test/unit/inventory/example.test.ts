@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { loadInventory } from '../../../src/inventory/load.ts';
-import { hostJson, inventoryGraph } from '../../../src/inventory/print.ts';
+import { loadInventory } from '../../../src/project/inventory/load.ts';
+import { hostJson, inventoryGraph } from '../../../src/project/inventory/print.ts';
 
 it('the example inventory is read without diagnostics', async () => {
   const { inventory, diagnostics } = await loadInventory({

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Diagnostic } from '../../../src/core/diagnostic.ts';
 import { positionOf } from '../../../src/core/source.ts';
-import { type LoadedInventory, type LoadOptions, loadInventory } from '../../../src/inventory/load.ts';
+import { type LoadedInventory, type LoadOptions, loadInventory } from '../../../src/project/inventory/load.ts';
 
 /** A folder with these files, gone after the test; a name that ends in `!` is executable. */
 export function folderWith(files: Readonly<Record<string, string>>): string {

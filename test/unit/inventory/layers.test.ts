@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hostLayers } from '../../../src/inventory/layers.ts';
-import { hostJson, inventoryGraph } from '../../../src/inventory/print.ts';
+import { hostLayers } from '../../../src/project/inventory/layers.ts';
+import { hostJson, inventoryGraph } from '../../../src/project/inventory/print.ts';
 import { load } from './fixture.ts';
 
 describe('the layers of a host', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hostsOf } from '../../../src/inventory/relations.ts';
+import { hostsOf } from '../../../src/project/inventory/relations.ts';
 import { load, told } from './fixture.ts';
 
 const times = (count: number, line: (at: number) => string): string[] =>

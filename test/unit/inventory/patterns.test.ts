@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Inventory } from '../../../src/inventory/model.ts';
-import { orderHosts } from '../../../src/inventory/order.ts';
-import { limitHosts, matchHosts } from '../../../src/inventory/patterns.ts';
+import type { Inventory } from '../../../src/project/inventory/model.ts';
+import { orderHosts } from '../../../src/project/inventory/order.ts';
+import { limitHosts, matchHosts } from '../../../src/project/inventory/patterns.ts';
 import { folderWith, load } from './fixture.ts';
 
 const inventory = async (): Promise<Inventory> => (await load({ hosts: '[web]\nweb1\nweb2\n[db]\ndb1\n' })).inventory;

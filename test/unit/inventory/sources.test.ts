@@ -2,7 +2,7 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ok } from '../../../src/core/result.ts';
-import { loadInventory } from '../../../src/inventory/load.ts';
+import { loadInventory } from '../../../src/project/inventory/load.ts';
 import { folderWith, load, told } from './fixture.ts';
 
 describe('the sources of an inventory', () => {

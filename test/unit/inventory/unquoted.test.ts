@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { evaluator } from '../../../src/inventory/cluster/evaluator.ts';
-import { unquotedTexts } from '../../../src/inventory/cluster/unquoted.ts';
-import { loadInventory } from '../../../src/inventory/load.ts';
+import { evaluator } from '../../../src/project/inventory/cluster/evaluator.ts';
+import { unquotedTexts } from '../../../src/project/inventory/cluster/unquoted.ts';
+import { loadInventory } from '../../../src/project/inventory/load.ts';
 import { folderWith } from './fixture.ts';
 
 async function refusals(variables: string): Promise<readonly string[]> {

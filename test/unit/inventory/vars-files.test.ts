@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { err, ok } from '../../../src/core/result.ts';
 import { placeText } from '../../../src/core/source.ts';
-import { addToGroup } from '../../../src/inventory/change.ts';
-import { hostLayers } from '../../../src/inventory/layers.ts';
-import { hostJson } from '../../../src/inventory/print.ts';
+import { addToGroup } from '../../../src/project/inventory/change.ts';
+import { hostLayers } from '../../../src/project/inventory/layers.ts';
+import { hostJson } from '../../../src/project/inventory/print.ts';
 import { load, told } from './fixture.ts';
 
 const vaultText = '$ANSIBLE_VAULT;1.1;AES256\n3031\n';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { containerdDownloads, defaultRelease } from '../../../src/cluster/containerd/release.ts';
-import { defaultRunc } from '../../../src/cluster/settings/containerd.ts';
+import { defaultRunc } from '../../../src/cluster/model/settings/containerd.ts';
 import { put } from '../../../src/lab/files.ts';
 import { containerdFiles, containerdVariables, findContainerd } from '../../../src/lab/kubernetes/containerd.ts';
 import { defaultVersion, findRelease, givenRelease, withCrictl } from '../../../src/lab/kubernetes/release.ts';

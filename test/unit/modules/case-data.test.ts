@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answer } from '../../../src/testing/facts.ts';
+import { answer } from '../../../src/modules/testing/facts.ts';
 
 describe('The facts of a case', () => {
   const unit = { kind: 'unit', name: 'kubelet.service' } as const;

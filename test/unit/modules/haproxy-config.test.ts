@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { renderConfig, type Server, sessionsScript } from '../../../src/ha/config.ts';
+import { renderConfig, type Server, sessionsScript } from '../../../src/cluster/balancer/haproxy/config.ts';
 import type { Change } from '../../../src/host/change.ts';
 import { keepingOf } from '../../../src/host/keep.ts';
-import haproxyConfig from '../../../src/modules/kubernetes/haproxy_config.ts';
-import { Case, runCase } from '../../../src/testing/case.ts';
+import haproxyConfig from '../../../src/cluster/balancer/modules/haproxy_config.ts';
+import { Case, runCase } from '../../../src/modules/testing/case.ts';
 
 /** A service whose haproxy runs a configuration that hlb did not write, or need not have. */
 function onService(params: object, facts: readonly object[]) {

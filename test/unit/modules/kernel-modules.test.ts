@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Known } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
-import { seenIn } from '../../../src/module/seen.ts';
+import { seenIn } from '../../../src/modules/contract/seen.ts';
 import { system } from '../../../src/cluster/machine/steps/machine_info/system.ts';
-import { answer } from '../../../src/testing/facts.ts';
+import { answer } from '../../../src/modules/testing/facts.ts';
 import { inventory } from '../cluster/rules/states.ts';
 
 /** A host of the RHEL family that can load no module, and whose repositories do not have them. */

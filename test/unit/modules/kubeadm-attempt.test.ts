@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { put } from '../../../src/lab/files.ts';
-import { unfinishedMark } from '../../../src/module/kubeadm-progress.ts';
+import { unfinishedMark } from '../../../src/modules/contract/kubeadm-progress.ts';
 import attempt from '../../../src/cluster/membership/steps/kubeadm_attempt.ts';
-import { Case, runCase } from '../../../src/testing/case.ts';
+import { Case, runCase } from '../../../src/modules/testing/case.ts';
 
 const failedInit = Case.parse({
   params: { state: 'cleaned', cluster: {} },

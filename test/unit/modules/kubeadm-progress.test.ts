@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Known } from '../../../src/host/facts.ts';
 import { keyOf } from '../../../src/host/key.ts';
-import { progressQueries, unfinishedOf } from '../../../src/module/kubeadm-progress.ts';
-import { seenIn } from '../../../src/module/seen.ts';
-import { answer } from '../../../src/testing/facts.ts';
+import { progressQueries, unfinishedOf } from '../../../src/modules/contract/kubeadm-progress.ts';
+import { seenIn } from '../../../src/modules/contract/seen.ts';
+import { answer } from '../../../src/modules/testing/facts.ts';
 
 const certificate = 'kubelet-client-current.pem';
 const embedded = 'client-certificate-data:\nrotateCertificates: true\n';

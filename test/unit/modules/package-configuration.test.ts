@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sourcesIn } from '../../../src/modules/lib/package-manager/apt.ts';
-import { withExcluded } from '../../../src/modules/lib/package-manager/dnf-ini.ts';
+import { sourcesIn } from '../../../src/cluster/machine/package-manager/apt.ts';
+import { withExcluded } from '../../../src/cluster/machine/package-manager/dnf-ini.ts';
 
 describe("apt's sources", () => {
   const url = 'https://pkgs.k8s.io/core:/stable:/v1.34/deb';

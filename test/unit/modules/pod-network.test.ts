@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterNode } from '../../../src/cluster/kubelet/host/kube-nodes.ts';
+import type { ClusterNode } from '../../../src/cluster/objects/kube-nodes.ts';
 import type { NodeNetwork } from '../../../src/cluster/network/host/node-network.ts';
 import { chosenNodes, type Pod } from '../../../src/cluster/network/steps/network_proof/pods.ts';
 import { probeProblem } from '../../../src/cluster/network/steps/network_proof/probes.ts';

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { leftOutBy } from '../../../src/module/tree-filter.ts';
+import { leftOutBy } from '../../../src/modules/contract/tree-filter.ts';
 import { filterRule } from '../../../src/modules/files/synchronize/filter-rule.ts';
 import { folder, localHosts, runPlay } from '../../rig/run-play.ts';
 

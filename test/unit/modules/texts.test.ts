@@ -3,13 +3,13 @@ import { array, constantFrom, sample, tuple } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expandingLine, needsExpansion } from '../../../src/modules/commands/command/expand.ts';
 import { extendedRegex } from '../../../src/modules/net/wait_for/extended-regex.ts';
-import { matchesGlob } from '../../../src/python/glob.ts';
-import { modeProblem, modeText, parseMode, resolveMode } from '../../../src/module/mode.ts';
-import { durationText, linesOf, momentText } from '../../../src/module/output.ts';
+import { matchesGlob } from '../../../src/language/python/glob.ts';
+import { modeProblem, modeText, parseMode, resolveMode } from '../../../src/modules/contract/mode.ts';
+import { durationText, linesOf, momentText } from '../../../src/modules/contract/output.ts';
 import { localTime } from '../../../src/modules/files/file/touch.ts';
 import { unitFileText } from '../../../src/modules/lib/unit-file.ts';
-import { regexOf } from '../../../src/python/regex.ts';
-import { wordsOf } from '../../../src/python/shell-words.ts';
+import { regexOf } from '../../../src/language/python/regex.ts';
+import { wordsOf } from '../../../src/language/python/shell-words.ts';
 
 const sh = (script: string, env: Readonly<Record<string, string>> = {}): string =>
   execFileSync('/bin/sh', ['-c', script], { encoding: 'utf8', env: { PATH: '/usr/bin:/bin', ...env } });

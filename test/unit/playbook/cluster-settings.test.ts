@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { releaseOf } from '../../../src/cluster/upgrade/versions.ts';
+import { releaseOf } from '../../../src/cluster/model/versions.ts';
 import { readExtraVars } from '../../../src/cli/input/extra-vars.ts';
 import { placeText } from '../../../src/core/source.ts';
-import { builtinGuards } from '../../../src/guards/registry.ts';
-import { loadInventory } from '../../../src/inventory/load.ts';
-import { createGuardRegistry } from '../../../src/module/guard.ts';
-import { loadPlaybooks } from '../../../src/playbook/load.ts';
+import { builtinGuards } from '../../../src/cluster/guards/registry.ts';
+import { loadInventory } from '../../../src/project/inventory/load.ts';
+import { createGuardRegistry } from '../../../src/modules/contract/guard.ts';
+import { loadPlaybooks } from '../../../src/project/playbook/load.ts';
 import { localFiles } from '../../../src/system/files.ts';
 import { folderWith } from '../inventory/fixture.ts';
 import { registry } from './harness.ts';

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { builtinGuards } from '../../../src/guards/registry.ts';
-import { loadInventory } from '../../../src/inventory/load.ts';
-import { createGuardRegistry } from '../../../src/module/guard.ts';
-import type { Files } from '../../../src/playbook/files.ts';
-import { loadPlaybooks } from '../../../src/playbook/load.ts';
+import { builtinGuards } from '../../../src/cluster/guards/registry.ts';
+import { loadInventory } from '../../../src/project/inventory/load.ts';
+import { createGuardRegistry } from '../../../src/modules/contract/guard.ts';
+import type { Files } from '../../../src/core/project-files.ts';
+import { loadPlaybooks } from '../../../src/project/playbook/load.ts';
 import { registry } from './harness.ts';
 
 /** Files of a folder, named relative to it. */

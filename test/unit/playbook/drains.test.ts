@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { shippedFolder, shippedPlaybooks } from '../../../src/cli/shipped-playbooks.ts';
-import { createLoading } from '../../../src/playbook/loading.ts';
-import { readPlaybook } from '../../../src/playbook/read/playbook.ts';
-import type { Play } from '../../../src/playbook/tree.ts';
+import { createLoading } from '../../../src/project/playbook/loading.ts';
+import { readPlaybook } from '../../../src/project/playbook/read/playbook.ts';
+import type { Play } from '../../../src/project/playbook/tree.ts';
 import { localFiles } from '../../../src/system/files.ts';
-import { constantOf } from '../../../src/vars/constant.ts';
+import { constantOf } from '../../../src/language/vars/constant.ts';
 import { lines, optionsOf, tasksOf } from './harness.ts';
 
 /** Reads a playbook of this text, or a shipped one. */

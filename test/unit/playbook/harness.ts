@@ -3,14 +3,14 @@ import { expect } from 'vitest';
 import type { Diagnostic } from '../../../src/core/diagnostic.ts';
 import { placeText } from '../../../src/core/source.ts';
 import type { Value } from '../../../src/core/value.ts';
-import { createRegistry } from '../../../src/module/registry.ts';
-import { builtinModules } from '../../../src/modules/registry.ts';
-import type { Files } from '../../../src/playbook/files.ts';
-import { loadPlaybooks } from '../../../src/playbook/load.ts';
-import type { LoadOptions } from '../../../src/playbook/loading.ts';
-import type { Entry, Include, Play, Task } from '../../../src/playbook/tree.ts';
-import { constantOf } from '../../../src/vars/constant.ts';
-import type { Term } from '../../../src/vars/term.ts';
+import { createRegistry } from '../../../src/modules/contract/registry.ts';
+import { builtinModules } from '../../../src/project/builtin-modules.ts';
+import type { Files } from '../../../src/core/project-files.ts';
+import { loadPlaybooks } from '../../../src/project/playbook/load.ts';
+import type { LoadOptions } from '../../../src/project/playbook/loading.ts';
+import type { Entry, Include, Play, Task } from '../../../src/project/playbook/tree.ts';
+import { constantOf } from '../../../src/language/vars/constant.ts';
+import type { Term } from '../../../src/language/vars/term.ts';
 
 export const registry = createRegistry(builtinModules);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadRole, loadTasksFile } from '../../../src/playbook/load-include.ts';
-import type { Include } from '../../../src/playbook/tree.ts';
+import { loadRole, loadTasksFile } from '../../../src/project/playbook/load-include.ts';
+import type { Include } from '../../../src/project/playbook/tree.ts';
 import { firstInclude, type Given, lines, optionsOf, play, said, shown, tasksBelow, tasksOf } from './harness.ts';
 
 const files: Given['files'] = {

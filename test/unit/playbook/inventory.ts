@@ -1,7 +1,7 @@
-import type { Inventory, InventoryGroup, InventoryHost } from '../../../src/inventory/model.ts';
-import type { Variables } from '../../../src/vars/term.ts';
-import { variablesOfNode } from '../../../src/vars/variables.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import type { Inventory, InventoryGroup, InventoryHost } from '../../../src/project/inventory/model.ts';
+import type { Variables } from '../../../src/language/vars/term.ts';
+import { variablesOfNode } from '../../../src/language/vars/variables.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 
 /** Two hosts in each of some groups, such as web1 and web2 in web, with variables of groups and hosts as YAML. */
 export function gatherInventory(groups: readonly string[], vars: Readonly<Record<string, string>> = {}): Inventory {

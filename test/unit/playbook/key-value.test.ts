@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { positionOf } from '../../../src/core/source.ts';
-import { parseKeyValues } from '../../../src/playbook/key-value.ts';
-import type { YamlScalar } from '../../../src/yaml/node.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import { parseKeyValues } from '../../../src/project/playbook/key-value.ts';
+import type { YamlScalar } from '../../../src/language/yaml/node.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 
 function scalar(text: string): YamlScalar {
   const { root } = parseYaml({ path: 'test.yml', text });

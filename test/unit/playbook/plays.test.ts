@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadPlaybooks } from '../../../src/playbook/load.ts';
+import { loadPlaybooks } from '../../../src/project/playbook/load.ts';
 import { load, optionsOf, play, plays, said, shown, tasksOf } from './harness.ts';
 import { gatherInventory } from './inventory.ts';
 

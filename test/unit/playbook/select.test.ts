@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entryName, isSelected, listTasks, startTask, tasksBefore } from '../../../src/playbook/select.ts';
+import { entryName, isSelected, listTasks, startTask, tasksBefore } from '../../../src/project/playbook/select.ts';
 import { load, tasks } from './harness.ts';
 
 const all = { only: [], skip: [] };

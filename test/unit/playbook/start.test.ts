@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkStart } from '../../../src/playbook/check/start.ts';
+import { checkStart } from '../../../src/project/playbook/check/start.ts';
 import { lines, load, optionsOf } from './harness.ts';
 import { gatherInventory } from './inventory.ts';
 

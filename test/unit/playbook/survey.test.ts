@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { surveyJson } from '../../../src/cli/check/survey-json.ts';
 import { surveyText } from '../../../src/cli/check/survey-text.ts';
-import { type Survey, surveyFiles } from '../../../src/playbook/survey/survey.ts';
+import { type Survey, surveyFiles } from '../../../src/project/playbook/survey/survey.ts';
 import { optionsOf } from './harness.ts';
 
 function surveyOf(files: Readonly<Record<string, string>>): Survey {

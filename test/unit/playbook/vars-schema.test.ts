@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { variablesOfNode } from '../../../src/vars/variables.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import { variablesOfNode } from '../../../src/language/vars/variables.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 import { said } from './harness.ts';
 import { gatherInventory } from './inventory.ts';
 

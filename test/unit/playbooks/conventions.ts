@@ -1,19 +1,19 @@
 import { basename } from 'node:path';
-import { settings } from '../../../src/cluster/settings/all.ts';
+import { settings } from '../../../src/cluster/model/settings/all.ts';
 import { type Location, placeText } from '../../../src/core/source.ts';
-import { statementsIn } from '../../../src/expr/check/walk.ts';
-import { outside } from '../../../src/playbook/check/inside.ts';
-import { literalTargets } from '../../../src/playbook/check/targets.ts';
-import { createExpander, walk } from '../../../src/playbook/check/walk.ts';
-import { formulasOf } from '../../../src/playbook/evaluated.ts';
-import { createLoading } from '../../../src/playbook/loading.ts';
-import { readPlaybook } from '../../../src/playbook/read/playbook.ts';
-import { readVariablesFile } from '../../../src/playbook/read/variables.ts';
-import { tasksIn } from '../../../src/playbook/tasks-in.ts';
-import type { Include, Play, Role, Task } from '../../../src/playbook/tree.ts';
-import { constantOf } from '../../../src/vars/constant.ts';
-import type { Term, Variables } from '../../../src/vars/term.ts';
-import { termOf } from '../../../src/vars/term-of.ts';
+import { statementsIn } from '../../../src/language/expr/check/walk.ts';
+import { outside } from '../../../src/project/playbook/check/inside.ts';
+import { literalTargets } from '../../../src/project/playbook/check/targets.ts';
+import { createExpander, walk } from '../../../src/project/playbook/check/walk.ts';
+import { formulasOf } from '../../../src/project/playbook/evaluated.ts';
+import { createLoading } from '../../../src/project/playbook/loading.ts';
+import { readPlaybook } from '../../../src/project/playbook/read/playbook.ts';
+import { readVariablesFile } from '../../../src/project/playbook/read/variables.ts';
+import { tasksIn } from '../../../src/project/playbook/tasks-in.ts';
+import type { Include, Play, Role, Task } from '../../../src/project/playbook/tree.ts';
+import { constantOf } from '../../../src/language/vars/constant.ts';
+import type { Term, Variables } from '../../../src/language/vars/term.ts';
+import { termOf } from '../../../src/language/vars/term-of.ts';
 import { optionsOf } from '../playbook/harness.ts';
 
 /** The texts of a folder with playbooks and `roles/`, by relative path. */

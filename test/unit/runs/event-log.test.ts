@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { openEventLog } from '../../../src/runs/event-log.ts';
-import { readEvents } from '../../../src/runs/read-events.ts';
+import { openEventLog } from '../../../src/engine/runs/event-log.ts';
+import { readEvents } from '../../../src/engine/runs/read-events.ts';
 import type { Event } from '../../../src/core/events.ts';
 import { createPage } from '../../../src/report/html/page.ts';
 import {

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { defaultRelease } from '../../../src/cluster/containerd/release.ts';
-import { releases, versionOfNewClusters } from '../../../src/cluster/upgrade/versions.ts';
+import { releases, versionOfNewClusters } from '../../../src/cluster/model/versions.ts';
 import { readReleases } from '../../../tools/upstream/read.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hlb-upstream-'));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { typesIn } from '../../../src/transport/agent-keys.ts';
+import { typesIn } from '../../../src/host/transport/agent-keys.ts';
 
 function text(value: string | Buffer): Buffer {
   const bytes = Buffer.from(value);

@@ -9,7 +9,7 @@ import {
   knownHostName,
   linesFor,
   parseKnownHosts,
-} from '../../../src/transport/known-hosts.ts';
+} from '../../../src/host/transport/known-hosts.ts';
 
 /** A key blob of a type: the name, and some bytes. */
 function key(type: string, seed: string): Buffer {

@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { openLocalLink } from '../../../src/transport/local-link.ts';
+import { openLocalLink } from '../../../src/host/transport/local-link.ts';
 
 it('A local command starts in the working directory, also after the process has changed it', async () => {
   const before = process.cwd();

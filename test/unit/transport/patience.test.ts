@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createPatience, type Patience } from '../../../src/transport/patience.ts';
+import { createPatience, type Patience } from '../../../src/host/transport/patience.ts';
 
 /** A clock whose one timer fires `lateMs` after its time, as in a busy process. */
 function clockWithDelay(lateMs: number) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Clock } from '../../../src/core/clock.ts';
 import { err, ok } from '../../../src/core/result.ts';
-import { createGate, withRetries } from '../../../src/transport/retry.ts';
-import { createSlots } from '../../../src/transport/slots.ts';
+import { createGate, withRetries } from '../../../src/host/transport/retry.ts';
+import { createSlots } from '../../../src/host/transport/slots.ts';
 import { realClock } from '../../rig/clock.ts';
 
 function recordingClock(): { readonly clock: Clock; readonly slept: number[] } {

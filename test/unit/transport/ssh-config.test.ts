@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { createSshConfigReader } from '../../../src/transport/ssh-config.ts';
+import { createSshConfigReader } from '../../../src/host/transport/ssh-config.ts';
 import { requires } from '../../rig/selection.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hlb-ssh-config-'));

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { createSshKeys } from '../../../src/transport/ssh-keys.ts';
+import { createSshKeys } from '../../../src/host/transport/ssh-keys.ts';
 import { folder } from '../../rig/run-play.ts';
 
 const pem = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ type: 'sec1', format: 'pem' });

@@ -3,9 +3,9 @@ import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Target } from '../../../src/host/session.ts';
-import { parseJump } from '../../../src/transport/jump.ts';
-import { parseSshConfig } from '../../../src/transport/ssh-config.ts';
-import { beyondSsh2, settingsOf } from '../../../src/transport/ssh-settings.ts';
+import { parseJump } from '../../../src/host/transport/jump.ts';
+import { parseSshConfig } from '../../../src/host/transport/ssh-config.ts';
+import { beyondSsh2, settingsOf } from '../../../src/host/transport/ssh-settings.ts';
 import { requires } from '../../rig/selection.ts';
 
 const target: Target = { name: 'web1', connection: 'auto', address: 'alias', connectTimeoutMs: 1000 };

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import { ok } from '../../../src/core/result.ts';
-import { download, type StartProgram } from '../../../src/transport/transfer.ts';
+import { download, type StartProgram } from '../../../src/host/transport/transfer.ts';
 
 /** Starts a program whose output and end have arrived together with its hello, as on a busy controller. */
 const endedWith =

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { OMIT } from '../../../src/expr/api.ts';
-import { compileExpression } from '../../../src/expr/compile.ts';
-import { evaluateTerm } from '../../../src/vars/evaluate.ts';
-import { valueOf } from '../../../src/vars/value-of.ts';
+import { OMIT } from '../../../src/language/expr/api.ts';
+import { compileExpression } from '../../../src/language/expr/compile.ts';
+import { evaluateTerm } from '../../../src/language/vars/evaluate.ts';
+import { valueOf } from '../../../src/language/vars/value-of.ts';
 import { layer, scopeOf, scopeWith } from './fixture.ts';
 
 function termIn(text: string) {

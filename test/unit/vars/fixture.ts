@@ -1,13 +1,13 @@
 import type { Diagnostic } from '../../../src/core/diagnostic.ts';
 import { positionOf } from '../../../src/core/source.ts';
 import type { Value } from '../../../src/core/value.ts';
-import type { Outcome } from '../../../src/expr/api.ts';
-import { compileExpression } from '../../../src/expr/compile.ts';
-import { evaluateExpression } from '../../../src/expr/evaluate.ts';
-import { createScope, type Scope, type ScopeOptions } from '../../../src/vars/scope.ts';
-import type { Level, Variables } from '../../../src/vars/term.ts';
-import { variablesOfNode } from '../../../src/vars/variables.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import type { Outcome } from '../../../src/language/expr/api.ts';
+import { compileExpression } from '../../../src/language/expr/compile.ts';
+import { evaluateExpression } from '../../../src/language/expr/evaluate.ts';
+import { createScope, type Scope, type ScopeOptions } from '../../../src/language/vars/scope.ts';
+import type { Level, Variables } from '../../../src/language/vars/term.ts';
+import { variablesOfNode } from '../../../src/language/vars/variables.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 
 /** The variables of a YAML text; its path is its level. */
 export function layer(text: string, level: Level = 'play', origin = 'play'): Variables {

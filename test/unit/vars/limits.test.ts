@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { emptyEnvironment } from '../../../src/expr/session.ts';
-import { evaluateTerm } from '../../../src/vars/evaluate.ts';
-import { createScope } from '../../../src/vars/scope.ts';
-import { variablesOfNode } from '../../../src/vars/variables.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import { emptyEnvironment } from '../../../src/language/expr/session.ts';
+import { evaluateTerm } from '../../../src/language/vars/evaluate.ts';
+import { createScope } from '../../../src/language/vars/scope.ts';
+import { variablesOfNode } from '../../../src/language/vars/variables.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 
 /** Evaluates a template with variables in YAML. Returns its value, or the message of its failure. */
 function evaluate(template: string, yaml = ''): unknown {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { placeText } from '../../../src/core/source.ts';
-import type { Request } from '../../../src/expr/api.ts';
-import { createTrail } from '../../../src/vars/trail.ts';
+import type { Request } from '../../../src/language/expr/api.ts';
+import { createTrail } from '../../../src/language/vars/trail.ts';
 import { evaluate, layer, scopeOf, scopeWith, valueIn } from './fixture.ts';
 
 describe('a scope', () => {

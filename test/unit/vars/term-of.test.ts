@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { err, ok } from '../../../src/core/result.ts';
 import { placeText } from '../../../src/core/source.ts';
-import { constantOf } from '../../../src/vars/constant.ts';
-import { type TermOptions, termOf } from '../../../src/vars/term-of.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import { constantOf } from '../../../src/language/vars/constant.ts';
+import { type TermOptions, termOf } from '../../../src/language/vars/term-of.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 import { told } from './fixture.ts';
 
 function compile(text: string, options?: TermOptions) {

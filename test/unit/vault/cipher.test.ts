@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openVault, sealVault, vaultIdOf } from '../../../src/vault/cipher.ts';
+import { openVault, sealVault, vaultIdOf } from '../../../src/language/vault/cipher.ts';
 
 /** Both made by ansible-vault 2.14 with the password "open sesame"; the second with the vault id "prod". */
 const plainHeader = [

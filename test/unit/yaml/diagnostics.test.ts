@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatDiagnostics } from '../../../src/core/diagnostic-text.ts';
-import { yamlCodes } from '../../../src/yaml/codes.ts';
-import { toValue } from '../../../src/yaml/value.ts';
+import { yamlCodes } from '../../../src/language/yaml/codes.ts';
+import { toValue } from '../../../src/language/yaml/value.ts';
 import { parse, scalarsIn, textAt } from './tree.ts';
 
 const shown = (text: string): string => formatDiagnostics(parse(text).diagnostics, 'text', { color: false });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 
 const messagesOf = (text: string): readonly string[] =>
   parseYaml({ path: 'vars.yml', text }).diagnostics.map(({ message }) => message);

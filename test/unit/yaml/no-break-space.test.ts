@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import { parseYaml } from '../../../src/language/yaml/parse.ts';
 
 /** "~" stands for a no-break space. */
 const found = (text: string): readonly string[] =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { entryOf, type YamlNode } from '../../../src/yaml/node.ts';
-import { toValue } from '../../../src/yaml/value.ts';
+import { entryOf, type YamlNode } from '../../../src/language/yaml/node.ts';
+import { toValue } from '../../../src/language/yaml/value.ts';
 import { parse, rootOf, scalarsIn, textAt } from './tree.ts';
 
 const valueOf = (text: string) => toValue(rootOf(text));

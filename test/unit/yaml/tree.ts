@@ -1,6 +1,6 @@
 import type { Source } from '../../../src/core/source.ts';
-import type { YamlNode, YamlScalar } from '../../../src/yaml/node.ts';
-import { type ParsedYaml, parseYaml } from '../../../src/yaml/parse.ts';
+import type { YamlNode, YamlScalar } from '../../../src/language/yaml/node.ts';
+import { type ParsedYaml, parseYaml } from '../../../src/language/yaml/parse.ts';
 
 export function parse(text: string): ParsedYaml {
   const source: Source = { path: 'test.yml', text };

@@ -1,4 +1,4 @@
-# Reports what is broken and what is due. The rules, and the order of the playbooks, are in src/cluster/judge.
+# Reports what is broken and what is due. The rules, and the order of the playbooks, are in src/cluster/rules.
 
 - name: Report what the survey has found
   due:

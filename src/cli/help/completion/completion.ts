@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import { allowableCodes } from '../../../cluster/judge/finding-codes.ts';
-import { releases } from '../../../cluster/upgrade/versions.ts';
+import { allowableCodes } from '../../../cluster/model/finding-codes.ts';
+import { releases } from '../../../cluster/model/versions.ts';
 import { exitCodes } from '../../../core/exit-codes.ts';
-import { builtinModules } from '../../../modules/registry.ts';
+import { builtinModules } from '../../../project/builtin-modules.ts';
 import { allNames } from '../doc.ts';
 import { explanations } from '../../explanations.ts';
 import type { System } from '../../../system/system.ts';

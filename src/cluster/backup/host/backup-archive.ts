@@ -1,11 +1,11 @@
 import { authorityFiles, type BackupCluster, backupFormat, backupPaths } from '../contents.ts';
-import type { Component } from '../../kubeadm-config/files.ts';
+import type { Component } from '../../model/components.ts';
 import { restoreMarkFile } from '../restore.ts';
-import { RestoreMark } from '../../survey/state.ts';
+import { RestoreMark } from '../../model/snapshot.ts';
 import { file } from '../../../host/ask.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { dataInPod, dataOnHost, keysOnHost, needsChecksum } from '../../etcd/host/etcd-files.ts';
 import { fileText } from '../../../host/content.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { required } from '../../../module/params.ts';
-import { clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
-import { Finding, findingsOf } from '../../judge/finding.ts';
+import { required } from '../../../modules/contract/params.ts';
+import { clusterParam, computed } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
+import { Finding, findingsOf } from '../../model/finding.ts';
 import { BackupState } from '../advice.ts';
 import { CoverageCluster, coverageWork } from '../coverage.ts';
 import { LastBackup } from '../schedule.ts';

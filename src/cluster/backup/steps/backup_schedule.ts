@@ -1,18 +1,18 @@
 import { z } from 'zod';
-import { Finding, findingsOf, type Work } from '../../judge/finding.ts';
+import { Finding, findingsOf, type Work } from '../../model/finding.ts';
 import { isOverdue, keylessTimer, LastBackup, lastGoodBackup, scheduleOffer, scheduleWork } from '../schedule.ts';
-import { caText, clusterCaQuery } from '../../../ha/certificate.ts';
+import { caText, clusterCaQuery } from '../../model/certificate.ts';
 import { file, unit } from '../../../host/ask.ts';
 import type { Change, Systemctl } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
-import { removePath, runShell, writeFile } from '../../../module/change.ts';
-import type { Context, Seen } from '../../../module/define.ts';
-import { choice, required } from '../../../module/params.ts';
-import { plan } from '../../../module/plan.ts';
+import { removePath, runShell, writeFile } from '../../../modules/contract/change.ts';
+import type { Context, Seen } from '../../../modules/contract/define.ts';
+import { choice, required } from '../../../modules/contract/params.ts';
+import { plan } from '../../../modules/contract/plan.ts';
 import { layoutOf, layoutQueries } from '../host/backup-archive.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { clusterParam } from '../../model/params.ts';
 import { damagedManifest } from '../../etcd/host/etcd-files.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { unitFileQuery } from '../../../modules/lib/unit-file.ts';
 import {
   recordFile,

@@ -1,14 +1,16 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { authorityFiles, BackupCluster, backupPaths, keysFileOf, OpenedBackup } from '../contents.ts';
-import { type Archive, judgeBackup, newClusterText, trustedFile, trustedIn, trustingText } from '../trust.ts';
-import { ClusterModel } from '../../settings/model.ts';
-import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
+import { authorityFiles, BackupCluster, backupPaths, OpenedBackup } from '../contents.ts';
+import { keysFileOf } from '../../kubeadm-config/keys-path.ts';
+import { type Archive, judgeBackup, newClusterText, trustedIn, trustingText } from '../trust.ts';
+import { trustedFile } from '../../model/backup-places.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../model/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { removePath, runShell, writeFile } from '../../../module/change.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import type { Inputs } from '../../../module/need.ts';
+import { removePath, runShell, writeFile } from '../../../modules/contract/change.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import type { Inputs } from '../../../modules/contract/need.ts';
 import {
   choice,
   dict,
@@ -20,13 +22,13 @@ import {
   required,
   text,
   withDefault,
-} from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+} from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { layoutOf, layoutQueries, packing } from '../host/backup-archive.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { clusterParam } from '../../model/params.ts';
 import { damagedManifest } from '../../etcd/host/etcd-files.ts';
 import { formerNamesQuery } from '../../kubeadm-config/host/former-names.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const readsFile = (state: string): boolean => /^opened$|_installed$/.test(state);
 

@@ -1,28 +1,29 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { BackupCluster, keysFileOf, OpenedBackup } from '../contents.ts';
-import { ClusterModel } from '../../settings/model.ts';
+import { BackupCluster, OpenedBackup } from '../contents.ts';
+import { keysFileOf } from '../../kubeadm-config/keys-path.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
 import { imageConfiguration } from '../../offline/kubeadm.ts';
 import { backupRefusal, judgeRestore, Restore, RestoreCluster, restoreMarkFile } from '../restore.ts';
-import { RuleNode } from '../../judge/rule.ts';
-import { NodeState } from '../../survey/state.ts';
+import { RuleNode } from '../../model/rule.ts';
+import { NodeState } from '../../model/snapshot.ts';
 import { endpointText } from '../../../core/address.ts';
-import { clusterCaQuery } from '../../../ha/certificate.ts';
+import { clusterCaQuery } from '../../model/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import { contentOf } from '../../../host/content.ts';
 import { crictl } from '../../../host/crictl.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import { removePath, runShell, writeFile } from '../../../module/change.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, optional, required, text, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { removePath, runShell, writeFile } from '../../../modules/contract/change.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, optional, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../host/backup-archive.ts';
-import { answersOfHosts, clusterParam, computed, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { answersOfHosts, clusterParam, computed, nodeParam } from '../../model/params.ts';
 import { defaultData, keptPath, stagedIn, staging, swapping } from '../../etcd/host/etcd-files.ts';
 import { restoredRevision } from '../../etcd/revision.ts';
-import { kubectlWords } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { kubectlWords } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

@@ -1,21 +1,21 @@
 import { z } from 'zod';
-import { components } from '../../kubeadm-config/files.ts';
+import { components } from '../../model/components.ts';
 import { isEncrypted, unreadable } from '../../encryption/stored-secrets.ts';
 import { endpointText } from '../../../core/address.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import { removePath, runShell } from '../../../module/change.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, dict, filledText, int, required, text, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { removePath, runShell } from '../../../modules/contract/change.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, dict, filledText, int, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { fileQuery, parsedKeys, providersOf, writeProviders } from '../../encryption/host/encryption-file.ts';
 import { ownKeyOf, providersIn, withLaterKey } from '../../encryption/keys.ts';
 import type { Change } from '../../../host/change.ts';
 import {
-  keptPath,
   damagedManifest,
   dataOnHost,
+  keptPath,
   keysOnHost,
   type Member,
   memberOf,
@@ -25,10 +25,10 @@ import {
   swapping,
 } from '../../etcd/host/etcd-files.ts';
 import { restoredRevision, revisionMargin } from '../../etcd/revision.ts';
-import { computed } from '../../../modules/lib/cluster-params.ts';
-import { answer } from '../../survey/state.ts';
-import { kubectlWords } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { computed } from '../../model/params.ts';
+import { answer } from '../../model/snapshot.ts';
+import { kubectlWords } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 import { objectsIn, reading, storedIn, versionsIn } from './etcd_restore/scratch.ts';
 
 const params = z.strictObject({

@@ -3,9 +3,9 @@ import { endpointText, hostOfEndpoint, isLoopback, sameAddress } from '../../../
 import { leftoversFor, nodePlacements } from '../migration.ts';
 import { apiServerNames } from '../../kubeadm-config/documents.ts';
 import { hlbDirectory } from '../../kubeadm-config/files.ts';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
-import { refusedIntrusions } from '../../machine/rules/intrusions.ts';
-import { flag, NodeState, text } from '../../survey/state.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import { refusedIntrusions } from '../../model/machine/intrusion.ts';
+import { flag, NodeState, text } from '../../model/snapshot.ts';
 
 // The steps that take one host from the endpoint that it uses to that of the inventory.
 

@@ -1,10 +1,11 @@
-import { findApiBackend } from '../../../ha/api-backend.ts';
-import { supportFilesIn } from '../../../ha/config.ts';
-import { configName, layoutOf, type Placement } from '../../../ha/layout.ts';
+import { findApiBackend } from '../haproxy/api-backend.ts';
+import { supportFilesIn } from '../haproxy/config.ts';
+import { configName, layoutOf, type Placement } from '../../model/balancer-layout.ts';
 import { attempt, file } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
+import { manifestsDirectory } from '../../../modules/contract/kubernetes.ts';
 
 // The files that haproxy reads only when it starts, so that a running balancer hides their loss.
 
@@ -32,3 +33,5 @@ export function unusableStartFiles(placement: Placement, port: number, seen: See
     return isWhole ? [] : query.of.path;
   });
 }
+
+export const kubeVipManifest = file(`${manifestsDirectory}/kube-vip.yaml`);

@@ -8,17 +8,17 @@ import {
   nodePlacements,
 } from '../migration.ts';
 import { haproxyBuild } from '../host/haproxy-build.ts';
-import { buildProblem, parseVersion, versionProblem } from '../../../ha/config.ts';
-import { defaultPlace } from '../../../ha/balancer-place.ts';
-import { standIn } from '../../../ha/stand-in.ts';
+import { buildProblem, parseVersion, versionProblem } from '../haproxy/config.ts';
+import { defaultPlace } from '../../model/balancer-place.ts';
+import { standIn } from '../haproxy/stand-in.ts';
 import { file, unit } from '../../../host/ask.ts';
 import { contentOf } from '../../../host/content.ts';
-import type { Seen } from '../../../module/define.ts';
-import { manifestsDirectory } from '../../../module/kubernetes.ts';
-import { bool, filledText, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { manifestTemplate, withoutPin } from '../../../modules/lib/manifest-template.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { manifestsDirectory } from '../../../modules/contract/kubernetes.ts';
+import { bool, filledText, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { manifestTemplate, withoutPin } from '../../objects/manifest-template.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   placement: required(filledText(), 'How the balancer is to run: static_pod, service or external'),

@@ -1,16 +1,16 @@
 import { z } from 'zod';
-import { defaultPlace } from '../../../ha/balancer-place.ts';
-import { configName, layoutOf, podLayout, socketName } from '../../../ha/layout.ts';
-import { standIn, standInBeside, standInConfig } from '../../../ha/stand-in.ts';
+import { defaultPlace } from '../../model/balancer-place.ts';
+import { configName, layoutOf, podLayout, socketName } from '../../model/balancer-layout.ts';
+import { standIn, standInBeside, standInConfig } from '../haproxy/stand-in.ts';
 import { command, file, http, port, silence, unit, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { answersAt, type Condition } from '../../../host/condition.ts';
 import { contentOf } from '../../../host/content.ts';
-import { run, writeFile } from '../../../module/change.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { choice, filledText, int, optional, required, withDefault } from '../../../module/params.ts';
-import { plan, planOr, refuse } from '../../../module/plan.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { run, writeFile } from '../../../modules/contract/change.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import { choice, filledText, int, optional, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, planOr, refuse } from '../../../modules/contract/plan.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z
   .strictObject({

@@ -1,22 +1,22 @@
 import { z } from 'zod';
 import { type EndpointKey, endpointConfigMaps, withEndpoint } from '../endpoint/configmaps.ts';
 import { ConfigMaps, copiesOf, Workloads } from '../endpoint/copies.ts';
-import { ClusterModel } from '../../settings/model.ts';
-import { configuredEndpoint } from '../../settings/topology.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
+import { configuredEndpoint } from '../../model/settings/topology.ts';
 import { endpointText } from '../../../core/address.ts';
 import { err, ok, type Result } from '../../../core/result.ts';
 import { someOf } from '../../../core/some-of.ts';
 import type { Change } from '../../../host/change.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { nodesOf } from '../../kubelet/host/kube-nodes.ts';
-import { kubeProxyQueries, kubeProxyRestarted, readyProxyNodes } from '../../network/host/kube-proxy.ts';
-import { applyConfigMap, kubectlList, kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Plan, Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { nodesOf } from '../../objects/kube-nodes.ts';
+import { kubeProxyQueries, kubeProxyRestarted, readyProxyNodes } from '../../objects/kube-proxy.ts';
+import { applyConfigMap, kubectlList, kubectlObject, kubectlQuery } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { isOwnApiServer } from '../endpoint/node.ts';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
 import { hostOfEndpoint, isLoopback } from '../../../core/address.ts';
 import { someOf } from '../../../core/some-of.ts';
 import { command } from '../../../host/ask.ts';
-import type { Seen } from '../../../module/define.ts';
-import { bool, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { bool, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   endpoints: required(list(filledText()), 'The endpoints, such as 192.0.2.10:6443'),

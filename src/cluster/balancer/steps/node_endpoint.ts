@@ -5,25 +5,25 @@ import { fileText } from '../../../host/content.ts';
 import {
   endpointOfServer,
   MoveCluster,
+  moveFile,
   MoveNode,
+  moveObstacles,
   MoveState,
   type MovingHost,
-  moveFile,
-  moveObstacles,
   NodeMove,
   nodeMove,
 } from '../endpoint/node.ts';
 import { hostOfEndpoint } from '../../../core/address.ts';
-import { ofThisCluster } from '../../../ha/certificate.ts';
-import { configName, podLayout, serviceLayout } from '../../../ha/layout.ts';
+import { ofThisCluster } from '../../model/certificate.ts';
+import { configName, podLayout, serviceLayout } from '../../model/balancer-layout.ts';
 import { command, file, port, silence, wait } from '../../../host/ask.ts';
 import type { FileQuery } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { bool, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, computed, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubeVipManifest } from '../../survey/host/node-state.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { bool, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, computed, nodeParam } from '../../model/params.ts';
+import { kubeVipManifest } from '../host/start-files.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(computed(MoveState), 'Result of `node_info` on the host'),

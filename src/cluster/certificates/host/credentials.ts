@@ -1,9 +1,9 @@
 import { attempt, command } from '../../../host/ask.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { kubeletCertificate } from '../../../host/kubelet-files.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { complaintOf } from '../../../modules/lib/kubectl.ts';
-import { type Answer, answered, unanswered } from '../../survey/state.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { complaintOf } from '../../objects/kubectl.ts';
+import { type Answer, answered, unanswered } from '../../model/snapshot.ts';
 import { credentialsIn } from '../../control-plane/rules.ts';
 import {
   type Credential,

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { RotatingHost, Rotation, rotationOf } from '../rotation.ts';
-import { ClusterModel } from '../../settings/model.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
 import type { Refusal } from '../../membership/create-or-join.ts';
-import { required } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { apiParam, clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { required } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { apiParam, clusterParam, computed } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   hosts: required(

@@ -1,19 +1,19 @@
 import { z } from 'zod';
 import { HostCa, newCaFile, rotationDirectory, type Round } from '../rotation.ts';
-import { text } from '../../survey/state.ts';
+import { text } from '../../model/snapshot.ts';
 import { endpointText } from '../../../core/address.ts';
-import { caText, certificateFingerprints } from '../../../ha/certificate.ts';
+import { caText, certificateFingerprints } from '../../model/certificate.ts';
 import { command, directory, file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import { caKeyQuery } from '../../../module/kubeadm-progress.ts';
-import { kubeletConfig, kubeletKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, int, withDefault } from '../../../module/params.ts';
-import { planOr } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { caKeyQuery } from '../../../modules/contract/kubeadm-progress.ts';
+import { kubeletConfig, kubeletKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, int, withDefault } from '../../../modules/contract/params.ts';
+import { planOr } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { generating, ofControlPlane, ofNode, proving } from './cluster_ca/scripts.ts';
 
 const params = z.strictObject({

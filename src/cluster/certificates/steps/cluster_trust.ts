@@ -2,15 +2,15 @@ import { z } from 'zod';
 import { type CaReaders, Controllers, caReaders, Pods, trustMark, type Workload } from '../workloads.ts';
 import { err, ok, type Result } from '../../../core/result.ts';
 import { someOf } from '../../../core/some-of.ts';
-import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../model/certificate.ts';
 import type { Change } from '../../../host/change.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, planOr, refuse } from '../../../module/plan.ts';
-import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Plan, Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, planOr, refuse } from '../../../modules/contract/plan.ts';
+import { kubectlList, kubectlObject, kubectlQuery, kubectlRun } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { quote } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Plan } from '../../../module/define.ts';
-import { bool, int, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Plan } from '../../../modules/contract/define.ts';
+import { bool, int, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import {
   type Certificate,
   daysLeft,
@@ -13,7 +13,7 @@ import {
   expirationQuery,
   expirationWords,
 } from '../host/certificates.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   renew_within: withDefault(int({ min: 0 }), 0, 'Renew the certificates that expire within this number of days'),

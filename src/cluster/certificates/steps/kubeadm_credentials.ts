@@ -1,22 +1,23 @@
 import { z } from 'zod';
 import { endpointText } from '../../../core/address.ts';
-import { clusterCa } from '../../../ha/certificate.ts';
+import { clusterCa } from '../../model/certificate.ts';
 import type { Change } from '../../../host/change.ts';
 import { quote } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { kubeletCertificate } from '../../../host/kubelet-files.ts';
-import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { kubeletKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 import { manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { kubeadmInput } from '../../kubeadm-config/documents.ts';
-import { components, hlbDirectory } from '../../kubeadm-config/files.ts';
+import { components } from '../../model/components.ts';
+import { hlbDirectory } from '../../kubeadm-config/files.ts';
 import { formerNamesQuery, withFormerNames } from '../../kubeadm-config/host/former-names.ts';
 import { kubeadmVersion, withKubeadmInput } from '../../kubeadm-config/host/kubeadm-render.ts';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
-import { configuredEndpoint } from '../../settings/topology.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import { configuredEndpoint } from '../../model/settings/topology.ts';
 import { kubeletServingFiles, pki, stemOf } from '../credentials.ts';
 import {
   credentialsOf,

@@ -1,18 +1,18 @@
 import { z } from 'zod';
-import { advised } from '../../judge/advised.ts';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
-import { Finding } from '../../judge/finding.ts';
+import { advised } from '../../model/advised.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import { Finding } from '../../model/finding.ts';
 import { requestProblem, requestsCertificate, servingSigner, userOf } from '../serving-requests.ts';
 import { wait } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Context, Seen } from '../../../module/define.ts';
-import { bool, filledText, list, optional, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
-import { kubectlList, kubectlQuery, kubectlRun, kubectlWords } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Context, Seen } from '../../../modules/contract/define.ts';
+import { bool, filledText, list, optional, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam } from '../../model/params.ts';
+import { kubectlList, kubectlQuery, kubectlRun, kubectlWords } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 import { contentOf, contentQuery } from './kubelet_certificates/request-content.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
 
 const Node = NodeModel.pick({ name: true, node_name: true, node_address: true, node_ips: true }).extend({
   is_control_plane: z.boolean().default(false),

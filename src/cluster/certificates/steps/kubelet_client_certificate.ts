@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { clusterCa } from '../../../ha/certificate.ts';
+import { clusterCa } from '../../model/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { quote } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
+import { runShell } from '../../../modules/contract/change.ts';
 import { kubeletCertificate } from '../../../host/kubelet-files.ts';
-import { caKeyQuery, kubeletKubeconfigQuery } from '../../../module/kubeadm-progress.ts';
-import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, filledText, required, text, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { caKeyQuery, kubeletKubeconfigQuery } from '../../../modules/contract/kubeadm-progress.ts';
+import { kubeletKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, filledText, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

@@ -2,12 +2,12 @@ import { posix } from 'node:path';
 import { type ContainerdHost, defaultConfigPath, recordPath } from '../decide.ts';
 import { distributionPackage, releaseDirectory, releaseFiles } from '../release.ts';
 import { proxyPattern } from '../units.ts';
-import { numbersIn } from '../../upgrade/versions.ts';
+import { numbersIn } from '../../model/versions.ts';
 import { attempt, command, file, unit } from '../../../host/ask.ts';
 import { socketPath } from '../../../host/crictl.ts';
 import type { FactTable, Observation, Question, UnitFact } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { kubeletKubeconfig } from '../../../modules/contract/kubernetes.ts';
 
 // What containerd reads depends on its unit and on its imports. So one function both names the questions and reads the answers.
 

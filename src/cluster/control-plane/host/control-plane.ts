@@ -1,18 +1,18 @@
 import { z } from 'zod';
 import { fileText } from '../../../host/content.ts';
-import { pathOnHost } from '../../backup/contents.ts';
+import { pathOnHost } from '../../kubeadm-config/keys-path.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
-import type { Component } from '../../kubeadm-config/files.ts';
+import type { Component } from '../../model/components.ts';
 import { endpointText } from '../../../core/address.ts';
-import { ofThisCluster } from '../../../ha/certificate.ts';
+import { ofThisCluster } from '../../model/certificate.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change, WaitUntil } from '../../../host/change.ts';
 import { answersAt, type Condition } from '../../../host/condition.ts';
 import { crictl, crictlWords, lastLogOf } from '../../../host/crictl.ts';
 import type { FileQuery } from '../../../host/observation.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Disrupts, Seen } from '../../../module/define.ts';
-import { manifestsDirectory } from '../../../module/kubernetes.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Disrupts, Seen } from '../../../modules/contract/define.ts';
+import { manifestsDirectory } from '../../../modules/contract/kubernetes.ts';
 import { endPods, type Places } from './end-pods.ts';
 import { leavingService } from './leave-service.ts';
 

@@ -1,7 +1,7 @@
 import type { Change } from '../../../host/change.ts';
 import { crictl } from '../../../host/crictl.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Component } from '../../kubeadm-config/files.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Component } from '../../model/components.ts';
 import { defaultGraceSeconds } from '../../kubeadm-config/graceful-shutdown.ts';
 
 /**

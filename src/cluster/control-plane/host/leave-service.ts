@@ -1,6 +1,6 @@
-import { etcdctlFunction } from '../../../ha/etcdctl.ts';
-import { runShell } from '../../../module/change.ts';
-import { manifestsDirectory } from '../../../module/kubernetes.ts';
+import { etcdctlFunction } from './etcdctl.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import { manifestsDirectory } from '../../../modules/contract/kubernetes.ts';
 
 /**
  * An API server without --shutdown-delay-duration, as in an adopted cluster, leaves the Service "kubernetes" only as it closes

@@ -6,9 +6,9 @@ import { ok, type Result } from '../../../core/result.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
-import { writeFile } from '../../../module/change.ts';
+import { writeFile } from '../../../modules/contract/change.ts';
 import type { FileFact, FileQuery } from '../../../host/observation.ts';
-import { path, required } from '../../../module/params.ts';
+import { path, required } from '../../../modules/contract/params.ts';
 
 export const pathParam = required(path(), 'The encryption configuration on the host');
 

@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import { endpointText } from '../../../core/address.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { filledText, int, required } from '../../../module/params.ts';
-import { kubectlWords } from '../../../modules/lib/kubectl.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { filledText, int, required } from '../../../modules/contract/params.ts';
+import { kubectlWords } from '../../objects/kubectl.ts';
 
 /** The parameters of a module that asks the API server of its host, since a balancer may choose another one. */
 export const ownServerParams = {

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { etcdctlFunction } from '../../../ha/etcdctl.ts';
+import { etcdctlFunction } from '../../control-plane/host/etcdctl.ts';
 import { command } from '../../../host/ask.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
-import { choice, filledText, required } from '../../../module/params.ts';
-import { plan, refuse, staged } from '../../../module/plan.ts';
-import { complaintOf } from '../../../modules/lib/kubectl.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Plan, Seen } from '../../../modules/contract/define.ts';
+import { choice, filledText, required } from '../../../modules/contract/params.ts';
+import { plan, refuse, staged } from '../../../modules/contract/plan.ts';
+import { complaintOf } from '../../objects/kubectl.ts';
 import { ownServerParams, ownServerWords } from '../host/own-api-server.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

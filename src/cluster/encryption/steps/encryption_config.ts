@@ -3,10 +3,10 @@ import { z } from 'zod';
 import { phases, providersFor } from '../keys.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { choice, filledText, required } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { choice, filledText, required } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { fileQuery, pathParam, providersOf, writeProviders } from '../host/encryption-file.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   path: pathParam,

@@ -2,15 +2,15 @@ import { z } from 'zod';
 import { AnyConfiguration, encryptionWork, keyDigests, ProviderSummary, summaryOf } from '../keys.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
 import { encryptionFlag, keysPathOfManifest } from '../../kubeadm-config/keys-path.ts';
-import { Finding } from '../../judge/finding.ts';
+import { Finding } from '../../model/finding.ts';
 import { hashOf } from '../../../host/content.ts';
 import type { FileFact } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { bool, optional, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { bool, optional, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { flagIn, manifestQueryOf, manifestText, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { fileQuery, pathParam, providersOf } from '../host/encryption-file.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   path: pathParam,

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { keyName, ownKeyOf } from '../keys.ts';
 import { command } from '../../../host/ask.ts';
-import { filledText, optional } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { filledText, optional } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { fileQuery, pathParam, providersOf } from '../host/encryption-file.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   path: pathParam,

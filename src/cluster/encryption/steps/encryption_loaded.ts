@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { hasLoaded } from '../keys.ts';
 import { command, file } from '../../../host/ask.ts';
 import { quoteAll } from '../../../host/quote.ts';
-import { plan } from '../../../module/plan.ts';
+import { plan } from '../../../modules/contract/plan.ts';
 import { pathParam } from '../host/encryption-file.ts';
 import { ownServerParams, ownServerWords } from '../host/own-api-server.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({ path: pathParam, ...ownServerParams });
 type Params = z.output<typeof params>;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { keyName, mayHavePlainText, nextRotation, ProviderSummary } from '../keys.ts';
-import { int, required } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { int, required } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   control_planes: required(

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { crictl } from '../../../host/crictl.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { refuse } from '../../../module/plan.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import { refuse } from '../../../modules/contract/plan.ts';
 import {
   flagIn,
   flagOnHost,
@@ -13,7 +13,7 @@ import {
   manifestText,
   stoppedQueryOf,
 } from '../../control-plane/host/control-plane.ts';
-import { fullImageName } from '../../containerd/image-name.ts';
+import { fullImageName } from '../../model/image-name.ts';
 import { revisionBump, revisionMargin } from '../revision.ts';
 import { snapshotToolOf } from '../snapshot-tool.ts';
 

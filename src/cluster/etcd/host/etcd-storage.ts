@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { type Answer, answered, type EtcdStorage, unanswered } from '../../survey/state.ts';
+import { type Answer, answered, type EtcdStorage, unanswered } from '../../model/snapshot.ts';
 import { hostOf } from '../../../core/address.ts';
-import { etcdctlComplaint, etcdctlFunction } from '../../../ha/etcdctl.ts';
+import { etcdctlComplaint, etcdctlFunction } from '../../control-plane/host/etcdctl.ts';
 import { command } from '../../../host/ask.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import type { CommandFact } from '../../../host/observation.ts';

@@ -1,18 +1,18 @@
 import { z } from 'zod';
-import { components } from '../../kubeadm-config/files.ts';
+import { components } from '../../model/components.ts';
 import { EtcdData } from '../survivor.ts';
-import { answered, unanswered } from '../../survey/state.ts';
-import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
-import { parseMembers } from '../../../ha/etcd-status.ts';
-import { etcdctlFunction } from '../../../ha/etcdctl.ts';
+import { answered, unanswered } from '../../model/snapshot.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../model/certificate.ts';
+import { parseMembers } from '../etcd-status.ts';
+import { etcdctlFunction } from '../../control-plane/host/etcdctl.ts';
 import { attempt, command, file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Context, Seen } from '../../../module/define.ts';
-import { choice, withDefault } from '../../../module/params.ts';
-import { plan } from '../../../module/plan.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Context, Seen } from '../../../modules/contract/define.ts';
+import { choice, withDefault } from '../../../modules/contract/params.ts';
+import { plan } from '../../../modules/contract/plan.ts';
 import { manifestQueryOf, stoppedQueryOf, stopping } from '../../control-plane/host/control-plane.ts';
 import {
   databaseIn,
@@ -25,8 +25,8 @@ import {
   memberOf,
   statusIn,
 } from '../host/etcd-files.ts';
-import { complaintOf } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { complaintOf } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: withDefault(

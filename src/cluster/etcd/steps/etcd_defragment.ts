@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { defragmentationReason, sizeText } from '../rules.ts';
-import type { EtcdStorage } from '../../survey/state.ts';
-import { etcdctlFunction } from '../../../ha/etcdctl.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Plan } from '../../../module/define.ts';
-import { choice, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import type { EtcdStorage } from '../../model/snapshot.ts';
+import { etcdctlFunction } from '../../control-plane/host/etcdctl.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Plan } from '../../../modules/contract/define.ts';
+import { choice, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { storageOf, storageQuery } from '../host/etcd-storage.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: withDefault(

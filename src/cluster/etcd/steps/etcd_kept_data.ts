@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { command } from '../../../host/ask.ts';
 import { quote } from '../../../host/quote.ts';
-import type { Seen } from '../../../module/define.ts';
-import { plan } from '../../../module/plan.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { plan } from '../../../modules/contract/plan.ts';
+import { defineStep } from '../../model/step.ts';
 import { manifestQueryOf, stoppedQueryOf } from '../../control-plane/host/control-plane.ts';
 import { dataOnHost, defaultData, keptPrefix } from '../host/etcd-files.ts';
 import { formatKeptFolders, KeptFolder } from '../kept-data.ts';

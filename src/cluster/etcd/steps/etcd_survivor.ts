@@ -1,13 +1,12 @@
 import { z } from 'zod';
-import { RuleCluster } from '../../judge/rule.ts';
-import { SurveyedHost } from '../../operations/out-of-service.ts';
+import { RuleCluster } from '../../model/rule.ts';
+import { SurveyedHost, Unreachable } from '../../model/snapshot.ts';
 import { hasDamagedEtcd } from '../rules.ts';
 import { EtcdData, Recovery, recoveryOf } from '../survivor.ts';
-import { Unreachable } from '../../survey/state.ts';
-import { filledText, list, required, text, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { filledText, list, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, computed } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   hosts: required(

@@ -1,7 +1,7 @@
 import { file } from '../../../host/ask.ts';
 import { fileText } from '../../../host/content.ts';
-import type { Seen } from '../../../module/define.ts';
-import type { ClusterModel } from '../../settings/model.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import type { ClusterModel } from '../../model/settings/model.ts';
 import { hlbDirectory } from '../files.ts';
 
 // Clients that hlb cannot see may still use an old endpoint, so move-endpoint.yml lists its name in a file on every

@@ -1,20 +1,20 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { allows } from '../../judge/finding-codes.ts';
+import { allows } from '../../model/finding-codes.ts';
 import { type Patch, patchesOf, type ShippedFile } from '../files.ts';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
-import { Finding, findingsOf } from '../../judge/finding.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
+import { Finding, findingsOf } from '../../model/finding.ts';
 import { type Compared, settingsObstacles, settingsWork } from '../rules.ts';
 import { command } from '../../../host/ask.ts';
 import type { Content } from '../../../host/change.ts';
 import { hashOf } from '../../../host/content.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
-import type { Plan } from '../../../module/define.ts';
-import type { Inputs, Need } from '../../../module/need.ts';
-import { choice, optional } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import type { Plan } from '../../../modules/contract/define.ts';
+import type { Inputs, Need } from '../../../modules/contract/need.ts';
+import { choice, optional } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
 
 // What the modules kubeadm_config and cluster_config share. Both let the host's own kubeadm render the inventory, so that hlb
 // needs no copy of kubeadm's defaults.
@@ -149,22 +149,4 @@ export function findingsFor({ node }: SettingsParams, compared: Compared | strin
   if (compared === undefined) return [];
   const work = typeof compared === 'string' ? [{ kind: 'refused', reason: compared } as const] : settingsWork(compared);
   return [...findingsOf([() => work], [{ node }])];
-}
-
-/** A script prints this before the error of the program that it has configured. */
-export const reported = 'It reported:';
-
-/** Returns the message of a transaction that failed and took its change back. */
-export function rollbackMessage(what: string, stderr: string, changed = 'settings'): string {
-  const said = stderr
-    .split('\n')
-    .flatMap((line) => (line.startsWith(reported) ? [line.slice(reported.length).trim()] : []));
-  const cause = said.find((line) => line !== '');
-  const [other = ''] = stderr.split('\n').filter((line) => line.trim() !== '');
-  if (/; not undone$/m.test(stderr))
-    return `${what} keeps its ${changed}, because hlb could not save them first: ${other}`;
-  const outcome = /^Undone$/m.test(stderr)
-    ? `${what} did not work with the new ${changed}, and runs with its old ones again.`
-    : `${what} did not work with the new ${changed}, and hlb could not bring it back with the old ones.`;
-  return `${outcome} ${cause === undefined ? `The step failed with: ${other}` : `${reported} ${cause}`}`;
 }

@@ -1,8 +1,8 @@
 import type { Run } from '../../../host/change.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import { kubeletFlagsFile } from '../../../module/kubernetes.ts';
-import type { Flag } from '../../settings/types.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import { kubeletFlagsFile } from '../../../modules/contract/kubernetes.ts';
+import type { Flag } from '../../model/settings/types.ts';
 import { unsortedWords } from '../flag-order.ts';
 
 /**

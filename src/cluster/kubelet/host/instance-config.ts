@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { kubeletFlagsFile, kubeletInstanceConfig } from '../../../host/kubelet-files.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
 import { documentIn } from '../../kubeadm-config/fields.ts';
-import { versionIn } from '../../upgrade/versions.ts';
+import { versionIn } from '../../model/versions.ts';
 
 const [instanceFile, flagsFile] = [textQuery(kubeletInstanceConfig), textQuery(kubeletFlagsFile)];
 export const instanceConfigQueries = [instanceFile, flagsFile];

@@ -1,9 +1,9 @@
 import { attempt, command } from '../../../host/ask.ts';
 import { nodeNameWord } from '../../../host/crictl.ts';
-import type { Seen } from '../../../module/define.ts';
-import { kubeletFlagsFile } from '../../../module/kubernetes.ts';
-import { complaintOf } from '../../../modules/lib/kubectl.ts';
-import { type Answer, answered, type KubeletProcess, unanswered } from '../../survey/state.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { kubeletFlagsFile } from '../../../modules/contract/kubernetes.ts';
+import { complaintOf } from '../../objects/kubectl.ts';
+import { type Answer, answered, type KubeletProcess, unanswered } from '../../model/snapshot.ts';
 
 /**
  * Compares the kubelet that runs with the one that its unit would start. The unit and its environment may hold secrets, so
@@ -55,3 +55,13 @@ export function kubeletProcessOf(seen: Seen, hasPackages: boolean): Answer<Kubel
     boot_id: boot,
   });
 }
+
+/** One word per line below a heading; none if kubelet does not run. */
+export const kubeletCommandLine = command(
+  [
+    'sh',
+    '-c',
+    String.raw`echo words:; tr '\0' '\n' 2>/dev/null <"/proc/$(systemctl show --property MainPID --value kubelet)/cmdline"; true`,
+  ],
+  { answers: [{ code: 0, says: '^words:$' }] },
+);

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { tried } from '../../../core/result.ts';
 import { command, hostname } from '../../../host/ask.ts';
 import { nodeNameWord } from '../../../host/crictl.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { kubeletCertificate } from '../../../host/kubelet-files.ts';
 
 /** The file of the certificate also contains kubelet's key, which stays on the host. */

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
-import { writeFile } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import { kubeletFlagsFile } from '../../../module/kubernetes.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { nodeParam } from '../../../modules/lib/cluster-params.ts';
+import { writeFile } from '../../../modules/contract/change.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { kubeletFlagsFile } from '../../../modules/contract/kubernetes.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { nodeParam } from '../../model/params.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { fieldsOf, flagEntries, recordIn, recordText } from '../../kubeadm-config/fields.ts';
 import {
   kubeletFlagsIn,
@@ -16,12 +16,11 @@ import {
   runningKubeletFlags,
   wantedKubeletFlags,
 } from '../../kubeadm-config/node.ts';
-import { kubeletCommandLine } from '../../kubeadm-config/steps/kubeadm_config/observed.ts';
+import { kubeletCommandLine, kubeletProcessOf, kubeletProcessQuery } from '../host/kubelet-process.ts';
 import { hostAddresses, linksQuery } from '../../network/host/host-addresses.ts';
-import { NodeModel } from '../../settings/model.ts';
-import type { Flag } from '../../settings/types.ts';
-import type { KubeletProcess } from '../../survey/state.ts';
-import { kubeletProcessOf, kubeletProcessQuery } from '../host/kubelet-process.ts';
+import { NodeModel } from '../../model/settings/model.ts';
+import type { Flag } from '../../model/settings/types.ts';
+import type { KubeletProcess } from '../../model/snapshot.ts';
 import { addressesToFollow, lostAddresses } from '../identity.ts';
 
 const params = z.strictObject({ node: nodeParam(NodeModel) });

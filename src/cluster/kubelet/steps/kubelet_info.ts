@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { Mapping } from '../../kubeadm-config/fields.ts';
-import { filledText, required } from '../../../module/params.ts';
-import { kubectlObject, kubectlQuery } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { filledText, required } from '../../../modules/contract/params.ts';
+import { kubectlObject, kubectlQuery } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
 
 const params = z.strictObject({
   node_name: required(filledText(), 'Name of the Node'),

@@ -1,24 +1,24 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { defaultPlace } from '../../../ha/balancer-place.ts';
+import { defaultPlace } from '../../model/balancer-place.ts';
 import { criSocket } from '../../kubeadm-config/documents.ts';
 import { containers, file, port, unit } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf, hashOf } from '../../../host/content.ts';
 import { crictl, lastLogOf } from '../../../host/crictl.ts';
 import type { FileFact, Observation } from '../../../host/observation.ts';
-import { writeFile } from '../../../module/change.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
+import { writeFile } from '../../../modules/contract/change.ts';
+import type { Plan, Seen } from '../../../modules/contract/define.ts';
 import {
   kubeletConfig,
   kubeletFlagsFile,
   kubeletKubeconfig,
   manifestsDirectory,
   standaloneDropIn,
-} from '../../../module/kubernetes.ts';
-import { bool, choice, int, required, text, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+} from '../../../modules/contract/kubernetes.ts';
+import { bool, choice, int, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

@@ -7,18 +7,18 @@ import {
   linesThatKeep,
   type NodeComparison,
   type NodeDifference,
-} from '../labels-and-taints.ts';
-import { RuleCluster, RuleNode } from '../../judge/rule.ts';
+} from '../../model/labels-and-taints.ts';
+import { RuleCluster, RuleNode } from '../../model/rule.ts';
 import type { Change } from '../../../host/change.ts';
-import type { Plan } from '../../../module/define.ts';
-import { bool, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubectlObject, kubectlQuery, kubectlRun } from '../../../modules/lib/kubectl.ts';
-import { NodeObject } from '../host/node-object.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { allows } from '../../judge/finding-codes.ts';
+import type { Plan } from '../../../modules/contract/define.ts';
+import { bool, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { kubectlObject, kubectlQuery, kubectlRun } from '../../objects/kubectl.ts';
+import { NodeObject } from '../../objects/node-object.ts';
+import { defineStep } from '../../model/step.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { allows } from '../../model/finding-codes.ts';
 
 const params = z.strictObject({
   drained: withDefault(

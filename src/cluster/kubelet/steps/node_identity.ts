@@ -1,16 +1,16 @@
 import { z } from 'zod';
-import { otherNameText } from '../rules.ts';
-import { RuleNode } from '../../judge/rule.ts';
+import { otherNameText } from '../../membership/node-names.ts';
+import { RuleNode } from '../../model/rule.ts';
 import { completingPlaybook } from '../../membership/unfinished-kubeadm.ts';
 import { sameAddress } from '../../../core/address.ts';
-import type { Seen } from '../../../module/define.ts';
-import { kubeletKubeconfigQuery, progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
-import { bool, choice, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { apiParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubesprayReason, kubesprayTrace } from '../../adoption/kubespray.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { kubeletKubeconfigQuery, progressQueries, unfinishedOf } from '../../../modules/contract/kubeadm-progress.ts';
+import { bool, choice, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { apiParam, nodeParam } from '../../model/params.ts';
+import { kubesprayReason, kubesprayTrace } from '../../membership/kubespray.ts';
 import { nodeNameOf, nodeNameQueries } from '../host/node-name.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { file } from '../../../host/ask.ts';
 
 const params = z.strictObject({

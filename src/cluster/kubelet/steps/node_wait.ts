@@ -1,16 +1,16 @@
 import { z } from 'zod';
 import { endpointText } from '../../../core/address.ts';
-import { clusterCa } from '../../../ha/certificate.ts';
-import { etcdctlFunction } from '../../../ha/etcdctl.ts';
+import { clusterCa } from '../../model/certificate.ts';
+import { etcdctlFunction } from '../../control-plane/host/etcdctl.ts';
 import { wait } from '../../../host/ask.ts';
 import type { Condition } from '../../../host/condition.ts';
 import type { WaitQuery } from '../../../host/observation.ts';
-import type { Context, Seen } from '../../../module/define.ts';
-import { bool, filledText, int, required, withDefault } from '../../../module/params.ts';
-import { plan } from '../../../module/plan.ts';
-import { kubeletFile, kubeletHealthUrl } from '../../survey/host/node-state.ts';
+import type { Context, Seen } from '../../../modules/contract/define.ts';
+import { bool, filledText, int, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan } from '../../../modules/contract/plan.ts';
+import { kubeletFile, kubeletHealthUrl } from '../host/health.ts';
 import { textOf } from '../../../modules/lib/probe.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   node: required(

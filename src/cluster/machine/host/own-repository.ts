@@ -1,9 +1,9 @@
 import { bytesOf } from '../../../core/bytes.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { publicKeysIn } from '../../../modules/lib/openpgp.ts';
-import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
-import { textAt, textQuery } from '../../../modules/lib/package-manager/text-file.ts';
+import type { PackageManager } from '../package-manager/manager.ts';
+import { textAt, textQuery } from '../package-manager/text-file.ts';
 
 // The two files with which hlb configures the repository of Kubernetes. If one is damaged, no package of the host can be updated.
 

@@ -6,11 +6,11 @@ import {
   type InEffect,
   type PrerequisiteCluster,
   type PrerequisiteNode,
-} from '../prerequisites.ts';
+} from '../../model/machine/prerequisites.ts';
 import { command, file, kernelModule, swap, sysctl } from '../../../host/ask.ts';
 import { hashOf } from '../../../host/content.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 
 /** The questions about the prerequisites of a node, which `node_prerequisites` and `machine_info` share. */
 

@@ -1,5 +1,5 @@
 import { command } from '../../../host/ask.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 
 /**
  * A node needs a reboot if

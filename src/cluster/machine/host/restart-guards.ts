@@ -1,8 +1,8 @@
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import { withExcluded } from '../../../modules/lib/package-manager/dnf-ini.ts';
-import { textAt, textQuery, writeText } from '../../../modules/lib/package-manager/text-file.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { withExcluded } from '../package-manager/dnf-ini.ts';
+import { textAt, textQuery, writeText } from '../package-manager/text-file.ts';
 import { heldPackages, type PackageFormat } from '../package-repository.ts';
 
 // The files that keep installations and unattended upgrades from restarting containerd, kubelet and the balancer.

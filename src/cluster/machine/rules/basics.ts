@@ -1,4 +1,4 @@
-import { advised } from '../../judge/advised.ts';
+import { advised } from '../../model/advised.ts';
 import { type MachineRule, unsupported } from './rule.ts';
 
 /** What kubeadm and bootstrap.yml need of a machine. */

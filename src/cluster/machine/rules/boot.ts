@@ -1,7 +1,8 @@
-import { advised } from '../../judge/advised.ts';
-import type { Boot } from '../state.ts';
-import { bootService, isEssential, sysctlValue, unmetPrerequisites } from '../prerequisites.ts';
-import type { MachineRule, MachineView, MachineWork } from './rule.ts';
+import { advised } from '../../model/advised.ts';
+import type { Boot } from '../../model/machine/state.ts';
+import { bootService, isEssential, sysctlValue, unmetPrerequisites } from '../../model/machine/prerequisites.ts';
+import type { MachineRule, MachineView } from './rule.ts';
+import type { MachineWork } from '../../model/machine/work.ts';
 
 /** The prerequisites of a node must be in effect, and must survive a reboot. */
 

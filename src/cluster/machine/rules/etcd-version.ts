@@ -1,6 +1,6 @@
-import { fullImageName } from '../../containerd/image-name.ts';
-import { etcdBefore, etcdFollowsKubernetes, etcdImageOf, etcdPatchFor, etcdTagOf } from '../../upgrade/etcd-patch.ts';
-import { isOlder, minorOf, releaseOf, seriesOf } from '../../upgrade/versions.ts';
+import { fullImageName } from '../../model/image-name.ts';
+import { etcdBefore, etcdFollowsKubernetes, etcdImageOf, etcdPatchFor, etcdTagOf } from '../../releases/etcd-patch.ts';
+import { isOlder, minorOf, releaseOf, seriesOf } from '../../model/versions.ts';
 import { isAllowed, type MachineRule, unsupported, warning } from './rule.ts';
 
 const setting = 'kubeadm_config.etcd.local.imageTag';

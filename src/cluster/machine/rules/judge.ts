@@ -1,13 +1,10 @@
-import { z } from 'zod';
 import { addTo } from '../../../core/lists-by-key.ts';
-import type { MachineCluster, Occasion } from '../inputs.ts';
-import { Finding } from '../../judge/finding.ts';
-import { allows } from '../../judge/finding-codes.ts';
+import type { MachineCluster, Occasion } from '../../model/machine/inputs.ts';
+import type { Finding } from '../../model/finding.ts';
+import { allows } from '../../model/finding-codes.ts';
 import type { Machine, MachineView } from './rule.ts';
 import { machineRules } from './rules.ts';
-
-export const MachineFinding = Finding.extend({ refuses: z.boolean() });
-export type MachineFinding = z.output<typeof MachineFinding>;
+import type { MachineFinding } from '../../model/machine/work.ts';
 
 /** Applies all rules to all machines. For `hlb plan`, returns only what concerns a running cluster. */
 export function judgeMachines(

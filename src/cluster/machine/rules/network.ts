@@ -1,8 +1,8 @@
 import { isHostAddress } from '../../kubelet/identity.ts';
-import { advised } from '../../judge/advised.ts';
-import { prepares } from '../inputs.ts';
-import { type HostAddress, ownAddress } from '../state.ts';
-import { commaSeparated } from '../../settings/types.ts';
+import { advised } from '../../model/advised.ts';
+import { prepares } from '../../model/machine/inputs.ts';
+import { type HostAddress, ownAddress } from '../../model/machine/state.ts';
+import { commaSeparated } from '../../model/settings/types.ts';
 import type { MachineRule } from './rule.ts';
 
 const listed = (own: readonly HostAddress[]): string =>

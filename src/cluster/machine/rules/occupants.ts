@@ -1,4 +1,4 @@
-import { ignoresCheck, prepares } from '../inputs.ts';
+import { ignoresCheck, prepares } from '../../model/machine/inputs.ts';
 import type { IntrusionRule, MachineRule, MachineView } from './rule.ts';
 
 /** Files, data, ports and a containerd of the operator's that are in the way of a new node. */

@@ -1,5 +1,5 @@
-import { advised } from '../../judge/advised.ts';
-import { prepares } from '../inputs.ts';
+import { advised } from '../../model/advised.ts';
+import { prepares } from '../../model/machine/inputs.ts';
 import { suits, upstreamOf } from '../package-repository.ts';
 import type { IntrusionRule, MachineRule, MachineView } from './rule.ts';
 import { targetOf } from '../../offline/system.ts';

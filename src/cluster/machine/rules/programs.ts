@@ -1,6 +1,6 @@
-import { buildProblem, parseVersion, versionProblem } from '../../../ha/config.ts';
-import { ignoresCheck, prepares } from '../inputs.ts';
-import { kubernetesPrograms, toolPackages } from '../systems.ts';
+import { buildProblem, parseVersion, versionProblem } from '../../balancer/haproxy/config.ts';
+import { ignoresCheck, prepares } from '../../model/machine/inputs.ts';
+import { kubernetesPrograms, toolPackages } from '../../model/machine/systems.ts';
 import { type MachineRule, type MachineView, warning } from './rule.ts';
 
 /** The programs and capabilities that later steps need, when those would find them missing only after the first change. */

@@ -1,8 +1,8 @@
-import type { MachineCluster, MachineNode, Occasion } from '../inputs.ts';
-import type { Intrusion } from '../intrusion.ts';
-import type { MachineState } from '../state.ts';
-import type { Work } from '../../judge/finding.ts';
-import { allows, type Code } from '../../judge/finding-codes.ts';
+import type { MachineCluster, MachineNode, Occasion } from '../../model/machine/inputs.ts';
+import type { Intrusion } from '../../model/machine/intrusion.ts';
+import type { MachineWork } from '../../model/machine/work.ts';
+import type { MachineState } from '../../model/machine/state.ts';
+import { allows, type Code } from '../../model/finding-codes.ts';
 
 export interface Machine {
   readonly node: MachineNode;
@@ -17,16 +17,6 @@ export interface MachineView extends Machine {
   readonly now: number;
   /** All machines that were asked, including this one. */
   readonly machines: readonly Machine[];
-}
-
-/** `hlb doctor` lists every finding. A playbook prints it as a warning, unless it `refuses`. */
-export interface MachineWork extends Work {
-  /** Whether the playbook stops before its first change. */
-  readonly refuses?: boolean;
-  /** Whether `hlb plan` lists it for a node that has joined. It does so anyway if the finding names a playbook. */
-  readonly inPlan?: boolean;
-  /** Whether the node would not return from a reboot, which `hlb plan` lists as a fault. */
-  readonly failsAtBoot?: boolean;
 }
 
 export type MachineRule = (view: MachineView) => MachineWork | readonly MachineWork[] | undefined;

@@ -11,7 +11,7 @@ import {
   unusableContainerd,
 } from './occupants.ts';
 import { etcdVersion } from './etcd-version.ts';
-import { refusedIntrusions } from './intrusions.ts';
+import { refusedIntrusions } from '../../model/machine/intrusion.ts';
 import { foreignAddress, missingInterface, proxyOnlyForCommands, sharedHostName } from './network.ts';
 import {
   expiringKey,

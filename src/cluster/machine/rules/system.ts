@@ -1,7 +1,7 @@
 import { hasAddOn } from '../../kubeadm-config/documents.ts';
 import { firewalldWork, runtimeOnly } from '../../network/firewalld.ts';
-import { prepares } from '../inputs.ts';
-import { isKnownSystem, knownArchitectures, knownSystems } from '../systems.ts';
+import { prepares } from '../../model/machine/inputs.ts';
+import { isKnownSystem, knownArchitectures, knownSystems } from '../../model/machine/systems.ts';
 import { type IntrusionRule, type MachineRule, unsupported, warning } from './rule.ts';
 
 const known = knownSystems.map(({ title, releases }) => `${title} ${releases.join(', ')}`).join('; ');

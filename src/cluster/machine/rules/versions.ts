@@ -1,16 +1,9 @@
-import { ignoresCheck } from '../inputs.ts';
-import { rejectedNames, removedApis } from '../../upgrade/removed-names.ts';
-import {
-  isOlder,
-  oldestContainerd,
-  releaseOf,
-  seriesOf,
-  minorOf,
-  versionOfNewClusters,
-} from '../../upgrade/versions.ts';
+import { ignoresCheck } from '../../model/machine/inputs.ts';
+import { rejectedNames, removedApis } from '../../releases/removed-names.ts';
+import { isOlder, minorOf, oldestContainerd, releaseOf, seriesOf, versionOfNewClusters } from '../../model/versions.ts';
 import { isAllowed, type MachineRule, unsupported, warning } from './rule.ts';
 
-/** Compares the wanted version of Kubernetes and the machines with the table in src/cluster/upgrade/versions.ts. */
+/** Compares the wanted version of Kubernetes and the machines with the table in src/cluster/model/versions.ts. */
 
 /** Maintenance installs nothing, and a separate balancer runs no Kubernetes. */
 const onNodes =

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import type { Seen } from '../../../module/define.ts';
-import { filledText, list, required } from '../../../module/params.ts';
-import { plan } from '../../../module/plan.ts';
-import { matchesGlob } from '../../../python/glob.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { filledText, list, required } from '../../../modules/contract/params.ts';
+import { plan } from '../../../modules/contract/plan.ts';
+import { matchesGlob } from '../../../language/python/glob.ts';
 import { parsePackage } from '../../../modules/lib/apt.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+import { clusterParam } from '../../model/params.ts';
 import { packagesDisrupt } from '../../../modules/lib/package-disrupts.ts';
 import {
   askManager,
@@ -13,9 +13,9 @@ import {
   PackageAccess,
   refreshFields,
   refreshReturns,
-} from '../../../modules/lib/package-manager/detect.ts';
-import type { PackageManager, PackageSpec } from '../../../modules/lib/package-manager/manager.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+} from '../package-manager/detect.ts';
+import type { PackageManager, PackageSpec } from '../package-manager/manager.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   names: required(

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
 import { heldPackages, kubernetesRepository, offerFor, suits, upstreamOf } from '../package-repository.ts';
 import type { Change } from '../../../host/change.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Context, Plan, Seen, Stage } from '../../../module/define.ts';
-import { choice, list, withDefault } from '../../../module/params.ts';
-import { plan, refuse, staged } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import type { Context, Plan, Seen, Stage } from '../../../modules/contract/define.ts';
+import { choice, list, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse, staged } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
 import {
   askManager,
   managerOf,
@@ -14,9 +14,9 @@ import {
   PackageAccess,
   refreshFields,
   refreshReturns,
-} from '../../../modules/lib/package-manager/detect.ts';
-import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+} from '../package-manager/detect.ts';
+import type { PackageManager } from '../package-manager/manager.ts';
+import { defineStep } from '../../model/step.ts';
 import { ownRepositoryQueries } from '../host/own-repository.ts';
 import {
   choiceOf,

@@ -1,13 +1,14 @@
 import { z } from 'zod';
-import { MachineCluster, MachineNode } from '../inputs.ts';
-import { MachineState } from '../state.ts';
-import { Finding } from '../../judge/finding.ts';
-import { findingTexts, judgeMachines, MachineFinding } from '../rules/judge.ts';
-import { Unreachable } from '../../survey/state.ts';
-import { bool, filledText, list, optional, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, computed, occasionParam } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { MachineCluster, MachineNode } from '../../model/machine/inputs.ts';
+import { MachineState } from '../../model/machine/state.ts';
+import { Finding } from '../../model/finding.ts';
+import { findingTexts, judgeMachines } from '../rules/judge.ts';
+import { MachineFinding } from '../../model/machine/work.ts';
+import { Unreachable } from '../../model/snapshot.ts';
+import { bool, filledText, list, optional, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, computed, occasionParam } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   hosts: required(

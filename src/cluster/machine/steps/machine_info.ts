@@ -1,30 +1,37 @@
 import { z } from 'zod';
 import { decideContainerd } from '../../containerd/decide.ts';
 import { plainVersion } from '../../containerd/release.ts';
-import { MachineNode } from '../inputs.ts';
-import { type ContainerdState, MachineState, type Network, type Packages, type System } from '../state.ts';
+import { MachineNode } from '../../model/machine/inputs.ts';
+import {
+  type ContainerdState,
+  MachineState,
+  type Network,
+  type Packages,
+  type System,
+} from '../../model/machine/state.ts';
 import { contentsFile } from '../../offline/contents.ts';
 import { needsOf, OfflineCluster } from '../../offline/needs.ts';
 import { pluginFile } from '../../offline/plugin.ts';
 import { select } from '../../offline/select.ts';
-import { nothingSelected, type Selection } from '../../offline/selection.ts';
+import { nothingSelected, type Selection } from '../../model/machine/offline-selection.ts';
 import { targetOf } from '../../offline/system.ts';
 import { heldPackages } from '../package-repository.ts';
 import { textOf } from '../../../core/bytes.ts';
-import type { Seen } from '../../../module/define.ts';
-import type { Inputs, Need } from '../../../module/need.ts';
-import { bool, withDefault } from '../../../module/params.ts';
-import { clusterParam, nodeParam, occasionParam } from '../../../modules/lib/cluster-params.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import type { Inputs, Need } from '../../../modules/contract/need.ts';
+import { bool, withDefault } from '../../../modules/contract/params.ts';
+import { clusterParam, nodeParam, occasionParam } from '../../model/params.ts';
 import { asking, containerdHost } from '../../containerd/host/containerd-host.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../../network/host/host-addresses.ts';
-import { aptManager } from '../../../modules/lib/package-manager/apt.ts';
-import { managerOf, managerQueries } from '../../../modules/lib/package-manager/detect.ts';
-import { dnfManager } from '../../../modules/lib/package-manager/dnf.ts';
-import { textAt } from '../../../modules/lib/package-manager/text-file.ts';
+import { aptManager } from '../package-manager/apt.ts';
+import { managerOf } from '../package-manager/detect.ts';
+import { managerQueries } from '../../../modules/lib/manager-name.ts';
+import { dnfManager } from '../package-manager/dnf.ts';
+import { textAt } from '../package-manager/text-file.ts';
 import { probe, succeeds } from '../../../modules/lib/probe.ts';
 import { ownKeysOf, ownRepositoryQueries, unusableRepositoryFile } from '../host/own-repository.ts';
 import { lacksRestartGuards, restartGuardQueries } from '../host/restart-guards.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { basics } from './machine_info/basics.ts';
 import { boot } from './machine_info/boot.ts';
 import { firewalld } from './machine_info/firewalld.ts';

@@ -11,20 +11,20 @@ import {
   systemdSysctl,
   unmetPrerequisites,
   wrongSysctls,
-} from '../prerequisites.ts';
+} from '../../model/machine/prerequisites.ts';
 import { attempt, wait } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
 import { parentOf } from '../../../host/path.ts';
-import { run, runShell, writeFile } from '../../../module/change.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, int, withDefault } from '../../../module/params.ts';
-import { plan, planOr, refuse } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { complaintOf, kubectlQuery, kubectlWords } from '../../../modules/lib/kubectl.ts';
+import { run, runShell, writeFile } from '../../../modules/contract/change.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import { kubeletKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, int, withDefault } from '../../../modules/contract/params.ts';
+import { plan, planOr, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { complaintOf, kubectlQuery, kubectlWords } from '../../objects/kubectl.ts';
 import { bootFileQueries, inEffect, inEffectQueries, serviceLink, staleFiles } from '../host/prerequisites.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: withDefault(

@@ -1,7 +1,8 @@
 import { z } from 'zod';
-import { planOr } from '../../../module/plan.ts';
-import { managerOf, managerQueries } from '../../../modules/lib/package-manager/detect.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { planOr } from '../../../modules/contract/plan.ts';
+import { managerOf } from '../package-manager/detect.ts';
+import { managerQueries } from '../../../modules/lib/manager-name.ts';
+import { defineStep } from '../../model/step.ts';
 import { restartGuardQueries, writeRestartGuards } from '../host/restart-guards.ts';
 
 export default defineStep({

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import type { ChangeOutcome } from '../../../host/change.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { bool, choice, withDefault } from '../../../module/params.ts';
-import { plan, refuse, staged } from '../../../module/plan.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { allows } from '../../judge/finding-codes.ts';
-import { RuleNode } from '../../judge/rule.ts';
+import type { Context, Plan, Seen } from '../../../modules/contract/define.ts';
+import { bool, choice, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse, staged } from '../../../modules/contract/plan.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { allows } from '../../model/finding-codes.ts';
+import { RuleNode } from '../../model/rule.ts';
 import { needsReboot, rebootQuery } from '../host/reboot-required.ts';
 import {
   askManager,
@@ -15,9 +15,9 @@ import {
   PackageAccess,
   refreshFields,
   refreshReturns,
-} from '../../../modules/lib/package-manager/detect.ts';
-import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+} from '../package-manager/detect.ts';
+import type { PackageManager } from '../package-manager/manager.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: withDefault(choice(['listed', 'downloaded', 'installed']), 'listed', 'What to do with the updates'),

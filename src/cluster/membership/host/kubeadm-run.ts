@@ -1,13 +1,13 @@
 import { endpointText } from '../../../core/address.ts';
-import { ofThisCluster } from '../../../ha/certificate.ts';
+import { ofThisCluster } from '../../model/certificate.ts';
 import type { Change } from '../../../host/change.ts';
 import { contentOf } from '../../../host/content.ts';
 import { crictlWords } from '../../../host/crictl.ts';
 import { quoteAll } from '../../../host/quote.ts';
-import { writeFile } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import { markOf, unfinishedMark } from '../../../module/kubeadm-progress.ts';
-import { filledText, list, withDefault } from '../../../module/params.ts';
+import { writeFile } from '../../../modules/contract/change.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { markOf, unfinishedMark } from '../../../modules/contract/kubeadm-progress.ts';
+import { filledText, list, withDefault } from '../../../modules/contract/params.ts';
 
 /** Writes the mark. An existing one keeps its time, by which `kubeadm_attempt` recognizes the files that kubeadm has made. */
 export function marking(what: 'init' | 'join', seen: Seen): readonly Change[] {

@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { fileText } from '../../../host/content.ts';
-import { components } from '../../kubeadm-config/files.ts';
-import { ClusterModel } from '../../settings/model.ts';
-import { clusterCa } from '../../../ha/certificate.ts';
+import { components } from '../../model/components.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
+import { clusterCa } from '../../model/certificate.ts';
 import { attempt, command, containers, file, silence, unit } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { crictlWords } from '../../../host/crictl.ts';
 import type { FileQuery, Observation } from '../../../host/observation.ts';
 import { quote } from '../../../host/quote.ts';
-import { removePath, run, runShell } from '../../../module/change.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
+import { removePath, run, runShell } from '../../../modules/contract/change.ts';
+import type { Plan, Seen } from '../../../modules/contract/define.ts';
 import {
   caKeyQuery,
   certificateQuery,
@@ -17,15 +17,15 @@ import {
   progressQueries,
   unfinishedMark,
   unfinishedOf,
-} from '../../../module/kubeadm-progress.ts';
-import { bootstrapKubeconfig, kubeletKubeconfig, manifestsDirectory } from '../../../module/kubernetes.ts';
-import { choice, int, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { places } from '../../certificates/host/certificates.ts';
-import { clusterParam } from '../../../modules/lib/cluster-params.ts';
+} from '../../../modules/contract/kubeadm-progress.ts';
+import { bootstrapKubeconfig, kubeletKubeconfig, manifestsDirectory } from '../../../modules/contract/kubernetes.ts';
+import { choice, int, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { places } from '../../control-plane/certificate-places.ts';
+import { clusterParam } from '../../model/params.ts';
 import { flagIn, flagOnHost, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
 import { marking } from '../host/kubeadm-run.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   state: required(

@@ -1,19 +1,19 @@
 import { z } from 'zod';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { removePath, runShell } from '../../../module/change.ts';
-import { progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
+import { removePath, runShell } from '../../../modules/contract/change.ts';
+import { progressQueries, unfinishedOf } from '../../../modules/contract/kubeadm-progress.ts';
 import {
   adminKubeconfig,
   kubeletKubeconfig,
   manifestsDirectory,
   preflightFlag,
   standaloneDropIn,
-} from '../../../module/kubernetes.ts';
-import { filledText, int, list, path, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+} from '../../../modules/contract/kubernetes.ts';
+import { filledText, int, list, path, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { apiServerReady, ignoredErrorsParam, markedScript, marking, skipFlag } from '../host/kubeadm-run.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   config: required(path(), 'Path on the host of the kubeadm configuration'),

@@ -1,23 +1,23 @@
 import { z } from 'zod';
 import { criSocket } from '../../kubeadm-config/documents.ts';
 import { hlbDirectory } from '../../kubeadm-config/files.ts';
-import { clusterCa } from '../../../ha/certificate.ts';
+import { clusterCa } from '../../model/certificate.ts';
 import { directory, file } from '../../../host/ask.ts';
-import { removePath, run, runShell } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import { unfinishedMark } from '../../../module/kubeadm-progress.ts';
-import { plan } from '../../../module/plan.ts';
+import { removePath, run, runShell } from '../../../modules/contract/change.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { unfinishedMark } from '../../../modules/contract/kubeadm-progress.ts';
+import { plan } from '../../../modules/contract/plan.ts';
 import {
   adminKubeconfig,
   bootstrapKubeconfig,
   kubeletConfig,
   kubeletKubeconfig,
   manifestsDirectory,
-} from '../../../module/kubernetes.ts';
+} from '../../../modules/contract/kubernetes.ts';
 import { renderCache } from '../../kubeadm-config/host/kubeadm-render.ts';
 import { flagOnHost, manifestQueryOf } from '../../control-plane/host/control-plane.ts';
 import { fileText } from '../../../host/content.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 /** kubeadm keeps the configuration of network plugins. */
 const networks = directory('/etc/cni/net.d', { depth: 1 });

@@ -1,4 +1,4 @@
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 import { outputOf, probe } from '../../../modules/lib/probe.ts';
 
 /** Finds a rule of the firewall that stops all forwarded traffic before the rules of the pod network are reached. */

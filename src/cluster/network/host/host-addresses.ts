@@ -1,10 +1,10 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
-import type { HostAddress } from '../../machine/state.ts';
+import type { HostAddress } from '../../model/machine/state.ts';
 import { attempt, command } from '../../../host/ask.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
 
 export const linksQuery = command(['ip', '-json', 'address', 'show'], { answers: 'any' });
 const resolving = (name: string) => attempt(command(['getent', 'ahosts', name], { answers: 'any', timeoutMs: 15_000 }));

@@ -2,17 +2,17 @@ import { z } from 'zod';
 import { command } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import { quoteAll } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Seen, Stage } from '../../../module/define.ts';
-import { filledText, int, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse, staged } from '../../../module/plan.ts';
-import { nodesOf, nodesQuery } from '../../kubelet/host/kube-nodes.ts';
-import { kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { runShell } from '../../../modules/contract/change.ts';
+import type { Seen, Stage } from '../../../modules/contract/define.ts';
+import { filledText, int, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse, staged } from '../../../modules/contract/plan.ts';
+import { nodesOf, nodesQuery } from '../../objects/kube-nodes.ts';
+import { kubectlObject, kubectlQuery, kubectlRun, kubectlWords } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 import { chosenNodes, label, manifestOf, namespace, type Pod, podList } from './network_proof/pods.ts';
 import { probeProblem, probeScript } from './network_proof/probes.ts';
 import type { Refusal } from '../../membership/create-or-join.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
 
 const params = z.strictObject({
   image: required(filledText(), 'An image of busybox, with sh, httpd, wget and nslookup'),

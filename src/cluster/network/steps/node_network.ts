@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import { interfaceFor, ownAddress } from '../../machine/state.ts';
+import { interfaceFor, ownAddress } from '../../model/machine/state.ts';
 import { command, directory, file } from '../../../host/ask.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
-import type { Seen } from '../../../module/define.ts';
-import { kubeletKubeconfig } from '../../../module/kubernetes.ts';
-import { filledText, list, required, text, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { kubeletKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { filledText, list, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../host/host-addresses.ts';
 import { cniDirectory, type NodeNetwork, nodeNetwork } from '../host/node-network.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   node_name: required(filledText(), 'Name of the Node'),

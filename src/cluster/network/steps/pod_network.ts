@@ -8,22 +8,22 @@ import {
   NetworkCluster,
   pluginSource,
 } from '../source.ts';
-import { downloadInFolder, downloadOnNode } from '../../offline/node.ts';
-import { Finding, type Work } from '../../judge/finding.ts';
-import { architectureOf } from '../../machine/systems.ts';
+import { downloadInFolder, downloadOnNode } from '../../model/offline-paths.ts';
+import { Finding, type Work } from '../../model/finding.ts';
+import { architectureOf } from '../../model/machine/systems.ts';
 import { ok, type Result } from '../../../core/result.ts';
 import type { JsonObject } from '../../../core/value.ts';
 import { command } from '../../../host/ask.ts';
-import type { Seen } from '../../../module/define.ts';
-import type { Inputs, Need } from '../../../module/need.ts';
-import { bool, choice, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { programPath } from '../../../modules/lib/kube-access.ts';
-import { documentsOf, itemsOf } from '../../../modules/lib/kube-objects.ts';
-import { downloadedText, downloadQuery, inputText } from '../../../modules/lib/manifest-source.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import type { Inputs, Need } from '../../../modules/contract/need.ts';
+import { bool, choice, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { clusterParam, computed } from '../../model/params.ts';
+import { programPath } from '../../objects/kube-access.ts';
+import { documentsOf, itemsOf } from '../../objects/kube-objects.ts';
+import { downloadedText, downloadQuery, inputText } from '../../objects/manifest-source.ts';
 import { type NodeNetwork, nodeNetwork } from '../host/node-network.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { decideBridge, otherPlugin, type Refused, refused } from './pod_network/decide.ts';
 import { dueWork, hostProblem, type PluginSpec, rolloutsOf } from './pod_network/plugin.ts';
 import { refusalChange, refusalQueries, refusalWork } from './pod_network/policies.ts';

@@ -1,17 +1,22 @@
 import { z } from 'zod';
-import { type HostAddress, ownAddress } from '../../machine/state.ts';
+import { type HostAddress, ownAddress } from '../../model/machine/state.ts';
 import { neededPorts, outcomes, PortCluster, PortHost, Probe, Tested } from '../ports.ts';
-import { RuleNode } from '../../judge/rule.ts';
-import { commaSeparated } from '../../settings/types.ts';
+import { RuleNode } from '../../model/rule.ts';
+import { commaSeparated } from '../../model/settings/types.ts';
 import { file } from '../../../host/ask.ts';
 import type { Observation } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { hasJoined, kubeletKubeconfigQuery, progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
-import { configName, layoutOf } from '../../../ha/layout.ts';
-import { choice, required, text, withDefault } from '../../../module/params.ts';
-import { clusterParam, computed, nodeParam } from '../../../modules/lib/cluster-params.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import {
+  hasJoined,
+  kubeletKubeconfigQuery,
+  progressQueries,
+  unfinishedOf,
+} from '../../../modules/contract/kubeadm-progress.ts';
+import { configName, layoutOf } from '../../model/balancer-layout.ts';
+import { choice, required, text, withDefault } from '../../../modules/contract/params.ts';
+import { clusterParam, computed, nodeParam } from '../../model/params.ts';
 import { addressQueries, hostAddresses, resolvedAddresses } from '../host/host-addresses.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { chainsQuery, firewalldQuery, firewallQueries, firewallsOf } from './port_check/firewalls.ts';
 import * as scripts from './port_check/scripts.ts';
 

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { PortCluster, PortHost, Probe, plannedProbes, Tested } from '../ports.ts';
+import { plannedProbes, PortCluster, PortHost, Probe, Tested } from '../ports.ts';
 import { closedPorts } from '../closed-ports.ts';
-import { MachineFinding } from '../../machine/rules/judge.ts';
-import { required, withDefault } from '../../../module/params.ts';
-import { clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { MachineFinding } from '../../model/machine/work.ts';
+import { required, withDefault } from '../../../modules/contract/params.ts';
+import { clusterParam, computed } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   hosts: required(computed(z.array(PortHost)), 'The `host` that `port_check` has reported on each host'),

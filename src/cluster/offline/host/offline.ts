@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import { Selection } from '../selection.ts';
+import { Selection } from '../../model/machine/offline-selection.ts';
 import type { Change } from '../../../host/change.ts';
-import type { Plan, Stage } from '../../../module/define.ts';
-import type { Inputs } from '../../../module/need.ts';
-import { path, required } from '../../../module/params.ts';
-import { plan, type Refusal, refuse } from '../../../module/plan.ts';
+import type { Plan, Stage } from '../../../modules/contract/define.ts';
+import type { Inputs } from '../../../modules/contract/need.ts';
+import { path, required } from '../../../modules/contract/params.ts';
+import { plan, type Refusal, refuse } from '../../../modules/contract/plan.ts';
 import type { Stored } from '../contents.ts';
 
 /** What the modules that send parts of the offline folder have in common. */

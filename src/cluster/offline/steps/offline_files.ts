@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
-import { nodeFolder } from '../node.ts';
+import { nodeFolder } from '../../model/offline-paths.ts';
 import { directory } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { removePath, writeFile } from '../../../module/change.ts';
-import { plan } from '../../../module/plan.ts';
+import { removePath, writeFile } from '../../../modules/contract/change.ts';
+import { plan } from '../../../modules/contract/plan.ts';
 import { inStages, needOf, offlineParams, refusalOf } from '../host/offline.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const query = directory(nodeFolder, { hashes: ['sha256'] });
 

@@ -1,14 +1,14 @@
-import { nodeFolder } from '../node.ts';
-import type { Selection } from '../selection.ts';
+import { nodeFolder } from '../../model/offline-paths.ts';
+import type { Selection } from '../../model/machine/offline-selection.ts';
 import { attempt, command } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
-import { removePath, run, writeFile } from '../../../module/change.ts';
-import type { Seen, Stage } from '../../../module/define.ts';
-import type { Inputs } from '../../../module/need.ts';
-import { plan, type Refusal, refuse, staged } from '../../../module/plan.ts';
+import { removePath, run, writeFile } from '../../../modules/contract/change.ts';
+import type { Seen, Stage } from '../../../modules/contract/define.ts';
+import type { Inputs } from '../../../modules/contract/need.ts';
+import { plan, type Refusal, refuse, staged } from '../../../modules/contract/plan.ts';
 import { inStages, needOf, offlineParams, type OfflineParams, refusalOf } from '../host/offline.ts';
-import { complaintOf } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { complaintOf } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
 
 type Image = Selection['images'][number];
 

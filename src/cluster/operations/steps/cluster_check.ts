@@ -1,13 +1,15 @@
 import { z } from 'zod';
 import { obstaclesTo, steps } from '../obstacles.ts';
-import { RuleCluster, RuleNode } from '../../judge/rule.ts';
-import { answered, notAsked } from '../../survey/state.ts';
-import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { RuleCluster, RuleNode } from '../../model/rule.ts';
+import { answered, notAsked } from '../../model/snapshot.ts';
+import { choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
 import { expirationQuery } from '../../certificates/host/certificates.ts';
-import { apiParam, clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { certificatesOf, clockOffsetOf, clockQuery, versionQueries, versionsOf } from '../../survey/host/node-state.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { apiParam, clusterParam, nodeParam } from '../../model/params.ts';
+import { certificatesOf } from '../../survey/host/node-state.ts';
+import { versionQueries, versionsOf } from '../../upgrade/host/versions.ts';
+import { clockOffsetOf, clockQuery } from '../../machine/host/clock.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   before: required(

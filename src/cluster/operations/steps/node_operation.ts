@@ -1,23 +1,18 @@
 import { z } from 'zod';
 import { decideOperation, Decision, operations } from '../pending.ts';
-import { RuleCluster, RuleNode } from '../../judge/rule.ts';
-import { notAsked } from '../../survey/state.ts';
+import { RuleCluster, RuleNode } from '../../model/rule.ts';
+import { notAsked } from '../../model/snapshot.ts';
 import { endpointText } from '../../../core/address.ts';
-import { ofThisCluster } from '../../../ha/certificate.ts';
+import { ofThisCluster } from '../../model/certificate.ts';
 import { http } from '../../../host/ask.ts';
-import type { Context, Seen } from '../../../module/define.ts';
-import { bool, choice, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { apiParam, clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import {
-  certificatesOf,
-  componentQueries,
-  componentsOf,
-  versionQueries,
-  versionsOf,
-} from '../../survey/host/node-state.ts';
+import type { Context, Seen } from '../../../modules/contract/define.ts';
+import { bool, choice, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { apiParam, clusterParam, nodeParam } from '../../model/params.ts';
+import { certificatesOf, componentQueries, componentsOf } from '../../survey/host/node-state.ts';
+import { versionQueries, versionsOf } from '../../upgrade/host/versions.ts';
 import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   operation: required(choice(operations), 'The operation to check'),

@@ -1,17 +1,17 @@
 import { z } from 'zod';
 import { drainedHosts, judgeRollout, RolloutHost, stoppedHosts } from '../rollout.ts';
-import { notAsked } from '../../survey/state.ts';
+import { notAsked } from '../../model/snapshot.ts';
 import { afterDrain } from '../../workloads/impact.ts';
 import { Announced } from '../../workloads/state.ts';
-import type { Seen } from '../../../module/define.ts';
-import { bool, choice, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { apiParam, clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { bool, choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import { apiParam, clusterParam, computed } from '../../model/params.ts';
+import { defineStep } from '../../model/step.ts';
 import { type Ask, queriesOf, readCluster, readWith } from '../../workloads/host/workloads.ts';
 import { abruptServers, requestedOf, requestedQuery, serverPodsQuery } from './rollout_check/api-servers.ts';
 import { endpointQueries, waysOfHost } from './rollout_check/endpoint.ts';
-import { ClusterModel } from '../../settings/model.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
 
 const params = z.strictObject({
   hosts: required(

@@ -1,9 +1,9 @@
 import { isIP } from 'node:net';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { kubectlQuery } from '../../../modules/lib/kubectl.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { kubectlQuery } from '../../objects/kubectl.ts';
 import type { Ask } from '../../workloads/host/workloads.ts';
-import type { ClusterServices } from '../state.ts';
-import { dnsDomainOf } from './cluster-objects.ts';
+import type { ClusterServices } from '../../model/snapshot.ts';
+import { dnsDomainOf } from '../../control-plane/host/kubeadm-objects.ts';
 import { unknownNameQuery } from './dns.ts';
 
 /** Reads whether the API serves all its groups, kube-proxy and CoreDNS follow the Services, and new pods get a network. */

@@ -1,7 +1,7 @@
 import { quote } from '../../../host/quote.ts';
 import { type Probe, probe } from '../../../modules/lib/probe.ts';
 import { fatalLine } from '../../control-plane/host/control-plane.ts';
-import type { Finding } from '../../judge/finding.ts';
+import type { Finding } from '../../model/finding.ts';
 
 type Log = NonNullable<Finding['log']>;
 

@@ -1,27 +1,21 @@
 import { z } from 'zod';
-import { type Answer, ClusterState, type DeadWebhook, notAsked, unanswered } from '../state.ts';
-import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
-import { etcdQuery } from '../../../ha/etcd-status.ts';
+import { type Answer, ClusterState, type DeadWebhook, notAsked, unanswered } from '../../model/snapshot.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../model/certificate.ts';
+import { etcdQuery } from '../../etcd/etcd-status.ts';
 import { attempt } from '../../../host/ask.ts';
 import type { CommandFact } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { choice, filledText, list, optional, withDefault } from '../../../module/params.ts';
-import {
-  clusterVersionOf,
-  clusterVersionQuery,
-  etcdOf,
-  kubeNodesOf,
-  kubeNodesQuery,
-  leadersOf,
-  leasesQuery,
-} from '../host/cluster-state.ts';
-import { readObjects } from '../host/cluster-objects.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { choice, filledText, list, optional, withDefault } from '../../../modules/contract/params.ts';
+import { clusterVersionOf, clusterVersionQuery } from '../../objects/cluster-version.ts';
+import { etcdOf, leadersOf, leasesQuery } from '../host/cluster-state.ts';
+import { kubeNodesOf, kubeNodesQuery } from '../../objects/node-states.ts';
+import { readObjects } from '../../control-plane/host/kubeadm-objects.ts';
 import { readServices } from '../host/cluster-services.ts';
 import { storageOf, storageQuery } from '../../etcd/host/etcd-storage.ts';
-import { kubectlQuery } from '../../../modules/lib/kubectl.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
-import { queriesOf, readWith, requiredWebhooks, type Ask } from '../../workloads/host/workloads.ts';
+import { kubectlQuery } from '../../objects/kubectl.ts';
+import { defineStep } from '../../model/step.ts';
+import { type Ask, queriesOf, readWith, requiredWebhooks } from '../../workloads/host/workloads.ts';
 
 const parts = ['version', 'nodes', 'etcd', 'storage', 'leaders', 'webhooks', 'objects', 'services'] as const;
 type Part = Exclude<(typeof parts)[number], 'webhooks' | 'objects' | 'services'>;

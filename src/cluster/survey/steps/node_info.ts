@@ -1,51 +1,42 @@
 import { z } from 'zod';
-import { isPackagedBalancer, packagedQueries } from '../../../ha/packaged-service.ts';
+import { isPackagedBalancer, packagedQueries } from '../../balancer/haproxy/packaged-service.ts';
 import { newCaFile } from '../../certificates/rotation.ts';
 import { expirationQuery, offlineExpirationQuery } from '../../certificates/host/certificates.ts';
 import { moveFile } from '../../balancer/endpoint/node.ts';
-import { ClusterModel } from '../../settings/model.ts';
-import { RuleNode } from '../../judge/rule.ts';
-import { NodeState, notAsked, OpenOperation } from '../state.ts';
-import { defaultPlace } from '../../../ha/balancer-place.ts';
-import { caText, certificateFingerprints, clusterCaQuery } from '../../../ha/certificate.ts';
-import { configName, layoutOf } from '../../../ha/layout.ts';
-import { manifestQuery, mountedFile } from '../../../ha/pod-manifest.ts';
-import { standIn } from '../../../ha/stand-in.ts';
+import { ClusterModel } from '../../model/settings/model.ts';
+import { RuleNode } from '../../model/rule.ts';
+import { NodeState, notAsked, OpenOperation, openOperationFile } from '../../model/snapshot.ts';
+import { defaultPlace } from '../../model/balancer-place.ts';
+import { caText, certificateFingerprints, clusterCaQuery } from '../../model/certificate.ts';
+import { configName, layoutOf } from '../../model/balancer-layout.ts';
+import { manifestQuery, mountedFile } from '../../balancer/haproxy/pod-manifest.ts';
+import { standIn } from '../../balancer/haproxy/stand-in.ts';
 import { command, file, http, silence } from '../../../host/ask.ts';
 import { fileText } from '../../../host/content.ts';
 import type { FileQuery } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { hasJoined, progressQueries, unfinishedOf } from '../../../module/kubeadm-progress.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { hasJoined, progressQueries, unfinishedOf } from '../../../modules/contract/kubeadm-progress.ts';
 import {
   adminKubeconfig,
   bootstrapKubeconfig,
   kubeletConfig,
   kubeletKubeconfig,
   manifestsDirectory,
-} from '../../../module/kubernetes.ts';
-import { choice, float, list, withDefault } from '../../../module/params.ts';
-import { openOperationFile } from '../../operations/open-operation.ts';
+} from '../../../modules/contract/kubernetes.ts';
+import { choice, float, list, withDefault } from '../../../modules/contract/params.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import { restoreMarkOf, restoreMarkQuery } from '../../backup/host/backup-archive.ts';
-import { clusterParam, nodeParam } from '../../../modules/lib/cluster-params.ts';
-import { kubesprayTrace } from '../../adoption/kubespray.ts';
+import { clusterParam, nodeParam } from '../../model/params.ts';
+import { kubesprayTrace } from '../../membership/kubespray.ts';
 import { nodeNameOf, nodeNameQueries } from '../../kubelet/host/node-name.ts';
-import {
-  apiReadyQuery,
-  certificatesOf,
-  clockOffsetOf,
-  clockQuery,
-  componentQueries,
-  componentsOf,
-  isKubeletHealthy,
-  kubeletHealthQueries,
-  kubeVipManifest,
-  versionQueries,
-  versionsOf,
-} from '../host/node-state.ts';
+import { apiReadyQuery, certificatesOf, componentQueries, componentsOf } from '../host/node-state.ts';
+import { versionQueries, versionsOf } from '../../upgrade/host/versions.ts';
+import { kubeVipManifest } from '../../balancer/host/start-files.ts';
+import { isKubeletHealthy, kubeletHealthQueries } from '../../kubelet/host/health.ts';
+import { clockOffsetOf, clockQuery } from '../../machine/host/clock.ts';
 import { needsReboot, rebootQuery } from '../../machine/host/reboot-required.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 import { healthQueries, nodeHealth } from './node_info/health.ts';
 import type { HealthSubject } from './node_info/subject.ts';
 

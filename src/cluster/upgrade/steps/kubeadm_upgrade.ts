@@ -3,19 +3,24 @@ import { patchesDirectory } from '../../kubeadm-config/files.ts';
 import { kubeletOrderRestored } from '../../kubeadm-config/host/kubelet-flag-order.ts';
 import { kubeletFlagsIn } from '../../kubeadm-config/node.ts';
 import { ignoredErrorsParam, skipFlag } from '../../membership/host/kubeadm-run.ts';
-import { isOlder, minorOf, sameVersion } from '../versions.ts';
+import { isOlder, minorOf, sameVersion } from '../../model/versions.ts';
 import { file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import type { CommandQuery } from '../../../host/observation.ts';
-import { run } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import { choice, filledText, list, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { adminKubeconfig, kubeletFlagsFile, kubeletKubeconfig, preflightFlag } from '../../../module/kubernetes.ts';
-import { clusterVersionOf, clusterVersionQuery } from '../../survey/host/cluster-state.ts';
-import { versionQueries, versionsOf } from '../../survey/host/node-state.ts';
+import { run } from '../../../modules/contract/change.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { choice, filledText, list, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse } from '../../../modules/contract/plan.ts';
+import {
+  adminKubeconfig,
+  kubeletFlagsFile,
+  kubeletKubeconfig,
+  preflightFlag,
+} from '../../../modules/contract/kubernetes.ts';
+import { clusterVersionOf, clusterVersionQuery } from '../../objects/cluster-version.ts';
+import { versionQueries, versionsOf } from '../host/versions.ts';
 import { textOf, textQuery } from '../../../modules/lib/probe.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   command: required(choice(['apply', 'node']), '`apply` on the first control plane, `node` on every other node'),

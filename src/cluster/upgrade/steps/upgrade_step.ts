@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { filledText, required } from '../../../module/params.ts';
-import { plan } from '../../../module/plan.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import { filledText, required } from '../../../modules/contract/params.ts';
+import { plan } from '../../../modules/contract/plan.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   version: required(filledText(), 'The value of `hlb_cluster.kubernetes_version` until the end of the playbook'),

@@ -1,19 +1,19 @@
 import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
 import { imageConfiguration } from '../../offline/kubeadm.ts';
 import { kubernetesRepository, type Offer } from '../../machine/package-repository.ts';
-import { etcdPatches, type Member } from '../etcd-patch.ts';
+import { etcdPatches, type Member } from '../../releases/etcd-patch.ts';
 import { imagesOfSteps, minorsBetween, upgradeRoute } from '../route.ts';
-import { allows } from '../../judge/finding-codes.ts';
-import { type Answer, NodeState } from '../../survey/state.ts';
-import { sameVersion } from '../versions.ts';
+import { allows } from '../../model/finding-codes.ts';
+import { type Answer, NodeState } from '../../model/snapshot.ts';
+import { sameVersion } from '../../model/versions.ts';
 import { directionObstacle, directions } from '../reversible.ts';
-import type { Seen } from '../../../module/define.ts';
-import { choice, optional, required, withDefault } from '../../../module/params.ts';
-import { apiParam, clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { askManager, managerOf } from '../../../modules/lib/package-manager/detect.ts';
-import type { PackageManager } from '../../../modules/lib/package-manager/manager.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { choice, optional, required, withDefault } from '../../../modules/contract/params.ts';
+import { apiParam, clusterParam, computed } from '../../model/params.ts';
+import { askManager, managerOf } from '../../machine/package-manager/detect.ts';
+import type { PackageManager } from '../../machine/package-manager/manager.ts';
+import { defineStep } from '../../model/step.ts';
 
 const params = z.strictObject({
   nodes: required(

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { ClusterModel } from '../../settings/model.ts';
-import { type Answer, answered, unanswered } from '../../survey/state.ts';
+import type { ClusterModel } from '../../model/settings/model.ts';
+import { type Answer, answered, unanswered } from '../../model/snapshot.ts';
 import {
   AffinityTerm,
   amountOf,
@@ -27,9 +27,9 @@ import { someOf } from '../../../core/some-of.ts';
 import { attempt, command } from '../../../host/ask.ts';
 import { parseGoJson } from '../../../host/go-json.ts';
 import type { CommandFact, CommandQuery, Observation } from '../../../host/observation.ts';
-import type { Seen } from '../../../module/define.ts';
-import { adminKubeconfig } from '../../../module/kubernetes.ts';
-import { complaintOf, kubectlQuery } from '../../../modules/lib/kubectl.ts';
+import type { Seen } from '../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../modules/contract/kubernetes.ts';
+import { complaintOf, kubectlQuery } from '../../objects/kubectl.ts';
 
 // Later questions depend on earlier answers. So each reader is one function, which `queriesOf` runs to list its questions, and
 // `readWith` to get its result.

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { ClusterModel, NodeModel } from '../../settings/model.ts';
+import { ClusterModel, NodeModel } from '../../model/settings/model.ts';
 import { admitStep, type BatchView, drainStep, recapOf, settleStep, type Step } from '../drain.ts';
 import { afterDrain } from '../impact.ts';
-import { Announced, idOf, isSurging, Progress, pendingTaint, surgeLabel } from '../state.ts';
-import type { Plan, Seen, Stage } from '../../../module/define.ts';
-import { choice, required, withDefault } from '../../../module/params.ts';
-import { plan, refuse, staged } from '../../../module/plan.ts';
-import { clusterParam, computed } from '../../../modules/lib/cluster-params.ts';
-import { kubeNodesOf, kubeNodesQuery } from '../../survey/host/cluster-state.ts';
-import { defineStep } from '../../../modules/lib/step.ts';
-import { type Ask, admissionErrors, podsAt, queriesOf, readBatch, readWith } from '../host/workloads.ts';
+import { Announced, idOf, isSurging, pendingTaint, Progress, surgeLabel } from '../state.ts';
+import type { Plan, Seen, Stage } from '../../../modules/contract/define.ts';
+import { choice, required, withDefault } from '../../../modules/contract/params.ts';
+import { plan, refuse, staged } from '../../../modules/contract/plan.ts';
+import { clusterParam, computed } from '../../model/params.ts';
+import { kubeNodesOf, kubeNodesQuery } from '../../objects/node-states.ts';
+import { defineStep } from '../../model/step.ts';
+import { admissionErrors, type Ask, podsAt, queriesOf, readBatch, readWith } from '../host/workloads.ts';
 import * as changes from './workloads/changes.ts';
 
 const Node = NodeModel.pick({ name: true, node_name: true, allow: true, drain_timeout: true, node_taints: true });

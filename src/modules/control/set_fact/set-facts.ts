@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { DataObject } from '../../../core/value.ts';
-import { json } from '../../../module/params.ts';
+import { json } from '../../contract/params.ts';
 
 const Facts = z.object({ cacheable: z.unknown() }).partial().catchall(json());
 

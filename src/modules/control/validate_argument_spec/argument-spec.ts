@@ -1,6 +1,6 @@
 import { tried } from '../../../core/result.ts';
 import { type DataObject, fromData, isList, isMapping, type Mapping, type Value } from '../../../core/value.ts';
-import { repr, str } from '../../../python/repr.ts';
+import { repr, str } from '../../../language/python/repr.ts';
 
 /** Checks values against an argument spec of Ansible. Returns all problems in Ansible's wording and order. */
 export function argumentProblems(spec: DataObject, given: DataObject): readonly string[] {

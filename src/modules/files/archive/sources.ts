@@ -2,9 +2,9 @@ import { lastLines } from '../../../core/last-lines.ts';
 import { command, file, glob } from '../../../host/ask.ts';
 import type { CommandFact, CommandQuery, FileQuery, Observation } from '../../../host/observation.ts';
 import { lookScript, type Packing } from '../../../host/pack-script.ts';
-import type { Seen } from '../../../module/define.ts';
-import { compareText } from '../../../python/characters.ts';
-import { dirName } from '../../../python/paths.ts';
+import type { Seen } from '../../contract/define.ts';
+import { compareText } from '../../../language/python/characters.ts';
+import { dirName } from '../../../language/python/paths.ts';
 
 interface Asked {
   readonly path: readonly string[];

@@ -1,4 +1,4 @@
-import { type Regex, regexOf } from '../../../python/regex.ts';
+import { type Regex, regexOf } from '../../../language/python/regex.ts';
 import type { Edited } from '../../lib/edit-file.ts';
 
 /** A block of lines between two markers. */

@@ -14,10 +14,10 @@ import {
   newFileMode,
   type PresentFile,
 } from '../../lib/attributes.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
+import type { Context, Plan, Seen } from '../../contract/define.ts';
 import { type Destination, destinationPath, destinationQueries, targetQuery } from '../../lib/destination.ts';
-import type { ModeSpec } from '../../../module/mode.ts';
-import { plan, planOr, refuse } from '../../../module/plan.ts';
+import type { ModeSpec } from '../../contract/mode.ts';
+import { plan, planOr, refuse } from '../../contract/plan.ts';
 import { setAttributes } from '../../lib/put-file.ts';
 
 /** A copy within the host (`remote_src`). */

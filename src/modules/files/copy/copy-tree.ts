@@ -11,10 +11,10 @@ import {
   newAttributes,
   newDirectoryMode,
 } from '../../lib/attributes.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
+import type { Context, Plan, Seen } from '../../contract/define.ts';
 import { targetQuery } from '../../lib/destination.ts';
-import type { TreeInput } from '../../../module/need.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import type { TreeInput } from '../../contract/need.ts';
+import { plan, refuse } from '../../contract/plan.ts';
 import { checksumFields, type FileSpec, fileChange, setAttributes } from '../../lib/put-file.ts';
 
 /** A directory of the controller and its destination on the host. */

@@ -3,9 +3,9 @@ import { directory, file } from '../../../host/ask.ts';
 import type { Change } from '../../../host/change.ts';
 import type { FileFact, Observation } from '../../../host/observation.ts';
 import { differingAttributes, isEmpty, newAttributes, newFileMode } from '../../lib/attributes.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
+import type { Plan, Seen } from '../../contract/define.ts';
 import { type PathSpec, stateWord } from './path-spec.ts';
-import { planOr, refuse } from '../../../module/plan.ts';
+import { planOr, refuse } from '../../contract/plan.ts';
 import { setAttributes } from '../../lib/put-file.ts';
 
 /** Returns the path of the target for `state: link`. A relative target is resolved from the directory of the link. */

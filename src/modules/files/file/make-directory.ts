@@ -2,10 +2,10 @@ import { directory, file } from '../../../host/ask.ts';
 import type { Attributes, Change } from '../../../host/change.ts';
 import type { Observation } from '../../../host/observation.ts';
 import { differingAttributes, isEmpty, newAttributes, newDirectoryMode } from '../../lib/attributes.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
-import type { ModeSpec } from '../../../module/mode.ts';
+import type { Plan, Seen } from '../../contract/define.ts';
+import type { ModeSpec } from '../../contract/mode.ts';
 import type { PathSpec } from './path-spec.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import { plan, refuse } from '../../contract/plan.ts';
 import { setAttributes } from '../../lib/put-file.ts';
 
 export function directoryQueries(p: PathSpec): readonly Observation[] {

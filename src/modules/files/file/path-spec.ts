@@ -1,4 +1,4 @@
-import type { ModeSpec } from '../../../module/mode.ts';
+import type { ModeSpec } from '../../contract/mode.ts';
 
 /** The parameters of the `file` module for all states. */
 export interface PathSpec {

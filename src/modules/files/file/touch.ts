@@ -1,8 +1,8 @@
 import { command, file } from '../../../host/ask.ts';
 import type { Touch } from '../../../host/change.ts';
 import type { CommandQuery, FileQuery, Observation } from '../../../host/observation.ts';
-import type { Plan, Seen } from '../../../module/define.ts';
-import { plan, refuse } from '../../../module/plan.ts';
+import type { Plan, Seen } from '../../contract/define.ts';
+import { plan, refuse } from '../../contract/plan.ts';
 import { differingAttributes, isEmpty, newAttributes, newFileMode } from '../../lib/attributes.ts';
 import { setAttributes } from '../../lib/put-file.ts';
 import type { PathSpec } from './path-spec.ts';

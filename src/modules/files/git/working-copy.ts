@@ -2,7 +2,7 @@ import type { Login } from '../../../core/url-secrets.ts';
 import { command, file, silence } from '../../../host/ask.ts';
 import type { CommandAnswer, CommandQuery, FileQuery, Observation } from '../../../host/observation.ts';
 import { quote, quoteAll, quotePath } from '../../../host/quote.ts';
-import type { Seen } from '../../../module/define.ts';
+import type { Seen } from '../../contract/define.ts';
 
 /** The working copy that a `git` task requests. */
 export interface GitSpec {

@@ -1,4 +1,4 @@
-import { type Match, regexOf, replacementOf } from '../../../python/regex.ts';
+import { type Match, regexOf, replacementOf } from '../../../language/python/regex.ts';
 import type { Edited } from '../../lib/edit-file.ts';
 
 /** A line that must be in a text, or lines to remove. */

@@ -1,4 +1,4 @@
-import { regexOf, replacementOf } from '../../../python/regex.ts';
+import { regexOf, replacementOf } from '../../../language/python/regex.ts';
 import type { Edited } from '../../lib/edit-file.ts';
 
 /** A replacement of all matches of a pattern, optionally only between two other patterns. */

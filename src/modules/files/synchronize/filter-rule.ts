@@ -1,5 +1,5 @@
 import { escapeRegExp } from '../../../core/escape-regexp.ts';
-import type { TreeRule } from '../../../module/tree-filter.ts';
+import type { TreeRule } from '../../contract/tree-filter.ts';
 
 /**
  * Compiles a pattern of rsync's `--exclude` and `--include`. A slash at its start ties it to the top of the transfer, one

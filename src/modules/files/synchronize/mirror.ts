@@ -2,10 +2,10 @@ import { posix } from 'node:path';
 import { directory, file, group, identity, user } from '../../../host/ask.ts';
 import type { Attributes, Change, Content } from '../../../host/change.ts';
 import type { DirectoryQuery, FileFact, FileQuery, Observation } from '../../../host/observation.ts';
-import { removePath } from '../../../module/change.ts';
-import type { Seen } from '../../../module/define.ts';
-import type { Origin, TreeInput } from '../../../module/need.ts';
-import { leftOutBy, type TreeFilter } from '../../../module/tree-filter.ts';
+import { removePath } from '../../contract/change.ts';
+import type { Seen } from '../../contract/define.ts';
+import type { Origin, TreeInput } from '../../contract/need.ts';
+import { leftOutBy, type TreeFilter } from '../../contract/tree-filter.ts';
 import {
   type AttributeParams,
   differingAttributes,

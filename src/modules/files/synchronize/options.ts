@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../../core/result.ts';
-import { type ModeSpec, modeProblem, parseMode, resolveMode } from '../../../module/mode.ts';
-import type { TreeRule } from '../../../module/tree-filter.ts';
-import { wordsOf } from '../../../python/shell-words.ts';
+import { type ModeSpec, modeProblem, parseMode, resolveMode } from '../../contract/mode.ts';
+import type { TreeRule } from '../../contract/tree-filter.ts';
+import { wordsOf } from '../../../language/python/shell-words.ts';
 import { filterRule } from './filter-rule.ts';
 
 /** How a tree is mirrored: the parameters of a task together with its options for rsync. */

@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 import { directory, file } from '../../../host/ask.ts';
 import type { DirectoryQuery, FileQuery, Observation } from '../../../host/observation.ts';
-import type { Context, Plan, Seen } from '../../../module/define.ts';
-import { largeFile, type MirrorHere, type RemotePart } from '../../../module/effect.ts';
-import { plan, refuse } from '../../../module/plan.ts';
-import { leftOutBy, type TreeFilter } from '../../../module/tree-filter.ts';
+import type { Context, Plan, Seen } from '../../contract/define.ts';
+import { largeFile, type MirrorHere, type RemotePart } from '../../contract/effect.ts';
+import { plan, refuse } from '../../contract/plan.ts';
+import { leftOutBy, type TreeFilter } from '../../contract/tree-filter.ts';
 import type { PresentFile } from '../../lib/attributes.ts';
 import { chmodded, type Mirroring } from './options.ts';
 

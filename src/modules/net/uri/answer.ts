@@ -4,8 +4,8 @@ import type { ChangeOutcome } from '../../../host/change.ts';
 import type { HttpFact } from '../../../host/observation.ts';
 import { bytesOf, textOf } from '../../../core/bytes.ts';
 import { redirectIn } from '../../../host/observe/http.ts';
-import { attempt } from '../../../python/error.ts';
-import { loadJson } from '../../../python/json-load.ts';
+import { attempt } from '../../../language/python/error.ts';
+import { loadJson } from '../../../language/python/json-load.ts';
 import { noAnswerText } from '../../lib/no-answer.ts';
 
 /** A response, from an observation or from a run of curl. */

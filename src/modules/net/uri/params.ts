@@ -13,7 +13,7 @@ import {
   required,
   text,
   withDefault,
-} from '../../../module/params.ts';
+} from '../../contract/params.ts';
 
 const httpUrl = () =>
   text().refine((url) => /^https?:\/\/\S+$/.test(url), {

@@ -6,9 +6,9 @@ import { byWget as wgetCall } from '../../../host/observe/http.ts';
 import { curl, curlFiles, curlOption } from '../../../host/curl.ts';
 import type { HttpQuery } from '../../../host/observation.ts';
 import { quotePath } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import { dumpJson } from '../../../python/json.ts';
-import { str } from '../../../python/repr.ts';
+import { runShell } from '../../contract/change.ts';
+import { dumpJson } from '../../../language/python/json.ts';
+import { str } from '../../../language/python/repr.ts';
 import type { UriParams } from './params.ts';
 
 /** Returns the headers to send: those of the task, and those that other parameters imply. */

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../core/result.ts';
-import { compileRegex, problemText } from '../../../python/regex.ts';
+import { compileRegex, problemText } from '../../../language/python/regex.ts';
 
 const classes: Readonly<Record<string, string>> = {
   d: '0-9',

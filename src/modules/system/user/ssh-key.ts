@@ -5,8 +5,8 @@ import type { ChangeOutcome, Run } from '../../../host/change.ts';
 import type { FileQuery, Observation } from '../../../host/observation.ts';
 import { textOf } from '../../../core/bytes.ts';
 import { quote, quoteAll } from '../../../host/quote.ts';
-import { runShell } from '../../../module/change.ts';
-import type { Context, Seen } from '../../../module/define.ts';
+import { runShell } from '../../contract/change.ts';
+import type { Context, Seen } from '../../contract/define.ts';
 
 /** The SSH key that `user` generates for an account. */
 export interface KeySpec {

@@ -3,7 +3,7 @@ import type { Health } from '../../../../src/cli/adopt/health.ts';
 import { clusterReport } from '../../../../src/cli/adopt/report.ts';
 import { reportPage } from '../../../../src/cli/adopt/report-text.ts';
 import type { FoundCluster } from '../../../../src/cluster/adoption/found.ts';
-import { answered } from '../../../../src/cluster/survey/state.ts';
+import { answered } from '../../../../src/cluster/model/snapshot.ts';
 import {
   addressOfName,
   clusterOf,

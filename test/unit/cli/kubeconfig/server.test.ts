@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { findServer, openTunnel, serverChoices, whyRejected } from '../../../../src/cli/kubeconfig/server.ts';
-import { createTransport } from '../../../../src/transport/transport.ts';
+import { createTransport } from '../../../../src/host/transport/transport.ts';
 import { selfSigned } from '../../../rig/certificate.ts';
 import { realClock } from '../../../rig/clock.ts';
 

@@ -6,7 +6,7 @@ import {
   StoredCluster,
   traces,
 } from '../../../../src/cluster/adoption/found.ts';
-import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
+import { components } from '../../../../src/cluster/model/components.ts';
 import { recorded } from '../kubeadm-config/recorded.ts';
 
 // Clusters as "hlb adopt" finds them, made of what kubeadm really wrote.

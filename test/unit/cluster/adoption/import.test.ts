@@ -6,7 +6,7 @@ import { type Proof, withPatches, withRunning, withStored } from '../../../../sr
 import { namedPaths, withFiles, withKeys } from '../../../../src/cluster/adoption/named-files.ts';
 import { erasedByKubeadm, outcomeOf, storedOnly } from '../../../../src/cluster/adoption/outcome.ts';
 import { withAdopted } from '../../../../src/cluster/kubeadm-config/adopted.ts';
-import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
+import { components } from '../../../../src/cluster/model/components.ts';
 import { compareNode, nodeFields } from '../../../../src/cluster/kubeadm-config/node.ts';
 import { compareStored, type Stored, storedFields } from '../../../../src/cluster/kubeadm-config/stored.ts';
 import { type Compared, settingsObstacles, settingsWork } from '../../../../src/cluster/kubeadm-config/rules.ts';

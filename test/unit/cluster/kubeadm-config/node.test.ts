@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import kubeadmConfig from '../../../../src/cluster/kubeadm-config/steps/kubeadm_config.ts';
+import kubeadmConfig from '../../../../src/cluster/configuration/steps/kubeadm_config.ts';
 import { fingerprintOf } from '../../../../src/cluster/kubeadm-config/adopted.ts';
 import { recordIn } from '../../../../src/cluster/kubeadm-config/fields.ts';
 import { versions } from './inventories.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import clusterConfig from '../../../../src/cluster/kubeadm-config/steps/cluster_config.ts';
-import { runCase } from '../../../../src/testing/api.ts';
-import { Case } from '../../../../src/testing/case.ts';
+import clusterConfig from '../../../../src/cluster/configuration/steps/cluster_config.ts';
+import { runCase } from '../../../../src/modules/testing/api.ts';
+import { Case } from '../../../../src/modules/testing/case.ts';
 import { modelOf } from '../described.ts';
 import { inventoryWith } from './inventories.ts';
 import { allMaps, dryRun, got, kubeadmIs, proxyPods, recorded, storedFor } from './recorded.ts';

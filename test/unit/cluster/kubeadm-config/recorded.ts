@@ -1,16 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
+import { components } from '../../../../src/cluster/model/components.ts';
 import { type AddOn, renderedByKubeadm, type Stored } from '../../../../src/cluster/kubeadm-config/stored.ts';
-import { Finding } from '../../../../src/cluster/judge/finding.ts';
+import { Finding } from '../../../../src/cluster/model/finding.ts';
 import { getOrAdd } from '../../../../src/core/memo.ts';
 import type { JsonObject } from '../../../../src/core/value.ts';
-import type { Module } from '../../../../src/module/define.ts';
-import clusterConfig from '../../../../src/cluster/kubeadm-config/steps/cluster_config.ts';
-import kubeadmConfig from '../../../../src/cluster/kubeadm-config/steps/kubeadm_config.ts';
-import { runCase } from '../../../../src/testing/api.ts';
-import { Case } from '../../../../src/testing/case.ts';
+import type { Module } from '../../../../src/modules/contract/define.ts';
+import clusterConfig from '../../../../src/cluster/configuration/steps/cluster_config.ts';
+import kubeadmConfig from '../../../../src/cluster/configuration/steps/kubeadm_config.ts';
+import { runCase } from '../../../../src/modules/testing/api.ts';
+import { Case } from '../../../../src/modules/testing/case.ts';
 import { modelOf } from '../described.ts';
 import { type Accepted, accepted, inventoryWith, type Version } from './inventories.ts';
 

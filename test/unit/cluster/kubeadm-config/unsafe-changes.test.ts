@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { components } from '../../../../src/cluster/kubeadm-config/files.ts';
+import { components } from '../../../../src/cluster/model/components.ts';
 import type { Version } from './inventories.ts';
 import { dryRun, onCluster, onNode, recorded } from './recorded.ts';
 

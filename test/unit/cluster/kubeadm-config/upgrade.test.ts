@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import upgrade from '../../../../src/cluster/kubeadm-config/steps/kubeadm_config/upgrade.ts';
+import upgrade from '../../../../src/cluster/configuration/steps/kubeadm_config/upgrade.ts';
 import { fileFact, onNode, printed, recorded } from './recorded.ts';
 
 const version = 'v1.34.3';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Contents, storedFiles } from '../../../../src/cluster/offline/contents.ts';
 import { kubeadmList, needsOf } from '../../../../src/cluster/offline/needs.ts';
 import { select } from '../../../../src/cluster/offline/select.ts';
-import { nothingSelected } from '../../../../src/cluster/offline/selection.ts';
+import { nothingSelected } from '../../../../src/cluster/model/machine/offline-selection.ts';
 import { parseTarget, type TargetSystem, targetOf } from '../../../../src/cluster/offline/system.ts';
 import { judged } from '../rules/machine/machines.ts';
 import { inventory } from '../rules/states.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { backupObstacle } from '../../../../src/cluster/backup/advice.ts';
 import { coverageWork } from '../../../../src/cluster/backup/coverage.ts';
-import { backupFolders } from '../../../../src/cluster/backup/places.ts';
+import { backupFolders } from '../../../../src/cluster/model/backup-places.ts';
 import { down, everywhere, found, having, judged, starting } from './judged.ts';
 import { inventory } from './states.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recordLabel, recordMark } from '../../../../src/cluster/kubelet/labels-and-taints.ts';
+import { recordLabel, recordMark } from '../../../../src/cluster/model/labels-and-taints.ts';
 import { changedLabels } from '../../../../src/cluster/kubelet/rules.ts';
 
 function work(wanted: string, live: string, recorded: string) {

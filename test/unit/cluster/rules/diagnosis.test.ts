@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { imageConfiguration } from '../../../../src/cluster/offline/kubeadm.ts';
 import { credentialsIn, rivalManifests } from '../../../../src/cluster/control-plane/rules.ts';
-import { answered, unanswered } from '../../../../src/cluster/survey/state.ts';
-import { kubeletHealthUrl } from '../../../../src/cluster/survey/host/node-state.ts';
+import { answered, unanswered } from '../../../../src/cluster/model/snapshot.ts';
+import { kubeletHealthUrl } from '../../../../src/cluster/kubelet/host/health.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
 import { certificates, etcd, fresh, inventory, lacking, withStranger } from './states.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isReturning } from '../../../../src/cluster/operations/gate.ts';
-import { answered, type NodeHealth, unanswered, unaskedCluster } from '../../../../src/cluster/survey/state.ts';
+import { answered, type NodeHealth, unanswered, unaskedCluster } from '../../../../src/cluster/model/snapshot.ts';
 import { type Case, down, everywhere, found, having, judged, starting } from './judged.ts';
 import { certificates, components, etcd, fresh, nodes } from './states.ts';
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { type Judged, judgeCluster } from '../../../../src/cluster/judge/plan.ts';
-import type { NodeView } from '../../../../src/cluster/judge/rule.ts';
-import type { ClusterState, NodeHealth, NodeState, ProjectState } from '../../../../src/cluster/survey/state.ts';
+import { type Judged, judgeCluster } from '../../../../src/cluster/rules/judge.ts';
+import type { NodeView } from '../../../../src/cluster/model/rule.ts';
+import type { ClusterState, NodeHealth, NodeState, ProjectState } from '../../../../src/cluster/model/snapshot.ts';
 import { modelOf } from '../described.ts';
 import { api, healthy, hosts, inventory } from './states.ts';
 

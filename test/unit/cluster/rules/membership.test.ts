@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { judgeMembership } from '../../../../src/cluster/membership/rules.ts';
-import type { NodeState } from '../../../../src/cluster/survey/state.ts';
+import type { NodeState } from '../../../../src/cluster/model/snapshot.ts';
 import { fresh, healthy, hosts, inventory } from './states.ts';
 
 /** Returns the message of the refusal, or else the kind of the decision. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Judged } from '../../../../src/cluster/judge/plan.ts';
-import { answered } from '../../../../src/cluster/survey/state.ts';
+import type { Judged } from '../../../../src/cluster/rules/judge.ts';
+import { answered } from '../../../../src/cluster/model/snapshot.ts';
 import { unmetNeed } from '../../../../src/cluster/operations/gate.ts';
-import type { Operation } from '../../../../src/cluster/operations/operation.ts';
+import type { Operation } from '../../../../src/cluster/model/operation.ts';
 import { type Case, everywhere, judged } from './judged.ts';
 import { etcd, fresh, hosts, inventory } from './states.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { obstaclesTo, type Step, type StepView, steps } from '../../../../src/cluster/operations/obstacles.ts';
 import { decideOperation } from '../../../../src/cluster/operations/pending.ts';
-import { answered, type ClusterState, unanswered } from '../../../../src/cluster/survey/state.ts';
+import { answered, type ClusterState, unanswered } from '../../../../src/cluster/model/snapshot.ts';
 import { api, certificates, etcd, healthy, inventory, nodes } from './states.ts';
 
 type Changes = Partial<Omit<StepView, 'api'>> & {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { decideOperation, type NodeOperation } from '../../../../src/cluster/operations/pending.ts';
-import { inOrderOfWork } from '../../../../src/cluster/judge/order.ts';
+import { inOrderOfWork } from '../../../../src/cluster/rules/order.ts';
 import {
   answered,
   type ClusterState,
   type NodeState,
   unanswered,
   unaskedCluster,
-} from '../../../../src/cluster/survey/state.ts';
+} from '../../../../src/cluster/model/snapshot.ts';
 import { down, everywhere, found, judged, starting } from './judged.ts';
 import { api, certificates, components, etcd, fresh, healthy, hosts, inventory, nodes, versions } from './states.ts';
 

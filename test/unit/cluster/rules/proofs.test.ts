@@ -5,7 +5,7 @@ import {
   type ClusterObjects,
   type ClusterServices,
   unanswered,
-} from '../../../../src/cluster/survey/state.ts';
+} from '../../../../src/cluster/model/snapshot.ts';
 import { blockingRule } from '../../../../src/cluster/network/host/forwarding.ts';
 import { type Case, down, found, having, judged, starting } from './judged.ts';
 import { components, fresh, nodes } from './states.ts';

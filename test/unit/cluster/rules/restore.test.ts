@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { OpenedBackup } from '../../../../src/cluster/backup/contents.ts';
 import { membershipOf } from '../../../../src/cluster/membership/create-or-join.ts';
 import { backupRefusal, judgeRestore } from '../../../../src/cluster/backup/restore.ts';
-import type { NodeState } from '../../../../src/cluster/survey/state.ts';
+import type { NodeState } from '../../../../src/cluster/model/snapshot.ts';
 import { fresh, healthy, hosts, inventory } from './states.ts';
 
 const restoring = { id: 'a', file: 'first.tar.gz.age' };

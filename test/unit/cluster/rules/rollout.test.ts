@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { judgeRollout, RolloutHost, type RolloutView } from '../../../../src/cluster/operations/rollout.ts';
 import { type RouteView, upgradeRoute } from '../../../../src/cluster/upgrade/route.ts';
-import { releaseOf } from '../../../../src/cluster/upgrade/versions.ts';
-import { answered, type KubeNode, notAsked, unanswered } from '../../../../src/cluster/survey/state.ts';
+import { releaseOf } from '../../../../src/cluster/model/versions.ts';
+import { answered, type KubeNode, notAsked, unanswered } from '../../../../src/cluster/model/snapshot.ts';
 import { idle } from '../workloads/fixtures.ts';
 import { modelsOf } from '../../../../src/cluster/adoption/draft.ts';
 

@@ -6,7 +6,7 @@ import {
   type KubeNode,
   type NodeState,
   notAsked,
-} from '../../../../src/cluster/survey/state.ts';
+} from '../../../../src/cluster/model/snapshot.ts';
 import { type Described, modelOf } from '../described.ts';
 
 /** A healthy cluster of three control planes and a worker, for cases that change one thing. */

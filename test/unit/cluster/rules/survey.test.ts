@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { unaskedCluster } from '../../../../src/cluster/survey/state.ts';
+import { unaskedCluster } from '../../../../src/cluster/model/snapshot.ts';
 import { type Case, down, everywhere, having, judged } from './judged.ts';
 import { fresh, nodes } from './states.ts';
 

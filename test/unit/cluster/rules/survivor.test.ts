@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type EtcdData, type RecoveryInput, recoveryOf } from '../../../../src/cluster/etcd/survivor.ts';
-import { answered, unanswered } from '../../../../src/cluster/survey/state.ts';
+import { answered, unanswered } from '../../../../src/cluster/model/snapshot.ts';
 
 const addressOf = (name: string): string => `192.0.2.${name.slice(2)}`;
 const dead = { unreachable: true, msg: '' } as const;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KubeNode } from '../../../../src/cluster/survey/state.ts';
+import type { KubeNode } from '../../../../src/cluster/model/snapshot.ts';
 import { type DrainedNode, type DrainView } from '../../../../src/cluster/workloads/impact.ts';
 import { judgeDrains } from '../../../../src/cluster/workloads/obstacles.ts';
 import { AffinityTerm, type Budget, type Pod, Progress, Spread } from '../../../../src/cluster/workloads/state.ts';

@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import { BackupCluster } from '../../contents.ts';
-import { ClusterModel } from '../../../settings/model.ts';
-import { clusterCa } from '../../../../ha/certificate.ts';
-import { etcdctlFunction } from '../../../../ha/etcdctl.ts';
+import { ClusterModel } from '../../../model/settings/model.ts';
+import { clusterCa } from '../../../model/certificate.ts';
+import { etcdctlFunction } from '../../../control-plane/host/etcdctl.ts';
 import { crictl } from '../../../../host/crictl.ts';
 import { quote, quoteAll } from '../../../../host/quote.ts';
 import { type Layout, packing } from '../../host/backup-archive.ts';

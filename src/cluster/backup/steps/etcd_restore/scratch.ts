@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { parseGoJson } from '../../../../host/go-json.ts';
 import { quote } from '../../../../host/quote.ts';
-import { fullImageName } from '../../../containerd/image-name.ts';
+import { fullImageName } from '../../../model/image-name.ts';
 import { etcdutlFunction, needsRoom } from '../../../etcd/host/etcd-files.ts';
 
 /** The defaults name localhost, which the image cannot resolve. */

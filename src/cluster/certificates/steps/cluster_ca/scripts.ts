@@ -1,9 +1,9 @@
 import { rotationDirectory as folder, type Round, trustedAfter } from '../../rotation.ts';
-import { clusterCa } from '../../../../ha/certificate.ts';
+import { clusterCa } from '../../../model/certificate.ts';
 import { crictl } from '../../../../host/crictl.ts';
 import { quote } from '../../../../host/quote.ts';
 import { kubeletCertificate } from '../../../../host/kubelet-files.ts';
-import { adminKubeconfig, kubeletKubeconfig, manifestsDirectory } from '../../../../module/kubernetes.ts';
+import { adminKubeconfig, kubeletKubeconfig, manifestsDirectory } from '../../../../modules/contract/kubernetes.ts';
 
 // Each script may run again from its beginning, wherever it was interrupted.
 

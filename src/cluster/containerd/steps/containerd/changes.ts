@@ -4,9 +4,9 @@ import { type Release, releaseDirectory } from '../../release.ts';
 import type { Change, Systemctl, Transaction, WaitUntil } from '../../../../host/change.ts';
 import { contentOf } from '../../../../host/content.ts';
 import { quote, quoteAll } from '../../../../host/quote.ts';
-import { removePath, run, runShell, writeFile } from '../../../../module/change.ts';
+import { removePath, run, runShell, writeFile } from '../../../../modules/contract/change.ts';
 import { criIsLoaded, ctrCommand } from '../../host/containerd-host.ts';
-import { reported } from '../../../kubeadm-config/host/kubeadm-render.ts';
+import { reported } from '../../../model/rollback-message.ts';
 
 export const downloadDirectory = `${stateDirectory}/downloads`;
 export const downloadPath = ({ url }: Release): string => `${downloadDirectory}/${posix.basename(url)}`;

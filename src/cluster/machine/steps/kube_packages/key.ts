@@ -2,12 +2,12 @@ import type { Repository } from '../../package-repository.ts';
 import { bytesOf } from '../../../../core/bytes.ts';
 import { err, ok, type Result } from '../../../../core/result.ts';
 import type { Observation } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../module/define.ts';
-import { type Refusal, refuse } from '../../../../module/plan.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
+import { type Refusal, refuse } from '../../../../modules/contract/plan.ts';
 import { type PublicKeys, publicKeysIn } from '../../../../modules/lib/openpgp.ts';
-import type { PackageManager } from '../../../../modules/lib/package-manager/manager.ts';
-import { printed } from '../../../../modules/lib/package-manager/printed.ts';
-import { textAt } from '../../../../modules/lib/package-manager/text-file.ts';
+import type { PackageManager } from '../../package-manager/manager.ts';
+import { printed } from '../../package-manager/printed.ts';
+import { textAt } from '../../package-manager/text-file.ts';
 
 export interface KeyView {
   readonly manager: PackageManager;

@@ -1,4 +1,4 @@
-import { advised } from '../../../judge/advised.ts';
+import { advised } from '../../../model/advised.ts';
 import {
   chooseRepository,
   kubernetesPackages,
@@ -13,10 +13,10 @@ import {
 import { bytesOf, textOf } from '../../../../core/bytes.ts';
 import type { Change } from '../../../../host/change.ts';
 import type { Observation } from '../../../../host/observation.ts';
-import { removePath } from '../../../../module/change.ts';
-import { type Refusal, refuse } from '../../../../module/plan.ts';
+import { removePath } from '../../../../modules/contract/change.ts';
+import { type Refusal, refuse } from '../../../../modules/contract/plan.ts';
 import { armored, isArmored, type PublicKeys } from '../../../../modules/lib/openpgp.ts';
-import { restoreText, textAt, textQuery, writeText } from '../../../../modules/lib/package-manager/text-file.ts';
+import { restoreText, textAt, textQuery, writeText } from '../../package-manager/text-file.ts';
 import { hasDamagedSource } from '../../host/own-repository.ts';
 import { dateOf, freshKey, type KeyView, keyQueries, pinnedKeysAt } from './key.ts';
 

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import type { Basics } from '../../state.ts';
+import type { Basics } from '../../../model/machine/state.ts';
 import { port, system } from '../../../../host/ask.ts';
 import { crictlWords } from '../../../../host/crictl.ts';
-import type { Seen } from '../../../../module/define.ts';
-import { hasJoined, progressQueries } from '../../../../module/kubeadm-progress.ts';
-import { clockOffsetOf, clockQuery } from '../../../survey/host/node-state.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
+import { hasJoined, progressQueries } from '../../../../modules/contract/kubeadm-progress.ts';
+import { clockOffsetOf, clockQuery } from '../../host/clock.ts';
 import { outputOf, type Probe, probe, succeeds } from '../../../../modules/lib/probe.ts';
 import type { Params, Part } from './part.ts';
 

@@ -1,6 +1,6 @@
-import type { Boot } from '../../state.ts';
+import type { Boot } from '../../../model/machine/state.ts';
 import { attempt, hostname, unit } from '../../../../host/ask.ts';
-import type { Seen } from '../../../../module/define.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
 import { bootFileQueries, inEffect, inEffectQueries, serviceLink, staleFiles } from '../../host/prerequisites.ts';
 import { outputOf, probe, succeeds } from '../../../../modules/lib/probe.ts';
 import type { Params, Part } from './part.ts';

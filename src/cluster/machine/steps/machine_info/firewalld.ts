@@ -1,7 +1,7 @@
 import { firewalldService, ownFirewalldFiles } from '../../../network/firewalld.ts';
-import type { Firewalld, Zone } from '../../state.ts';
-import { prepares } from '../../inputs.ts';
-import type { Seen } from '../../../../module/define.ts';
+import type { Firewalld, Zone } from '../../../model/machine/state.ts';
+import { prepares } from '../../../model/machine/inputs.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
 import { outputOf, probe, succeeds } from '../../../../modules/lib/probe.ts';
 import type { Params, Part } from './part.ts';
 

@@ -1,20 +1,20 @@
 import { hlbDirectory } from '../../../kubeadm-config/files.ts';
-import { prepares } from '../../inputs.ts';
-import type { Occupants } from '../../state.ts';
-import { sharedName } from '../../prerequisites.ts';
-import { defaultPlace } from '../../../../ha/balancer-place.ts';
-import { configName, podLayout, serviceLayout } from '../../../../ha/layout.ts';
+import { prepares } from '../../../model/machine/inputs.ts';
+import type { Occupants } from '../../../model/machine/state.ts';
+import { sharedName } from '../../../model/machine/prerequisites.ts';
+import { defaultPlace } from '../../../model/balancer-place.ts';
+import { configName, podLayout, serviceLayout } from '../../../model/balancer-layout.ts';
 import { directory, file } from '../../../../host/ask.ts';
 import type { Observation } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../module/define.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
 import {
   adminKubeconfig,
   bootstrapKubeconfig,
   kubeletConfig,
   manifestsDirectory,
   standaloneDropIn,
-} from '../../../../module/kubernetes.ts';
-import type { Inputs, Need } from '../../../../module/need.ts';
+} from '../../../../modules/contract/kubernetes.ts';
+import type { Inputs, Need } from '../../../../modules/contract/need.ts';
 import { editableText, editQuery } from '../../../../modules/lib/edit-file.ts';
 import { fileNeed, shippedPath } from '../../../kubeadm-config/host/kubeadm-render.ts';
 import type { Params } from './part.ts';

@@ -1,7 +1,7 @@
-import type { MachineNode, Occasion } from '../../inputs.ts';
+import type { MachineNode, Occasion } from '../../../model/machine/inputs.ts';
 import type { OfflineCluster } from '../../../offline/needs.ts';
 import type { Observation } from '../../../../host/observation.ts';
-import type { Context, Seen } from '../../../../module/define.ts';
+import type { Context, Seen } from '../../../../modules/contract/define.ts';
 
 export interface Params {
   readonly cluster: OfflineCluster;

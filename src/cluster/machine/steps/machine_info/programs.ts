@@ -1,8 +1,8 @@
 import { haproxyBuild } from '../../../balancer/host/haproxy-build.ts';
-import { prepares } from '../../inputs.ts';
-import type { Programs } from '../../state.ts';
+import { prepares } from '../../../model/machine/inputs.ts';
+import type { Programs } from '../../../model/machine/state.ts';
 import { attempt, command } from '../../../../host/ask.ts';
-import { kubeletKubeconfig } from '../../../../module/kubernetes.ts';
+import { kubeletKubeconfig } from '../../../../modules/contract/kubernetes.ts';
 import { outputOf, type Probe, succeeds } from '../../../../modules/lib/probe.ts';
 import type { Params, Part } from './part.ts';
 

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import type { Boot } from '../../state.ts';
-import { sysctlFile, sysctlValue } from '../../prerequisites.ts';
+import type { Boot } from '../../../model/machine/state.ts';
+import { sysctlFile, sysctlValue } from '../../../model/machine/prerequisites.ts';
 import { probe } from '../../../../modules/lib/probe.ts';
 
 /** Computes the values that systemd-sysctl, procps, ufw and tuned give to kernel parameters. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { parseToml, valueAt } from '../../../containerd/toml.ts';
-import { prepares } from '../../inputs.ts';
-import type { System } from '../../state.ts';
+import { prepares } from '../../../model/machine/inputs.ts';
+import type { System } from '../../../model/machine/state.ts';
 import {
   architectureOf,
   cgroupControllers,
@@ -11,9 +11,9 @@ import {
   systemPackages,
   toolPackages,
   tools,
-} from '../../systems.ts';
+} from '../../../model/machine/systems.ts';
 import { attempt, command, file, system as systemFacts } from '../../../../host/ask.ts';
-import type { Seen } from '../../../../module/define.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
 import { outputOf, type Probe, probe, succeeds } from '../../../../modules/lib/probe.ts';
 import type { Params, Part } from './part.ts';
 

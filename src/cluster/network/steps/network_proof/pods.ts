@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ClusterNode } from '../../../kubelet/host/kube-nodes.ts';
+import type { ClusterNode } from '../../../objects/kube-nodes.ts';
 
 /** Every cluster has this namespace, and it admits pods that tolerate every taint. */
 export const namespace = 'kube-system';

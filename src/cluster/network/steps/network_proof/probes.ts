@@ -1,9 +1,9 @@
 import { endpointText } from '../../../../core/address.ts';
 import { quote, quoteAll } from '../../../../host/quote.ts';
-import { kubectlWords } from '../../../../modules/lib/kubectl.ts';
+import { kubectlWords } from '../../../objects/kubectl.ts';
 import { namespace, type Pod, port } from './pods.ts';
 import type { Refusal } from '../../../membership/create-or-join.ts';
-import { adminKubeconfig } from '../../../../module/kubernetes.ts';
+import { adminKubeconfig } from '../../../../modules/contract/kubernetes.ts';
 
 /** In this order, since each step needs those before it: DNS is a Service, and its pods may be on another node. */
 const steps = ['exec', 'pod', 'service', 'name'] as const;

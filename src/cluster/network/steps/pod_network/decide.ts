@@ -1,7 +1,7 @@
 import { sameAddress } from '../../../../core/address.ts';
-import type { ClusterNode } from '../../../kubelet/host/kube-nodes.ts';
+import type { ClusterNode } from '../../../objects/kube-nodes.ts';
 import { cniDirectory, type NodeNetwork } from '../../host/node-network.ts';
-import { contains, familyOf } from '../../../machine/state.ts';
+import { contains, familyOf } from '../../../model/machine/state.ts';
 
 /** What a running cluster says about its network. */
 export interface RunningNetwork {

@@ -1,8 +1,8 @@
 import { pluginWork, releaseWork, versionObstacle } from '../../installed.ts';
 import type { Chart, Manifest } from '../../source.ts';
-import type { Work } from '../../../judge/finding.ts';
+import type { Work } from '../../../model/finding.ts';
 import type { JsonObject } from '../../../../core/value.ts';
-import { textAt } from '../../../../modules/lib/kube-objects.ts';
+import { textAt } from '../../../objects/kube-objects.ts';
 import { cniDirectory, type NodeNetwork } from '../../host/node-network.ts';
 import { bridgeProblem, futureNodes, otherPlugin, overlapProblem, type Refused, refused } from './decide.ts';
 import type { RunningPlugin } from './running.ts';

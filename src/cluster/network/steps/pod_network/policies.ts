@@ -1,8 +1,8 @@
 import { err, ok, type Result } from '../../../../core/result.ts';
 import type { CommandQuery } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../module/define.ts';
-import { complaintOf } from '../../../../modules/lib/kubectl.ts';
-import type { Work } from '../../../judge/finding.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
+import { complaintOf } from '../../../objects/kubectl.ts';
+import type { Work } from '../../../model/finding.ts';
 import { mustRefusePolicies, refusalName } from '../../policies.ts';
 import type { NetworkCluster } from '../../source.ts';
 import { get } from './running.ts';

@@ -5,11 +5,11 @@ import type { PluginSource } from '../../source.ts';
 import { err, ok, type Result, tried } from '../../../../core/result.ts';
 import type { CommandQuery } from '../../../../host/observation.ts';
 import { clusterEnvironment } from '../../../../host/proxy.ts';
-import type { Seen } from '../../../../module/define.ts';
-import { adminKubeconfig } from '../../../../module/kubernetes.ts';
-import { nodesOf, nodesQuery } from '../../../kubelet/host/kube-nodes.ts';
-import { ParsedObject, parseJson } from '../../../../modules/lib/kube-objects.ts';
-import { complaintOf, kubectlList, kubectlObject, kubectlQuery } from '../../../../modules/lib/kubectl.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
+import { adminKubeconfig } from '../../../../modules/contract/kubernetes.ts';
+import { nodesOf, nodesQuery } from '../../../objects/kube-nodes.ts';
+import { ParsedObject, parseJson } from '../../../objects/kube-objects.ts';
+import { complaintOf, kubectlList, kubectlObject, kubectlQuery } from '../../../objects/kubectl.ts';
 import type { RunningNetwork } from './decide.ts';
 
 /** The questions to a running cluster about its network. They need no helm, which only one control plane may have. */

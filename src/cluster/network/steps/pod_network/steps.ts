@@ -1,11 +1,10 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
 import type { PluginRecord } from '../../installed.ts';
-import { type Chart, chartReference, isUrl, type Manifest } from '../../source.ts';
-import { downloadOnNode } from '../../../offline/node.ts';
-import { chartArchive } from '../../../offline/plugin.ts';
+import { type Chart, chartArchive, chartReference, isUrl, type Manifest } from '../../source.ts';
+import { downloadOnNode } from '../../../model/offline-paths.ts';
 import type { JsonObject } from '../../../../core/value.ts';
-import { shellQuote } from '../../../../python/shell-quote.ts';
+import { shellQuote } from '../../../../language/python/shell-quote.ts';
 import { recordName } from './running.ts';
 
 /** What playbooks/roles/network/tasks/plugin.yml downloads and installs. A step that is null is left out. */

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { HostAddress } from '../../../machine/state.ts';
+import type { HostAddress } from '../../../model/machine/state.ts';
 import type { Firewall } from '../../ports.ts';
 import { parseGoJson } from '../../../../host/go-json.ts';
 import type { Observation } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../module/define.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
 import { outputOf, probe, succeeds } from '../../../../modules/lib/probe.ts';
 
 /** Finds the firewalls of a host by the rules that are loaded. A program that is merely installed does not count. */

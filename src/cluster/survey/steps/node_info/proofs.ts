@@ -2,9 +2,9 @@ import { hostOf } from '../../../../core/address.ts';
 import { attempt, file, glob, wait } from '../../../../host/ask.ts';
 import { crictl } from '../../../../host/crictl.ts';
 import type { Observation } from '../../../../host/observation.ts';
-import type { Seen } from '../../../../module/define.ts';
+import type { Seen } from '../../../../modules/contract/define.ts';
 import { kubeletCertificate } from '../../../../host/kubelet-files.ts';
-import { hasJoined } from '../../../../module/kubeadm-progress.ts';
+import { hasJoined } from '../../../../modules/contract/kubeadm-progress.ts';
 import { outputOf, probe } from '../../../../modules/lib/probe.ts';
 import { apiService } from '../../../balancer/api-service.ts';
 import { kubeletValidUntil, sharedKeysIn } from '../../../certificates/credentials.ts';
@@ -20,7 +20,7 @@ import { hasAddOn } from '../../../kubeadm-config/documents.ts';
 import { kubeletProcessOf, kubeletProcessQuery } from '../../../kubelet/host/kubelet-process.ts';
 import { blockingRuleOf, forwardingQuery } from '../../../network/host/forwarding.ts';
 import { hostAddresses, linksQuery } from '../../../network/host/host-addresses.ts';
-import type { NodeHealth } from '../../state.ts';
+import type { NodeHealth } from '../../../model/snapshot.ts';
 import type { HealthSubject } from './subject.ts';
 
 /** The questions that show that a host is still its Node, that its programs could start again, and that it routes Services. */

@@ -1,4 +1,4 @@
-import type { ClusterModel } from '../../../settings/model.ts';
+import type { ClusterModel } from '../../../model/settings/model.ts';
 
 /** What the first answers of a host say, and what decides the further questions. */
 export interface HealthSubject {

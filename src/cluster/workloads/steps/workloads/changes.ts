@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Action } from '../../drain.ts';
 import { type Pod, type Progress, pendingTaint, surgeLabel, titleOf } from '../../state.ts';
 import type { Change, Run } from '../../../../host/change.ts';
-import { adminKubeconfig } from '../../../../module/kubernetes.ts';
-import { kubectlRun, storeRecord } from '../../../../modules/lib/kubectl.ts';
+import { adminKubeconfig } from '../../../../modules/contract/kubernetes.ts';
+import { kubectlRun, storeRecord } from '../../../objects/kubectl.ts';
 import { progressName } from '../../host/workloads.ts';
 
 /** It may fail: the next look at the cluster shows what is left to do. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
+import type { MachineState } from '../../../../../src/cluster/model/machine/state.ts';
 import { found } from './machines.ts';
 
 describe('hlb doctor', () => {

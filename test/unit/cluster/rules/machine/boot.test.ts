@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Boot } from '../../../../../src/cluster/machine/state.ts';
-import type { Occasion } from '../../../../../src/cluster/machine/inputs.ts';
-import { bootFiles, serviceFile, swapDropIn } from '../../../../../src/cluster/machine/prerequisites.ts';
+import type { Boot } from '../../../../../src/cluster/model/machine/state.ts';
+import type { Occasion } from '../../../../../src/cluster/model/machine/inputs.ts';
+import { bootFiles, serviceFile, swapDropIn } from '../../../../../src/cluster/model/machine/prerequisites.ts';
 import { inventory } from '../states.ts';
 import { judged, prepared } from './machines.ts';
 

@@ -1,8 +1,9 @@
-import type { Occasion } from '../../../../../src/cluster/machine/inputs.ts';
-import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
-import { nothingSelected } from '../../../../../src/cluster/offline/selection.ts';
-import { judgeMachines, type MachineFinding } from '../../../../../src/cluster/machine/rules/judge.ts';
-import { neededSysctls } from '../../../../../src/cluster/settings/topology.ts';
+import type { Occasion } from '../../../../../src/cluster/model/machine/inputs.ts';
+import type { MachineState } from '../../../../../src/cluster/model/machine/state.ts';
+import { nothingSelected } from '../../../../../src/cluster/model/machine/offline-selection.ts';
+import { judgeMachines } from '../../../../../src/cluster/machine/rules/judge.ts';
+import type { MachineFinding } from '../../../../../src/cluster/model/machine/work.ts';
+import { neededSysctls } from '../../../../../src/cluster/model/settings/topology.ts';
 import { hosts, inventory } from '../states.ts';
 
 export const debian: MachineState['system'] = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { interfaceFor, type Network } from '../../../../../src/cluster/machine/state.ts';
+import { interfaceFor, type Network } from '../../../../../src/cluster/model/machine/state.ts';
 import { found, judged } from './machines.ts';
 
 const nat = { interface: 'eth0', address: '10.0.2.15', prefix: 24 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MachineState, Occupants } from '../../../../../src/cluster/machine/state.ts';
+import type { MachineState, Occupants } from '../../../../../src/cluster/model/machine/state.ts';
 import { judged, prepared } from './machines.ts';
 
 async function obstacles(changes: Partial<Occupants>, state: Partial<MachineState> = {}, vars: object = {}) {

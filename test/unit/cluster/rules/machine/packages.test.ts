@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Packages } from '../../../../../src/cluster/machine/state.ts';
+import type { Packages } from '../../../../../src/cluster/model/machine/state.ts';
 import { found, judged, prepared } from './machines.ts';
 
 const having = (joined: boolean, packages: Partial<Packages>) => ({

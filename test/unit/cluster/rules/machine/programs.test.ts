@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Occasion } from '../../../../../src/cluster/machine/inputs.ts';
+import type { Occasion } from '../../../../../src/cluster/model/machine/inputs.ts';
 import { system } from '../../../../../src/cluster/machine/steps/machine_info/system.ts';
 import type { Known } from '../../../../../src/host/facts.ts';
 import { keyOf } from '../../../../../src/host/key.ts';
-import { seenIn } from '../../../../../src/module/seen.ts';
-import { answer } from '../../../../../src/testing/facts.ts';
+import { seenIn } from '../../../../../src/modules/contract/seen.ts';
+import { answer } from '../../../../../src/modules/testing/facts.ts';
 import { inventory } from '../states.ts';
 import { debian, judged } from './machines.ts';
 

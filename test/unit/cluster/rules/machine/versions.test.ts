@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { MachineState } from '../../../../../src/cluster/machine/state.ts';
-import { ClusterSettings } from '../../../../../src/cluster/settings/all.ts';
-import { releaseOf, seriesOf, versionOfNewClusters } from '../../../../../src/cluster/upgrade/versions.ts';
-import { inventoryText } from '../../../../../src/inventory/new-inventory.ts';
+import type { MachineState } from '../../../../../src/cluster/model/machine/state.ts';
+import { ClusterSettings } from '../../../../../src/cluster/model/settings/all.ts';
+import { releaseOf, seriesOf, versionOfNewClusters } from '../../../../../src/cluster/model/versions.ts';
+import { inventoryText } from '../../../../../src/project/inventory/new-inventory.ts';
 import { debian, judged } from './machines.ts';
 
 const withSystem = (system: Partial<MachineState['system']>, joined = false): Partial<MachineState> => ({
